@@ -18,11 +18,11 @@ out=$source/.record
 go -C hack/programs run . helm
 # This also builds the programs of the release.
 go -C hack/compatibility run ./record "$source" "$out"
-go test ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
-go test ./e2e/download -count=1 -run='^TestRecord' -record="$out"
-for test in TestRecordGateway TestRecordCountersInClusterMode TestRecordClients; do
-  go test ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
+go test -vet=off ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
+go test -vet=off ./e2e/download -count=1 -run='^TestRecord' -record="$out"
+for test in TestRecordGateway TestRecordCountersInClusterMode TestRecordClients TestRecordTurns TestRecordAliases TestRecordBackgroundResponses; do
+  go test -vet=off ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
 done
-go test ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"
+go test -vet=off ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"
 mv "$out" "$record"
 echo "recorded in $record"

@@ -87,11 +87,14 @@ func startServers(t *testing.T) {
 	}
 }
 
-// modelServer is the server with an address. It has one stored response, and hands prompts over as vLLM does.
+// modelServer is the server with an address. It has a stored response and a response in the background, and hands prompts
+// over as vLLM does.
 type modelServer string
 
 // holdHeader makes a request stay open until its client leaves.
 const holdHeader = "Hold"
+
+const backgroundID = "resp_000000000000000000000000000000b6"
 
 func (e modelServer) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
 
@@ -114,6 +117,11 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case transfer.Get("do_remote_decode").Bool():
 		fmt.Fprintf(w, `{"kv_transfer_params": {"do_remote_prefill": true, "do_remote_decode": false, "remote_block_ids": [1], `+
 			`"remote_engine_id": "engine", "remote_host": %q, "remote_port": 5600}}`, e)
+	case gjson.GetBytes(body, "background").Bool():
+		fmt.Fprintf(w, `{"id": %q, "object": "response", "background": true, "status": "queued"}`, backgroundID)
+	case path == "/v1/responses/"+backgroundID:
+		fmt.Fprintf(w, `{"id": %q, "object": "response", "background": true, "status": "completed", `+
+			`"usage": {"input_tokens": 3, "output_tokens": %d}}`, backgroundID, usedTokens)
 	case path == "/v1/responses", path == "/v1/responses/"+e.responseID():
 		fmt.Fprintf(w, `{"id": %q, "object": "response", "status": "completed"}`, e.responseID())
 	case strings.HasPrefix(path, "/v1/responses/"):
@@ -126,9 +134,10 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // buildDataPlane returns today's program.
 func buildDataPlane(t *testing.T) string { return buildProgram(t, "gangway-proxy") }
 
+// buildProgram uses the folder of make build, so that a program which is up to date is not linked again for each test.
 func buildProgram(t *testing.T, name string) string {
 	t.Helper()
-	program := filepath.Join(t.TempDir(), name)
+	program := filepath.Join("../../bin", name)
 	build := exec.CommandContext(t.Context(), "go", "build", "-o", program, "../"+name)
 	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output() // As make build, whose packages are cached.
 	noError(t, build.Run())

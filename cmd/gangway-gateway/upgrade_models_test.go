@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -68,7 +67,7 @@ func TestUpgradeKeepsLoadQueuesPairsAndResponses(t *testing.T) {
 			storeWithoutLoad(t, api, gangwaytesting.RecordedObjects(t, read("gateway.yaml")))
 			controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 			gangwaytesting.Eventually(t, "the load in the Lease of the release is reported again", func(ctx context.Context) error {
-				return errors.Join(renewLease(ctx, api), reportsLoad(ctx, api), reportsWithoutMessages(ctx, api))
+				return errors.Join(renewLeases(ctx, api), reportsLoad(ctx, api), reportsWithoutMessages(ctx, api))
 			})
 			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
 			checkModels(t, responses)
@@ -93,16 +92,6 @@ func storeWithoutLoad(t *testing.T, api *gangwaytesting.APIServer, objects []*un
 		api.Store(t, o)
 		noError(t, api.HasWhole(t.Context(), o))
 	}
-}
-
-// renewLease stands for a replica of the release that still has the data plane. A new leader doubts an older Lease.
-func renewLease(ctx context.Context, api *gangwaytesting.APIServer) error {
-	lease := &coordinationv1.Lease{}
-	if err := api.Client.Get(ctx, recordedLease, lease); err != nil {
-		return err
-	}
-	lease.Spec.RenewTime = new(metav1.NowMicro())
-	return api.Client.Update(ctx, lease)
 }
 
 // reportsLoad checks what the autoscaler and the manager learn of the load of putUnderLoad.

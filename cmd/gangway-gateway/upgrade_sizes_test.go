@@ -50,13 +50,13 @@ func TestUpgradeKeepsMeasuredSizes(t *testing.T) {
 		next := storeNextDataPlane(t, api, objects)
 		controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 		gangwaytesting.Eventually(t, "the status has the size in the Lease of the release", func(ctx context.Context) error {
-			return errors.Join(renewLease(ctx, api), sizes.areInStatus(ctx, api))
+			return errors.Join(renewLeases(ctx, api), sizes.areInStatus(ctx, api))
 		})
 
 		startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api),
 			"--node=default/llm/"+next.Name)
 		gangwaytesting.Eventually(t, "a new data plane takes the size over", func(ctx context.Context) error {
-			return errors.Join(renewLease(ctx, api), sizes.areInLease(ctx, api, next))
+			return errors.Join(renewLeases(ctx, api), sizes.areInLease(ctx, api, next))
 		})
 		noError(t, sizes.areInStatus(t.Context(), api))
 	})

@@ -24,7 +24,7 @@ const readerAddress = "127.0.99.101"
 
 // recordedUsage is the content of the store, and what a release has reported of it.
 type recordedUsage struct {
-	// Day is in the keys of the Hashes, as a whole or with only its month.
+	// Day is in the keys of the Hashes, as a whole or with only its month, and in the bills of background responses.
 	Day    string                       `json:"day"`
 	Hashes map[string]map[string]string `json:"hashes"`
 	Rows   []spending.Row               `json:"rows"`
@@ -40,8 +40,10 @@ func (u recordedUsage) restore(t *testing.T) *redistest.Server {
 	toToday := strings.NewReplacer(u.Day, today, u.Day[:monthLength], today[:monthLength])
 	conn := connectStore(t, store)
 	for key, fields := range u.Hashes {
-		_, err := conn.Do("HSET", redis.Args{toToday.Replace(key)}.AddFlat(fields)...)
-		noError(t, err)
+		for field, value := range fields {
+			_, err := conn.Do("HSET", toToday.Replace(key), field, toToday.Replace(value))
+			noError(t, err)
+		}
 	}
 	return store
 }

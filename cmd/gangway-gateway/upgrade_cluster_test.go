@@ -1,0 +1,231 @@
+package main
+
+// This file records and upgrades a cluster in which the manager runs beside the control plane.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
+)
+
+// modelCluster is an API server whose models are in the namespace default. The test does the work of the scheduler and the nodes.
+type modelCluster struct{ *gangwaytesting.APIServer }
+
+// startCluster installs the webhooks of the source of a version.
+func startCluster(t *testing.T, source string) modelCluster {
+	t.Helper()
+	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
+		Webhooks: envtest.WebhookInstallOptions{Paths: []string{filepath.Join(source, "config/webhook/manifests.yaml")}},
+	})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, api.Stop()) })
+	return modelCluster{api}
+}
+
+func (c modelCluster) startManager(t *testing.T, program string) {
+	t.Helper()
+	const namespace = "gangway-system"
+	noError(t, c.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+	webhooks := c.Environment.WebhookInstallOptions
+	startProgram(t, program, "--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",
+		"--webhook-host="+webhooks.LocalServingHost,
+		fmt.Sprintf("--webhook-bind-address=%s:%d", webhooks.LocalServingHost, webhooks.LocalServingPort),
+		"--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
+	gangwaytesting.Eventually(t, "the webhooks answer", func(ctx context.Context) error {
+		return c.Client.Create(ctx, newModel(t, "probe", "any", ""), client.DryRunAll)
+	})
+}
+
+// releasedCluster has the manager, the control plane and a data plane of a release.
+type releasedCluster struct {
+	modelCluster
+	store     *redistest.Server
+	savedFile string
+}
+
+func startReleasedCluster(t *testing.T) releasedCluster {
+	t.Helper()
+	c, store := startCluster(t, filepath.Dir(*released)), redistest.Start(t)
+	c.startManager(t, filepath.Join(*released, "gangway"))
+	createInput(t, c.APIServer, "testdata/recorded-cluster.yaml")
+	startServers(t)
+	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store)}
+}
+
+// recordConfiguration records what the data plane has saved, as soon as that has the server which has started last.
+func (c releasedCluster) recordConfiguration(t *testing.T, file, lastServer string) (saved []byte) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the configuration is saved", func(context.Context) (err error) {
+		saved, err = os.ReadFile(c.savedFile)
+		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), lastServer)))
+	})
+	noError(t, os.WriteFile(filepath.Join(*record, file), saved, 0o644))
+	return saved
+}
+
+// recordObjects leaves out the certificates, which expire, and the Lease of the leader.
+func (c releasedCluster) recordObjects(t *testing.T, file string) {
+	t.Helper()
+	var objects []client.Object
+	add := func(list client.ObjectList, options ...client.ListOption) {
+		noError(t, c.Client.List(t.Context(), list, options...))
+		noError(t, meta.EachListItem(list, func(o runtime.Object) error {
+			objects = append(objects, o.(client.Object))
+			return nil
+		}))
+	}
+	for _, list := range []client.ObjectList{
+		&corev1.NodeList{}, &gatewayv1.GatewayClassList{}, &gatewayv1.GatewayList{}, &gangwayv1alpha1.TokenPolicyList{},
+		&workloadv1alpha1.ModelServingList{}, &appsv1.ControllerRevisionList{}, &gatewayv1.HTTPRouteList{}, &corev1.PodList{},
+	} {
+		add(list)
+	}
+	notOfAPIServer := client.MatchingFieldsSelector{Selector: fields.OneTermNotEqualSelector("metadata.name", "kubernetes")}
+	add(&corev1.ServiceList{}, notOfAPIServer)
+	add(&discoveryv1.EndpointSliceList{}, notOfAPIServer)
+	add(&corev1.SecretList{}, client.MatchingFields{"metadata.name": "api-keys"})
+	add(&coordinationv1.LeaseList{}, client.HasLabels{gatewayv1.GatewayNameLabelKey})
+	gangwaytesting.RecordObjects(t, filepath.Join(*record, file), objects)
+}
+
+// upgradedCluster has the objects of a release, and today's manager and control plane.
+type upgradedCluster struct {
+	modelCluster
+	controlPlane *program
+	recorded     []*unstructured.Unstructured
+}
+
+// upgradeCluster returns when today's programs have judged all models, routes and policies as the release did.
+func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedCluster {
+	t.Helper()
+	c := upgradedCluster{modelCluster: startCluster(t, "../.."), recorded: gangwaytesting.RecordedObjects(t, asIfJustRecorded(t, recorded))}
+	for _, o := range c.recorded {
+		// The messages are back when today's programs have judged the object.
+		stored := o.DeepCopy()
+		for _, condition := range visibleConditions(stored) {
+			condition["message"] = ""
+		}
+		c.Store(t, stored)
+		noError(t, c.HasWhole(t.Context(), o))
+	}
+	c.controlPlane = start(t, c.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
+	c.startManager(t, manager)
+	gangwaytesting.Eventually(t, "all objects have the conditions of the release", func(ctx context.Context) error {
+		return errors.Join(renewLeases(ctx, c.APIServer), c.hasRecordedConditions(ctx))
+	})
+	return c
+}
+
+// visibleConditions returns the conditions that users read on a model, route or policy, and no copy of them.
+func visibleConditions(o *unstructured.Unstructured) (conditions []map[string]any) {
+	switch o.GetKind() {
+	case "ModelServing":
+		for _, condition := range o.Object["status"].(map[string]any)["conditions"].([]any) {
+			conditions = append(conditions, condition.(map[string]any))
+		}
+	case "HTTPRoute", "TokenPolicy":
+		conditions = conditionsOf(o)
+	}
+	isStorage := func(condition map[string]any) bool { return strings.HasPrefix(condition["message"].(string), "{") }
+	return slices.DeleteFunc(conditions, isStorage)
+}
+
+// hasRecordedConditions also compares the times, which show that no status has changed in between.
+func (c upgradedCluster) hasRecordedConditions(ctx context.Context) (err error) {
+	summary := func(o *unstructured.Unstructured) (lines []string) {
+		for _, condition := range visibleConditions(o) {
+			lines = append(lines, fmt.Sprintf("%s=%s (%s) since %s, with message: %t",
+				condition["type"], condition["status"], condition["reason"], condition["lastTransitionTime"], condition["message"] != ""))
+		}
+		return lines
+	}
+	for _, recorded := range c.recorded {
+		wanted, current := summary(recorded), recorded.DeepCopy()
+		if len(wanted) == 0 {
+			continue
+		}
+		err = errors.Join(err, c.Client.Get(ctx, client.ObjectKeyFromObject(current), current))
+		for _, want := range wanted {
+			if have := summary(current); !slices.Contains(have, want) {
+				err = errors.Join(err, fmt.Errorf("%s %s lacks %q: %q", current.GetKind(), current.GetName(), want, have))
+			}
+		}
+	}
+	return err
+}
+
+// expectRecordedPods checks that no Pod was created, deleted or changed.
+func (c upgradedCluster) expectRecordedPods(t *testing.T) {
+	t.Helper()
+	want, got := map[string][]any{}, map[string][]any{}
+	summary := func(pod client.Object) []any {
+		return []any{pod.GetUID(), pod.GetLabels(), pod.GetDeletionTimestamp() != nil}
+	}
+	for _, o := range c.recorded {
+		if o.GetKind() == "Pod" {
+			want[o.GetName()] = summary(o)
+			noError(t, c.HasWhole(t.Context(), o))
+		}
+	}
+	var pods corev1.PodList
+	noError(t, c.Client.List(t.Context(), &pods))
+	for i := range pods.Items {
+		got[pods.Items[i].Name] = summary(&pods.Items[i])
+	}
+	noError(t, gangwaytesting.Equal(want, got))
+}
+
+// renewLeases stands for the replicas of the release that still have the data planes. A new leader doubts an older Lease.
+func renewLeases(ctx context.Context, api *gangwaytesting.APIServer) error {
+	var leases coordinationv1.LeaseList
+	err := api.Client.List(ctx, &leases, client.HasLabels{gatewayv1.GatewayNameLabelKey})
+	for i := range leases.Items {
+		leases.Items[i].Spec.RenewTime = new(metav1.NowMicro())
+		err = errors.Join(err, api.Client.Update(ctx, &leases.Items[i]))
+	}
+	return err
+}
+
+const wholeSeconds = "2006-01-02T15:04:05"
+
+var (
+	anyTime     = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
+	renewalTime = regexp.MustCompile(`renewTime: "(` + anyTime.String() + `)`)
+)
+
+// asIfJustRecorded moves all times of a record, so that its data plane has just reported and no deadline has passed.
+func asIfJustRecorded(t *testing.T, recorded []byte) []byte {
+	t.Helper()
+	parse := func(text []byte) time.Time {
+		at, err := time.Parse(wholeSeconds, string(text))
+		noError(t, err)
+		return at
+	}
+	age := time.Since(parse(renewalTime.FindSubmatch(recorded)[1]))
+	return anyTime.ReplaceAllFunc(recorded, func(text []byte) []byte { return parse(text).Add(age).AppendFormat(nil, wholeSeconds) })
+}

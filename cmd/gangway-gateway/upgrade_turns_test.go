@@ -1,0 +1,135 @@
+package main
+
+// This file is about models that take turns on GPUs. Each node has one GPU, and the record has a model in each phase of a turn:
+//
+//	line      busy keeps the GPU. Requests came for early and then for delayed, and none for unneeded.
+//	handover  gave-way sleeps and its Pod terminates, so next gets the GPU.
+//	question  asked is to give way to asking, which a slow data plane has not confirmed yet.
+//	free      woken waits for the scheduler.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"testing"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+const (
+	turnsFile     = "turns.yaml"
+	slowDataPlane = "slow-data-plane"
+)
+
+// The data planes are still those of the release, so only their recorded Leases tell of the requests that wait.
+func TestUpgradeContinuesTurns(t *testing.T) {
+	const asleep = workloadv1alpha1.ConditionAsleep
+	manager := buildProgram(t, "gangway")
+
+	gangwaytesting.ForEachRelease(t, turnsFile, func(t *testing.T, recorded []byte) {
+		c := upgradeCluster(t, manager, recorded)
+		c.expectRecordedPods(t)
+		c.runPod(t, "woken", modelAddress)
+
+		c.endPod(t, "gave-way")
+		c.runPod(t, "next", modelAddress)
+		c.awaitCondition(t, "gave-way", asleep, workloadv1alpha1.ReasonGaveWay)
+
+		noError(t, c.Client.Delete(t.Context(), &corev1.Pod{ObjectMeta: inDefault(slowDataPlane)}))
+		c.awaitCondition(t, "asked", asleep, workloadv1alpha1.ReasonGaveWay)
+		c.endPod(t, "asked")
+		c.runPod(t, "asking", modelAddress)
+
+		// A second GPU goes to the model that has waited longest.
+		c.storeNode(t, "line", "2")
+		c.runPod(t, "early", modelAddress)
+		c.awaitCondition(t, "delayed", asleep, workloadv1alpha1.ReasonWaitingForTurn)
+		c.awaitCondition(t, "unneeded", asleep, workloadv1alpha1.ReasonIdle)
+	})
+}
+
+func TestRecordTurns(t *testing.T) {
+	if *record == "" {
+		t.Skip("there is no --record")
+	}
+	c := startReleasedCluster(t)
+	yieldsAfter := func(seconds int) string {
+		return fmt.Sprintf("scaleToZero: {idleSeconds: 86400, holdSeconds: 3600, yieldSeconds: %d}", seconds)
+	}
+	c.addModel(t, "busy", "line", yieldsAfter(3600))
+	c.addModel(t, "gave-way", "handover", yieldsAfter(1))
+	c.addModel(t, "asked", "question", yieldsAfter(1))
+	for i, model := range []string{"busy", "gave-way", "asked"} {
+		c.runPod(t, model, serviceAddresses[i])
+	}
+	for model, node := range map[string]string{"early": "line", "delayed": "line", "unneeded": "line", "next": "handover", "asking": "question", "woken": "free"} {
+		c.addModel(t, model, node, yieldsAfter(1))
+		c.refusePod(t, model)
+		c.awaitCondition(t, model, workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
+	}
+
+	var clients sync.WaitGroup
+	t.Cleanup(clients.Wait)
+	request := func(model string, want turn.Phase) {
+		clients.Go(func() { _, _ = askModel(t.Context(), "", model, "Hello") }) // The request waits until the test ends.
+		c.awaitPhase(t, model, want)
+	}
+	request("early", turn.Waiting)
+	request("delayed", turn.Waiting)
+	request("woken", turn.Woken)
+	request("next", turn.Next)
+	c.awaitTermination(t, "gave-way")
+	c.awaitReport(t, "asked", demand.Spare)
+	c.addSlowDataPlane(t)
+	request("asking", turn.Waiting)
+	c.awaitReport(t, "asked", demand.Released)
+
+	for model, phase := range map[string]turn.Phase{"busy": turn.None, "unneeded": turn.Unneeded, "gave-way": turn.GaveWay, "asked": turn.Asked} {
+		c.awaitPhase(t, model, phase)
+	}
+	c.awaitCondition(t, "asking", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonWaitingForTurn)
+	c.recordObjects(t, turnsFile)
+}
+
+func (c releasedCluster) awaitPhase(t *testing.T, model string, want turn.Phase) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the turn of "+model, func(ctx context.Context) error {
+		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
+		err := c.Client.Get(ctx, client.ObjectKeyFromObject(route), route)
+		return errors.Join(err, gangwaytesting.Equal(want, turn.PhaseOf(route)))
+	})
+}
+
+func (c releasedCluster) awaitReport(t *testing.T, model string, want demand.Use) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the data plane reports the use of "+model, func(ctx context.Context) error {
+		lease := &coordinationv1.Lease{}
+		noError(t, c.Client.Get(ctx, recordedLease, lease))
+		report, _, err := nodes.Read(lease)
+		noError(t, err)
+		use, _ := demand.ParseUse(report.Demand[demand.UseKey(demand.Key(workloadv1alpha1.ModelServingKind, "default", model))])
+		return gangwaytesting.Equal(want, use)
+	})
+}
+
+// addSlowDataPlane copies the Pod and the Lease of the data plane. The report of the copy never changes.
+func (c releasedCluster) addSlowDataPlane(t *testing.T) {
+	t.Helper()
+	pod, lease := &corev1.Pod{}, &coordinationv1.Lease{}
+	noError(t, errors.Join(c.Client.Get(t.Context(), recordedLease, pod), c.Client.Get(t.Context(), recordedLease, lease)))
+	pod.Name, pod.UID = slowDataPlane, slowDataPlane
+	lease.Name, lease.UID, lease.Spec.HolderIdentity = slowDataPlane, "lease-of-"+slowDataPlane, new("other-replica")
+	lease.OwnerReferences[0].Name, lease.OwnerReferences[0].UID = pod.Name, pod.UID
+	c.Store(t, pod)
+	c.Store(t, lease)
+}
