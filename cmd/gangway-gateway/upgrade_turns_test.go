@@ -52,10 +52,27 @@ func TestUpgradeContinuesTurns(t *testing.T) {
 
 		// A second GPU goes to the model that has waited longest.
 		c.storeNode(t, "line", "2")
+		noError(t, gangwaytesting.Equal([]string{"early"}, c.firstToWake(t, "early", "delayed", "unneeded")))
 		c.runPod(t, "early", modelAddress)
 		c.awaitCondition(t, "delayed", asleep, workloadv1alpha1.ReasonWaitingForTurn)
 		c.awaitCondition(t, "unneeded", asleep, workloadv1alpha1.ReasonIdle)
 	})
+}
+
+// firstToWake waits until some of the models have a Pod, and returns these models.
+func (c modelCluster) firstToWake(t *testing.T, models ...string) (awake []string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "a model wakes", func(ctx context.Context) error {
+		for _, model := range models {
+			err := c.Client.Get(ctx, client.ObjectKeyFromObject(podOf(model)), &corev1.Pod{})
+			noError(t, client.IgnoreNotFound(err))
+			if err == nil {
+				awake = append(awake, model)
+			}
+		}
+		return gangwaytesting.Equal(true, len(awake) > 0)
+	})
+	return awake
 }
 
 func TestRecordTurns(t *testing.T) {
