@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 const kthenaPage = "docs/kthena.md"
@@ -168,7 +169,7 @@ func TestUnknownFieldsAreReported(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	assets, err := gangwaytesting.Assets()
+	assets, err := kubetest.Assets()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,12 +13,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{ValidateCRDs: true}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{ValidateCRDs: true}, &server)
 }
 
 // TestExistingManifestsAreAccepted creates existing manifests with strict field validation. The API

@@ -24,16 +24,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // server is the API server of all tests. The webhook configurations are cluster-scoped, so the tests run
 // one at a time, each in its own namespace.
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	// The retry after a minute must not hide a missing watch.
 	gangwaytesting.WaitLimit = 50 * time.Second
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 const (
@@ -71,7 +72,7 @@ func startWith(t *testing.T, opts Options) *replica {
 	host, port, _ := net.SplitHostPort(address)
 	number, _ := strconv.Atoi(port)
 	mgr, err := ctrl.NewManager(server.Config, ctrl.Options{
-		Scheme:                        gangwaytesting.Scheme(),
+		Scheme:                        kubetest.Scheme(),
 		Metrics:                       metricsserver.Options{BindAddress: "0"},
 		LeaderElection:                true,
 		LeaderElectionID:              "gangway",

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // installed are the options with which the manifests run Gangway.
@@ -43,7 +44,7 @@ func render(t *testing.T, dir string) manifests {
 	if err != nil {
 		t.Fatal(err)
 	}
-	assets, err := gangwaytesting.Assets()
+	assets, err := kubetest.Assets()
 	if err != nil {
 		t.Fatal(err)
 	}

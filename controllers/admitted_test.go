@@ -13,14 +13,15 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-func set(path, value string) gangwaytesting.Patch {
-	return gangwaytesting.Patch{Path: path, Value: value}
+func set(path, value string) kubetest.Patch {
+	return kubetest.Patch{Path: path, Value: value}
 }
 
 // harmless changes a field that Gangway sets in each kind.
-var harmless = map[string]gangwaytesting.Patch{
+var harmless = map[string]kubetest.Patch{
 	"httproutes":          set("/spec/rules/0/timeouts", `{"request": "600s"}`),
 	"services":            set("/spec/trafficDistribution", `"PreferClose"`),
 	"deployments":         set("/spec/template/spec/priorityClassName", `"policy"`),
@@ -107,7 +108,7 @@ func TestAPolicyThatDefeatsAnObjectIsReported(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		resource                 string
-		patch                    gangwaytesting.Patch
+		patch                    kubetest.Patch
 		condition, reason, field string
 	}{
 		{"httproutes", set("/spec/hostnames", `["other.example.com"]`), "RouteReady", "Overwritten", "spec.hostnames"},
@@ -120,7 +121,7 @@ func TestAPolicyThatDefeatsAnObjectIsReported(t *testing.T) {
 		t.Run(c.resource, func(t *testing.T) {
 			t.Parallel()
 			r := newRouteEnv(t)
-			shared.Mutate(t, r.team, map[string]gangwaytesting.Patch{c.resource: c.patch})
+			shared.Mutate(t, r.team, map[string]kubetest.Patch{c.resource: c.patch})
 			var owner client.Object = r.servingModel()
 			if c.resource == "deployments" {
 				r.createBoundPVC()
@@ -146,7 +147,7 @@ func TestServiceMonitorUnderAPolicy(t *testing.T) {
 	}{{"interval", "ServiceMonitorReady", metav1.ConditionTrue}, {"port", "Overwritten", metav1.ConditionFalse}} {
 		r := newRouteEnvOn(t, server)
 		r.start()
-		server.Mutate(t, r.team, map[string]gangwaytesting.Patch{"servicemonitors": set("/spec/endpoints/0/"+c.field, `"2m"`)})
+		server.Mutate(t, r.team, map[string]kubetest.Patch{"servicemonitors": set("/spec/endpoints/0/"+c.field, `"2m"`)})
 		v := vllmService("qwen", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.Monitoring = &aiinfrav1alpha1.Monitoring{Enabled: true} })
 		r.create(v)
 		r.waitForObserved(v)

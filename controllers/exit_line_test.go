@@ -17,6 +17,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -37,8 +38,8 @@ func exitWithLog(pod *corev1.Pod) {
 		Name: pod.Spec.Containers[0].Name, RestartCount: 1, LastTerminationState: corev1.ContainerState{Terminated: exit},
 		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: now}},
 	}}
-	gangwaytesting.SetPodCondition(pod, corev1.ContainersReady, false, now.Time)
-	gangwaytesting.SetPodCondition(pod, corev1.PodReady, false, now.Time)
+	kubetest.SetPodCondition(pod, corev1.ContainersReady, false, now.Time)
+	kubetest.SetPodCondition(pod, corev1.PodReady, false, now.Time)
 }
 
 func TestErrorLineOutlastsThePod(t *testing.T) {
@@ -83,7 +84,7 @@ func TestErrorLineOfASurge(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
-		ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image = gangwaytesting.ImageSlow
+		ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image = kubetest.ImageSlow
 	})
 	const added = "ms-1-prefill-0-0"
 	gangwaytesting.Eventually(env, "the added Pod starts", func(context.Context) error {

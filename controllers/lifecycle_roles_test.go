@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // Adding or removing a role changes the template. With RoleRollingUpdate the other roles keep their Pods.
@@ -106,7 +107,7 @@ func TestRoleRolloutKeepsLimitsOfEachRole(t *testing.T) {
 	before := env.pods(ms)
 
 	// New Pods never become Ready, so the rollout of each role stops at its limit.
-	env.change(ms, setImage(gangwaytesting.ImageSlow))
+	env.change(ms, setImage(kubetest.ImageSlow))
 	want := map[string]bool{}
 	for _, group := range []string{"ms-0", "ms-1"} {
 		for _, pod := range []string{"prefill-2-0", "decode-2-0", "decode-3-0"} {
@@ -116,7 +117,7 @@ func TestRoleRolloutKeepsLimitsOfEachRole(t *testing.T) {
 	replaced := func() map[string]bool {
 		out := map[string]bool{}
 		for name, image := range env.images(ms) {
-			if image == gangwaytesting.ImageSlow {
+			if image == kubetest.ImageSlow {
 				out[name] = true
 			}
 		}
@@ -190,7 +191,7 @@ func TestStalledRolloutIsReportedOnce(t *testing.T) {
 	ms := single(2).ProgressDeadlineSeconds(600).Obj()
 	env.create(ms)
 	env.waitForAvailable(ms, 2)
-	env.change(ms, setImage(gangwaytesting.ImageBroken))
+	env.change(ms, setImage(kubetest.ImageBroken))
 	env.waitForCondition(ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonImagePullFailed)
 	env.advance(5*time.Minute, ms)
 	env.waitForCondition(ms, workloadv1alpha1.ConditionUpdateInProgress, metav1.ConditionTrue, workloadv1alpha1.ReasonRollingUpdate)

@@ -26,12 +26,13 @@ import (
 
 	"github.com/gangway-serving/gangway/controllers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // managerEnv runs a manager for the namespaces of one test.
 type managerEnv struct {
 	testing.TB
-	server     *gangwaytesting.APIServer
+	server     *kubetest.APIServer
 	client     client.Client
 	namespaces []string
 	clock      *testClock
@@ -47,7 +48,7 @@ type managerEnv struct {
 	stop func()
 }
 
-func newManagerEnv(t testing.TB, server *gangwaytesting.APIServer, namespaces ...string) managerEnv {
+func newManagerEnv(t testing.TB, server *kubetest.APIServer, namespaces ...string) managerEnv {
 	return managerEnv{TB: t, server: server, client: server.Client, namespaces: namespaces, clock: &testClock{}, net: &network{}}
 }
 

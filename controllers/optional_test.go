@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // This test needs its own API server, because CRDs are cluster-scoped.
@@ -26,7 +27,7 @@ func TestOptionalAPIsInstalledLater(t *testing.T) {
 	t.Run("Gateway API", func(t *testing.T) { testGatewayAPIInstalledLater(t, server) })
 }
 
-func testVolcanoInstalledLater(t *testing.T, server *gangwaytesting.APIServer) {
+func testVolcanoInstalledLater(t *testing.T, server *kubetest.APIServer) {
 	env := newTestEnvOn(t, server)
 	installAdapters := env.withoutRoleScalingAdapters()
 	env.start()
@@ -37,7 +38,7 @@ func testVolcanoInstalledLater(t *testing.T, server *gangwaytesting.APIServer) {
 	env.expectNoWrites(ms)
 	before := env.pods(ms)
 
-	server.InstallCRDs(t, gangwaytesting.Volcano)
+	server.InstallCRDs(t, kubetest.Volcano)
 	podGroup := func(name string) *schedulingv1beta1.PodGroup {
 		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
 		gangwaytesting.Eventually(env, "PodGroup "+name, func(context.Context) error {
@@ -126,9 +127,9 @@ func testVolcanoInstalledLater(t *testing.T, server *gangwaytesting.APIServer) {
 	env.waitForAvailable(ms, 2)
 }
 
-func testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t *testing.T, server *gangwaytesting.APIServer) {
+func testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t *testing.T, server *kubetest.APIServer) {
 	env := newTestEnvOn(t, server)
-	server.InstallCRDs(t, gangwaytesting.Volcano)
+	server.InstallCRDs(t, kubetest.Volcano)
 	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: string(controllers.PodGroups)}}
 	removeField := `[{"op": "remove",
   "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/subGroupPolicy/items/properties/matchLabelKeys"}]`
@@ -147,7 +148,7 @@ func testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t *testing.T, server *gangw
 	env.waitForAvailable(ms, 1)
 	env.expectNoWrites(ms)
 
-	server.InstallCRDs(t, gangwaytesting.Volcano)
+	server.InstallCRDs(t, kubetest.Volcano)
 	gangwaytesting.Eventually(env, "the PodGroup has the field", func(context.Context) error {
 		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0"}}
 		env.get(pg)

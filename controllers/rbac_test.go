@@ -24,6 +24,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // installedRole reads the ClusterRole that is installed with the manager.
@@ -56,7 +57,7 @@ var addingUser sync.Mutex
 
 // installedPermissions returns a client configuration that has only the permissions of the installed
 // ClusterRole. The test fails when the API server rejects a request of net for missing permissions.
-func installedPermissions(t testing.TB, server *gangwaytesting.APIServer, net *network) *rest.Config {
+func installedPermissions(t testing.TB, server *kubetest.APIServer, net *network) *rest.Config {
 	t.Helper()
 	const group = "installed-permissions"
 	role := installedRole(t)

@@ -13,6 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // expectSamePods fails the test when a Pod was added, deleted or replaced.
@@ -124,7 +125,7 @@ func TestFailingInitContainerRecreatesNoPods(t *testing.T) {
 	t.Parallel()
 	env := newTestEnv(t)
 	failing := func(tpl *workloadv1alpha1.PodTemplateSpec) {
-		tpl.Spec.InitContainers = []corev1.Container{{Name: "fetch", Image: gangwaytesting.ImageFailing}}
+		tpl.Spec.InitContainers = []corev1.Container{{Name: "fetch", Image: kubetest.ImageFailing}}
 	}
 	ms := gangwaytesting.MakeModelServing("ms").Role(gangwaytesting.MakeRole("main").Workers(1).Entry(failing).Obj()).Obj()
 	env.create(ms)
@@ -148,7 +149,7 @@ func TestSlowImagePullRecreatesNoPods(t *testing.T) {
 	t.Parallel()
 	env := newTestEnv(t)
 	ms := single(2).Obj()
-	setImage(gangwaytesting.ImageSlow)(ms)
+	setImage(kubetest.ImageSlow)(ms)
 	env.create(ms)
 	env.waitForCondition(ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonPodsNotReady)
 	before := env.pods(ms)

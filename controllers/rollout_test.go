@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -125,14 +126,14 @@ func TestGoodImageReplacesBrokenGroupsFirst(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 4)
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
-		setImage(gangwaytesting.ImageBroken)(ms)
+		setImage(kubetest.ImageBroken)(ms)
 		v := ms.Spec.RolloutStrategy.RollingUpdateConfiguration.MaxUnavailable
 		v.IntVal = 3
 	})
 	gangwaytesting.Eventually(env, "three broken groups", func(context.Context) error {
 		broken := 0
 		for _, image := range env.images(ms) {
-			if image == gangwaytesting.ImageBroken {
+			if image == kubetest.ImageBroken {
 				broken++
 			}
 		}
@@ -359,11 +360,11 @@ func TestDeletedGroupsCountAsUnavailable(t *testing.T) {
 	env.waitForAvailable(ms, 4)
 	watched := env.observe(ms, 1)
 	// New groups never become available, so the rollout must stop at two.
-	env.change(ms, setImage(gangwaytesting.ImageSlow))
+	env.change(ms, setImage(kubetest.ImageSlow))
 	gangwaytesting.Eventually(env, "two new groups", func(context.Context) error {
 		slow := 0
 		for _, image := range env.images(ms) {
-			if image == gangwaytesting.ImageSlow {
+			if image == kubetest.ImageSlow {
 				slow++
 			}
 		}

@@ -20,6 +20,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 var background = context.Background()
@@ -41,7 +42,7 @@ func newRouteEnv(t testing.TB) *routeEnv {
 	return r
 }
 
-func newRouteEnvOn(t testing.TB, server *gangwaytesting.APIServer) *routeEnv {
+func newRouteEnvOn(t testing.TB, server *kubetest.APIServer) *routeEnv {
 	t.Helper()
 	team, infra := server.Namespace(t, nil), server.Namespace(t, nil)
 	r := &routeEnv{managerEnv: newManagerEnv(t, server, team, infra), team: team, infra: infra}
@@ -251,10 +252,10 @@ func (r *routeEnv) setDeploymentReady(d *appsv1.Deployment) {
 }
 
 // startMinimalAPIServer starts an API server without optional CRDs.
-func startMinimalAPIServer(t *testing.T) *gangwaytesting.APIServer {
+func startMinimalAPIServer(t *testing.T) *kubetest.APIServer {
 	t.Helper()
-	server, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
-		Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI, gangwaytesting.Volcano},
+	server, err := kubetest.StartAPIServer(kubetest.APIServerOptions{
+		Without: []kubetest.Optional{kubetest.GatewayAPI, kubetest.Volcano},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -268,8 +269,8 @@ func startMinimalAPIServer(t *testing.T) *gangwaytesting.APIServer {
 }
 
 // installCRDs installs the CRDs of the Gateway API and of ServiceMonitors.
-func installCRDs(t *testing.T, server *gangwaytesting.APIServer) {
+func installCRDs(t *testing.T, server *kubetest.APIServer) {
 	t.Helper()
-	server.InstallCRDs(t, gangwaytesting.GatewayAPI)
+	server.InstallCRDs(t, kubetest.GatewayAPI)
 	server.InstallCRDFiles(t, "testdata/servicemonitors.yaml")
 }

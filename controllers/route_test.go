@@ -14,6 +14,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // soon ends a wait before the minute after which a missing Gateway is read again. That retry must not hide
@@ -364,7 +365,7 @@ func TestStaleObservedGeneration(t *testing.T) {
 	r.accept(v)
 }
 
-func testGatewayAPIInstalledLater(t *testing.T, server *gangwaytesting.APIServer) {
+func testGatewayAPIInstalledLater(t *testing.T, server *kubetest.APIServer) {
 	r := newRouteEnvOn(t, server)
 	r.start()
 	v := vllmService("qwen", r.routedTo("llm", "qwen.example.com"), func(v *aiinfrav1alpha1.VLLMService) {

@@ -24,10 +24,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var shared *gangwaytesting.APIServer
+var shared *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	logger := logr.Discard()
@@ -39,14 +40,14 @@ func TestMain(m *testing.M) {
 	if err := flag.Set("test.parallel", "8"); err != nil {
 		panic(err)
 	}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &shared)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &shared)
 }
 
 // testEnv is a namespace with its own manager and a simulated kubelet.
 type testEnv struct {
 	managerEnv
 	ns      string
-	kubelet *gangwaytesting.Kubelet
+	kubelet *kubetest.Kubelet
 }
 
 // newTestEnv returns a testEnv on the shared API server and starts its manager.
@@ -57,7 +58,7 @@ func newTestEnv(t testing.TB) *testEnv {
 }
 
 // newTestEnvOn returns a testEnv without starting its manager.
-func newTestEnvOn(t testing.TB, server *gangwaytesting.APIServer) *testEnv {
+func newTestEnvOn(t testing.TB, server *kubetest.APIServer) *testEnv {
 	t.Helper()
 	ns := server.Namespace(t, nil)
 	env := &testEnv{managerEnv: newManagerEnv(t, server, ns), ns: ns}
@@ -67,7 +68,7 @@ func newTestEnvOn(t testing.TB, server *gangwaytesting.APIServer) *testEnv {
 
 func (env *testEnv) startKubelet() {
 	env.Helper()
-	env.kubelet = gangwaytesting.StartKubelet(env, env.server, env.ns, env.clock.time)
+	env.kubelet = kubetest.StartKubelet(env, env.server, env.ns, env.clock.time)
 	env.Cleanup(func() {
 		if env.Failed() {
 			env.Log(env.describe())

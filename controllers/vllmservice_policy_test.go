@@ -14,13 +14,14 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // addPriorityClassPolicy creates an admission policy that sets the PriorityClass of all Deployments of the
 // team.
 func (r *routeEnv) addPriorityClassPolicy(class string) {
 	r.Helper()
-	gangwaytesting.NeedsKubernetes(r, shared.Config, "1.37")
+	kubetest.NeedsKubernetes(r, shared.Config, "1.37")
 	match := &admissionregistrationv1.MatchResources{
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: r.team}},
 		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{

@@ -14,6 +14,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -74,7 +75,7 @@ func TestAdmissionPolicyChangesServiceLabels(t *testing.T) {
 // is written in the namespace, and waits until the policy takes effect.
 func setLabelByPolicy(t *testing.T, namespace, resource, key, value string) (remove func()) {
 	t.Helper()
-	gangwaytesting.NeedsKubernetes(t, restConfig, "1.37")
+	kubetest.NeedsKubernetes(t, restConfig, "1.37")
 	policy := &admissionregistrationv1.MutatingAdmissionPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace},
 		Spec: admissionregistrationv1.MutatingAdmissionPolicySpec{

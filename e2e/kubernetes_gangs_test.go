@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // kubernetesGang returns a model whose replicas have two Pods, with a node of its own on which room Pods fit.
@@ -88,7 +89,7 @@ func TestGangsOfKubernetes(t *testing.T) {
 	mustContain(t, patch(`{"spec": {"replicas": 2}}`), "Warning: spec.template.gangPolicy", "GenericWorkload")
 
 	t.Run("with the API", func(t *testing.T) {
-		gangwaytesting.NeedsKubernetes(t, restConfig, "1.37")
+		kubetest.NeedsKubernetes(t, restConfig, "1.37")
 		before := uids(mustPods(t, early, nil))
 		servePodGroups(t)
 		waitCondition(t, early, gangReady, metav1.ConditionTrue, workloadv1alpha1.ReasonGangScheduled)

@@ -27,6 +27,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 var record = flag.String("record", "", "write the objects of the upgrade tests to a `directory`, see hack/record-release.sh")
@@ -194,7 +195,7 @@ func finishDrainWithSurge(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 
 func recordNamespace(t *testing.T, ns, file string) {
 	t.Helper()
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, file), listObjects(t, ns,
+	kubetest.RecordObjects(t, filepath.Join(*record, file), listObjects(t, ns,
 		&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}, &appsv1.ControllerRevisionList{},
 		&schedulingv1beta1.PodGroupList{}, &corev1.ServiceList{}, &appsv1.DeploymentList{}, &appsv1.ReplicaSetList{},
 		&corev1.PodList{}, &gatewayv1.GatewayList{}, &gatewayv1.HTTPRouteList{}, &corev1.PersistentVolumeClaimList{},

@@ -17,6 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 )
 
@@ -59,7 +60,7 @@ func stopAfterExit(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
 		ExitCode: 1, Reason: "Error", Message: "ValueError: the model does not fit\n", FinishedAt: metav1.Now(),
 	}}
-	gangwaytesting.SetPodCondition(pod, corev1.PodReady, false, time.Now())
+	kubetest.SetPodCondition(pod, corev1.PodReady, false, time.Now())
 	if err := k8s.Status().Patch(t.Context(), pod, client.MergeFrom(before)); err != nil {
 		t.Fatal(err)
 	}

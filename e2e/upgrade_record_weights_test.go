@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 const (
@@ -124,7 +125,7 @@ func finishDownload(t *testing.T, model client.Object, commit string) {
 	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
 		Reason: "Completed", Message: fmt.Sprintf(`{"commit": %q, "bytes": 9, "total": 9, "complete": true}`, commit), FinishedAt: metav1.Now(),
 	}}
-	gangwaytesting.SetPodCondition(pod, corev1.PodReady, false, time.Now())
+	kubetest.SetPodCondition(pod, corev1.PodReady, false, time.Now())
 	if err := k8s.Status().Patch(t.Context(), pod, client.MergeFrom(before)); err != nil {
 		t.Fatal(err)
 	}

@@ -22,6 +22,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -92,7 +93,7 @@ func (m *runningModel) replace(id children.PodID, node string) *corev1.Pod {
 	m.remove(pod.Name)
 	m.must(m.cluster.Client.Create(m.t.Context(), pod))
 	pod.Status.Phase = corev1.PodRunning
-	gangwaytesting.SetPodCondition(pod, corev1.PodReady, true, time.Now())
+	kubetest.SetPodCondition(pod, corev1.PodReady, true, time.Now())
 	m.must(m.cluster.Client.Status().Update(m.t.Context(), pod))
 	return pod
 }

@@ -20,6 +20,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
@@ -335,7 +336,7 @@ func TestRequireGateway(t *testing.T) {
 // TestOptionalAPIs checks that objects are accepted with a warning if the Gateway API and Volcano are not installed,
 // and that the warnings end without a restart after the installation.
 func TestOptionalAPIs(t *testing.T) {
-	cluster, err := startCluster(gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.Volcano, gangwaytesting.GatewayAPI}}, webhooks.Options{})
+	cluster, err := startCluster(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.Volcano, kubetest.GatewayAPI}}, webhooks.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -356,8 +357,8 @@ func TestOptionalAPIs(t *testing.T) {
 		return errors.Join(c.Create(ctx, ms.DeepCopy(), client.DryRunAll), gangwaytesting.Equal(want, warnings.take()))
 	})
 
-	cluster.InstallCRDs(t, gangwaytesting.Volcano)
-	cluster.InstallCRDs(t, gangwaytesting.GatewayAPI)
+	cluster.InstallCRDs(t, kubetest.Volcano)
+	cluster.InstallCRDs(t, kubetest.GatewayAPI)
 	createGateway(t, cluster, ns, nil)
 	gangwaytesting.Eventually(t, "the new APIs are noticed", func(context.Context) error {
 		if err := c.Create(t.Context(), ms.DeepCopy(), client.DryRunAll); err != nil {

@@ -20,7 +20,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // unreachable returns the handlers of a manager that cannot reach the API server.
@@ -32,7 +32,7 @@ var unreachable = sync.OnceValues(func() (map[string]http.Handler, error) {
 	mapper.Add(workloadv1alpha1.GroupVersion.WithKind("ModelServing"), meta.RESTScopeNamespace)
 	mapper.Add(aiinfrav1alpha1.GroupVersion.WithKind("VLLMService"), meta.RESTScopeNamespace)
 	mgr, err := ctrl.NewManager(&rest.Config{Host: "https://127.0.0.1:1", QPS: -1}, ctrl.Options{
-		Scheme:                 gangwaytesting.Scheme(),
+		Scheme:                 kubetest.Scheme(),
 		Metrics:                server.Options{BindAddress: "0"},
 		HealthProbeBindAddress: "0",
 		MapperProvider:         func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mapper, nil },

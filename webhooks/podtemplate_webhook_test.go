@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // TestPodTemplateIsValidated creates a ModelServing with each Pod template and compares the invalid fields.
@@ -19,7 +19,7 @@ func TestPodTemplateIsValidated(t *testing.T) {
 	for _, tc := range append(acceptedPodTemplates(), rejectedPodTemplates()...) {
 		t.Run(tc.name, func(t *testing.T) {
 			if newFields.MatchString(tc.container + tc.spec) {
-				gangwaytesting.NeedsKubernetes(t, cluster.Config, "1.37")
+				kubetest.NeedsKubernetes(t, cluster.Config, "1.37")
 			}
 			ms := in(ns, valid("sample"))
 			ms.Spec.Template.Roles = ms.Spec.Template.Roles[:1]

@@ -27,13 +27,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
 // testCluster is an API server with the webhook configurations of config/webhook, and a manager that serves
 // the webhooks.
 type testCluster struct {
-	*gangwaytesting.APIServer
+	*kubetest.APIServer
 	opts webhooks.Options
 	// watched limits the manager's cache to these namespaces; nil means all.
 	watched map[string]cache.Config
@@ -71,7 +72,7 @@ func TestMain(m *testing.M) {
 func sharedCluster(t testing.TB) *testCluster {
 	t.Helper()
 	shared.Do(func() {
-		shared.cluster, shared.err = startCluster(gangwaytesting.APIServerOptions{}, webhooks.Options{})
+		shared.cluster, shared.err = startCluster(kubetest.APIServerOptions{}, webhooks.Options{})
 	})
 	if shared.err != nil {
 		t.Fatal(shared.err)
@@ -79,9 +80,9 @@ func sharedCluster(t testing.TB) *testCluster {
 	return shared.cluster
 }
 
-func startCluster(opts gangwaytesting.APIServerOptions, hooks webhooks.Options) (*testCluster, error) {
+func startCluster(opts kubetest.APIServerOptions, hooks webhooks.Options) (*testCluster, error) {
 	opts.Webhooks = envtest.WebhookInstallOptions{Paths: []string{"../config/webhook/manifests.yaml"}}
-	api, err := gangwaytesting.StartAPIServer(opts)
+	api, err := kubetest.StartAPIServer(opts)
 	if err != nil {
 		return nil, err
 	}

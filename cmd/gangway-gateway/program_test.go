@@ -29,13 +29,14 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
 // server is the API server of the tests.
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 const timeout = 30 * time.Second
 
@@ -44,7 +45,7 @@ func TestMain(m *testing.M) {
 		main()
 		return
 	}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 func write(t testing.TB, content []byte) (file string) {

@@ -23,6 +23,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
@@ -106,7 +107,7 @@ func (c recordedClients) check(t *testing.T, reader usageReader) {
 }
 
 // issuerIs compares the reason of the policy's condition ResolvedRefs.
-func issuerIs(ctx context.Context, api *gangwaytesting.APIServer, reason string) error {
+func issuerIs(ctx context.Context, api *kubetest.APIServer, reason string) error {
 	policy := &gangwayv1alpha1.TokenPolicy{}
 	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "clients"}, policy); err != nil {
 		return err
@@ -124,7 +125,7 @@ func TestRecordClients(t *testing.T) {
 	if *record == "" {
 		t.Skip("there is no --record")
 	}
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Issuer: recordedIssuer})
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Issuer: recordedIssuer})
 	noError(t, err)
 	t.Cleanup(func() { noError(t, api.Stop()) })
 	pod := entryPod("priced", 0, "server", serviceAddresses[0])
@@ -154,11 +155,11 @@ func TestRecordClients(t *testing.T) {
 	for _, o := range objects {
 		noError(t, api.Client.Get(t.Context(), client.ObjectKeyFromObject(o), o))
 	}
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, clientsObjectsFile), objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, clientsObjectsFile), objects)
 }
 
 // issueKeys leaves a key in each state that the commands of a release can give it.
-func issueKeys(t *testing.T, api *gangwaytesting.APIServer) []credential {
+func issueKeys(t *testing.T, api *kubetest.APIServer) []credential {
 	t.Helper()
 	flags := []string{"--namespace=default", "--kubeconfig=" + write(t, api.Environment.KubeConfig), "--cache-dir=" + t.TempDir()}
 	key := func(args ...string) string {
@@ -179,7 +180,7 @@ func issueKeys(t *testing.T, api *gangwaytesting.APIServer) []credential {
 	return keys
 }
 
-func issueTokens(t *testing.T, api *gangwaytesting.APIServer) []credential {
+func issueTokens(t *testing.T, api *kubetest.APIServer) []credential {
 	t.Helper()
 	tokenOf := func(name string) string {
 		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}

@@ -30,16 +30,17 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
 // modelCluster is an API server whose models are in the namespace default. The test does the work of the scheduler and the nodes.
-type modelCluster struct{ *gangwaytesting.APIServer }
+type modelCluster struct{ *kubetest.APIServer }
 
 // startCluster installs the webhooks of the source of a version.
 func startCluster(t *testing.T, source string) modelCluster {
 	t.Helper()
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{filepath.Join(source, "config/webhook/manifests.yaml")}},
 	})
 	noError(t, err)
@@ -110,7 +111,7 @@ func (c releasedCluster) recordObjects(t *testing.T, file string) {
 	add(&discoveryv1.EndpointSliceList{}, notOfAPIServer)
 	add(&corev1.SecretList{}, client.MatchingFields{"metadata.name": "api-keys"})
 	add(&coordinationv1.LeaseList{}, client.HasLabels{gatewayv1.GatewayNameLabelKey})
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, file), objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, file), objects)
 }
 
 // upgradedCluster has the objects of a release, and today's manager and control plane.
@@ -201,7 +202,7 @@ func (c upgradedCluster) expectRecordedPods(t *testing.T) {
 }
 
 // renewLeases stands for the replicas of the release that still have the data planes. A new leader doubts an older Lease.
-func renewLeases(ctx context.Context, api *gangwaytesting.APIServer) error {
+func renewLeases(ctx context.Context, api *kubetest.APIServer) error {
 	var leases coordinationv1.LeaseList
 	err := api.Client.List(ctx, &leases, client.HasLabels{gatewayv1.GatewayNameLabelKey})
 	for i := range leases.Items {

@@ -30,6 +30,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -62,9 +63,9 @@ type recordedSession struct {
 }
 
 // startUpgradeAPIServer starts one for a single test, because a control plane handles all Gateways.
-func startUpgradeAPIServer(t *testing.T) *gangwaytesting.APIServer {
+func startUpgradeAPIServer(t *testing.T) *kubetest.APIServer {
 	t.Helper()
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI}})
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}})
 	noError(t, err)
 	t.Cleanup(func() { noError(t, api.Stop()) })
 	// Only this channel has the sessions of rules.
@@ -167,7 +168,7 @@ func startDataPlane(t *testing.T, program string, store *redistest.Server, args 
 }
 
 // dataPlaneCertificate returns a directory with the certificate that the control plane issues.
-func dataPlaneCertificate(t *testing.T, api *gangwaytesting.APIServer) string {
+func dataPlaneCertificate(t *testing.T, api *kubetest.APIServer) string {
 	t.Helper()
 	dir, secret := t.TempDir(), &corev1.Secret{}
 	gangwaytesting.Eventually(t, "the data plane has its certificate", func(ctx context.Context) error {
@@ -206,13 +207,13 @@ func entryPod(model string, group int, role, address string) *corev1.Pod {
 }
 
 // wakeModel does the work of the manager and of a kubelet.
-func wakeModel(t *testing.T, api *gangwaytesting.APIServer) {
+func wakeModel(t *testing.T, api *kubetest.APIServer) {
 	t.Helper()
 	api.Store(t, modelPod())
 }
 
 // isIdle compares the condition by which the manager lets the model sleep.
-func isIdle(ctx context.Context, api *gangwaytesting.APIServer, want metav1.ConditionStatus) error {
+func isIdle(ctx context.Context, api *kubetest.APIServer, want metav1.ConditionStatus) error {
 	route := &gatewayv1.HTTPRoute{}
 	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "sleeping"}, route); err != nil {
 		return err

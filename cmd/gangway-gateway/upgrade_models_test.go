@@ -27,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -76,7 +77,7 @@ func TestUpgradeKeepsLoadQueuesPairsAndResponses(t *testing.T) {
 }
 
 // storeWithoutLoad stores objects without what the control plane has made of the Lease.
-func storeWithoutLoad(t *testing.T, api *gangwaytesting.APIServer, objects []*unstructured.Unstructured) {
+func storeWithoutLoad(t *testing.T, api *kubetest.APIServer, objects []*unstructured.Unstructured) {
 	t.Helper()
 	for _, o := range objects {
 		switch o.GetKind() {
@@ -95,7 +96,7 @@ func storeWithoutLoad(t *testing.T, api *gangwaytesting.APIServer, objects []*un
 }
 
 // reportsLoad checks what the autoscaler and the manager learn of the load of putUnderLoad.
-func reportsLoad(ctx context.Context, api *gangwaytesting.APIServer) error {
+func reportsLoad(ctx context.Context, api *kubetest.APIServer) error {
 	autoscaler, model := &gangwayv1alpha1.ModelAutoscaler{}, &workloadv1alpha1.ModelServing{}
 	queued, frozen := &gatewayv1.HTTPRoute{}, &gatewayv1.HTTPRoute{}
 	err := errors.Join(api.Client.Get(ctx, queuedModel, autoscaler), api.Client.Get(ctx, queuedModel, model),
@@ -113,7 +114,7 @@ func reportsLoad(ctx context.Context, api *gangwaytesting.APIServer) error {
 }
 
 // reportsWithoutMessages checks that the manager needs no message to learn of the hung Pod.
-func reportsWithoutMessages(ctx context.Context, api *gangwaytesting.APIServer) error {
+func reportsWithoutMessages(ctx context.Context, api *kubetest.APIServer) error {
 	route := &gatewayv1.HTTPRoute{}
 	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "frozen"}, route); err != nil {
 		return err
@@ -190,7 +191,7 @@ func drainedPod() *corev1.Pod {
 }
 
 // createModelPods does the work of the manager and of a kubelet.
-func createModelPods(t *testing.T, api *gangwaytesting.APIServer) []client.Object {
+func createModelPods(t *testing.T, api *kubetest.APIServer) []client.Object {
 	t.Helper()
 	prefill := entryPod("pair", 0, "prefill", serviceAddresses[0])
 	prefill.Labels[names.LabelServing] = prefilldecode.Serving
@@ -228,7 +229,7 @@ func storeResponses(t *testing.T) []recordedResponse {
 }
 
 // putUnderLoad fills the servers and the queue of a model, and then drains one of its Pods.
-func putUnderLoad(t *testing.T, api *gangwaytesting.APIServer) {
+func putUnderLoad(t *testing.T, api *kubetest.APIServer) {
 	t.Helper()
 	// The refusal of one more shows that all others have their place.
 	noError(t, gangwaytesting.Equal(http.StatusTooManyRequests, (<-holdRequests(t, heldRequests+1)).status))

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
@@ -72,11 +73,11 @@ func TestRecordGateway(t *testing.T) {
 		}
 		return errors.Join(err, readErr, os.WriteFile(filepath.Join(*record, "data-plane.pb"), content, 0o644))
 	})
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, "gateway.yaml"), objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, "gateway.yaml"), objects)
 }
 
 // startReleasedGateway starts the control plane and a data plane of the release. It returns the file with the saved configuration.
-func startReleasedGateway(t *testing.T, api *gangwaytesting.APIServer, store *redistest.Server) string {
+func startReleasedGateway(t *testing.T, api *kubetest.APIServer, store *redistest.Server) string {
 	t.Helper()
 	xds, saved := gangwaytesting.FreeAddress(t), filepath.Join(t.TempDir(), "saved")
 	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
@@ -96,7 +97,7 @@ func writeRecord(t *testing.T, name string, content any) {
 }
 
 // createRecordedObjects creates the input. It returns these objects and the ones that the control plane will create.
-func createRecordedObjects(t *testing.T, api *gangwaytesting.APIServer) []client.Object {
+func createRecordedObjects(t *testing.T, api *kubetest.APIServer) []client.Object {
 	t.Helper()
 	owned := metav1.ObjectMeta{Namespace: recordedDataPlanes.Namespace, Name: recordedDataPlanes.Name}
 	objects := []client.Object{
@@ -107,7 +108,7 @@ func createRecordedObjects(t *testing.T, api *gangwaytesting.APIServer) []client
 	return append(objects, createInput(t, api, "testdata/recorded.yaml")...)
 }
 
-func createInput(t *testing.T, api *gangwaytesting.APIServer, file string) (objects []client.Object) {
+func createInput(t *testing.T, api *kubetest.APIServer, file string) (objects []client.Object) {
 	t.Helper()
 	input, err := os.ReadFile(file)
 	noError(t, err)

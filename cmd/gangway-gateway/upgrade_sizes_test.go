@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -63,7 +64,7 @@ func TestUpgradeKeepsMeasuredSizes(t *testing.T) {
 }
 
 // storeNextDataPlane stores a second Pod like that of the recorded data plane, and returns the name of its Lease.
-func storeNextDataPlane(t *testing.T, api *gangwaytesting.APIServer, objects []*unstructured.Unstructured) client.ObjectKey {
+func storeNextDataPlane(t *testing.T, api *kubetest.APIServer, objects []*unstructured.Unstructured) client.ObjectKey {
 	t.Helper()
 	next := client.ObjectKey{Namespace: recordedLease.Namespace, Name: "next"}
 	for _, o := range objects {
@@ -77,7 +78,7 @@ func storeNextDataPlane(t *testing.T, api *gangwaytesting.APIServer, objects []*
 	return next
 }
 
-func (s recordedSizes) areInStatus(ctx context.Context, api *gangwaytesting.APIServer) error {
+func (s recordedSizes) areInStatus(ctx context.Context, api *kubetest.APIServer) error {
 	autoscaler, policy := &gangwayv1alpha1.ModelAutoscaler{}, &gangwayv1alpha1.BackendLBPolicy{}
 	if err := errors.Join(api.Client.Get(ctx, sizedModel, autoscaler), api.Client.Get(ctx, sizedModel, policy)); err != nil {
 		return err
@@ -91,7 +92,7 @@ func (s recordedSizes) areInStatus(ctx context.Context, api *gangwaytesting.APIS
 	return fmt.Errorf("the status of the policy lacks %q: %v", want, policy.Status)
 }
 
-func (s recordedSizes) areInLease(ctx context.Context, api *gangwaytesting.APIServer, key client.ObjectKey) error {
+func (s recordedSizes) areInLease(ctx context.Context, api *kubetest.APIServer, key client.ObjectKey) error {
 	lease := &coordinationv1.Lease{}
 	if err := api.Client.Get(ctx, key, lease); err != nil {
 		return err
@@ -126,7 +127,7 @@ func sizedPod() *corev1.Pod {
 }
 
 // recordSizes waits until the release has measured the full server.
-func recordSizes(t *testing.T, api *gangwaytesting.APIServer) {
+func recordSizes(t *testing.T, api *kubetest.APIServer) {
 	t.Helper()
 	sizes := recordedSizes{Slots: sizedRunning, TargetRequests: sizedRunning * 3 / 4}
 	gangwaytesting.Eventually(t, "the size is measured", func(ctx context.Context) error {

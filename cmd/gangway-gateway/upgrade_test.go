@@ -18,6 +18,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // Objects of TestRecordGateway.
@@ -31,7 +32,7 @@ var (
 func TestUpgradeKeepsTheGateway(t *testing.T) {
 	gangwaytesting.ForEachRelease(t, "gateway.yaml", func(t *testing.T, recorded []byte) {
 		// The control plane would also handle the Gateways of other tests.
-		api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
+		api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -83,7 +84,7 @@ func TestUpgradeKeepsTheGateway(t *testing.T) {
 }
 
 // programmed returns the recorded Gateway, or an error if it is not Programmed.
-func programmed(ctx context.Context, api *gangwaytesting.APIServer) (*gatewayv1.Gateway, error) {
+func programmed(ctx context.Context, api *kubetest.APIServer) (*gatewayv1.Gateway, error) {
 	g := &gatewayv1.Gateway{}
 	err := api.Client.Get(ctx, recordedGateway, g)
 	if err == nil && !meta.IsStatusConditionTrue(g.Status.Conditions, string(gatewayv1.GatewayConditionProgrammed)) {
@@ -92,7 +93,7 @@ func programmed(ctx context.Context, api *gangwaytesting.APIServer) (*gatewayv1.
 	return g, err
 }
 
-func leaseIsHealthy(ctx context.Context, api *gangwaytesting.APIServer) error {
+func leaseIsHealthy(ctx context.Context, api *kubetest.APIServer) error {
 	lease := &coordinationv1.Lease{}
 	if err := api.Client.Get(ctx, recordedLease, lease); err != nil {
 		return err
@@ -104,7 +105,7 @@ func leaseIsHealthy(ctx context.Context, api *gangwaytesting.APIServer) error {
 	return err
 }
 
-func createListenerSecret(t *testing.T, api *gangwaytesting.APIServer) {
+func createListenerSecret(t *testing.T, api *kubetest.APIServer) {
 	t.Helper()
 	certificate, key, err := cert.GenerateSelfSignedCertKey("llm.example.com", nil, nil)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
@@ -89,7 +90,7 @@ func (r recordedTraffic) check(t *testing.T) {
 
 // storeWithoutMessages stores objects, and returns a check that their routes and policies have the recorded conditions.
 // The messages are back when the new control plane has judged them. Equal times show that no status has changed between.
-func storeWithoutMessages(t *testing.T, api *gangwaytesting.APIServer, objects []*unstructured.Unstructured) func(context.Context) error {
+func storeWithoutMessages(t *testing.T, api *kubetest.APIServer, objects []*unstructured.Unstructured) func(context.Context) error {
 	t.Helper()
 	var judged []*unstructured.Unstructured
 	for _, o := range objects {
@@ -135,7 +136,7 @@ func conditionsOf(o *unstructured.Unstructured) (conditions []map[string]any) {
 }
 
 // checkWaking sends a request to the sleeping model, which must wait for its server.
-func checkWaking(t *testing.T, api *gangwaytesting.APIServer) {
+func checkWaking(t *testing.T, api *kubetest.APIServer) {
 	t.Helper()
 	noError(t, isIdle(t.Context(), api, metav1.ConditionTrue))
 	answered := make(chan error, 1)

@@ -17,12 +17,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // One process runs while the Gateway API is installed and then upgraded, until the alpha versions are gone.
 func TestReleasesOfTheGatewayAPI(t *testing.T) {
 	t.Parallel()
-	s, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI}})
+	s, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}})
 	noError(t, err)
 	t.Cleanup(func() { noError(t, s.Stop()) })
 	p := start(t, s.Environment.KubeConfig, "default", "dataPlane: {image: gangway:test}\nleaderElection: {enabled: false}")

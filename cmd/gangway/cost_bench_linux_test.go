@@ -22,6 +22,7 @@ import (
 
 	"github.com/gangway-serving/gangway/config"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 var (
@@ -50,7 +51,7 @@ func BenchmarkCost(b *testing.B) {
 
 // startInstalled runs a manager as an installation does, but on local addresses. It returns the ID of the process when the
 // API server calls the Pod webhook in ns.
-func startInstalled(b *testing.B, api *gangwaytesting.APIServer, program, ns string) int {
+func startInstalled(b *testing.B, api *kubetest.APIServer, program, ns string) int {
 	address := gangwaytesting.FreeAddress(b)
 	must(b, api.Client.Create(b.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 	configurations, err := config.WebhookConfigurations(namespace)
@@ -81,12 +82,12 @@ func startInstalled(b *testing.B, api *gangwaytesting.APIServer, program, ns str
 }
 
 func measureCost(b *testing.B, groups int32, program string) map[string]float64 {
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{})
 	must(b, err)
 	b.Cleanup(func() { must(b, api.Stop()) })
 	ns := api.Namespace(b, nil)
 	pid := startInstalled(b, api, program, ns)
-	kubelet := gangwaytesting.StartKubelet(b, api, ns, time.Now)
+	kubelet := kubetest.StartKubelet(b, api, ns, time.Now)
 
 	ms := gangwaytesting.MakeModelServing("llm").Replicas(0).Role(gangwaytesting.MakeRole("main").Workers(1).Port(8000).Obj()).Obj()
 	ms.Namespace, ms.UID = ns, ""

@@ -7,17 +7,18 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/command"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // server is the API server of the tests that start a manager.
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	if gangwaytesting.IsProgram() {
 		main()
 		return
 	}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // outcome is the result of a command.

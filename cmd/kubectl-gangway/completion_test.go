@@ -9,12 +9,13 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // kubectl completes the arguments of the plugin with a link to it.
 func TestKubectlCompletesArguments(t *testing.T) {
 	ns := createSample(t)
-	assets, err := gangwaytesting.Assets()
+	assets, err := kubetest.Assets()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // BenchmarkGPUs runs the whole commands gpus and why. The API server is another process, so the CPU time is that of the command,
@@ -23,7 +24,7 @@ func BenchmarkGPUs(b *testing.B) {
 		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
 			small := server
 			var err error
-			server, err = gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
+			server, err = kubetest.StartAPIServer(kubetest.APIServerOptions{})
 			if err != nil {
 				b.Fatal(err)
 			}

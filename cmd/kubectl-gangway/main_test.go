@@ -12,16 +12,17 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	if gangwaytesting.IsProgram() {
 		main()
 		return
 	}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // outcome is the result of a command.

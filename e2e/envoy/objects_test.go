@@ -16,7 +16,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
 )
@@ -24,7 +24,7 @@ import (
 // testdata is that of the translation.
 const testdata = "../../gateway/translate/testdata/"
 
-var decoder = serializer.NewCodecFactory(gangwaytesting.Scheme(), serializer.EnableStrict).UniversalDeserializer()
+var decoder = serializer.NewCodecFactory(kubetest.Scheme(), serializer.EnableStrict).UniversalDeserializer()
 
 func readFile(t *testing.T, name string) string {
 	t.Helper()

@@ -15,14 +15,15 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	without := []gangwaytesting.Optional{gangwaytesting.Volcano, gangwaytesting.GatewayAPI}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{Without: without}, &server)
+	without := []kubetest.Optional{kubetest.Volcano, kubetest.GatewayAPI}
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{Without: without}, &server)
 }
 
 // openRequests is a demand.Source with the same load for all models.
@@ -47,7 +48,7 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 	must(server.Client.Status().Update(t.Context(), ms))
 
 	server.DeleteCRD(t, "modelautoscalers.gangway.dev")
-	options := ctrl.Options{Scheme: gangwaytesting.Scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)}}
+	options := ctrl.Options{Scheme: kubetest.Scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)}}
 	gangwaytesting.Eventually(t, "the kind is not served", func(ctx context.Context) error {
 		fresh, err := client.New(server.Config, client.Options{Scheme: options.Scheme})
 		must(err)

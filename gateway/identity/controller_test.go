@@ -25,19 +25,20 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/internal/pki"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // start runs a control plane until the test ends, and waits until it has a CA.
 func start(t *testing.T, namespace string) *Identity {
 	t.Helper()
 	mgr, err := ctrl.NewManager(server.Config, ctrl.Options{
-		Scheme:     gangwaytesting.Scheme(),
+		Scheme:     kubetest.Scheme(),
 		Metrics:    metricsserver.Options{BindAddress: "0"},
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})

@@ -29,13 +29,14 @@ import (
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 const ours = "gangway.dev/gateway-controller"
@@ -85,7 +86,7 @@ func (f *fixture) start() {
 	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return lagging{next, &f.lag} })
 	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return counter{next, &f.writes, &f.hang} })
 	mgr, err := ctrl.NewManager(counted, ctrl.Options{
-		Scheme:     gangwaytesting.Scheme(),
+		Scheme:     kubetest.Scheme(),
 		Metrics:    metricsserver.Options{BindAddress: "0"},
 		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
 	})
@@ -410,7 +411,7 @@ func TestObjectsAreDeletedWhenAnotherControllerTakesOver(t *testing.T) {
 
 func TestDataPlanesUnderAPolicy(t *testing.T) {
 	f := newFixture(t)
-	server.Mutate(t, f.namespace, map[string]gangwaytesting.Patch{
+	server.Mutate(t, f.namespace, map[string]kubetest.Patch{
 		"deployments":          {Path: "/spec/template/spec/containers/0/image", Value: `"mirror.example/gangway:v1"`},
 		"poddisruptionbudgets": {Path: "/spec/selector/matchLabels/team", Value: `"a"`},
 	})

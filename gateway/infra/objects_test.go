@@ -16,6 +16,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 var defaults = DefaultParameters("gangway:dev", 2)
@@ -57,7 +58,7 @@ func TestObjects(t *testing.T) {
 				user:        poduser.In(&corev1.Namespace{}),
 				certificate: map[string][]byte{corev1.TLSCertKey: []byte("certificate"), corev1.TLSPrivateKeyKey: []byte("key"), "ca.crt": []byte("CA")},
 			}).objects() {
-				gvk, err := apiutil.GVKForObject(object, gangwaytesting.Scheme())
+				gvk, err := apiutil.GVKForObject(object, kubetest.Scheme())
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -34,10 +34,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/change"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var scheme = gangwaytesting.Scheme()
+var scheme = kubetest.Scheme()
 
 func kindOf(o runtime.Object) schema.GroupVersionKind { return must(apiutil.GVKForObject(o, scheme)) }
 

@@ -25,12 +25,13 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var shared *gangwaytesting.APIServer
+var shared *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI, gangwaytesting.Volcano}}, &shared)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI, kubetest.Volcano}}, &shared)
 }
 
 // replica is a replica of the control plane.

@@ -29,6 +29,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 const (
@@ -36,26 +37,26 @@ const (
 	timeout        = 30 * time.Second
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // fixture is a running Source.
 type fixture struct {
 	*Source
 	*testing.T
-	server    *gangwaytesting.APIServer
+	server    *kubetest.APIServer
 	store     *store.Store
 	namespace string
 	results   chan *translate.Result
 }
 
-func newFixture(t *testing.T, server *gangwaytesting.APIServer, changes ...func(*Options)) *fixture {
+func newFixture(t *testing.T, server *kubetest.APIServer, changes ...func(*Options)) *fixture {
 	t.Helper()
 	mgr, err := ctrl.NewManager(server.Config, ctrl.Options{
-		Scheme: gangwaytesting.Scheme(), Cache: CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
+		Scheme: kubetest.Scheme(), Cache: CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -175,7 +176,7 @@ func checkChanged(t *testing.T, before, after store.Update, want ...string) {
 }
 
 func TestGatewayAPIIsInstalledLater(t *testing.T) {
-	server, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI}})
+	server, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,7 +193,7 @@ func TestGatewayAPIIsInstalledLater(t *testing.T) {
 		}
 		return nil
 	})
-	server.InstallCRDs(t, gangwaytesting.GatewayAPI)
+	server.InstallCRDs(t, kubetest.GatewayAPI)
 	f.create(class(), gateway("llm", http))
 	subscription := f.store.Subscribe(types.NamespacedName{Namespace: f.namespace, Name: "llm"})
 	defer subscription.Close()
@@ -211,7 +212,7 @@ func TestGatewayAPIIsInstalledLater(t *testing.T) {
 }
 
 // oldTCPRoutes installs the CRD of TCPRoutes as earlier versions of the Gateway API have it: without v1.
-func oldTCPRoutes(t *testing.T, server *gangwaytesting.APIServer) {
+func oldTCPRoutes(t *testing.T, server *kubetest.APIServer) {
 	t.Helper()
 	root, err := gangwaytesting.Root()
 	if err != nil {

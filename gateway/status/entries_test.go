@@ -20,6 +20,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/translate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 func TestEntriesOfOtherControllers(t *testing.T) {
@@ -101,7 +102,7 @@ func TestKindIsInstalledLater(t *testing.T) {
 	})
 	b := newBed(t)
 	b.expect(b.class, func() []metav1.Condition { return b.class.Status.Conditions }, "Accepted", "True")
-	shared.InstallCRDs(t, gangwaytesting.GatewayAPI)
+	shared.InstallCRDs(t, kubetest.GatewayAPI)
 	gangwaytesting.Eventually(b, "the status of a UDPRoute", func(context.Context) error {
 		route := &gatewayv1.UDPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "a"}, Spec: gatewayv1.UDPRouteSpec{
 			Rules: []gatewayv1.UDPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{BackendObjectReference: gatewayv1.BackendObjectReference{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}}}},

@@ -29,10 +29,11 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var shared *gangwaytesting.APIServer
+var shared *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	logger := logr.Discard()
@@ -40,7 +41,7 @@ func TestMain(m *testing.M) {
 		logger = zap.New(zap.UseDevMode(true))
 	}
 	ctrl.SetLogger(logger)
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &shared)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &shared)
 }
 
 // bed is a namespace with a GatewayClass and a running Writer.

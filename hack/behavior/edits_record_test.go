@@ -28,6 +28,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // editInputs is the content of testdata/edits.yaml, which explains its parts.
@@ -49,7 +50,7 @@ func TestRecordEdits(t *testing.T) {
 	noError(t, yaml.Unmarshal(readFile(t, "testdata/edits.yaml"), &in)) // The strict form refuses keys that override merged ones.
 	gangway := install(t, versionIn(*release))
 	noError(t, os.MkdirAll(*record, 0o755))
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, editedModelsFile), in.start(t, gangway, "edits", in.Models).stored(t))
+	kubetest.RecordObjects(t, filepath.Join(*record, editedModelsFile), in.start(t, gangway, "edits", in.Models).stored(t))
 
 	var edits []recordedEdit
 	for _, e := range in.Edits {
@@ -154,7 +155,7 @@ func (ns *namespace) restartForNewImage(ctx context.Context, pod *corev1.Pod) er
 	now, c := metav1.Now(), &pod.Status.ContainerStatuses[0]
 	c.Image, c.State.Running.StartedAt = pod.Spec.Containers[0].Image, now
 	c.RestartCount++
-	gangwaytesting.SetPodCondition(pod, corev1.PodReady, true, now.Time)
+	kubetest.SetPodCondition(pod, corev1.PodReady, true, now.Time)
 	return ns.api.Client.Status().Update(ctx, pod)
 }
 

@@ -24,6 +24,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -80,7 +81,7 @@ type storedObjects []client.Object
 
 func decodeStored(t *testing.T, recorded []byte) (stored storedObjects) {
 	t.Helper()
-	scheme := gangwaytesting.Scheme()
+	scheme := kubetest.Scheme()
 	for _, o := range gangwaytesting.RecordedObjects(t, recorded) {
 		typed, err := scheme.New(o.GroupVersionKind())
 		noError(t, err)

@@ -18,6 +18,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 const (
@@ -40,7 +41,7 @@ func versionIn(source string) version {
 // installation is an API server with the manager and the control plane of one version of Gangway.
 type installation struct {
 	version
-	api *gangwaytesting.APIServer
+	api *kubetest.APIServer
 	xds string
 	// addresses counts those that newAddress has returned.
 	addresses int
@@ -50,7 +51,7 @@ type installation struct {
 func install(t *testing.T, v version) *installation {
 	t.Helper()
 	ctrllog.SetLogger(logr.Discard()) // It would get the warnings of admission, whose texts can change.
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{filepath.Join(v.source, "config/webhook/manifests.yaml")}},
 	})
 	noError(t, err)

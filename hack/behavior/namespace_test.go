@@ -27,6 +27,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // namespace has the objects of a scenario.
@@ -43,7 +44,7 @@ type namespace struct {
 func (g *installation) apply(t *testing.T, name string, manifests []*unstructured.Unstructured) *namespace {
 	t.Helper()
 	noError(t, g.api.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))
-	gangwaytesting.StartKubelet(t, g.api, name, time.Now)
+	kubetest.StartKubelet(t, g.api, name, time.Now)
 	ns := &namespace{installation: g, name: name, manifests: manifests}
 	for _, o := range manifests {
 		class, _, _ := unstructured.NestedString(o.Object, "spec", "gatewayClassName")

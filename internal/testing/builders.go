@@ -1,4 +1,5 @@
-// Package gangwaytesting builds objects for tests and runs an API server for them.
+// Package gangwaytesting builds objects for tests, and has the helpers that most tests share. Helpers that need a client of
+// Kubernetes belong in package kubetest.
 package gangwaytesting
 
 import (

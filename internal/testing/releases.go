@@ -1,18 +1,12 @@
 package gangwaytesting
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	"sigs.k8s.io/yaml"
 )
 
@@ -47,30 +41,7 @@ func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(
 	}
 }
 
-// RecordObjects writes objects to a file, with their UIDs, generations and status.
-func RecordObjects(t testing.TB, file string, objects []client.Object) {
-	t.Helper()
-	out, scheme := []byte("# Written by hack/record-release.sh\n"), Scheme()
-	for _, o := range objects {
-		kind, err := apiutil.GVKForObject(o, scheme)
-		if err != nil {
-			t.Fatal(err)
-		}
-		o.GetObjectKind().SetGroupVersionKind(kind)
-		o.SetManagedFields(nil)
-		o.SetResourceVersion("")
-		b, err := yaml.Marshal(o)
-		if err != nil {
-			t.Fatal(err)
-		}
-		out = append(append(out, "---\n"...), b...)
-	}
-	if err := os.WriteFile(file, out, 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// RecordedObjects decodes a file of RecordObjects.
+// RecordedObjects decodes a file of kubetest.RecordObjects.
 func RecordedObjects(t testing.TB, recorded []byte) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -82,49 +53,4 @@ func RecordedObjects(t testing.TB, recorded []byte) []*unstructured.Unstructured
 		objects = append(objects, o)
 	}
 	return objects
-}
-
-// HasWhole checks that today's API server returns every value of the spec and the status of a recorded object, and that
-// today's Go types know all of its fields. It may have more values, and other messages.
-func (s *APIServer) HasWhole(ctx context.Context, recorded *unstructured.Unstructured) error {
-	typed, err := s.Client.Scheme().New(recorded.GroupVersionKind())
-	if err != nil {
-		return err
-	}
-	current := &unstructured.Unstructured{}
-	current.SetGroupVersionKind(recorded.GroupVersionKind())
-	if err := s.Client.Get(ctx, client.ObjectKeyFromObject(recorded), current); err != nil {
-		return err
-	}
-	err = runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(current.Object, typed, true)
-	for _, part := range []string{"spec", "status"} {
-		err = errors.Join(err, hasValues(recorded.GetKind()+" "+recorded.GetName()+": "+part, recorded.Object[part], current.Object[part]))
-	}
-	return err
-}
-
-func hasValues(path string, recorded, current any) (err error) {
-	switch recorded := recorded.(type) {
-	case nil:
-	case map[string]any:
-		fields, _ := current.(map[string]any)
-		for name, value := range recorded {
-			if name != "message" {
-				err = errors.Join(err, hasValues(path+"."+name, value, fields[name]))
-			}
-		}
-	case []any:
-		items, _ := current.([]any)
-		if len(items) < len(recorded) {
-			return fmt.Errorf("%s is %v, and was %v", path, current, recorded)
-		}
-		for i, item := range recorded {
-			err = errors.Join(err, hasValues(fmt.Sprintf("%s[%d]", path, i), item, items[i]))
-		}
-	default:
-		if recorded != current {
-			return fmt.Errorf("%s is %v, and was %v", path, current, recorded)
-		}
-	}
-	return err
 }

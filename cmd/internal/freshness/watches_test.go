@@ -13,13 +13,14 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/internal/outage"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	without := []gangwaytesting.Optional{gangwaytesting.GatewayAPI, gangwaytesting.Volcano}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{Without: without}, &server)
+	without := []kubetest.Optional{kubetest.GatewayAPI, kubetest.Volcano}
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{Without: without}, &server)
 }
 
 // The Monitor relies on how client-go closes a watch, and on one context for all watches of an informer.

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // Access is the way of one client to the API server: a network and a token of its own, with all permissions.
@@ -20,12 +20,12 @@ type Access struct {
 	KubeConfig []byte
 
 	t       testing.TB
-	server  *gangwaytesting.APIServer
+	server  *kubetest.APIServer
 	account *corev1.ServiceAccount
 }
 
 // NewAccess returns an Access that works.
-func NewAccess(t testing.TB, server *gangwaytesting.APIServer) *Access {
+func NewAccess(t testing.TB, server *kubetest.APIServer) *Access {
 	t.Helper()
 	namespace := server.Namespace(t, nil)
 	a := &Access{t: t, server: server, account: &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "replica"}}}

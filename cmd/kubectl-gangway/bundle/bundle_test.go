@@ -34,16 +34,17 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // secret is the value that must not be in any bundle.
 const secret = `planted"secret<1`
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 func run(t *testing.T, kubeconfig, namespace string, args ...string) (stdout, stderr string, code int) {

@@ -24,13 +24,14 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/controllers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var shared *gangwaytesting.APIServer
+var shared *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI}}, &shared)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}}, &shared)
 }
 
 // testEnv is a namespace with a manager and a simulated kubelet.
@@ -70,7 +71,7 @@ func newTestEnv(t *testing.T) *testEnv {
 			t.Errorf("the manager stopped with: %v", err)
 		}
 	})
-	gangwaytesting.StartKubelet(t, shared, env.ns, time.Now)
+	kubetest.StartKubelet(t, shared, env.ns, time.Now)
 	return env
 }
 

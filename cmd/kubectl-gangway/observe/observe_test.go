@@ -36,19 +36,20 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-var shared *gangwaytesting.APIServer
+var shared *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	root, err := gangwaytesting.Root()
 	if err != nil {
 		panic(err)
 	}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{
 		CRDFiles: []string{filepath.Join(root, "controllers", "testdata", "servicemonitors.yaml")},
 	}, &shared)
 }

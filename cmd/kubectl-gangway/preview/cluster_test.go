@@ -31,12 +31,13 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
 // cluster is an API server with the webhooks and the controllers of Gangway.
 type cluster struct {
-	*gangwaytesting.APIServer
+	*kubetest.APIServer
 	kubeconfig string
 	stop       func() error
 }
@@ -74,7 +75,7 @@ func (c *cluster) close() error {
 }
 
 func startCluster() (*cluster, error) {
-	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../config/webhook/manifests.yaml"}},
 	})
 	if err != nil {
@@ -134,7 +135,7 @@ func (c *cluster) start() error {
 func (c *cluster) namespace(t *testing.T) string {
 	t.Helper()
 	name := c.Namespace(t, nil)
-	gangwaytesting.StartKubelet(t, c.APIServer, name, time.Now)
+	kubetest.StartKubelet(t, c.APIServer, name, time.Now)
 	return name
 }
 
@@ -152,7 +153,7 @@ func startDeployment(ctx context.Context, c client.Client, key client.ObjectKey)
 // kubectl runs the real kubectl.
 func (c *cluster) kubectl(t *testing.T, namespace string, args ...string) (stdout []byte) {
 	t.Helper()
-	assets, err := gangwaytesting.Assets()
+	assets, err := kubetest.Assets()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 )
@@ -35,7 +36,7 @@ import (
 // environment is an API server with a ModelServing.
 type environment struct {
 	*testing.T
-	*gangwaytesting.APIServer
+	*kubetest.APIServer
 	namespace string
 }
 
@@ -174,7 +175,7 @@ func (e *environment) contains(output string, wants ...string) {
 }
 
 func TestCommand(t *testing.T) {
-	server, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
+	server, err := kubetest.StartAPIServer(kubetest.APIServerOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,12 +21,13 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // shell runs the command as a user in a namespace.

@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wasm"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
@@ -33,7 +33,7 @@ const (
 	mistakesFile = "testdata/mistakes.yaml"
 )
 
-var decoder = serializer.NewCodecFactory(gangwaytesting.Scheme(), serializer.EnableStrict).UniversalDeserializer()
+var decoder = serializer.NewCodecFactory(kubetest.Scheme(), serializer.EnableStrict).UniversalDeserializer()
 
 func must(t *testing.T, err error) {
 	t.Helper()
@@ -64,7 +64,7 @@ func newServer(t *testing.T, o Options, files ...string) *Server {
 		published[name] = resources
 	}
 	if o.Live == nil {
-		o.Live = &gangwaytesting.Cache{}
+		o.Live = &kubetest.Cache{}
 	}
 	o.Ready = http.NotFoundHandler()
 	s := New(o, nil)

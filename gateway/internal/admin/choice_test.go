@@ -14,6 +14,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
@@ -36,7 +37,7 @@ func serverWithDataPlane(t *testing.T, plane *httptest.Server, settings *balanci
 	named := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: "demo", Name: name, Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}}
 	}
-	s := serverWithChoice(t, Options{Live: new(gangwaytesting.Cache).Put(
+	s := serverWithChoice(t, Options{Live: new(kubetest.Cache).Put(
 		&corev1.Pod{ObjectMeta: named("connected"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
 		&coordinationv1.Lease{ObjectMeta: named("connected"), Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NowMicro())}},
 		&corev1.Pod{ObjectMeta: named("only-labelled"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},

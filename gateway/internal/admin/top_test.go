@@ -8,12 +8,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 func TestTopHasTheAutoscalersOfItsModels(t *testing.T) {
-	objects := &gangwaytesting.Cache{}
+	objects := &kubetest.Cache{}
 	for namespace, desired := range map[string]int32{"own": 3, "other": 4, "inactive": 0} {
 		name := metav1.ObjectMeta{Namespace: namespace, Name: "a"}
 		objects.Put(

@@ -16,7 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -36,7 +36,7 @@ func serverWithPlanesFor(t *testing.T, file string, planes ...http.HandlerFunc) 
 		planes[asked.Add(1)-1](w, r)
 	}))
 	t.Cleanup(all.Close)
-	live := &gangwaytesting.Cache{}
+	live := &kubetest.Cache{}
 	for i := range planes {
 		meta := metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("plane-", i), Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}}
 		live.Put(&corev1.Pod{ObjectMeta: meta, Status: corev1.PodStatus{PodIP: "127.0.0.1"}},

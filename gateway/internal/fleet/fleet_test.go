@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
@@ -40,7 +41,7 @@ var llm = types.NamespacedName{Namespace: "ai", Name: "llm"}
 type bed struct {
 	*testing.T
 	*View
-	cache      *gangwaytesting.Cache
+	cache      *kubetest.Cache
 	pods       []*corev1.Pod
 	servings   []*workloadv1alpha1.ModelServing
 	last       *servers.Report
@@ -51,7 +52,7 @@ type bed struct {
 
 func run(t *testing.T, test func(*bed)) {
 	synctest.Test(t, func(t *testing.T) {
-		b := &bed{T: t, cache: new(gangwaytesting.Cache).Put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
+		b := &bed{T: t, cache: new(kubetest.Cache).Put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
 		b.View = New(b.cache, b.cache, "system", func(string) {})
 		b.queue.RequestsPerServer = 8
 		b.pods = []*corev1.Pod{server("qwen-0", "10.0.0.1"), server("qwen-1", "10.0.0.2")}

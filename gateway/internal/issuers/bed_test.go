@@ -38,14 +38,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // bed is a namespace with the Gateway llm, which redirects all requests that it admits. The control plane has the same namespace.
@@ -154,7 +155,7 @@ type replica struct {
 func (b *bed) startReplica() *replica {
 	b.Helper()
 	mgr, err := ctrl.NewManager(b.config, ctrl.Options{
-		Scheme: gangwaytesting.Scheme(), Cache: source.CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
+		Scheme: kubetest.Scheme(), Cache: source.CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"},
 		LeaderElection: true, LeaderElectionID: "leader", LeaderElectionNamespace: b.namespace, LeaseDuration: new(time.Hour), RenewDeadline: new(30 * time.Minute),
 	})
 	if err != nil {

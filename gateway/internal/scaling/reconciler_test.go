@@ -22,15 +22,16 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	without := []gangwaytesting.Optional{gangwaytesting.Volcano, gangwaytesting.GatewayAPI}
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{Without: without}, &server)
+	without := []kubetest.Optional{kubetest.Volcano, kubetest.GatewayAPI}
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{Without: without}, &server)
 }
 
 const (

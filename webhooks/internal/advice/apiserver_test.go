@@ -23,14 +23,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/config"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // apiServer has the CRDs, but not Gangway's webhooks, so its answers are independent of the rules.
-var apiServer *gangwaytesting.APIServer
+var apiServer *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &apiServer)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &apiServer)
 }
 
 // start is when the objects of a world are created.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // world is a cluster as one document, which entries edit. Its keys are:
@@ -217,7 +217,7 @@ func (w *world) settings() (s settings) {
 	return s
 }
 
-var scheme = gangwaytesting.Scheme()
+var scheme = kubetest.Scheme()
 
 // object returns the object under a key as a webhook gets it, or nil. Those whose keys begin with "other" are older.
 func (w *world) object(key string) client.Object {

@@ -34,15 +34,16 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // The tests in a browser are in e2e/gateway.
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	klog.SetLogger(logr.Discard())
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 func execute(ctx context.Context, stdout, stderr io.Writer, args ...string) int {

@@ -12,6 +12,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -31,7 +32,7 @@ func diagnoseBothKinds(t *testing.T, ref, status string, others ...client.Object
 	answers := map[string]Answer{}
 	ms, v := readModel(t, &workloadv1alpha1.ModelServing{}, "own", ref, status), readModel(t, &aiinfrav1alpha1.VLLMService{}, "own", ref, status)
 	for own, m := range map[client.Object]evidence.Model{ms: {ModelServing: &state.Snapshot{ModelServing: ms}}, v: {VLLMService: &vllm.Snapshot{VLLMService: v}}} {
-		a, err := Of(t.Context(), new(gangwaytesting.Cache).Put(own).Put(others...), m)
+		a, err := Of(t.Context(), new(kubetest.Cache).Put(own).Put(others...), m)
 		if err != nil {
 			t.Fatal(err)
 		}

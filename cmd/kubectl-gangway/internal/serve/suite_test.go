@@ -37,11 +37,12 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/controllers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
 // server has Gangway's webhooks, and no controllers: the tests write the status.
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 // home has the kubeconfig and the cache of discovery.
 var home string
@@ -55,7 +56,7 @@ func TestMain(m *testing.M) {
 }
 
 func runTests(m *testing.M) (err error) {
-	server, err = gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
+	server, err = kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../../config/webhook/manifests.yaml"}},
 		// It is on by default from Kubernetes 1.35.
 		FeatureGates: "ImageVolume=true",

@@ -20,6 +20,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -40,7 +41,7 @@ func relayTo(t *testing.T, dataPlane http.HandlerFunc) Relay {
 		Selector: ofGateway, Ports: []corev1.ServicePort{{Port: 443, Protocol: "TCP"}, {Port: 80, Protocol: "TCP", TargetPort: intstr.FromString("web")}},
 	}}
 	return Relay{
-		Cluster: "https://cluster", Reader: (&gangwaytesting.Cache{}).Put(service, pod("starting").Starting(time.Now()).Obj(), pod("ready").Ready(time.Now()).Obj()),
+		Cluster: "https://cluster", Reader: (&kubetest.Cache{}).Put(service, pod("starting").Starting(time.Now()).Obj(), pod("ready").Ready(time.Now()).Obj()),
 		Dial: func(_ context.Context, pod types.NamespacedName, port int32) (net.Conn, error) {
 			if pod.Name != "ready" || port != 8080 {
 				return nil, fmt.Errorf("nothing listens at %s:%d", pod, port)

@@ -10,6 +10,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,7 +51,7 @@ func TestModelsOfOneName(t *testing.T) {
 	routed := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: "llm"}}
 	routed.Status.Address = "http://llm.example.com"
 	failing := gangwaytesting.MakeModelServing("llm").Namespace("b").Condition(condition("Ready", false, "CrashLooping"))
-	objects := (&gangwaytesting.Cache{}).Put(routed, gangwaytesting.MakeModelServing("llm").Namespace("a").Obj(), failing.Obj())
+	objects := (&kubetest.Cache{}).Put(routed, gangwaytesting.MakeModelServing("llm").Namespace("a").Obj(), failing.Obj())
 	listing, err := Lister{Reader: objects}.List(t.Context())
 	var got []string
 	for _, m := range listing.Models {
@@ -63,7 +64,7 @@ func TestModelsOfOneName(t *testing.T) {
 }
 
 func TestARollbackMakesAnOldReplicaSetTheCurrentOne(t *testing.T) {
-	objects := &gangwaytesting.Cache{}
+	objects := &kubetest.Cache{}
 	for hash, revision := range map[string]string{"good": "10", "bad": "9"} {
 		objects.Put(&appsv1.ReplicaSet{ObjectMeta: metav1.ObjectMeta{
 			Name: hash, Annotations: map[string]string{"deployment.kubernetes.io/revision": revision},

@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
@@ -72,7 +73,7 @@ func newScene(t *testing.T) *scene {
 }
 
 // smallCluster has one node with two GPUs.
-type smallCluster struct{ *gangwaytesting.Cache }
+type smallCluster struct{ *kubetest.Cache }
 
 func (smallCluster) Inventory(context.Context, string) (inventory.Inventory, error) {
 	node := corev1.Node{Status: corev1.NodeStatus{
@@ -84,7 +85,7 @@ func (smallCluster) Inventory(context.Context, string) (inventory.Inventory, err
 
 func (s *scene) add(t testing.TB, f *fixture.Fixture) {
 	t.Helper()
-	found, err := fleet.Inspect(t.Context(), smallCluster{&gangwaytesting.Cache{}}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
+	found, err := fleet.Inspect(t.Context(), smallCluster{&kubetest.Cache{}}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
 	if err != nil {
 		t.Fatal(err)
 	}

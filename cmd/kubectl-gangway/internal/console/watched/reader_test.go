@@ -15,12 +15,13 @@ import (
 
 	"github.com/gangway-serving/gangway/controllers/gather"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-var server *gangwaytesting.APIServer
+var server *kubetest.APIServer
 
 func TestMain(m *testing.M) {
-	gangwaytesting.RunWithAPIServer(m, gangwaytesting.APIServerOptions{}, &server)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &server)
 }
 
 // readerOf returns a Reader for a user with some rules in a namespace. The first one lets the user list ConfigMaps.
@@ -28,7 +29,7 @@ func readerOf(t *testing.T, namespace string, rules ...rbacv1.PolicyRule) *Reade
 	named := metav1.ObjectMeta{Namespace: namespace, Name: namespace}
 	config := rest.CopyConfig(server.Config)
 	config.Impersonate.UserName = namespace
-	c, err := client.NewWithWatch(config, client.Options{Scheme: gangwaytesting.Scheme()})
+	c, err := client.NewWithWatch(config, client.Options{Scheme: kubetest.Scheme()})
 	err = errors.Join(err, server.Client.Create(t.Context(), &rbacv1.Role{ObjectMeta: named, Rules: rules}), server.Client.Create(t.Context(), &rbacv1.RoleBinding{
 		ObjectMeta: named, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: namespace}, Subjects: []rbacv1.Subject{{Kind: "User", Name: namespace}},
 	}))

@@ -1,4 +1,4 @@
-package gangwaytesting
+package kubetest
 
 import (
 	"context"

@@ -1,43 +1,25 @@
-package gangwaytesting
+package kubetest
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // assetsEnv is the environment variable that names the directory of etcd and kube-apiserver.
 // controller-runtime's envtest reads the same one.
 const assetsEnv = "KUBEBUILDER_ASSETS"
 
-// Root returns the root directory of the repository: the nearest directory at or above the working
-// directory that contains go.mod.
-func Root() (string, error) {
-	dir, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	for {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			return dir, nil
-		}
-		parent := filepath.Dir(dir)
-		if parent == dir {
-			return "", errors.New("no go.mod in the working directory or above it: run the tests inside the repository")
-		}
-		dir = parent
-	}
-}
-
 // Assets returns the directory of etcd and kube-apiserver: $KUBEBUILDER_ASSETS, or bin/assets by
 // default. It returns an error when one of them is missing.
 func Assets() (string, error) {
 	dir := os.Getenv(assetsEnv)
 	if dir == "" {
-		root, err := Root()
+		root, err := gangwaytesting.Root()
 		if err != nil {
 			return "", err
 		}
@@ -55,7 +37,7 @@ func Assets() (string, error) {
 // crdFiles returns the files of the CRDs that a test's API server serves: Gangway's, and those of
 // the projects that are not in without.
 func crdFiles(without sets.Set[Optional]) ([]string, error) {
-	root, err := Root()
+	root, err := gangwaytesting.Root()
 	if err != nil {
 		return nil, err
 	}

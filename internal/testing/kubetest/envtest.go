@@ -1,4 +1,6 @@
-package gangwaytesting
+// Package kubetest runs an API server for tests, and has the other helpers that need a client of Kubernetes. They are apart
+// from package gangwaytesting because a test with client-go takes several times as long to link.
+package kubetest
 
 import (
 	"context"
@@ -36,6 +38,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/port"
 )
 
@@ -169,7 +172,7 @@ func configure(env *envtest.Environment) (err error) {
 	api.Configure().Set("advertise-address", "192.0.2.1")
 	api.Configure().Set("enable-priority-and-fairness", "false").Set("max-requests-inflight", "0").Set("max-mutating-requests-inflight", "0")
 	hooks := &env.WebhookInstallOptions
-	hooks.LocalServingHost, hooks.LocalServingPort, hooks.MaxTime = host, ports[3], WaitLimit
+	hooks.LocalServingHost, hooks.LocalServingPort, hooks.MaxTime = host, ports[3], gangwaytesting.WaitLimit
 	return nil
 }
 
@@ -214,21 +217,21 @@ func (s *APIServer) Namespace(t testing.TB, labels map[string]string) string {
 func (s *APIServer) AwaitPermission(t testing.TB, user, namespace, resource string) {
 	t.Helper()
 	resource, group, _ := strings.Cut(resource, ".")
-	Eventually(t, "the permissions of "+user, func(ctx context.Context) error {
+	gangwaytesting.Eventually(t, "the permissions of "+user, func(ctx context.Context) error {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 			User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: namespace, Verb: "list", Group: group, Resource: resource},
 		}}
 		if err := s.Client.Create(ctx, review); err != nil {
 			return err
 		}
-		return Equal(true, review.Status.Allowed)
+		return gangwaytesting.Equal(true, review.Status.Allowed)
 	})
 }
 
 // InstallCRDs installs the CRDs of a project and waits until they are served.
 func (s *APIServer) InstallCRDs(t testing.TB, project Optional) {
 	t.Helper()
-	root, err := Root()
+	root, err := gangwaytesting.Root()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -243,7 +246,7 @@ func (s *APIServer) InstallCRDs(t testing.TB, project Optional) {
 func (s *APIServer) InstallCRDFiles(t testing.TB, paths ...string) {
 	t.Helper()
 	_, err := envtest.InstallCRDs(s.Config, envtest.CRDInstallOptions{
-		Scheme: s.Environment.Scheme, Paths: paths, ErrorIfPathMissing: true, MaxTime: WaitLimit,
+		Scheme: s.Environment.Scheme, Paths: paths, ErrorIfPathMissing: true, MaxTime: gangwaytesting.WaitLimit,
 	})
 	if err != nil {
 		t.Fatalf("install the CRDs in %v: %v", paths, err)

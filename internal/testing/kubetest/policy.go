@@ -1,4 +1,4 @@
-package gangwaytesting
+package kubetest
 
 import (
 	"cmp"
@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // RejectUpdates creates a policy for updates of a resource, and deletes it when allow is called. It takes effect a
@@ -118,7 +119,7 @@ func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Pa
 			t.Errorf("remove the webhook: %v", err)
 		}
 	})
-	Eventually(t, "the webhook to be called", func(ctx context.Context) error {
+	gangwaytesting.Eventually(t, "the webhook to be called", func(ctx context.Context) error {
 		probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"}}
 		if err := s.Client.Create(ctx, probe, client.DryRunAll); err != nil || probe.Annotations[annotationStamp] != "" {
 			return err

@@ -1,4 +1,4 @@
-package gangwaytesting
+package kubetest
 
 import (
 	"bytes"
@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"path"
 	"testing"
+	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +15,8 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // Store writes an object to etcd as it is, with its UID and its status. The API server validates nothing, so the
@@ -48,7 +51,7 @@ func (s *APIServer) Store(t testing.TB, obj client.Object) {
 // storeCRDs writes CRDs to etcd as established ones, and waits until they are served. The API server would take seconds to
 // validate their schemas, and to compare them for each update of their status.
 func (s *APIServer) storeCRDs(files []string) error {
-	options := envtest.CRDInstallOptions{Paths: files, ErrorIfPathMissing: true, MaxTime: WaitLimit, PollInterval: firstInterval * 5}
+	options := envtest.CRDInstallOptions{Paths: files, ErrorIfPathMissing: true, MaxTime: gangwaytesting.WaitLimit, PollInterval: 10 * time.Millisecond * 5}
 	if err := envtest.ReadCRDFiles(&options); err != nil {
 		return fmt.Errorf("read the CRDs: %w", err)
 	}

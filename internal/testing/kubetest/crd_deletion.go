@@ -1,4 +1,4 @@
-package gangwaytesting
+package kubetest
 
 import (
 	"context"
@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // stalledAfter is how long DeleteCRD waits for the API server to repeat a failed attempt.
@@ -28,7 +30,7 @@ func (s *APIServer) DeleteCRD(t testing.TB, name string) {
 		t.Fatalf("delete the CRD %s: %v", name, err)
 	}
 	version, changedAt := "", time.Now()
-	Eventually(t, "the deletion of the CRD "+name, func(ctx context.Context) error {
+	gangwaytesting.Eventually(t, "the deletion of the CRD "+name, func(ctx context.Context) error {
 		if err := s.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd); err != nil {
 			return client.IgnoreNotFound(err)
 		}
