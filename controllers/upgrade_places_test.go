@@ -13,6 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // The models are those of TestRecordPlacesOfWeightsAndRanks in e2e. The new manager must change no object. A lost Pod must
@@ -20,7 +21,7 @@ import (
 func TestUpgradeKeepsPlacesOfWeightsAndRanks(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-with-places-and-ranks.yaml", func(t *testing.T, recorded []byte) {
-		env, objects := newRecordedEnv(t, asIfRecordedAt(t, time.Now(), recorded))
+		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, time.Now(), "lastTransitionTime", recorded))
 		env.startKubelet()
 		env.renameNodes(objects)
 		env.moveToKubelet(objects)

@@ -3,8 +3,6 @@ package controllers_test
 import (
 	"context"
 	"maps"
-	"math"
-	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -21,6 +19,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -31,7 +30,7 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-in-progress.yaml", func(t *testing.T, recorded []byte) {
 		now := time.Now()
-		env, objects := newRecordedEnv(t, asIfRecordedAt(t, now, recorded))
+		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, now, "lastTransitionTime", recorded))
 		env.clock.frozen.Store(&now) // No record expires, however slow the test is.
 		env.startKubelet()
 		for _, name := range []string{"rolling", "drained"} {
@@ -148,28 +147,6 @@ func (env *testEnv) wakeBoth(ms *workloadv1alpha1.ModelServing) {
 		return gangwaytesting.Equal(1, *d.Spec.Replicas)
 	})
 	env.must(gangwaytesting.Equal(template, &d.Spec.Template))
-}
-
-var (
-	timestamp  = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
-	transition = regexp.MustCompile(`lastTransitionTime: "(.+)"`)
-)
-
-// asIfRecordedAt moves all times of a record, so that its last condition has changed at now and no deadline has passed.
-func asIfRecordedAt(t *testing.T, now time.Time, recorded []byte) []byte {
-	t.Helper()
-	parse := func(text []byte) time.Time {
-		at, err := time.Parse(time.RFC3339, string(text))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return at
-	}
-	age := time.Duration(math.MaxInt64)
-	for _, m := range transition.FindAllSubmatch(recorded, -1) {
-		age = min(age, now.Sub(parse(m[1])))
-	}
-	return timestamp.ReplaceAllFunc(recorded, func(text []byte) []byte { return parse(text).Add(age).AppendFormat(nil, time.RFC3339) })
 }
 
 // moveToKubelet puts the Pods on the node of the test's kubelet, which takes over from the finalizers that held them.

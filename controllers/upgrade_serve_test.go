@@ -8,6 +8,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 // The models are those of TestRecordModelsOfServe in e2e. The new manager must change no object, and a lost Pod must return as
@@ -15,7 +16,7 @@ import (
 func TestUpgradeKeepsModelsOfServe(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-of-serve.yaml", func(t *testing.T, recorded []byte) {
-		env, objects := newRecordedEnv(t, asIfRecordedAt(t, time.Now(), recorded))
+		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, time.Now(), "lastTransitionTime", recorded))
 		env.startKubelet()
 		env.renameNodes(objects)
 		env.moveToKubelet(objects)

@@ -17,6 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 )
 
@@ -26,7 +27,7 @@ func TestUpgradeKeepsWaiting(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-that-wait.yaml", func(t *testing.T, recorded []byte) {
 		now := time.Now()
-		env, objects := newRecordedEnv(t, asIfRecordedAt(t, now, withOwnCordonedNode(t, recorded)))
+		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, now, "lastTransitionTime", withOwnCordonedNode(t, recorded)))
 		env.clock.frozen.Store(&now) // No record expires, however slow the test is.
 		env.startKubelet()
 		env.kubelet.Hold("stuck")

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -25,7 +26,7 @@ import (
 func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-with-weights.yaml", func(t *testing.T, recorded []byte) {
-		env, objects := newRecordedEnv(t, asIfRecordedAt(t, time.Now(), recorded))
+		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, time.Now(), "lastTransitionTime", recorded))
 		env.startKubelet()
 		env.moveToKubelet(objects)
 		env.store(objects)

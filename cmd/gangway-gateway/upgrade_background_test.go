@@ -87,7 +87,8 @@ func (b recordedBackground) fetch(t *testing.T, key string) {
 	noError(t, errors.Join(err, gangwaytesting.Equal(http.StatusOK, r.status)))
 }
 
-// fetchAllAndChat returns the usage after two fetches of each response. The chat comes last, so the fetches are counted when it is.
+// fetchAllAndChat returns the usage after two fetches of each response. Once the chat appears in the usage, the fetches
+// before it have been counted too.
 func (b recordedBackground) fetchAllAndChat(t *testing.T, reader usageReader) []spending.Row {
 	t.Helper()
 	for key := range b.Responses {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -78,7 +77,7 @@ func startReleasedCluster(t *testing.T) releasedCluster {
 	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store)}
 }
 
-// recordConfiguration records what the data plane has saved, as soon as that has the server which has started last.
+// recordConfiguration waits until the data plane's saved configuration contains lastServer, and records the configuration.
 func (c releasedCluster) recordConfiguration(t *testing.T, file, lastServer string) (saved []byte) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the configuration is saved", func(context.Context) (err error) {
@@ -124,9 +123,10 @@ type upgradedCluster struct {
 // upgradeCluster returns when today's programs have judged all models, routes and policies as the release did.
 func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedCluster {
 	t.Helper()
-	c := upgradedCluster{modelCluster: startCluster(t, "../.."), recorded: gangwaytesting.RecordedObjects(t, asIfJustRecorded(t, recorded))}
+	recorded = kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded)
+	c := upgradedCluster{modelCluster: startCluster(t, "../.."), recorded: gangwaytesting.RecordedObjects(t, recorded)}
 	for _, o := range c.recorded {
-		// The messages are back when today's programs have judged the object.
+		// The messages are cleared, so a message that returns shows that today's programs have judged the object.
 		stored := o.DeepCopy()
 		for _, condition := range visibleConditions(stored) {
 			condition["message"] = ""
@@ -142,7 +142,7 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedClust
 	return c
 }
 
-// visibleConditions returns the conditions that users read on a model, route or policy, and no copy of them.
+// visibleConditions returns the conditions that users read on a model, route or policy. Changing them changes o.
 func visibleConditions(o *unstructured.Unstructured) (conditions []map[string]any) {
 	switch o.GetKind() {
 	case "ModelServing":
@@ -201,7 +201,8 @@ func (c upgradedCluster) expectRecordedPods(t *testing.T) {
 	noError(t, gangwaytesting.Equal(want, got))
 }
 
-// renewLeases stands for the replicas of the release that still have the data planes. A new leader doubts an older Lease.
+// renewLeases renews the data planes' Leases, as the control plane of the release would. A new leader doubts a Lease that
+// was last renewed before the leader started.
 func renewLeases(ctx context.Context, api *kubetest.APIServer) error {
 	var leases coordinationv1.LeaseList
 	err := api.Client.List(ctx, &leases, client.HasLabels{gatewayv1.GatewayNameLabelKey})
@@ -210,23 +211,4 @@ func renewLeases(ctx context.Context, api *kubetest.APIServer) error {
 		err = errors.Join(err, api.Client.Update(ctx, &leases.Items[i]))
 	}
 	return err
-}
-
-const wholeSeconds = "2006-01-02T15:04:05"
-
-var (
-	anyTime     = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
-	renewalTime = regexp.MustCompile(`renewTime: "(` + anyTime.String() + `)`)
-)
-
-// asIfJustRecorded moves all times of a record, so that its data plane has just reported and no deadline has passed.
-func asIfJustRecorded(t *testing.T, recorded []byte) []byte {
-	t.Helper()
-	parse := func(text []byte) time.Time {
-		at, err := time.Parse(wholeSeconds, string(text))
-		noError(t, err)
-		return at
-	}
-	age := time.Since(parse(renewalTime.FindSubmatch(recorded)[1]))
-	return anyTime.ReplaceAllFunc(recorded, func(text []byte) []byte { return parse(text).Add(age).AppendFormat(nil, wholeSeconds) })
 }

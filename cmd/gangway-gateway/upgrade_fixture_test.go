@@ -65,11 +65,10 @@ type recordedSession struct {
 // startUpgradeAPIServer starts one for a single test, because a control plane handles all Gateways.
 func startUpgradeAPIServer(t *testing.T) *kubetest.APIServer {
 	t.Helper()
-	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}})
+	// Only the experimental channel has the sessions of rules.
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{ExperimentalGatewayAPI: true})
 	noError(t, err)
 	t.Cleanup(func() { noError(t, api.Stop()) })
-	// Only this channel has the sessions of rules.
-	api.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api", "config/crd/experimental")
 	createListenerSecret(t, api)
 	return api
 }

@@ -2,10 +2,11 @@ package main
 
 // This file is about models that take turns on GPUs. Each node has one GPU, and the record has a model in each phase of a turn:
 //
-//	line      busy keeps the GPU. Requests came for early and then for delayed, and none for unneeded.
-//	handover  gave-way sleeps and its Pod terminates, so next gets the GPU.
-//	question  asked is to give way to asking, which a slow data plane has not confirmed yet.
-//	free      woken waits for the scheduler.
+//	node      models
+//	line      "busy" keeps the GPU. Requests came for "early" and then for "delayed", and none for "unneeded".
+//	handover  "gave-way" sleeps and its Pod terminates, so "next" gets the GPU.
+//	question  "asked" is to give way to "asking", which a slow data plane has not confirmed yet.
+//	free      "woken" waits for the scheduler.
 
 import (
 	"context"
@@ -47,6 +48,7 @@ func TestUpgradeContinuesTurns(t *testing.T) {
 
 		noError(t, c.Client.Delete(t.Context(), &corev1.Pod{ObjectMeta: inDefault(slowDataPlane)}))
 		c.awaitCondition(t, "asked", asleep, workloadv1alpha1.ReasonGaveWay)
+		c.awaitTermination(t, "asked")
 		c.endPod(t, "asked")
 		c.runPod(t, "asking", modelAddress)
 

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-
-	"k8s.io/apimachinery/pkg/util/sets"
+	"slices"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -35,15 +34,19 @@ func Assets() (string, error) {
 }
 
 // crdFiles returns the files of the CRDs that a test's API server serves: Gangway's, and those of
-// the projects that are not in without.
-func crdFiles(without sets.Set[Optional]) ([]string, error) {
+// the projects that the options do not leave out.
+func crdFiles(opts APIServerOptions) ([]string, error) {
 	root, err := gangwaytesting.Root()
 	if err != nil {
 		return nil, err
 	}
 	patterns := []string{"config/crd/bases/*.yaml"}
 	for _, project := range []Optional{Volcano, GatewayAPI} {
-		if !without.Has(project) {
+		switch {
+		case slices.Contains(opts.Without, project):
+		case project == GatewayAPI && opts.ExperimentalGatewayAPI:
+			patterns = append(patterns, "bin/manifests/gateway-api-experimental/gateway.*s.yaml")
+		default:
 			patterns = append(patterns, project.pattern())
 		}
 	}

@@ -24,7 +24,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	"k8s.io/apimachinery/pkg/util/sets"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -61,6 +60,8 @@ func (o Optional) pattern() string {
 type APIServerOptions struct {
 	// Without lists the projects whose CRDs are not installed. InstallCRDs installs them later.
 	Without []Optional
+	// ExperimentalGatewayAPI installs the CRDs of the Gateway API's experimental channel instead of the standard one.
+	ExperimentalGatewayAPI bool
 	// CRDFiles are CRD files in addition to those of Gangway, Volcano and the Gateway API.
 	CRDFiles []string
 	// ValidateCRDs creates all CRDs through the API server. Otherwise only CRDFiles are, which halves the cost of the start.
@@ -109,7 +110,7 @@ func StartAPIServer(opts APIServerOptions) (*APIServer, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, err := crdFiles(sets.New(opts.Without...))
+	files, err := crdFiles(opts)
 	if err != nil {
 		return nil, err
 	}

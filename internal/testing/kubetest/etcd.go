@@ -51,7 +51,7 @@ func (s *APIServer) Store(t testing.TB, obj client.Object) {
 // storeCRDs writes CRDs to etcd as established ones, and waits until they are served. The API server would take seconds to
 // validate their schemas, and to compare them for each update of their status.
 func (s *APIServer) storeCRDs(files []string) error {
-	options := envtest.CRDInstallOptions{Paths: files, ErrorIfPathMissing: true, MaxTime: gangwaytesting.WaitLimit, PollInterval: 10 * time.Millisecond * 5}
+	options := envtest.CRDInstallOptions{Paths: files, ErrorIfPathMissing: true, MaxTime: gangwaytesting.WaitLimit, PollInterval: 50 * time.Millisecond}
 	if err := envtest.ReadCRDFiles(&options); err != nil {
 		return fmt.Errorf("read the CRDs: %w", err)
 	}

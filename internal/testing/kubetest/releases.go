@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -80,4 +82,26 @@ func hasValues(path string, recorded, current any) (err error) {
 		}
 	}
 	return err
+}
+
+// AsIfRecordedAt moves all times of a record by the same amount, so that no deadline has passed: the latest time in a field of
+// this name becomes now.
+func AsIfRecordedAt(t testing.TB, now time.Time, field string, recorded []byte) []byte {
+	t.Helper()
+	const wholeSeconds, anyTime = "2006-01-02T15:04:05", `\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`
+	parse := func(text string) time.Time {
+		at, err := time.Parse(wholeSeconds, text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return at
+	}
+	var latest string
+	for _, match := range regexp.MustCompile(field+`: "(`+anyTime+`)`).FindAllSubmatch(recorded, -1) {
+		latest = max(latest, string(match[1]))
+	}
+	age := now.Sub(parse(latest))
+	return regexp.MustCompile(anyTime).ReplaceAllFunc(recorded, func(text []byte) []byte {
+		return parse(string(text)).Add(age).AppendFormat(nil, wholeSeconds)
+	})
 }
