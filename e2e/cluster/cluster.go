@@ -32,6 +32,9 @@ type Options struct {
 	ManifestDir string
 	// ExperimentalGatewayAPI installs the CRDs of the Gateway API's experimental channel instead of the standard one.
 	ExperimentalGatewayAPI bool
+	// WithoutVolcano leaves Volcano's programs to a later Up, so that the demo can begin before they are built. The cluster
+	// has Volcano's CRDs all the same.
+	WithoutVolcano bool
 	// APIServerPort is the port of the API server. Default: a free one.
 	APIServerPort int
 	Nodes         NodeOptions
@@ -122,6 +125,9 @@ func Up(ctx context.Context, o Options) (c *Cluster, started bool, err error) {
 	c, err = Attach(ctx, o.StateDir)
 	if err == nil {
 		c.out = o.Out
+		if err := c.ensureVolcano(ctx, o, NewProgress(o.Out)); err != nil {
+			return nil, false, err
+		}
 		return c, false, nil
 	}
 	if !errors.Is(err, ErrNotRunning) {
@@ -159,7 +165,7 @@ func Attach(ctx context.Context, stateDir string) (*Cluster, error) {
 	if s == nil || !s.Ready {
 		return nil, fmt.Errorf("%w in %s", ErrNotRunning, o.StateDir)
 	}
-	for _, name := range programs {
+	for _, name := range requiredPrograms(c.hasVolcano()) {
 		if p := s.process(name); p == nil || !p.alive() {
 			return nil, fmt.Errorf("%w in %s: %s has exited", ErrNotRunning, o.StateDir, name)
 		}
@@ -173,8 +179,8 @@ func Attach(ctx context.Context, stateDir string) (*Cluster, error) {
 // preflight checks the requirements of a start. It also stops the programs and
 // removes the files of an earlier cluster.
 func (c *Cluster) preflight(o Options) error {
-	if missing := missingPrograms(o.BinDir); len(missing) > 0 {
-		return fmt.Errorf("%s is missing %s: build with `make tools`", o.BinDir, strings.Join(missing, ", "))
+	if err := checkPrograms(o.BinDir, requiredPrograms(!o.WithoutVolcano)); err != nil {
+		return err
 	}
 	for _, name := range manifestNames {
 		if _, err := os.Stat(filepath.Join(o.ManifestDir, name)); err != nil {

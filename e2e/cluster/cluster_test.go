@@ -155,6 +155,12 @@ func TestUpReportsMissingFiles(t *testing.T) {
 	if err == nil || err.Error() != want {
 		t.Errorf("error %v\nwant %s", err, want)
 	}
+	o.WithoutVolcano = true
+	_, _, err = Up(t.Context(), o)
+	want = bin + " is missing etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kwok: build with `make tools`"
+	if err == nil || err.Error() != want {
+		t.Errorf("error %v\nwant %s", err, want)
+	}
 	for _, name := range programs {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\necho cannot open the data directory\nexit 3\n"), 0o755); err != nil {
 			t.Fatal(err)

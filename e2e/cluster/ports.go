@@ -21,6 +21,16 @@ func FreePorts(n int) (ports []int, err error) {
 	return ports, nil
 }
 
+// choosePorts gives each name a free port. The programs must start within the minute for which their ports are reserved.
+func (c *Cluster) choosePorts(names []string) (err error) {
+	for _, name := range names {
+		if c.state.Ports[name], err = port.Reserve(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // checkFree returns an error if a port is invalid or in use.
 func checkFree(flag string, port int) error {
 	if port < 1 || port > 65535 {

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 )
 
 //go:embed config/volcano-scheduler.yaml
@@ -34,11 +36,17 @@ const (
 
 var programs = []string{etcdName, apiServerName, kcmName, ksName, vcWebhookName, volcanoCMName, vcSchedulerName, kwokName}
 
-// portNames lists everything that needs its own port.
-var portNames = []string{
-	etcdName, etcdPeerPort, apiServerName, kcmName, ksName, vcWebhookName, volcanoCMName, vcSchedulerName, kwokName,
-	forwarderName,
+var volcanoPrograms = []string{vcWebhookName, volcanoCMName, vcSchedulerName}
+
+func requiredPrograms(withVolcano bool) []string {
+	if withVolcano {
+		return programs
+	}
+	return slices.DeleteFunc(slices.Clone(programs), func(name string) bool { return slices.Contains(volcanoPrograms, name) })
 }
+
+// portNames lists everything that needs its own port, apart from Volcano's programs.
+var portNames = []string{etcdName, etcdPeerPort, apiServerName, kcmName, ksName, kwokName, forwarderName}
 
 // command returns the arguments of a program and its port.
 func command(name, dir string, ports map[string]int, stageFiles []string) (args []string, port int) {
@@ -169,15 +177,18 @@ func command(name, dir string, ports map[string]int, stageFiles []string) (args 
 	return nil, 0
 }
 
-// missingPrograms returns the programs that are not in bin.
-func missingPrograms(bin string) []string {
+// checkPrograms returns an error that names the programs that are not in bin.
+func checkPrograms(bin string, names []string) error {
 	var missing []string
-	for _, name := range programs {
+	for _, name := range names {
 		if fi, err := os.Stat(filepath.Join(bin, name)); err != nil || fi.Mode()&0o111 == 0 {
 			missing = append(missing, name)
 		}
 	}
-	return missing
+	if len(missing) > 0 {
+		return fmt.Errorf("%s is missing %s: build with `make tools`", bin, strings.Join(missing, ", "))
+	}
+	return nil
 }
 
 const (

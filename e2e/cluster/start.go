@@ -28,13 +28,9 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 	p.printf("starting a cluster in %s\n", c.dir)
 	var stageFiles []string
 	err := p.Phase("choose ports, sign certificates", func() (err error) {
-		ports, err := FreePorts(len(portNames))
-		if err != nil {
-			return err
-		}
 		c.state.Ports = map[string]int{}
-		for i, name := range portNames {
-			c.state.Ports[name] = ports[i]
+		if err := c.choosePorts(portNames); err != nil {
+			return err
 		}
 		if o.APIServerPort != 0 {
 			c.state.Ports[apiServerName] = o.APIServerPort
@@ -53,17 +49,9 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 	}
 
 	run := func(name string, ready func(context.Context) error) error {
-		args, port := command(name, c.dir, c.state.Ports, stageFiles)
-		program, err := c.launch(name, filepath.Join(o.BinDir, name), args, nil, address(port))
-		if err != nil {
-			return err
-		}
-		return program.Await(ctx, ready)
+		return c.run(ctx, o, name, stageFiles, ready)
 	}
-	probe := func(name, scheme, path string) func(context.Context) error {
-		return Healthy(fmt.Sprintf("%s://%s%s", scheme, address(c.state.Ports[name]), path))
-	}
-	if err := p.Phase("etcd", func() error { return run(etcdName, probe(etcdName, "http", "/health")) }); err != nil {
+	if err := p.Phase("etcd", func() error { return run(etcdName, c.probe(etcdName, "http", "/health")) }); err != nil {
 		return err
 	}
 	if err := p.Phase("kube-apiserver", func() error { return run(apiServerName, c.apiServerReady) }); err != nil {
@@ -74,10 +62,10 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 		return err
 	}
 	if err := p.Phase("kube-controller-manager, kube-scheduler", func() error {
-		if err := run(kcmName, probe(kcmName, "https", "/healthz")); err != nil {
+		if err := run(kcmName, c.probe(kcmName, "https", "/healthz")); err != nil {
 			return err
 		}
-		return run(ksName, probe(ksName, "https", "/healthz"))
+		return run(ksName, c.probe(ksName, "https", "/healthz"))
 	}); err != nil {
 		return err
 	}
@@ -106,18 +94,7 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 			p.printf("  %s\n", note)
 		}
 	}
-	if err := p.Phase("Volcano's webhook, controllers, scheduler", func() error {
-		if err := applyAll(ctx, cl, volcanoWebhookConfigurations(c.state.Ports[vcWebhookName])); err != nil {
-			return err
-		}
-		if err := run(vcWebhookName, func(ctx context.Context) error { return volcanoWebhookReady(ctx, cl) }); err != nil {
-			return err
-		}
-		if err := run(volcanoCMName, probe(volcanoCMName, "http", "/healthz")); err != nil {
-			return err
-		}
-		return run(vcSchedulerName, probe(vcSchedulerName, "http", "/healthz"))
-	}); err != nil {
+	if err := c.ensureVolcano(ctx, o, p); err != nil {
 		return err
 	}
 	if err := p.Phase(fmt.Sprintf("kwok, %d nodes", o.Nodes.Count), func() error {
@@ -128,20 +105,34 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 		if err := applyAll(ctx, cl, policy); err != nil {
 			return err
 		}
-		if err := run(kwokName, probe(kwokName, "http", "/healthz")); err != nil {
+		if err := run(kwokName, c.probe(kwokName, "http", "/healthz")); err != nil {
 			return err
 		}
 		return createNodes(ctx, cl, o.Nodes)
 	}); err != nil {
 		return err
 	}
-	if err := p.Phase("queue open, nodes ready, default account", func() error {
+	if err := p.Phase("nodes ready, default account", func() error {
 		return c.pollWhileRunning(ctx, func(ctx context.Context) error { return schedulable(ctx, cl, o.Nodes.Count) })
 	}); err != nil {
 		return err
 	}
 	c.state.Ready = true
 	return c.state.save(c.dir)
+}
+
+// run starts a program of the cluster, and waits until it is ready. Only kwok reads the stageFiles.
+func (c *Cluster) run(ctx context.Context, o Options, name string, stageFiles []string, ready func(context.Context) error) error {
+	args, port := command(name, c.dir, c.state.Ports, stageFiles)
+	program, err := c.launch(name, filepath.Join(o.BinDir, name), args, nil, address(port))
+	if err != nil {
+		return err
+	}
+	return program.Await(ctx, ready)
+}
+
+func (c *Cluster) probe(name, scheme, path string) func(context.Context) error {
+	return Healthy(fmt.Sprintf("%s://%s%s", scheme, address(c.state.Ports[name]), path))
 }
 
 // pollWhileRunning polls done. It fails immediately if a program exits.
@@ -158,15 +149,6 @@ func (c *Cluster) pollWhileRunning(ctx context.Context, done func(context.Contex
 
 // schedulable returns an error while Pods cannot be scheduled.
 func schedulable(ctx context.Context, cl client.Client, nodes int) error {
-	queue := &unstructured.Unstructured{}
-	queue.SetAPIVersion("scheduling.volcano.sh/v1beta1")
-	queue.SetKind("Queue")
-	if err := cl.Get(ctx, client.ObjectKey{Name: "default"}, queue); err != nil {
-		return fmt.Errorf("get the default queue: %w", err)
-	}
-	if s, _, _ := unstructured.NestedString(queue.Object, "status", "state"); s != "Open" {
-		return fmt.Errorf("the default queue is in state %q, not Open", s)
-	}
 	list := &corev1.NodeList{}
 	if err := cl.List(ctx, list); err != nil {
 		return fmt.Errorf("list the nodes: %w", err)

@@ -50,7 +50,7 @@ func upCommand(o *cluster.Options) *cobra.Command {
 		Use:   "up",
 		Short: "Start the cluster and wait until it is ready",
 		Long: `Starts the cluster and waits until it is ready. If a cluster is running in the state
-directory, the command changes nothing.`,
+directory, the command only starts Volcano there, if an earlier start has left it out.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			begin := time.Now()
@@ -75,6 +75,7 @@ directory, the command changes nothing.`,
 		},
 	}
 	cmd.Flags().IntVar(&o.Nodes.Count, "nodes", 4, "number of simulated nodes")
+	cmd.Flags().BoolVar(&o.WithoutVolcano, "without-volcano", false, "leave Volcano's programs to a later run of this command")
 	cmd.Flags().IntVar(&o.APIServerPort, "api-server-port", 0, "port of the API server on 127.0.0.1 (default a free one)")
 	cmd.Flags().StringVar(&o.BinDir, "bin-dir", "", "directory of the programs (default bin/assets in the repository)")
 	cmd.Flags().StringVar(&o.ManifestDir, "manifest-dir", "", "directory of the CRDs (default bin/manifests in the repository)")
