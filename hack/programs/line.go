@@ -16,7 +16,7 @@ type line struct {
 	terminal bool
 	name     string
 	start    time.Time
-	updated  time.Time // zero: no time that is left has been shown
+	updated  time.Time
 }
 
 func (p *provider) beginLine(name string) *line {
@@ -24,14 +24,12 @@ func (p *provider) beginLine(name string) *line {
 	return &line{out: p.out, terminal: p.terminal, name: name, start: time.Now()}
 }
 
-func (l *line) update(now time.Time, percent int64, left time.Duration) {
+func (l *line) update(now time.Time, percent int64) {
 	switch {
 	case l.terminal:
-		l.rewrite(fmt.Sprintf("%d%%, about %s left", percent, left))
-	case l.updated.IsZero():
-		fmt.Fprintf(l.out, " about %s left,", left)
+		l.rewrite(fmt.Sprintf("%d%%", percent))
 	case now.Sub(l.updated) >= logPeriod:
-		fmt.Fprintf(l.out, " %s,", left)
+		fmt.Fprintf(l.out, " %d%%,", percent)
 	default:
 		return
 	}

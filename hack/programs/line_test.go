@@ -18,17 +18,16 @@ func TestABuildHasOneLine(t *testing.T) {
 		err      error
 		want     string
 	}{
-		"log":     {want: "building etcd: about 1m30s left, 30s, done in 1m30s\n"},
-		"failure": {err: errors.New("no space"), want: "building etcd: about 1m30s left, 30s, failed\n"},
-		"terminal": {terminal: true, want: "building etcd:" + again + "0%, about 1m30s left" + again + "33%, about 1m0s left" +
-			again + "66%, about 30s left" + again + "done in 1m30s\n"},
+		"log":      {want: "building etcd: 0%, 66%, done in 1m30s\n"},
+		"failure":  {err: errors.New("no space"), want: "building etcd: 0%, 66%, failed\n"},
+		"terminal": {terminal: true, want: "building etcd:" + again + "0%" + again + "33%" + again + "66%" + again + "done in 1m30s\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var out strings.Builder
 				l := (&provider{out: &out, terminal: tt.terminal}).beginLine("etcd")
 				for step := range int64(3) {
-					l.update(time.Now(), 33*step, time.Duration(3-step)*30*time.Second)
+					l.update(time.Now(), 33*step)
 					time.Sleep(30 * time.Second)
 				}
 				l.end(tt.err)

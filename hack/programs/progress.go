@@ -11,20 +11,17 @@ import (
 const (
 	packageCost = 8 << 10
 	linkCost    = 2 << 20
-	// usualRate is what two cores compiled when it was measured, in bytes of source per second. It
-	// counts until this machine has shown its own rate.
-	usualRate = 300 << 10
 )
 
-// progress estimates how far a build is from the packages that were started.
+// progress estimates how far a build is from the packages that were started. It gives no time that is left, because
+// packages of one size differ too much in how long they take.
 type progress struct {
 	cost        map[string]int64
 	total, done int64
-	start       time.Time
 }
 
 func newProgress(cost map[string]int64) *progress {
-	p := &progress{cost: cost, start: time.Now()}
+	p := &progress{cost: cost}
 	for _, c := range cost {
 		p.total += c
 	}
@@ -43,18 +40,6 @@ func (p *progress) started(pkg string) bool {
 }
 
 func (p *progress) percent() int64 { return p.done * 100 / p.total }
-
-// left mixes the usual rate with the measured one, which counts more the further the build is.
-func (p *progress) left(now time.Time) time.Duration {
-	share := float64(p.done) / float64(p.total)
-	seconds := float64(p.total-p.done) / usualRate
-	if p.done > 0 {
-		measured := now.Sub(p.start).Seconds() / float64(p.done) * float64(p.total-p.done)
-		seconds = (1-share)*seconds + share*measured
-	}
-	unit := 10 * time.Second
-	return max(unit, time.Duration(seconds*float64(time.Second)).Round(unit))
-}
 
 // report reads what go build prints, a line for each package that it starts to compile, and returns all
 // other lines.
@@ -82,7 +67,7 @@ func report(stderr io.Reader, progress *progress, shown *line) string {
 			}
 		case now := <-tick.C:
 			if progress.total > 0 {
-				shown.update(now, progress.percent(), progress.left(now))
+				shown.update(now, progress.percent())
 			}
 		}
 	}

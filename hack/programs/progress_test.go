@@ -1,27 +1,22 @@
 package main
 
-import (
-	"fmt"
-	"testing"
-	"time"
-)
+import "testing"
 
-func TestProgressEstimatesTheTimeLeft(t *testing.T) {
-	p := newProgress(map[string]int64{"a": 30 * usualRate, "b": 30 * usualRate, "c": 60 * usualRate})
+func TestProgressIsTheShareOfTheSource(t *testing.T) {
+	p := newProgress(map[string]int64{"a": 30, "b": 30, "c": 60})
 	for _, step := range []struct {
-		line  string
-		after time.Duration
-		want  string
+		line string
+		want int64
 	}{
-		{"", 0, "0%, 2m0s"},
-		{"a", 60 * time.Second, "25%, 1m50s"},
-		{"a", 60 * time.Second, "25%, 1m50s"}, // It counts once.
-		{"b", 120 * time.Second, "50%, 1m30s"},
-		{"c", 240 * time.Second, "100%, 10s"},
+		{"", 0},
+		{"a", 25},
+		{"a", 25}, // It counts once.
+		{"b", 50},
+		{"c", 100},
 	} {
 		p.started(step.line)
-		if got := fmt.Sprintf("%d%%, %s", p.percent(), p.left(p.start.Add(step.after))); got != step.want {
-			t.Errorf("after %q: %q, want %q", step.line, got, step.want)
+		if got := p.percent(); got != step.want {
+			t.Errorf("after %q: %d%%, want %d%%", step.line, got, step.want)
 		}
 	}
 }
