@@ -7,7 +7,13 @@ MAKEFLAGS += --no-print-directory
 # One setting for programs, tools and tests: a second one compiles most packages again.
 export CGO_ENABLED := 0
 # Without paths, all clones share what is compiled. Without debug information, compiling and linking are faster.
-export GOFLAGS := $(sort -trimpath -gcflags=all=-dwarf=false -ldflags=-w $(shell go env GOFLAGS 2>/dev/null))
+COMMON_FLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
+# Without inlining, compiling is faster. The standard library keeps inlining, so that Go's runtime stays fast.
+NO_INLINING := '-gcflags=all=-l -dwarf=false' -gcflags=std=-dwarf=false
+GOALS_WITH_INLINING := image release publish bench bench-%
+# A nested make inherits GOFLAGS, in which only the other flags are the user's.
+USER_FLAGS := $(subst $(COMMON_FLAGS),,$(subst $(NO_INLINING),,$(shell go env GOFLAGS 2>/dev/null)))
+export GOFLAGS := $(strip $(COMMON_FLAGS) $(if $(filter $(GOALS_WITH_INLINING),$(MAKECMDGOALS)),,$(NO_INLINING)) $(USER_FLAGS))
 
 # The folder where envtest finds etcd, kube-apiserver and kubectl. A value from
 # the environment (of setup-envtest, for example) has priority.
@@ -18,8 +24,9 @@ export KUBEBUILDER_ASSETS ?= $(ASSETS)
 PROVIDE := go -C hack/programs run .
 CONTROL_PLANE := etcd kube-apiserver kubectl
 KUBERNETES_PROGRAMS := kube-apiserver kube-controller-manager kube-scheduler kubectl
+VOLCANO := vc-scheduler vc-controller-manager vc-webhook-manager
 # Volcano last: its large source is downloaded while the others are compiled.
-PROGRAMS := $(KUBERNETES_PROGRAMS) etcd kwok vc-scheduler vc-controller-manager vc-webhook-manager
+PROGRAMS := $(KUBERNETES_PROGRAMS) etcd kwok $(VOLCANO)
 
 CLUSTER_COMMANDS := ./e2e/cluster/cmd/cluster ./e2e/gateway/cmd/gateway-node
 
@@ -64,21 +71,24 @@ uninstall: need-helm ## Uninstall, and keep all models and their Pods; optional:
 
 ##@ Test
 
-check: lint unit-short ## Run lint and short unit tests after a change; the first run on a machine takes minutes
-	cd hack/programs && $(GOTEST) .
+check: .suites ## All that is cheap, after each change: lint, generated files, compatibility, the manual's tests, short unit tests
+test: .suites ## The unit tests and the main scenario of every feature, with a list of results; optional: PHASES="lint e2e" of any suite, SERIAL=1
+test-full: .suites ## The rest of what a pull request must pass: linters, more scenarios and seeds, the real vLLM, the race detector for the data plane
+test-all: .suites ## Everything, also variants of scenarios, the website, other versions of Kubernetes, traefik and kind; continues where it stopped
 
-PHASES_RUN = go build -o bin/ ./hack/phases && exec bin/phases -suite=$@ $(if $(filter 1,$(SERIAL)),-serial) $(PHASES)
+# Suites that are named together, as in `make check test test-full`, are one run of hack/phases.
+SUITES := check test test-full test-all
+$(SUITES):
+	@:
+.PHONY: .suites
+.suites: need-go
+	@go build -o bin/ ./hack/phases
+	@exec bin/phases -suite='$(filter $(SUITES),$(MAKECMDGOALS))' $(if $(filter 1,$(SERIAL)),-serial) $(PHASES)
+
 # See Variant in internal/testing.
-check test test-full: export GANGWAY_VARIANTS := skip
-
-test: need-go ## The unit tests and the main scenario of every feature, with a list of results; optional: PHASES="lint e2e" of any suite, SERIAL=1
-	@$(PHASES_RUN)
-
-test-full: need-go ## The rest of what a pull request must pass: linters, the race detector, real engines, conformance, more scenarios
-	@$(PHASES_RUN)
-
-test-all: need-go ## Both, with variants of scenarios, and the website, other versions of Kubernetes, traefik, kind; continues where it stopped
-	@$(PHASES_RUN)
+ifeq ($(filter test-all,$(MAKECMDGOALS)),)
+.suites: export GANGWAY_VARIANTS := skip
+endif
 
 ##@ Build
 

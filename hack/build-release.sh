@@ -8,7 +8,9 @@ if ! commit=$(git rev-parse --quiet --verify "$1^{commit}"); then
   exit 1
 fi
 program=${2:-gangway}
-directory=${XDG_CACHE_HOME:-$HOME/.cache}/gangway/tools/$program-$commit-$(go env GOARCH)
+# A benchmark must not get the slower program that a test has compiled without inlining.
+settings=$(go env GOARCH GOFLAGS | cksum | cut -d' ' -f1)
+directory=${XDG_CACHE_HOME:-$HOME/.cache}/gangway/tools/$program-$commit-$settings
 if [[ ! -d $directory ]]; then
   mkdir -p "${directory%/*}"
   work=$(mktemp -d "$directory.XXXXXX")

@@ -13,6 +13,7 @@ source hack/demo/cluster.sh
 ENGINE=${ENGINE:-llama.cpp}
 if [[ $ENGINE != llama.cpp ]]; then GATEWAY=1; fi
 start_cluster
+if [[ $ENGINE != llama.cpp ]]; then start_volcano; fi
 # With a kubeconfig of its own, no command of the story has to name the namespace.
 cp .cluster/kubeconfig .cluster/demo.kubeconfig
 export KUBECONFIG=$PWD/.cluster/demo.kubeconfig

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Whatever a workflow does must also run on a developer's machine, so each command is one target of the Makefile.
+// Whatever a workflow does must also run on a developer's machine, so each command only names targets of the Makefile.
 func TestWorkflowsOnlyCallMake(t *testing.T) {
 	var makefile []byte
 	for _, path := range append(glob(t, "../hack/make/*.mk"), "../Makefile") {
@@ -41,7 +41,7 @@ func TestWorkflowsOnlyCallMake(t *testing.T) {
 				case call[1] == "${{ matrix.target }}":
 					targets = append(targets, job.Strategy.Matrix.Target...)
 				default:
-					targets = append(targets, call[1])
+					targets = append(targets, strings.Fields(call[1])...)
 				}
 			}
 		}

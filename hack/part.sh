@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
 # Prints the arguments of go test for a part of a phase: its main scenarios, the rest, or all of it if PART is empty.
-# Usage: hack/part.sh PART SKIP PACKAGE...
+# Usage: hack/part.sh PHASE PART SKIP PACKAGE...
 # SKIP is a regular expression for the tests that belong to another phase, or empty.
 set -euo pipefail
-part=$1 skip=$2
-shift 2
-tests= packages=
-while read -r package test _; do
-  # The package may also be listed as PACKAGE/...
-  if [[ $package == ./* && (" $* " == *" $package "* || " $* " == *" $package/... "*) ]]; then
+phase=$1 part=$2 skip=$3
+shift 3
+section= tests= packages=
+while read -r first test _; do
+  if [[ $first == \[* ]]; then
+    section=$first
+  elif [[ $first == ./* && $section == "[$phase]" ]]; then
     tests+="|$test"
-    [[ $packages == *" $package" ]] || packages+=" $package"
+    [[ "$packages " == *" $first "* ]] || packages+=" $first"
   fi
 done <"$(dirname "${BASH_SOURCE[0]}")/main-scenarios.txt"
 main="^(${tests#|})\$"

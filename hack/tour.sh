@@ -9,6 +9,7 @@ source hack/demo/lib.sh
 source hack/demo/cluster.sh
 
 start_cluster
+start_volcano
 
 if [[ $serving == true ]]; then
   if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "The tour's models are tiny and generated, so they are fast, and answer with random letters."; fi

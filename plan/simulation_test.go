@@ -12,6 +12,7 @@ import (
 
 var (
 	seeds         = flag.Int("seeds", 3000, "how many simulated clusters TestSimulation runs; a tenth with -short")
+	firstSeed     = flag.Uint64("first-seed", 1, "TestSimulation leaves out the clusters before this one")
 	seed          = flag.Uint64("seed", 0, "the only seed that TestSimulation runs; 0: all")
 	shrinkTimeout = flag.Duration("shrink", 8*time.Second, "how long a failing script is reduced")
 	soakSeeds     = flag.Uint64("soak-seeds", 50, "how many clusters TestSoak runs at least")
@@ -35,7 +36,7 @@ func TestSimulation(t *testing.T) {
 		n /= 10
 	}
 	// One after the other: a package with parallel tests runs with the race detector, at ten times the cost.
-	for s := uint64(1); s <= n; s++ {
+	for s := *firstSeed; s <= n; s++ {
 		if !simulate(t, s) {
 			return
 		}

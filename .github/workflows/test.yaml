@@ -29,8 +29,7 @@ jobs:
         check-latest: true # Some tools require a recent patch release.
     - uses: mamba-org/setup-micromamba@v3
     # The tests of the Gateway add network addresses, which requires root.
-    - run: sudo --preserve-env env "PATH=$PATH" make test
-    - run: sudo --preserve-env env "PATH=$PATH" make test-full
+    - run: sudo --preserve-env env "PATH=$PATH" make check test test-full
     - if: failure()
       run: sudo make logs
     - if: failure()

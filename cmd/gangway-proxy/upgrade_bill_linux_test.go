@@ -20,6 +20,9 @@ import (
 )
 
 func TestADataPlaneOfRelease050SharesTheUsageOfToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it compiles a release; make unit-go runs it")
+	}
 	engine := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer := `{"id":"resp_1","usage":{"input_tokens":100,"output_tokens":10,"input_tokens_details":{"cache_write_tokens":7}}}`
 		if request, _ := io.ReadAll(r.Body); strings.Contains(string(request), "background") {

@@ -37,6 +37,7 @@ traffic() {
 bin/cluster down >/dev/null # The picture shows no model of an earlier run.
 trap 'kill $(jobs -p) 2>/dev/null || true; bin/cluster down' EXIT
 GATEWAY=1 start_cluster
+start_volcano
 # The local node runs the real llama.cpp only for the image of the sample.
 llama_cpp_image=$(sed -n 's/^ *image: //p' config/samples/llama-cpp/modelserving.yaml)
 sed "s|LLAMA_CPP_IMAGE|$llama_cpp_image|" e2e/pictures/manifests/console.yaml >.cluster/console.yaml

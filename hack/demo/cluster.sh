@@ -8,7 +8,7 @@ start_cluster() {
   if [[ ${GATEWAY:-} == 1 ]]; then bin/gateway-node --check --model "${MODEL:-}"; fi
   echo "Starting Kubernetes with 4 simulated nodes of 8 GPUs each, and installing Gangway. This takes half a minute."
   export KUBECONFIG=$PWD/.cluster/kubeconfig PATH=$PWD/bin:$PWD/bin/assets:$PATH
-  quietly bin/cluster up
+  quietly bin/cluster up --without-volcano
   quietly bin/cluster install
   quietly reset
   quietly kubectl create namespace ai-demo --save-config
@@ -21,9 +21,19 @@ start_cluster() {
   elif [[ ${GATEWAY:-} == 1 ]]; then
     fail "$obstacle"
   fi
-  export no_proxy='*' # All addresses are on this machine. Only the node, which has started, needs a proxy for its Jobs.
+  # All addresses from here on are on this machine, so they bypass the user's proxy. gateway-node has inherited the user's
+  # setting for its Jobs, and start_volcano restores the setting for its build.
+  users_no_proxy=${no_proxy:-}
+  export no_proxy='*'
   if [[ $serving == true ]]; then start_gateway; fi
   start_console # Its plots begin now.
+}
+
+# Volcano starts only when a step needs it, because its first build takes minutes.
+start_volcano() {
+  no_proxy=$users_no_proxy make --silent need-volcano
+  quietly bin/cluster status # If a program has exited meanwhile, the next command would start an empty cluster.
+  quietly bin/cluster up
 }
 
 start_gateway() {

@@ -3,6 +3,7 @@ apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata: {name: assistant}
 spec:
+  schedulerName: default-scheduler # One Pod needs no gang.
   gatewayRef: {name: llm, sectionName: http, host: assistant.example.local, paths: [/v1], drainSeconds: 5}
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}

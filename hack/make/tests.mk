@@ -1,43 +1,61 @@
 ##@ Single phases, and other tests
 
-# Packages whose tests start an API server. All others have unit tests.
-ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/autoscaler ./gateway/identity ./gateway/infra ./gateway/internal/issuers ./gateway/internal/scaling ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks ./webhooks/internal/advice
-unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance ./hack/behavior)
+packages = $$(hack/test-packages.sh $(1))
+ENVTEST = $(call packages,envtest)
 
 # With PART=main, a phase runs only its tests in hack/main-scenarios.txt, and with PART=rest the others.
-part_of = $$(hack/part.sh '$(PART)' '$(2)' $(1))
+part_of = $$(hack/part.sh $@ '$(PART)' '$(2)' $(1))
 
 # With all variants, the tests of one package take several times as long.
 TEST_TIMEOUT := $(if $(filter skip,$(GANGWAY_VARIANTS)),30m,180m)
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
-GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=$(TEST_TIMEOUT) $(TESTFLAGS)
-# The race detector needs cgo and compiles everything again. Large generated APIs compile faster without inlining.
-RACE := -race $(foreach api,k8s.io sigs.k8s.io github.com/envoyproxy github.com/openai github.com/anthropics,'-gcflags=$(api)/...=-l -dwarf=false')
+# Continuous integration is an independent run, so it takes no result from Go's test cache.
+GOTEST := GOGC=400 go test -p 2 -vet=off -timeout=$(TEST_TIMEOUT) $(if $(CI),-count=1) $(TESTFLAGS)
+# The race detector needs cgo and compiles everything again. It makes calls of functions slow, so inlining is on again,
+# except in large generated APIs.
+RACE := -race -gcflags=all=-dwarf=false $(foreach api,k8s.io sigs.k8s.io github.com/envoyproxy github.com/openai github.com/anthropics,'-gcflags=$(api)/...=-l -dwarf=false')
 RACETEST := CGO_ENABLED=1 $(GOTEST) $(RACE)
 
 unit: unit-go unit-race unit-hack unit-release ## Tests that need no cluster
 
+# Some packages mostly wait for timeouts, so more of them run at once than there are cores. ./proxy waits longest, so
+# it starts first.
 unit-short: need-assets need-redis need-python ## Test all packages that need no API server, with few seeds and without the race detector
-	$(GOTEST) -short $(call unit_packages,all)
+	$(GOTEST) -p 4 -short ./proxy $(call packages,unit)
+	cd hack/programs && $(GOTEST) .
 
-unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
-	$(GOTEST) -short $(call unit_packages,sequential)
-	$(GOTEST) -run='^TestSimulation$$' ./plan
-	$(GOTEST) -run='^TestLives$$' ./gateway/life
-	$(GOTEST) -run='OrdinaryDays|Size' ./proxy/internal/simulation
-	$(GOTEST) -run='^TestLives$$' ./proxy/internal/simulation -seed=9 -seeds=8
+# Each simulation begins after the last seed that it has in unit-short.
+unit-go: unit-short need-prometheus ## After unit-short: its slow tests, further seeds of the simulations, and the alerts
+	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301
+	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=61 -seeds=540
+	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
+	$(GOTEST) -run='HeldOutShapes|Release050' ./proxy/internal/waiting/load/scaling ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
 
-# Go's test cache does not notice changes of the files that the tests in hack read in another module.
-unit-race: need-gcc need-assets need-redis need-python ## Test the packages with concurrency under the race detector
-	$(RACETEST) -short $(call unit_packages,concurrent)
-	cd hack/programs && $(RACETEST) -count=1 .
+manual: need-assets ## The tests of envtest that compare a page of the manual with the code
+	$(GOTEST) $$(hack/part.sh $@ main '')
+
+# PART=main tests only ./proxy. It skips the simulated days, which take minutes and run the same code as TestLives.
+ifeq ($(PART),main)
+CONCURRENT = $(call packages,concurrent ./proxy/...)
+RACE_SKIP := -skip='OrdinaryDays|DaysOfAJob'
+else
+CONCURRENT = $(call packages,concurrent)
+endif
+
+unit-race: need-gcc need-assets need-redis need-python ## Test the packages with concurrency under the race detector; optional: PART=main for the data plane alone
+	$(RACETEST) -short $(RACE_SKIP) $(CONCURRENT)
+	$(if $(filter main,$(PART)),,cd hack/programs && $(RACETEST) -count=1 .)
 
 race-build: need-gcc ## Compile the packages of unit-race, without linking them
-	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(call unit_packages,concurrent) >/dev/null
+	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(CONCURRENT) >/dev/null
 
-unit-hack: need-git ## Test the compatibility with releases, the chart and the image
-	@status=0; for module in compatibility chart image; do (cd hack/$$module && $(GOTEST) -count=1 ./...) || status=1; done; exit $$status
+# Go's test cache does not notice changes of the files that the tests in hack read in another module.
+compatibility: need-git ## Compare the Go API, CRDs, flags, metrics and other surfaces with the records of all releases
+	cd hack/compatibility && $(GOTEST) -count=1 ./...
+
+unit-hack: compatibility need-git ## After compatibility: test the chart and the image
+	@status=0; for module in chart image; do (cd hack/$$module && $(GOTEST) -count=1 ./...) || status=1; done; exit $$status
 
 unit-release: need-git ## Test the archives of a release, their installation with krew, and publishing
 	@$(PROVIDE) helm
@@ -47,6 +65,9 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 # also runs where Debian's packages cannot be installed.
 envtest: need-assets need-redis $(if $(filter main,$(PART)),,need-squid) ## Tests against a real API server
 	$(GOTEST) -count=1 $(call part_of,$(ENVTEST))
+
+envtest-race: need-gcc need-assets need-redis need-squid ## The same under the race detector, without variants
+	GANGWAY_VARIANTS=skip $(RACETEST) -count=1 $(ENVTEST)
 
 behavior: need-assets ## Compare what the chart and the samples of the last release do with its record
 	@$(PROVIDE) helm
@@ -83,7 +104,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 
 e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-browser ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite llama-server
-	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
+	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v -run=^TestVLLM $(call part_of,./e2e/gateway)
 
 e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short replay through the data plane; requires root
 	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m unittest replay.test_replay
@@ -179,6 +200,6 @@ fuzz: need-assets ## Run each fuzz target for FUZZ (10m)
 	@hack/fuzz.sh $(FUZZ)
 
 deflake: need-gcc need-redis need-squid need-python need-assets ## Find flaky tests: ten runs in random order
-	$(RACETEST) -count=10 -shuffle=on -failfast $(call unit_packages,all)
-	$(GOTEST) -count=10 -shuffle=on -failfast $$(go list $(ENVTEST) | grep -v '/controllers$$')
+	$(RACETEST) -count=10 -shuffle=on -failfast $(call packages,unit)
+	$(GOTEST) -count=10 -shuffle=on -failfast $$(hack/test-packages.sh envtest | grep -v '/controllers$$')
 	for run in $$(seq 10); do $(GOTEST) -count=1 -shuffle=on -failfast ./controllers -watch-lag=300ms || exit 1; done

@@ -1,6 +1,8 @@
 ##@ Tools, downloaded or built once
 
-tools: test-tools ## The tools of make test and make test-full
+tools: check-tools test-tools ## The tools of make check, make test and make test-full
+
+check-tools: need-assets ## The tools of make check
 	@$(PROVIDE) controller-gen crd-ref-docs golangci-lint actionlint
 
 test-tools: ## The tools of make test
@@ -47,13 +49,16 @@ need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API s
 	done
 
 # Gangway is compiled while the other programs are downloaded. Those that could not be are compiled afterwards, so that
-# only one line of progress changes at a time.
+# only one line of progress changes at a time. Volcano is left to need-volcano, because the first answer does not need it.
 need-demo:
 	@echo "downloading what is missing; bin/downloads.log has the details"
 	@# Without a name, this only compiles the program that the next two share.
 	@$(PROVIDE) 2>&1 | sed '/^go: downloading /d'
 	@$(MAKE) --jobs=2 need-demo-build need-demo-downloads
-	@$(PROVIDE) -download=false $(PROGRAMS)
+	@$(PROVIDE) -download=false $(filter-out $(VOLCANO),$(PROGRAMS))
+
+need-volcano:
+	@$(PROVIDE) -download=false $(VOLCANO)
 
 need-demo-build:
 	@$(PROVIDE) -gangway ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway $(CLUSTER_COMMANDS)

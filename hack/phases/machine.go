@@ -67,7 +67,8 @@ func (m machine) unsupported(p phase) string {
 func (m machine) missing(p phase) string {
 	var programs, packages []string
 	for _, program := range p.programs {
-		if !m.has(program) {
+		hasValkey := program == "redis-server" && m.has("valkey-server")
+		if !m.has(program) && !hasValkey {
 			programs, packages = append(programs, program), append(packages, prerequisites[program].packages)
 		}
 	}

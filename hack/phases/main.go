@@ -1,5 +1,5 @@
-// Command phases implements make test, make test-full and make test-all. It runs targets of the Makefile, some of them
-// at the same time, and ends with a list of what ran and what did not.
+// Command phases implements make check, make test, make test-full and make test-all. It runs targets of the Makefile,
+// some of them at the same time, and ends with a list of what ran and what did not.
 package main
 
 import (
@@ -23,30 +23,31 @@ const logs = "dist/test-logs"
 func main() {
 	superviseIfAsked()
 	serial := flag.Bool("serial", false, "run one phase at a time")
-	name := flag.String("suite", string(quickSuite), fmt.Sprintf("one of %q", suites))
+	named := flag.String("suite", string(quickSuite), fmt.Sprintf("some of %q, with spaces between them", suites))
 	flag.Parse()
-	if err := run(suite(*name), flag.Args(), *serial); err != nil {
+	if err := run(*named, flag.Args(), *serial); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(s suite, names []string, serial bool) error {
-	if !slices.Contains(suites, s) {
-		return fmt.Errorf("-suite is %q; use one of %q", s, suites)
+func run(suiteNames string, names []string, serial bool) error {
+	g, err := parseGoals(suiteNames)
+	if err != nil {
+		return err
 	}
-	phases, err := choose(s, names, thisMachine())
+	phases, err := choose(g, names, thisMachine())
 	if err != nil {
 		return err
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	return runSuite(ctx, os.Stdout, s, phases, serial)
+	return runSuite(ctx, os.Stdout, g, phases, serial)
 }
 
-func runSuite(ctx context.Context, out io.Writer, s suite, phases []phase, serial bool) error {
+func runSuite(ctx context.Context, out io.Writer, g goals, phases []phase, serial bool) error {
 	r := &runner{out: log.New(out, "", 0), logs: logs, serial: serial}
-	if s == allSuite {
+	if g.include(allSuite) {
 		if commit, err := testedCommit(); err != nil {
 			r.out.Printf("=== a later run cannot continue this one: %v", err)
 		} else {

@@ -25,8 +25,10 @@ type phase struct {
 	network bool
 	// suite runs the phase, and so does each other one if PHASES names it.
 	suite suite
-	// split: make test runs the main scenarios of the phase, and make test-full its other tests.
-	split bool
+	// rest, if set, is the suite that runs the tests outside the main part of the phase.
+	rest suite
+	// cheap: make check runs it too.
+	cheap bool
 	// prepares: it builds or installs what other phases need.
 	prepares bool
 	// needsVLLM: only continuous integration must be able to install it, or another Python from micromamba.
@@ -45,19 +47,23 @@ type phase struct {
 	earlier *entry
 }
 
-// tests form two chains, and a third in the background. Tests on a cluster mostly wait, but more than two phases with
-// deadlines would overload two cores.
+// tests begin with the cheap phases. The others form two chains, or run in the background. Tests on a cluster mostly
+// wait, but more than two phases with deadlines would overload two cores.
 var tests = []phase{
-	{name: "unit-short", suite: quickSuite, background: true, programs: []string{"npm", "redis-server", "python3"}},
-	{name: "race-build", suite: fullSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
-	{name: "verify", suite: fullSuite, after: []string{"race-build"}, background: true},
-	{name: "lint", suite: fullSuite, after: []string{"verify"}, background: true, programs: []string{"git", "npm"}},
+	{name: "verify", suite: fullSuite, cheap: true, background: true},
+	{name: "compatibility", suite: fullSuite, cheap: true, background: true, programs: []string{"git"}},
+	{name: "lint", suite: fullSuite, cheap: true, after: []string{"compatibility"}, background: true, programs: []string{"git", "npm"}},
+	{name: "manual", suite: checkSuite, cheap: true, after: []string{"verify", "lint"}},
+	{name: "unit-short", suite: quickSuite, cheap: true, after: []string{"verify", "lint"}, background: true, programs: []string{"npm", "redis-server", "python3"}},
+
+	{name: "race-build", suite: fullSuite, rest: allSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
+	{name: "unit-go", suite: fullSuite, needs: []string{"unit-short"}, background: true, programs: []string{"npm", "prometheus"}},
 	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
-	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, background: true, programs: []string{"git"}},
+	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, needs: []string{"compatibility"}, background: true, programs: []string{"git"}},
 
 	// Only one cluster at a time can have the Pod addresses of the tests.
 	{
-		name: "e2e-gangway-gateway", split: true,
+		name: "e2e-gangway-gateway", suite: quickSuite, rest: fullSuite,
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3", "chromium"},
 	},
 	{
@@ -66,24 +72,24 @@ var tests = []phase{
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
 	{
-		name: "e2e-vllm", suite: fullSuite, after: []string{"conformance"},
+		name: "e2e-vllm", suite: fullSuite, rest: allSuite, after: []string{"conformance"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "chromium"}, needsVLLM: true,
 	},
-	{name: "e2e-engines", suite: fullSuite, after: []string{"e2e-vllm"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
-	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
+	{name: "behavior", suite: quickSuite, after: []string{"e2e-vllm"}},
+	{name: "unit-race", suite: fullSuite, rest: allSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
+	{name: "e2e-engines", suite: allSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
+	{name: "e2e-download", suite: allSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
 
-	{name: "e2e", split: true, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
-	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
-	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
-	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
-	// The simulations mostly use one core, so they run beside the linters.
-	{name: "unit-go", suite: fullSuite, after: []string{"unit-race"}, background: true, programs: []string{"npm", "prometheus"}},
+	{name: "e2e", suite: quickSuite, rest: fullSuite, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
+	{name: "envtest", suite: quickSuite, rest: fullSuite, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-hack", "unit-go"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
 	{name: "e2e-routers", suite: allSuite, after: []string{"wasm-rust"}, background: true, network: true, needsVLLM: true},
 	{name: "e2e-keycloak", suite: allSuite, after: []string{"e2e-routers"}, background: true},
-	{name: "docs-test", suite: allSuite, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
+	{name: "soak", suite: allSuite, after: []string{"e2e-keycloak"}, background: true},
+	{name: "envtest-race", suite: allSuite, after: []string{"envtest", "race-build"}, programs: []string{"gcc", "redis-server", "npm", squidWithTLS}},
+	{name: "docs-test", suite: allSuite, after: []string{"envtest-race"}, programs: []string{"npm", "chromium"}},
 	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-download"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-sglang"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
@@ -107,25 +113,29 @@ var tests = []phase{
 	// It writes dist/release, as unit-release does.
 	{name: "e2e-installed", suite: allSuite, after: []string{"e2e-envoy", "unit-release"}, network: true, programs: []string{"git", "ip"}},
 	// It needs the whole machine.
-	{name: "e2e-kind", suite: allSuite, after: []string{"e2e-installed", "e2e-keycloak"}},
+	{name: "e2e-kind", suite: allSuite, after: []string{"e2e-installed", "soak"}},
 	{name: "e2e-quick-start", suite: allSuite, after: []string{"e2e-kind"}},
 	{name: "e2e-publish", suite: allSuite, after: []string{"e2e-quick-start"}, programs: []string{"git", "docker-registry"}},
 }
 
-// choose returns all phases, with a reason for each one that does not run. Without names, those of the suite run
+// choose returns all phases, with a reason for each one that does not run. Without names, those of the goals run
 // that the machine supports. A phase that is named runs whole. The error lists everything that has to be corrected first.
-func choose(s suite, names []string, m machine) ([]phase, error) {
+func choose(g goals, names []string, m machine) ([]phase, error) {
 	errs := unknown(names)
 	chosen := slices.Clone(tests)
 	for i := range chosen {
 		p := &chosen[i]
 		p.named = slices.ContainsFunc(names, p.matches)
-		p.optional = !p.named && (p.suite == allSuite || p.needsVLLM && os.Getenv("CI") == "")
-		if p.split && !p.named {
-			p.part = partOf[s]
+		p.optional = p.isOptional()
+		part, isGoal := g.partOf(*p)
+		if p.named {
+			// The runner tells make that a needed phase is done. If that phase is not named too, make has to run it.
+			p.needs = slices.DeleteFunc(slices.Clone(p.needs), func(name string) bool { return !slices.ContainsFunc(names, phase{name: name}.matches) })
+		} else {
+			p.part = part
 		}
 		switch reason, missing := m.unsupported(*p), m.missing(*p); {
-		case !s.has(*p) && !p.named:
+		case !isGoal && !p.named:
 			p.omitted = p.suite.left()
 		case len(names) > 0 && !p.named:
 			p.omitted = "not in PHASES"
@@ -139,7 +149,39 @@ func choose(s suite, names []string, m machine) ([]phase, error) {
 			errs = append(errs, fmt.Errorf("%s %s; install that, or choose other phases with PHASES=", p.name, missing))
 		}
 	}
-	return withPreparation(chosen), errors.Join(errs...)
+	phases := withPreparation(chosen)
+	if slices.Contains(g, checkSuite) {
+		putCheapFirst(phases)
+	}
+	return phases, errors.Join(errs...)
+}
+
+// putCheapFirst lets a slip fail a run in minutes. A costly phase starts only if all cheap phases have passed, and a cheap
+// phase only if the cheap phases that it waits for have passed.
+func putCheapFirst(phases []phase) {
+	for _, first := range phases {
+		if !first.cheap || first.omitted != "" {
+			continue
+		}
+		for i := range phases {
+			p := &phases[i]
+			isCostly := !p.cheap && !p.prepares
+			if isCostly || slices.Contains(p.after, first.name) {
+				p.needs = slices.Concat(p.needs, []string{first.name})
+			}
+		}
+	}
+}
+
+func (p phase) isOptional() bool {
+	switch {
+	case p.named:
+		return false
+	case p.needsVLLM:
+		return os.Getenv("CI") == ""
+	default:
+		return p.suite == allSuite
+	}
 }
 
 func (p phase) matches(name string) bool {
@@ -147,6 +189,14 @@ func (p phase) matches(name string) bool {
 }
 
 func (p phase) isLeftToAnotherSuite() bool { return p.omitted == p.suite.left() }
+
+// otherPart returns the suite that runs what this run leaves out of a split phase.
+func (p phase) otherPart() suite {
+	if p.part == mainPart {
+		return p.rest
+	}
+	return p.suite
+}
 
 func unknown(names []string) (errs []error) {
 	known := []string{"unit"}
@@ -164,11 +214,15 @@ func unknown(names []string) (errs []error) {
 // withPreparation puts what several phases need before them, because concurrent builds compile common packages twice.
 // System packages are installed meanwhile.
 func withPreparation(chosen []phase) []phase {
-	var preparation []phase
-	packages, clusters := phase{name: "packages", prepares: true}, false
+	packages := phase{name: "packages", prepares: true}
+	var checks, clusters bool
 	for i := range chosen {
 		p := &chosen[i]
-		p.after = slices.Concat(p.after, []string{"packages", "test-tools"})
+		tools := "test-tools"
+		if p.cheap {
+			tools = "check-tools"
+		}
+		p.after = slices.Concat(p.after, []string{"packages", "build", tools})
 		if p.omitted != "" {
 			continue
 		}
@@ -177,15 +231,23 @@ func withPreparation(chosen []phase) []phase {
 				packages.targets = append(packages.targets, target)
 			}
 		}
+		checks = checks || p.name == "verify" || p.name == "lint"
 		if len(p.clusters) > 0 {
-			p.needs, clusters = []string{"build", "test-tools"}, true
+			p.needs, clusters = slices.Concat(p.needs, []string{"build", "test-tools"}), true
 		}
 	}
+	var preparation []phase
 	if len(packages.targets) > 0 {
 		preparation = append(preparation, packages)
 	}
+	if checks || clusters {
+		preparation = append(preparation, phase{name: "build", prepares: true})
+	}
+	if checks {
+		preparation = append(preparation, phase{name: "check-tools", prepares: true, after: []string{"build"}})
+	}
 	if clusters {
-		preparation = append(preparation, phase{name: "build", prepares: true}, phase{name: "test-tools", prepares: true, after: []string{"build"}})
+		preparation = append(preparation, phase{name: "test-tools", prepares: true, background: true, after: []string{"build", "check-tools"}})
 	}
 	return append(preparation, chosen...)
 }

@@ -9,11 +9,14 @@ import (
 	"testing"
 )
 
+var wholeMachine = machine{"linux", true, networkCapabilities, func(string) bool { return true }}
+
 func TestChoose(t *testing.T) {
 	all := func(string) bool { return true }
 	onlyApt := func(program string) bool { return program == "apt-get" }
 	noChromium := func(program string) bool { return program != "chromium" }
 	noSquid := func(program string) bool { return program != squidWithTLS }
+	noRedis := func(program string) bool { return program != "redis-server" }
 	root, user := machine{"linux", true, networkCapabilities, onlyApt}, machine{"linux", false, 0, all}
 	for _, tt := range []struct {
 		name, phases string // after "-all" or "-full" for those suites
@@ -22,9 +25,9 @@ func TestChoose(t *testing.T) {
 	}{
 		{"root installs what is missing", "", root, []string{"packages()", "tools()", "unit-short()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
 		{"quick", "", root, []string{"e2e() main", "envtest() main", "behavior()", "conformance(left to make test-full)", "lint(left to make test-full)"}},
-		{"full", "-full", root, []string{"e2e() rest", "conformance()", "e2e-vllm()", "unit-race()", "unit-short(left to make test)", "docs-test(left to"}},
-		{"a phase that is named runs whole", "e2e conformance", root, []string{"e2e() \n", "conformance()"}},
-		{"all", "-all", root, []string{"e2e() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
+		{"full", "-full", root, []string{"e2e() rest", "conformance()", "e2e-vllm() main", "unit-race() main", "unit-short(left to make test)", "docs-test(left to"}},
+		{"a phase that is named runs whole", "e2e e2e-vllm conformance", root, []string{"e2e() \n", "e2e-vllm() \n", "conformance()"}},
+		{"all", "-all", root, []string{"e2e() \n", "e2e-vllm() \n", "unit-race() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
 		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
 		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
 		{"a phase of test-all by its name", "docs-test", user, []string{"docs-test()"}},
@@ -33,6 +36,7 @@ func TestChoose(t *testing.T) {
 		{"container", "-full", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
 		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
 		{"a user without squid", "", machine{"linux", false, 0, noSquid}, []string{"envtest() main"}},
+		{"Valkey in place of Redis", "", machine{"darwin", false, 0, noRedis}, []string{"unit-short()"}},
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
@@ -44,7 +48,7 @@ func TestChoose(t *testing.T) {
 			if strings.HasPrefix(tt.phases, "-") {
 				s, names = suite("test"+names[0]), names[1:]
 			}
-			phases, err := choose(s, names, tt.machine)
+			phases, err := choose(goals{s}, names, tt.machine)
 			got := ""
 			for _, p := range phases {
 				got += p.name + "(" + p.omitted + ") " + string(p.part) + "\n"
@@ -57,10 +61,92 @@ func TestChoose(t *testing.T) {
 	}
 }
 
+// continuousIntegration returns the phases of .ci/run.
+func continuousIntegration(t *testing.T) []phase {
+	t.Helper()
+	script, err := os.ReadFile("../../.ci/run")
+	must(t, err)
+	_, names, _ := strings.Cut(string(script), "\nmake ")
+	g, err := parseGoals(strings.TrimSpace(names))
+	must(t, err)
+	phases, err := choose(g, nil, wholeMachine)
+	must(t, err)
+	return phases
+}
+
+// running returns the arguments of make for each phase that runs tests.
+func running(phases []phase) (calls []string) {
+	for _, p := range phases {
+		if p.omitted == "" && !p.prepares {
+			calls = append(calls, strings.Join(p.arguments(), " "))
+		}
+	}
+	return calls
+}
+
+func TestSuitesThatAreNamedTogetherRunEachPhaseOnce(t *testing.T) {
+	want := []string{
+		"verify", "compatibility", "lint", "manual", "unit-short",
+		"race-build PART=main", "unit-go", "lint-python", "unit-hack",
+		"e2e-gangway-gateway", "conformance FLAGS=", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest",
+	}
+	if got := running(continuousIntegration(t)); !slices.Equal(got, want) {
+		t.Errorf(".ci/run has\n%q, want\n%q", got, want)
+	}
+}
+
+func TestContinuousIntegrationGoesOnOnlyAfterMakeCheckHasPassed(t *testing.T) {
+	check, err := choose(goals{checkSuite}, nil, wholeMachine)
+	must(t, err)
+	cheap := []string{"verify", "compatibility", "lint", "manual", "unit-short"}
+	if got := running(check); !slices.Equal(got, cheap) {
+		t.Errorf("make check has %q, want %q", got, cheap)
+	}
+	for _, p := range continuousIntegration(t) {
+		for _, name := range cheap {
+			if !p.prepares && !slices.Contains(cheap, p.name) && !slices.Contains(p.needs, name) {
+				t.Errorf("%s runs although %s has failed", p.name, name)
+			}
+		}
+	}
+}
+
+func TestAPhaseRunsItsPrerequisiteOnlyIfNoSuiteDoes(t *testing.T) {
+	for names, wantSkipped := range map[string]bool{"": true, "unit-go": false, "unit-short unit-go": true, "unit": true} {
+		phases, err := choose(goals{fullSuite}, strings.Fields(names), wholeMachine)
+		must(t, err)
+		call := command(phases[slices.IndexFunc(phases, func(p phase) bool { return p.name == "unit-go" })])
+		if slices.Contains(call, "--assume-old=unit-short") != wantSkipped {
+			t.Errorf("with PHASES=%q, the command is %q", names, call)
+		}
+	}
+}
+
+func TestTheNightlyWorkflowHasWhatContinuousIntegrationLeavesOut(t *testing.T) {
+	workflow, err := os.ReadFile("../../.github/workflows/nightly.yaml")
+	must(t, err)
+	for _, p := range continuousIntegration(t) {
+		isLeftOut := p.omitted != "" || p.part != "" || p.suite == quickSuite // The phases of make test have variants.
+		if isLeftOut && p.name != "race-build" && !strings.Contains(string(workflow), "- "+p.name+"\n") {
+			t.Errorf("add %s to the targets of nightly.yaml", p.name)
+		}
+	}
+}
+
+func TestTheManualHasEachPhase(t *testing.T) {
+	page, err := os.ReadFile("../../docs/testing.md")
+	must(t, err)
+	for _, p := range tests {
+		if !strings.Contains(string(page), "`"+p.name+"`") {
+			t.Errorf("add %s to docs/testing.md", p.name)
+		}
+	}
+}
+
 func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 	for ci, wantOptional := range map[string]bool{"": true, "true": false} {
 		t.Setenv("CI", ci)
-		phases, err := choose(fullSuite, nil, machine{"linux", true, networkCapabilities, func(string) bool { return true }})
+		phases, err := choose(goals{allSuite}, nil, wholeMachine)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +155,7 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
 			}
 		}
-		if _, err := choose(fullSuite, nil, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
+		if _, err := choose(goals{fullSuite}, nil, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
 			t.Errorf("with CI=%s, a user who cannot run vLLM gets the error %v", ci, err)
 		}
 	}
@@ -101,7 +187,7 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 				t.Errorf("%s: the Makefile has no target %q", p.name, target)
 			}
 		}
-		if !p.prepares && !p.split && !slices.Contains(suites, p.suite) {
+		if !p.prepares && !slices.Contains(suites, p.suite) {
 			t.Errorf("%s is in no suite", p.name)
 		}
 		if listed := regexp.MustCompile(`\n` + p.name + `:.*## `); p.name != "packages" && !listed.Match(makefile) {

@@ -34,7 +34,7 @@ func stoppedRun(t *testing.T) {
 func runTwoPhases(t *testing.T, s suite, named bool) (string, error) {
 	t.Helper()
 	var out strings.Builder
-	err := runSuite(t.Context(), &out, s, []phase{{name: "counted", named: named}, {name: "mended", after: []string{"counted"}}}, false)
+	err := runSuite(t.Context(), &out, goals{s}, []phase{{name: "counted", named: named}, {name: "mended", after: []string{"counted"}}}, false)
 	return strings.Join(strings.Fields(out.String()), " "), err
 }
 

@@ -1,18 +1,26 @@
 package main
 
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
 // suite is a target of the Makefile that runs phases.
 type suite string
 
 const (
+	// checkSuite has the cheap phases of the other suites.
+	checkSuite suite = "check"
 	// quickSuite has the main scenario of every feature, and needs little that make demo has not built.
 	quickSuite suite = "test"
 	// fullSuite has the rest of what continuous integration checks.
 	fullSuite suite = "test-full"
-	// allSuite has the other two with all variants, and phases of its own.
+	// allSuite has the other suites with all variants, and phases of its own.
 	allSuite suite = "test-all"
 )
 
-var suites = []suite{quickSuite, fullSuite, allSuite}
+var suites = []suite{checkSuite, quickSuite, fullSuite, allSuite}
 
 // left is the reason for which other suites omit the phases of this one. gangwaytesting.Variant skips a test with the same words.
 func (s suite) left() string { return "left to make " + string(s) }
@@ -21,21 +29,35 @@ func (s suite) left() string { return "left to make " + string(s) }
 type part string
 
 const (
-	// mainPart has the tests that hack/main-scenarios.txt lists, and restPart the others.
 	mainPart part = "main"
 	restPart part = "rest"
 )
 
-// partOf has the part that a suite runs of a phase that is split.
-var partOf = map[suite]part{quickSuite: mainPart, fullSuite: restPart}
+// goals are the suites that one call of make names. They run as one suite, so no phase runs twice and no cluster starts twice.
+type goals []suite
 
-// leaves says where the other part runs.
-func (p part) leaves() string {
-	if p == mainPart {
-		return fullSuite.left()
+func parseGoals(text string) (goals, error) {
+	var g goals
+	for name := range strings.SplitSeq(text, " ") {
+		if !slices.Contains(suites, suite(name)) {
+			return nil, fmt.Errorf("-suite has %q; use some of %q", name, suites)
+		}
+		g = append(g, suite(name))
 	}
-	return quickSuite.left()
+	return g, nil
 }
 
-// has reports whether a suite runs a phase, or a part of it.
-func (s suite) has(p phase) bool { return s == allSuite || s == p.suite || p.split }
+func (g goals) include(s suite) bool { return slices.Contains(g, s) || slices.Contains(g, allSuite) }
+
+// partOf returns which part of a phase runs, and false if nothing of the phase runs.
+func (g goals) partOf(p phase) (part, bool) {
+	hasMain := g.include(p.suite) || p.cheap && g.include(checkSuite)
+	switch {
+	case p.rest == "" || hasMain == g.include(p.rest):
+		return "", hasMain
+	case hasMain:
+		return mainPart, true
+	default:
+		return restPart, true
+	}
+}

@@ -20,7 +20,8 @@ func summarize(w io.Writer, results []*result, took time.Duration) bool {
 			continue
 		}
 		if r.part != "" && r.omitted == "" {
-			left[r.part.leaves()] = append(left[r.part.leaves()], "a part of "+r.name)
+			reason := r.otherPart().left()
+			left[reason] = append(left[reason], "a part of "+r.name)
 		}
 		if r.omitted != "" {
 			fmt.Fprintf(w, "%-21s not run: %s\n", r.name, r.omitted)

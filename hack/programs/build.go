@@ -16,10 +16,10 @@ import (
 	"time"
 )
 
-// compilerFlags leave out inlining where speed does not matter, and replace those of GOFLAGS. They must match only
-// packages that a tool module does not share with Gangway: a shared one would be compiled twice.
+// compilerFlags replace the compiler's flags in GOFLAGS, by tool module.
 var compilerFlags = map[string][]string{
-	"volcano": {"-gcflags=k8s.io/...=-l -dwarf=false", "-gcflags=volcano.sh/...=-l -dwarf=false"},
+	// Benchmarks compare Gangway with traefik, so traefik keeps inlining also when a test is the first to build it.
+	"traefik": {"-gcflags=all=-dwarf=false"},
 }
 
 // buildAll builds the programs of each tool module together, if they have the same build tags: a package that

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -65,12 +66,16 @@ func measure(t *testing.T, s shape, newRule func() rule) (all result) {
 }
 
 func TestTuningShapes(t *testing.T) {
+	gangwaytesting.Variant(t)
 	for _, s := range tuningShapes {
 		t.Run(s.name, func(t *testing.T) { compareWithPeers(t, s) })
 	}
 }
 
 func TestHeldOutShapes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("hours of traffic take half a minute; make unit-go runs it")
+	}
 	for _, s := range heldOutShapes {
 		t.Run(s.name, func(t *testing.T) { compareWithPeers(t, s) })
 	}

@@ -1,0 +1,66 @@
+name: nightly
+
+on:
+  schedule:
+  - cron: "17 3 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  phase:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Each of these phases has tests that a pull request skips. Outside of a suite, a phase runs whole and with all variants.
+        target:
+        - unit-short
+        - unit-race
+        - unit-release
+        - envtest
+        - envtest-race
+        - behavior
+        - soak
+        - wasm-rust
+        - docs-test
+        - conformance-inference
+        - e2e
+        - e2e-gangway-gateway
+        - e2e-traefik-gateway
+        - e2e-vllm
+        - e2e-engines
+        - e2e-download
+        - e2e-sglang
+        - e2e-sglang-ranks
+        - e2e-routers
+        - e2e-keycloak
+        - e2e-envoy
+        - e2e-oldest
+        - e2e-newest
+        - e2e-demo
+        - e2e-installed
+        - e2e-kind
+        - e2e-quick-start
+        - e2e-publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+    - uses: actions/checkout@v6
+      with:
+        fetch-depth: 0
+        persist-credentials: false
+    - uses: actions/setup-go@v6
+      with:
+        go-version: "1.26"
+        check-latest: true # Some tools require a recent patch release.
+    - uses: mamba-org/setup-micromamba@v3
+    # As root, make installs the programs that are missing.
+    - run: sudo --preserve-env env "PATH=$PATH" make ${{ matrix.target }}
+    - if: failure()
+      run: sudo make logs
+    - if: failure()
+      uses: actions/upload-artifact@v7
+      with:
+        name: logs-${{ matrix.target }}
+        path: dist/logs.tar.gz
