@@ -24,6 +24,7 @@ jobs:
         - soak
         - wasm-rust
         - docs-test
+        - conformance
         - conformance-inference
         - e2e
         - e2e-gangway-gateway

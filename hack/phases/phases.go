@@ -68,7 +68,7 @@ var tests = []phase{
 	},
 	{
 		// Without FLAGS it writes no report.
-		name: "conformance", targets: []string{"conformance", "FLAGS="}, suite: fullSuite, after: []string{"e2e-gangway-gateway"},
+		name: "conformance", targets: []string{"conformance", "FLAGS="}, suite: allSuite, after: []string{"e2e-gangway-gateway"},
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
 	{

@@ -24,16 +24,16 @@ func TestChoose(t *testing.T) {
 		want         []string
 	}{
 		{"root installs what is missing", "", root, []string{"packages()", "tools()", "unit-short()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
-		{"quick", "", root, []string{"e2e() main", "envtest() main", "behavior()", "conformance(left to make test-full)", "lint(left to make test-full)"}},
-		{"full", "-full", root, []string{"e2e() rest", "conformance()", "e2e-vllm() main", "unit-race() main", "unit-short(left to make test)", "docs-test(left to"}},
+		{"quick", "", root, []string{"e2e() main", "envtest() main", "behavior()", "conformance(left to make test-all)", "lint(left to make test-full)"}},
+		{"full", "-full", root, []string{"e2e() rest", "conformance(left to make test-all)", "e2e-vllm() main", "unit-race() main", "unit-short(left to make test)", "docs-test(left to"}},
 		{"a phase that is named runs whole", "e2e e2e-vllm conformance", root, []string{"e2e() \n", "e2e-vllm() \n", "conformance()"}},
 		{"all", "-all", root, []string{"e2e() \n", "e2e-vllm() \n", "unit-race() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
 		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
 		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
 		{"a phase of test-all by its name", "docs-test", user, []string{"docs-test()"}},
 		{"named but not installed", "docs-test", machine{"linux", false, 0, noChromium}, []string{"error: docs-test needs chromium"}},
-		{"user", "-full", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
-		{"container", "-full", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
+		{"user", "-all", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
+		{"container", "-all", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
 		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
 		{"a user without squid", "", machine{"linux", false, 0, noSquid}, []string{"envtest() main"}},
 		{"Valkey in place of Redis", "", machine{"darwin", false, 0, noRedis}, []string{"unit-short()"}},
@@ -88,7 +88,7 @@ func TestSuitesThatAreNamedTogetherRunEachPhaseOnce(t *testing.T) {
 	want := []string{
 		"verify", "compatibility", "lint", "manual", "unit-short",
 		"race-build PART=main", "unit-go", "lint-python", "unit-hack",
-		"e2e-gangway-gateway", "conformance FLAGS=", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest",
+		"e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest",
 	}
 	if got := running(continuousIntegration(t)); !slices.Equal(got, want) {
 		t.Errorf(".ci/run has\n%q, want\n%q", got, want)
