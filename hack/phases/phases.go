@@ -47,7 +47,7 @@ type phase struct {
 	earlier *entry
 }
 
-// tests begin with the cheap phases. The others form two chains, or run in the background. Tests on a cluster mostly
+// tests begin with the cheap phases. The phases with deadlines then form two chains. Tests on a cluster mostly
 // wait, but more than two phases with deadlines would overload two cores.
 var tests = []phase{
 	{name: "verify", suite: fullSuite, cheap: true, background: true},
@@ -57,9 +57,7 @@ var tests = []phase{
 	{name: "unit-short", suite: quickSuite, cheap: true, after: []string{"verify", "lint"}, background: true, programs: []string{"npm", "redis-server", "python3"}},
 
 	{name: "race-build", suite: fullSuite, rest: allSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
-	{name: "unit-go", suite: fullSuite, needs: []string{"unit-short"}, background: true, programs: []string{"npm", "prometheus"}},
 	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
-	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, needs: []string{"compatibility"}, background: true, programs: []string{"git"}},
 
 	// Only one cluster at a time can have the Pod addresses of the tests.
 	{
@@ -82,8 +80,11 @@ var tests = []phase{
 
 	{name: "e2e", suite: quickSuite, rest: fullSuite, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "envtest", suite: quickSuite, rest: fullSuite, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
+	// In the background, the simulations would get so little CPU time beside the chains that they would time out.
+	{name: "unit-go", suite: fullSuite, after: []string{"e2e"}, needs: []string{"unit-short"}, programs: []string{"npm", "prometheus"}},
+	{name: "unit-hack", suite: fullSuite, after: []string{"unit-go"}, needs: []string{"compatibility"}, programs: []string{"git"}},
 
-	{name: "unit-release", suite: allSuite, after: []string{"unit-hack", "unit-go"}, background: true, programs: []string{"git"}},
+	{name: "unit-release", suite: allSuite, after: []string{"unit-hack"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
 	{name: "e2e-routers", suite: allSuite, after: []string{"wasm-rust"}, background: true, network: true, needsVLLM: true},
 	{name: "e2e-keycloak", suite: allSuite, after: []string{"e2e-routers"}, background: true},

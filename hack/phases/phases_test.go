@@ -87,8 +87,8 @@ func running(phases []phase) (calls []string) {
 func TestSuitesThatAreNamedTogetherRunEachPhaseOnce(t *testing.T) {
 	want := []string{
 		"verify", "compatibility", "lint", "manual", "unit-short",
-		"race-build PART=main", "unit-go", "lint-python", "unit-hack",
-		"e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest",
+		"race-build PART=main", "lint-python",
+		"e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest", "unit-go", "unit-hack",
 	}
 	if got := running(continuousIntegration(t)); !slices.Equal(got, want) {
 		t.Errorf(".ci/run has\n%q, want\n%q", got, want)
