@@ -105,8 +105,11 @@ func TestRecordAliases(t *testing.T) {
 		c.addModel(t, m.name, m.name, m.routing)
 		c.runPod(t, m.name, m.address)
 	}
-	c.awaitCondition(t, "down", "FallbackResolved", "")
-	c.awaitCondition(t, "down-to-private", "FallbackResolved", "")
+	for _, model := range []string{"down", "down-to-private"} {
+		c.awaitCondition(t, model, "FallbackResolved", "")
+		// The reason before this one lasts only seconds, so it could end during the test of an upgrade.
+		c.awaitCondition(t, model, "Progressing", "Unschedulable")
+	}
 
 	choices := recordedChoices{
 		Chats: []recordedChat{

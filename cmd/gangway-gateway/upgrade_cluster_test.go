@@ -123,8 +123,8 @@ type upgradedCluster struct {
 // upgradeCluster returns when today's programs have judged all models, routes and policies as the release did.
 func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedCluster {
 	t.Helper()
-	recorded = kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded)
-	c := upgradedCluster{modelCluster: startCluster(t, "../.."), recorded: gangwaytesting.RecordedObjects(t, recorded)}
+	c := upgradedCluster{modelCluster: startCluster(t, "../..")}
+	c.recorded = gangwaytesting.RecordedObjects(t, kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded))
 	for _, o := range c.recorded {
 		// The messages are cleared, so a message that returns shows that today's programs have judged the object.
 		stored := o.DeepCopy()

@@ -163,21 +163,21 @@ status:
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
 metadata:
-  creationTimestamp: "2027-01-01T17:39:35Z"
+  creationTimestamp: "2027-01-01T19:48:54Z"
   generation: 1
   name: gangway
-  uid: dacc1b37-a501-4a5f-9a16-66cfe5c848f0
+  uid: b6afbe80-f2d6-49fa-af6e-56c247a4f095
 spec:
   controllerName: gangway.dev/gateway-controller
 status:
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:40Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: The GatewayClass is accepted
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Accepted
-  - lastTransitionTime: "2027-01-01T17:39:40Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: The version of the Gateway API is supported
     observedGeneration: 1
     reason: SupportedVersion
@@ -236,11 +236,11 @@ status:
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
-  creationTimestamp: "2027-01-01T17:39:35Z"
+  creationTimestamp: "2027-01-01T19:48:54Z"
   generation: 1
   name: llm
   namespace: default
-  uid: f2088b3c-99d4-4969-8219-d6d8138cd55c
+  uid: 0fcc5e92-c3dd-4632-8dc6-dbf50b24805e
 spec:
   gatewayClassName: gangway
   listeners:
@@ -252,13 +252,13 @@ spec:
     protocol: HTTP
 status:
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:39Z"
+  - lastTransitionTime: "2027-01-01T19:48:57Z"
     message: The Gateway is accepted
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Accepted
-  - lastTransitionTime: "2027-01-01T17:39:39Z"
+  - lastTransitionTime: "2027-01-01T19:48:57Z"
     message: Service llm-gangway has the type LoadBalancer, but no load balancer has
       assigned an address. If the cluster has none, install one, for example MetalLB,
       or set serviceType to ClusterIP or NodePort in the parameters of the Gateway
@@ -267,7 +267,7 @@ status:
     reason: AddressNotAssigned
     status: "False"
     type: Programmed
-  - lastTransitionTime: "2027-01-01T17:39:39Z"
+  - lastTransitionTime: "2027-01-01T19:48:57Z"
     message: All references are resolved
     observedGeneration: 1
     reason: ResolvedRefs
@@ -276,25 +276,25 @@ status:
   listeners:
   - attachedRoutes: 6
     conditions:
-    - lastTransitionTime: "2027-01-01T17:39:39Z"
+    - lastTransitionTime: "2027-01-01T19:48:57Z"
       message: No other listener conflicts
       observedGeneration: 1
       reason: NoConflicts
       status: "False"
       type: Conflicted
-    - lastTransitionTime: "2027-01-01T17:39:39Z"
+    - lastTransitionTime: "2027-01-01T19:48:57Z"
       message: The listener is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:39Z"
+    - lastTransitionTime: "2027-01-01T19:48:57Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:39Z"
+    - lastTransitionTime: "2027-01-01T19:48:57Z"
       message: Service llm-gangway has the type LoadBalancer, but no load balancer
         has assigned an address. If the cluster has none, install one, for example
         MetalLB, or set serviceType to ClusterIP or NodePort in the parameters of
@@ -313,11 +313,11 @@ status:
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
 metadata:
-  creationTimestamp: "2027-01-01T17:39:40Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   name: clients
   namespace: default
-  uid: a95b6697-7b9c-485c-a787-e8d00e53ac7f
+  uid: 80440517-55a6-4923-8106-a8a022a477de
 spec:
   apiKeys:
     secret: api-keys
@@ -335,13 +335,13 @@ status:
       name: llm
       namespace: default
     conditions:
-    - lastTransitionTime: "2027-01-01T17:39:40Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: The TokenPolicy is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:40Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
@@ -352,11 +352,11 @@ status:
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
 metadata:
-  creationTimestamp: "2027-01-01T17:39:40Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   name: private
   namespace: default
-  uid: b86882ef-5d70-451a-994d-755687621648
+  uid: 3f29be9d-6d92-4cd0-aced-c92795193b67
 spec:
   allowedClients:
   - member
@@ -374,13 +374,13 @@ status:
       name: llm
       namespace: default
     conditions:
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: The TokenPolicy is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
@@ -391,11 +391,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:44Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   name: canary
   namespace: default
-  uid: cb67e85c-abcb-41ee-bbe6-9ec6784163c7
+  uid: 14bc161c-6e9f-4de9-b2f9-11c08359a31d
 spec:
   gatewayRef:
     aliases:
@@ -436,44 +436,44 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 1
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:44Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: no ServingGroup waits for revision canary-856d6558f4
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:45Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "True"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:45Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "False"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:44Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:45Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:44Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:45Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
@@ -504,11 +504,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:40Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   name: down
   namespace: default
-  uid: 120d39e4-9ed1-44cd-99c6-90015554f73d
+  uid: e515de65-7310-4bc8-ac3d-9f05c3ece041
 spec:
   gatewayRef:
     drainSeconds: 1
@@ -547,51 +547,53 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 0
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: no ServingGroup waits for revision down-cc6c8c67d
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
-    message: '0 of 1 ServingGroups are available: Pod "down-0-server-0-0": it is not
-      scheduled yet'
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
+    message: '0 of 1 ServingGroups are available: Pod "down-0-server-0-0": scheduler
+      "default-scheduler" has not processed it; check that the scheduler is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "False"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
-    message: 'Pod "down-0-server-0-0": it is not scheduled yet'
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
+    message: 'Pod "down-0-server-0-0": scheduler "default-scheduler" has not processed
+      it; check that the scheduler is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "True"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:42Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:40Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
-    message: 'Pod "down-0-server-0-0": it is not scheduled yet'
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
+    message: 'Pod "down-0-server-0-0": scheduler "default-scheduler" has not processed
+      it; check that the scheduler is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "False"
     type: Ready
-  - lastTransitionTime: "2027-01-01T17:39:47Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: the fallback "standby" has a route on this host
     observedGeneration: 1
     reason: FallbackFound
@@ -620,11 +622,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   name: down-to-private
   namespace: default
-  uid: f0140c1b-62f4-42d7-9fbb-e8e7401f45b3
+  uid: 7673196d-afa0-418e-ab7c-02e17a382835
 spec:
   gatewayRef:
     drainSeconds: 1
@@ -663,51 +665,54 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 0
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: no ServingGroup waits for revision down-to-private-cc6c8c67d
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: '0 of 1 ServingGroups are available: Pod "down-to-private-0-server-0-0":
-      it is not scheduled yet'
+      scheduler "default-scheduler" has not processed it; check that the scheduler
+      is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "False"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
-    message: 'Pod "down-to-private-0-server-0-0": it is not scheduled yet'
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
+    message: 'Pod "down-to-private-0-server-0-0": scheduler "default-scheduler" has
+      not processed it; check that the scheduler is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "True"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:43Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
-    message: 'Pod "down-to-private-0-server-0-0": it is not scheduled yet'
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
+    message: 'Pod "down-to-private-0-server-0-0": scheduler "default-scheduler" has
+      not processed it; check that the scheduler is running'
     observedGeneration: 1
-    reason: PodsNotReady
+    reason: Unschedulable
     status: "False"
     type: Ready
-  - lastTransitionTime: "2027-01-01T17:39:49Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: the fallback "private" has a route on this host
     observedGeneration: 1
     reason: FallbackFound
@@ -736,11 +741,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:48Z"
+  creationTimestamp: "2027-01-01T19:49:00Z"
   generation: 1
   name: private
   namespace: default
-  uid: 1ed1aa0d-d7d7-408e-bf1d-fbde3985af2d
+  uid: c0b6ffbd-b2c9-4a7c-a940-38e4dd87079f
 spec:
   gatewayRef:
     drainSeconds: 1
@@ -778,44 +783,44 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 1
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:48Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: no ServingGroup waits for revision private-6df79dbf75
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:49Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "True"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:49Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "False"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:48Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:49Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:48Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:49Z"
+  - lastTransitionTime: "2027-01-01T19:49:00Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
@@ -845,11 +850,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   name: stable
   namespace: default
-  uid: 065a24a9-11a5-4972-895c-dac687d0616d
+  uid: 8094c1fb-9361-4055-9d71-691d5f0539b0
 spec:
   gatewayRef:
     aliases:
@@ -890,44 +895,44 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 1
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:42Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: no ServingGroup waits for revision stable-7d6cbd8595
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:43Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "True"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:43Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "False"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:42Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:43Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:41Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:43Z"
+  - lastTransitionTime: "2027-01-01T19:48:58Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
@@ -958,11 +963,11 @@ status:
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
-  creationTimestamp: "2027-01-01T17:39:45Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   name: standby
   namespace: default
-  uid: 6590d5b4-81ce-4dd8-97c1-ec5886a3a45f
+  uid: 4aee81c0-5774-4452-a65f-4ecc951f2ebe
 spec:
   gatewayRef:
     aliases:
@@ -1003,44 +1008,44 @@ status:
   address: http://models.example.com:28080
   availableReplicas: 1
   conditions:
-  - lastTransitionTime: "2027-01-01T17:39:46Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: no ServingGroup waits for revision standby-bc5c4bf7c
     observedGeneration: 1
     reason: UpToDate
     status: "False"
     type: UpdateInProgress
-  - lastTransitionTime: "2027-01-01T17:39:47Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "True"
     type: Available
-  - lastTransitionTime: "2027-01-01T17:39:47Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
     status: "False"
     type: Progressing
-  - lastTransitionTime: "2027-01-01T17:39:46Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: schedulerName is "default-scheduler"; gang scheduling needs "volcano",
       or "default-scheduler" and a gangPolicy
     observedGeneration: 1
     reason: SchedulerHasNoGangs
     status: "False"
     type: GangSchedulingReady
-  - lastTransitionTime: "2027-01-01T17:39:47Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: accepted by Gateway controller "gangway.dev/gateway-controller"
     observedGeneration: 1
     reason: RouteAccepted
     status: "True"
     type: RouteReady
-  - lastTransitionTime: "2027-01-01T17:39:45Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: asks for host "models.example.com" on listener "http" of Gateway default/llm
     observedGeneration: 1
     reason: Claimed
     status: "True"
     type: HostClaimed
-  - lastTransitionTime: "2027-01-01T17:39:47Z"
+  - lastTransitionTime: "2027-01-01T19:48:59Z"
     message: 1 of 1 ServingGroups are available
     observedGeneration: 1
     reason: AllGroupsAvailable
@@ -1090,7 +1095,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:44Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   labels:
     modelserving.volcano.sh/name: canary
     modelserving.volcano.sh/revision: 856d6558f4
@@ -1102,8 +1107,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: canary
-    uid: cb67e85c-abcb-41ee-bbe6-9ec6784163c7
-  uid: 867a2d71-0199-4430-af6e-4c1861ad009c
+    uid: 14bc161c-6e9f-4de9-b2f9-11c08359a31d
+  uid: 24ea4016-25a3-4e7a-9def-72b5f622feff
 revision: 1
 ---
 apiVersion: apps/v1
@@ -1128,7 +1133,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     modelserving.volcano.sh/name: down
     modelserving.volcano.sh/revision: cc6c8c67d
@@ -1140,8 +1145,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down
-    uid: 120d39e4-9ed1-44cd-99c6-90015554f73d
-  uid: 226a8ad9-fa05-411b-a152-36e1300a1325
+    uid: e515de65-7310-4bc8-ac3d-9f05c3ece041
+  uid: 543fc3d0-91df-40e9-a89e-ea717eaf4036
 revision: 1
 ---
 apiVersion: apps/v1
@@ -1166,7 +1171,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     modelserving.volcano.sh/name: down-to-private
     modelserving.volcano.sh/revision: cc6c8c67d
@@ -1178,8 +1183,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down-to-private
-    uid: f0140c1b-62f4-42d7-9fbb-e8e7401f45b3
-  uid: 0dfba166-0e98-40c3-aa85-4f7318e596bb
+    uid: 7673196d-afa0-418e-ab7c-02e17a382835
+  uid: a0160947-bcac-49d1-98df-c7a44fec7b11
 revision: 1
 ---
 apiVersion: apps/v1
@@ -1204,7 +1209,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:48Z"
+  creationTimestamp: "2027-01-01T19:49:00Z"
   labels:
     modelserving.volcano.sh/name: private
     modelserving.volcano.sh/revision: 6df79dbf75
@@ -1216,8 +1221,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: private
-    uid: 1ed1aa0d-d7d7-408e-bf1d-fbde3985af2d
-  uid: 2c70bfde-1908-4760-81f4-46d5dc831a8d
+    uid: c0b6ffbd-b2c9-4a7c-a940-38e4dd87079f
+  uid: 9784a5b0-1746-4afa-a61f-e259bfa95d4e
 revision: 1
 ---
 apiVersion: apps/v1
@@ -1242,7 +1247,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:42Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     modelserving.volcano.sh/name: stable
     modelserving.volcano.sh/revision: 7d6cbd8595
@@ -1254,8 +1259,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: stable
-    uid: 065a24a9-11a5-4972-895c-dac687d0616d
-  uid: 8bd3ab6b-3914-49ff-a6ec-8791c8cadaa5
+    uid: 8094c1fb-9361-4055-9d71-691d5f0539b0
+  uid: efa50f78-ec28-4180-a269-dee66cbbb085
 revision: 1
 ---
 apiVersion: apps/v1
@@ -1280,7 +1285,7 @@ metadata:
   annotations:
     gangway.dev/inherited: '{}'
     gangway.dev/role-replicas: '{"server":1}'
-  creationTimestamp: "2027-01-01T17:39:46Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   labels:
     modelserving.volcano.sh/name: standby
     modelserving.volcano.sh/revision: bc5c4bf7c
@@ -1292,8 +1297,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: standby
-    uid: 6590d5b4-81ce-4dd8-97c1-ec5886a3a45f
-  uid: 730f240c-cd80-4cf0-aba9-c5046f1bf139
+    uid: 4aee81c0-5774-4452-a65f-4ecc951f2ebe
+  uid: f7350d4e-27f3-4261-a4f7-737260e9a00d
 revision: 1
 ---
 apiVersion: gateway.networking.k8s.io/v1
@@ -1302,7 +1307,7 @@ metadata:
   annotations:
     gangway.dev/alias-weight: "30"
     gangway.dev/model-aliases: '{"chat":"canary"}'
-  creationTimestamp: "2027-01-01T17:39:45Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1315,8 +1320,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: canary
-    uid: cb67e85c-abcb-41ee-bbe6-9ec6784163c7
-  uid: 927b1530-f937-4bf2-a38a-311b9f86efad
+    uid: 14bc161c-6e9f-4de9-b2f9-11c08359a31d
+  uid: 32257b4f-3d9b-4040-8ec6-93fbfda40d35
 spec:
   hostnames:
   - models.example.com
@@ -1351,19 +1356,19 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:45Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:45Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:45Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1382,7 +1387,7 @@ kind: HTTPRoute
 metadata:
   annotations:
     gangway.dev/fallback: standby
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1395,8 +1400,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down
-    uid: 120d39e4-9ed1-44cd-99c6-90015554f73d
-  uid: fbad8e82-ca36-4cad-b3fd-981655428683
+    uid: e515de65-7310-4bc8-ac3d-9f05c3ece041
+  uid: 41033354-5dcc-4603-aa63-2eb2d6773383
 spec:
   hostnames:
   - models.example.com
@@ -1424,25 +1429,25 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:41Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:41Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:46Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: the fallback "standby" has a route on this host
       observedGeneration: 1
       reason: FallbackFound
       status: "True"
       type: gangway.dev/FallbackResolved
-    - lastTransitionTime: "2027-01-01T17:39:42Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1461,7 +1466,7 @@ kind: HTTPRoute
 metadata:
   annotations:
     gangway.dev/fallback: private
-  creationTimestamp: "2027-01-01T17:39:42Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1474,8 +1479,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down-to-private
-    uid: f0140c1b-62f4-42d7-9fbb-e8e7401f45b3
-  uid: ae498e9e-ea08-46d8-8cc2-483a1bb0363f
+    uid: 7673196d-afa0-418e-ab7c-02e17a382835
+  uid: 1436f8c9-fde9-47e8-9fd9-4fff6847da28
 spec:
   hostnames:
   - models.example.com
@@ -1503,25 +1508,25 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:42Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:42Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: the fallback "private" has a route on this host
       observedGeneration: 1
       reason: FallbackFound
       status: "True"
       type: gangway.dev/FallbackResolved
-    - lastTransitionTime: "2027-01-01T17:39:42Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1538,7 +1543,7 @@ status:
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
-  creationTimestamp: "2027-01-01T17:39:49Z"
+  creationTimestamp: "2027-01-01T19:49:00Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1551,8 +1556,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: private
-    uid: 1ed1aa0d-d7d7-408e-bf1d-fbde3985af2d
-  uid: 22ed067d-5e4a-4a74-9d81-4dae12336f71
+    uid: c0b6ffbd-b2c9-4a7c-a940-38e4dd87079f
+  uid: 065185ab-1c4e-4b5c-a96c-3008676fc43b
 spec:
   hostnames:
   - models.example.com
@@ -1580,19 +1585,19 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:49Z"
+    - lastTransitionTime: "2027-01-01T19:49:00Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1612,7 +1617,7 @@ metadata:
   annotations:
     gangway.dev/alias-weight: "70"
     gangway.dev/model-aliases: '{"chat":"stable"}'
-  creationTimestamp: "2027-01-01T17:39:43Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1625,8 +1630,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: stable
-    uid: 065a24a9-11a5-4972-895c-dac687d0616d
-  uid: 7e6e55df-5c8e-4aab-a430-a1c84c0f0d80
+    uid: 8094c1fb-9361-4055-9d71-691d5f0539b0
+  uid: 912e01e4-d68f-459c-8d2d-5e9cecc9f4c1
 spec:
   hostnames:
   - models.example.com
@@ -1661,19 +1666,19 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:43Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:43Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:43Z"
+    - lastTransitionTime: "2027-01-01T19:48:58Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1693,7 +1698,7 @@ metadata:
   annotations:
     gangway.dev/alias-weight: "0"
     gangway.dev/model-aliases: '{"chat":"standby"}'
-  creationTimestamp: "2027-01-01T17:39:46Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -1706,8 +1711,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: standby
-    uid: 6590d5b4-81ce-4dd8-97c1-ec5886a3a45f
-  uid: f46b8112-eecb-4177-802b-15db51273b91
+    uid: 4aee81c0-5774-4452-a65f-4ecc951f2ebe
+  uid: 7ddf0e86-063f-4bbd-8459-6d86bf68449b
 spec:
   hostnames:
   - models.example.com
@@ -1742,19 +1747,19 @@ spec:
 status:
   parents:
   - conditions:
-    - lastTransitionTime: "2027-01-01T17:39:46Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: The HTTPRoute is accepted
       observedGeneration: 1
       reason: Accepted
       status: "True"
       type: Accepted
-    - lastTransitionTime: "2027-01-01T17:39:46Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: All references are resolved
       observedGeneration: 1
       reason: ResolvedRefs
       status: "True"
       type: ResolvedRefs
-    - lastTransitionTime: "2027-01-01T17:39:47Z"
+    - lastTransitionTime: "2027-01-01T19:48:59Z"
       message: '{}'
       observedGeneration: 1
       reason: Reported
@@ -1773,7 +1778,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:45Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -1792,8 +1797,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: canary
-    uid: cb67e85c-abcb-41ee-bbe6-9ec6784163c7
-  uid: d273dd79-74cf-4c1f-b68d-ba73d8e1a15c
+    uid: 14bc161c-6e9f-4de9-b2f9-11c08359a31d
+  uid: ddc38310-cde4-4b7c-b3f7-19bc934f8f42
 spec:
   containers:
   - env:
@@ -1843,7 +1848,7 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: "2027-01-01T17:39:45Z"
+    lastTransitionTime: "2027-01-01T19:48:59Z"
     status: "True"
     type: Ready
   phase: Running
@@ -1889,7 +1894,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -1908,8 +1913,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down
-    uid: 120d39e4-9ed1-44cd-99c6-90015554f73d
-  uid: 00724f76-161a-408e-8bd1-4fd47d0511f0
+    uid: e515de65-7310-4bc8-ac3d-9f05c3ece041
+  uid: af770db4-6dca-42dd-940f-b4c699ac87fc
 spec:
   containers:
   - env:
@@ -1964,7 +1969,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -1983,8 +1988,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: down-to-private
-    uid: f0140c1b-62f4-42d7-9fbb-e8e7401f45b3
-  uid: 79adbbc1-f055-463c-85eb-e43efee23c4c
+    uid: 7673196d-afa0-418e-ab7c-02e17a382835
+  uid: 6b4005a8-0677-4cbb-ad84-5d80a61f76bc
 spec:
   containers:
   - env:
@@ -2039,7 +2044,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:48Z"
+  creationTimestamp: "2027-01-01T19:49:00Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -2058,8 +2063,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: private
-    uid: 1ed1aa0d-d7d7-408e-bf1d-fbde3985af2d
-  uid: 65f2324f-8995-4539-b5aa-679e0adbe8d2
+    uid: c0b6ffbd-b2c9-4a7c-a940-38e4dd87079f
+  uid: 64aea5a7-4088-4914-ba64-f90ef71ad3bc
 spec:
   containers:
   - env:
@@ -2109,7 +2114,7 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: "2027-01-01T17:39:49Z"
+    lastTransitionTime: "2027-01-01T19:49:00Z"
     status: "True"
     type: Ready
   phase: Running
@@ -2123,7 +2128,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:43Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -2142,8 +2147,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: stable
-    uid: 065a24a9-11a5-4972-895c-dac687d0616d
-  uid: 7fa56695-ce0e-4f54-b037-5ae40d5a2246
+    uid: 8094c1fb-9361-4055-9d71-691d5f0539b0
+  uid: bca26cc9-81a6-47af-9902-5e44fdc8f775
 spec:
   containers:
   - env:
@@ -2193,7 +2198,7 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: "2027-01-01T17:39:43Z"
+    lastTransitionTime: "2027-01-01T19:48:58Z"
     status: "True"
     type: Ready
   phase: Running
@@ -2207,7 +2212,7 @@ kind: Pod
 metadata:
   annotations:
     gangway.dev/drain-hook: "true"
-  creationTimestamp: "2027-01-01T17:39:46Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   generation: 1
   labels:
     gangway.dev/serving: "true"
@@ -2226,8 +2231,8 @@ metadata:
     controller: true
     kind: ModelServing
     name: standby
-    uid: 6590d5b4-81ce-4dd8-97c1-ec5886a3a45f
-  uid: 66eb8a4a-aa10-46e7-918c-9a4919dcbd79
+    uid: 4aee81c0-5774-4452-a65f-4ecc951f2ebe
+  uid: a076348c-42b6-4c9e-96c6-0bd6e832aeec
 spec:
   containers:
   - env:
@@ -2277,7 +2282,7 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: "2027-01-01T17:39:46Z"
+    lastTransitionTime: "2027-01-01T19:48:59Z"
     status: "True"
     type: Ready
   phase: Running
@@ -2289,7 +2294,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:44Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: canary
@@ -2301,12 +2306,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: canary
-    uid: cb67e85c-abcb-41ee-bbe6-9ec6784163c7
-  uid: 4a6c7757-2f4c-4bea-b8d7-dc591329812c
+    uid: 14bc161c-6e9f-4de9-b2f9-11c08359a31d
+  uid: a53f4e85-ecc8-42d6-9e50-c41a5d38fa69
 spec:
-  clusterIP: 10.0.0.78
+  clusterIP: 10.0.0.109
   clusterIPs:
-  - 10.0.0.78
+  - 10.0.0.109
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2329,7 +2334,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: down
@@ -2341,12 +2346,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: down
-    uid: 120d39e4-9ed1-44cd-99c6-90015554f73d
-  uid: e7e83dda-540d-4f03-b38a-2edf8069f397
+    uid: e515de65-7310-4bc8-ac3d-9f05c3ece041
+  uid: 0ef74862-5e5b-4089-b14b-67b034275f9e
 spec:
-  clusterIP: 10.0.0.103
+  clusterIP: 10.0.0.140
   clusterIPs:
-  - 10.0.0.103
+  - 10.0.0.140
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2369,7 +2374,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:41Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: down-to-private
@@ -2381,12 +2386,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: down-to-private
-    uid: f0140c1b-62f4-42d7-9fbb-e8e7401f45b3
-  uid: 63668d78-3639-4263-965a-603fbfb18b75
+    uid: 7673196d-afa0-418e-ab7c-02e17a382835
+  uid: 587b0810-d645-4fce-b854-54138113b990
 spec:
-  clusterIP: 10.0.0.172
+  clusterIP: 10.0.0.73
   clusterIPs:
-  - 10.0.0.172
+  - 10.0.0.73
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2410,8 +2415,8 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    gangway.dev/applied: cc49a404584e6968
-  creationTimestamp: "2027-01-01T17:39:39Z"
+    gangway.dev/applied: 09c9f3806fa0dfd9
+  creationTimestamp: "2027-01-01T19:48:57Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     gateway.networking.k8s.io/gateway-class-name: gangway
@@ -2424,13 +2429,13 @@ metadata:
     controller: true
     kind: Gateway
     name: llm
-    uid: f2088b3c-99d4-4969-8219-d6d8138cd55c
-  uid: 85295ee9-6489-4cd4-8323-86a1206783e8
+    uid: 0fcc5e92-c3dd-4632-8dc6-dbf50b24805e
+  uid: 8f02e149-a8ef-49eb-9513-1da212a8acde
 spec:
   allocateLoadBalancerNodePorts: true
-  clusterIP: 10.0.0.65
+  clusterIP: 10.0.0.53
   clusterIPs:
-  - 10.0.0.65
+  - 10.0.0.53
   externalTrafficPolicy: Cluster
   internalTrafficPolicy: Cluster
   ipFamilies:
@@ -2438,7 +2443,7 @@ spec:
   ipFamilyPolicy: SingleStack
   ports:
   - name: tcp-28080
-    nodePort: 32752
+    nodePort: 32130
     port: 28080
     protocol: TCP
     targetPort: 28080
@@ -2453,7 +2458,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:48Z"
+  creationTimestamp: "2027-01-01T19:49:00Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: private
@@ -2465,12 +2470,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: private
-    uid: 1ed1aa0d-d7d7-408e-bf1d-fbde3985af2d
-  uid: d8a4cd1a-d292-4f99-b2ec-ec1c7e7217bd
+    uid: c0b6ffbd-b2c9-4a7c-a940-38e4dd87079f
+  uid: 3e269750-5fff-4828-93ef-d80c9ab71a87
 spec:
-  clusterIP: 10.0.0.226
+  clusterIP: 10.0.0.206
   clusterIPs:
-  - 10.0.0.226
+  - 10.0.0.206
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2493,7 +2498,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:42Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: stable
@@ -2505,12 +2510,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: stable
-    uid: 065a24a9-11a5-4972-895c-dac687d0616d
-  uid: 1000b911-499e-4faf-b08b-1c0a5e47fc0f
+    uid: 8094c1fb-9361-4055-9d71-691d5f0539b0
+  uid: d39637a5-8d15-4c35-8060-ceda68db582b
 spec:
-  clusterIP: 10.0.0.249
+  clusterIP: 10.0.0.180
   clusterIPs:
-  - 10.0.0.249
+  - 10.0.0.180
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2533,7 +2538,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: "2027-01-01T17:39:46Z"
+  creationTimestamp: "2027-01-01T19:48:59Z"
   labels:
     app.kubernetes.io/managed-by: gangway
     modelserving.volcano.sh/name: standby
@@ -2545,12 +2550,12 @@ metadata:
     controller: true
     kind: ModelServing
     name: standby
-    uid: 6590d5b4-81ce-4dd8-97c1-ec5886a3a45f
-  uid: ad3a0eb8-2d3f-4f98-b64f-ea0e5d40577c
+    uid: 4aee81c0-5774-4452-a65f-4ecc951f2ebe
+  uid: a95ae3fb-5b5d-4f95-9a24-043d1dc23313
 spec:
-  clusterIP: 10.0.0.86
+  clusterIP: 10.0.0.149
   clusterIPs:
-  - 10.0.0.86
+  - 10.0.0.149
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -2580,7 +2585,7 @@ endpoints:
     kind: Pod
     name: canary-0-server-0-0
     namespace: default
-    uid: d273dd79-74cf-4c1f-b68d-ba73d8e1a15c
+    uid: ddc38310-cde4-4b7c-b3f7-19bc934f8f42
 kind: EndpointSlice
 metadata:
   labels:
@@ -2603,7 +2608,7 @@ endpoints:
     kind: Pod
     name: private-0-server-0-0
     namespace: default
-    uid: 65f2324f-8995-4539-b5aa-679e0adbe8d2
+    uid: 64aea5a7-4088-4914-ba64-f90ef71ad3bc
 kind: EndpointSlice
 metadata:
   labels:
@@ -2626,7 +2631,7 @@ endpoints:
     kind: Pod
     name: stable-0-server-0-0
     namespace: default
-    uid: 7fa56695-ce0e-4f54-b037-5ae40d5a2246
+    uid: bca26cc9-81a6-47af-9902-5e44fdc8f775
 kind: EndpointSlice
 metadata:
   labels:
@@ -2649,7 +2654,7 @@ endpoints:
     kind: Pod
     name: standby-0-server-0-0
     namespace: default
-    uid: 66eb8a4a-aa10-46e7-918c-9a4919dcbd79
+    uid: a076348c-42b6-4c9e-96c6-0bd6e832aeec
 kind: EndpointSlice
 metadata:
   labels:
@@ -2668,18 +2673,18 @@ data:
   outsider: a2V5LW9mLW91dHNpZGVy
 kind: Secret
 metadata:
-  creationTimestamp: "2027-01-01T17:39:40Z"
+  creationTimestamp: "2027-01-01T19:48:58Z"
   name: api-keys
   namespace: default
-  uid: 03213fbc-34b1-49a6-acd7-ade2e6eae0d6
+  uid: 439ddcd9-7d7a-4722-8614-3c57b197af13
 type: Opaque
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease
 metadata:
   annotations:
-    gangway.dev/data-plane: '{"version":"d17735d8c3186275","healthy":true,"load":{},"reportsLoad":true,"sendsKeepAlives":true,"checksAllowedClients":true,"choosesModels":true}'
-  creationTimestamp: "2027-01-01T17:39:40Z"
+    gangway.dev/data-plane: '{"version":"c890473e2903370b","healthy":true,"load":{},"reportsLoad":true,"sendsKeepAlives":true,"checksAllowedClients":true,"choosesModels":true}'
+  creationTimestamp: "2027-01-01T19:48:58Z"
   labels:
     gateway.networking.k8s.io/gateway-class-name: gangway
     gateway.networking.k8s.io/gateway-name: llm
@@ -2690,8 +2695,8 @@ metadata:
     kind: Pod
     name: data-plane
     uid: data-plane
-  uid: e4899bf4-d825-47e8-82b0-0e5d14a1b6b1
+  uid: 240c8b94-e55a-4e43-bef7-198dd6d15a35
 spec:
-  holderIdentity: e3529750-3791-409a-983f-5f352d58c9a0
+  holderIdentity: e7266816-fcde-4294-9274-fd77a8f48472
   leaseDurationSeconds: 300
-  renewTime: "2027-01-01T17:39:49.800265Z"
+  renewTime: "2027-01-01T19:49:00.492354Z"
