@@ -66,9 +66,10 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 envtest: need-assets need-redis $(if $(filter main,$(PART)),,need-squid) ## Tests against a real API server
 	$(GOTEST) -count=1 $(call part_of,$(ENVTEST))
 
-# The skipped test limits CPU time, which the race detector multiplies.
+# The skipped test limits CPU time, which the race detector multiplies. A program that a test starts must halt at a race,
+# because the test shows the log of the program only after a failure.
 envtest-race: need-gcc need-assets need-redis need-squid ## The same under the race detector, without variants
-	GANGWAY_VARIANTS=skip $(RACETEST) -count=1 -skip=TestLargeObjectIsValidatedInTime $(ENVTEST)
+	GANGWAY_VARIANTS=skip GORACE=halt_on_error=1 $(RACETEST) -count=1 -skip=TestLargeObjectIsValidatedInTime $(ENVTEST)
 
 behavior: need-assets ## Compare what the chart and the samples of the last release do with its record
 	@$(PROVIDE) helm
