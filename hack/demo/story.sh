@@ -11,9 +11,8 @@ scheduled() { kubectl get pods -l "modelserving.volcano.sh/name=$1" -o 'jsonpath
 
 gang() {
   title "The Pods of a large model start together, or not at all"
-  say "Volcano schedules them as a gang."
   start_volcano
-  say "The simulated model llama runs on three of the four nodes. deepseek needs three too, so it leaves the free node to others."
+  say "The simulated model llama runs on three of the four nodes. deepseek needs three too, so Volcano leaves the free node to others."
   quietly kubectl apply -f hack/demo/llama.yaml
   await_reason llama AllGroupsAvailable
   run kubectl apply -f hack/demo/deepseek.yaml
