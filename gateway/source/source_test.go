@@ -361,6 +361,12 @@ func TestChangesWithoutEffectAreNotTranslated(t *testing.T) {
 	g, r := gateway("llm", http), route("a", "llm", "a")
 	s, endpoints := service("a", "10.0.0.1")
 	f.create(class(), g, s, endpoints, r)
+	// A Source that still fills its caches would look idle.
+	select {
+	case <-f.results:
+	case <-time.After(timeout):
+		t.Fatal("there is no first translation")
+	}
 	f.idle()
 
 	update := func(change func() error) {
