@@ -2,15 +2,16 @@
 // control plane's view of servers and names, the data plane's choice among them, the autoscaler, and the commands of kubectl
 // gangway. All of these are the real code. Kubernetes and the engines are stand-ins.
 //
-// No life has an expected result. These promises are the judge, in promises_test.go:
+// No life has an expected result. These promises are the judge, and one violation fails:
 //
-//  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas.
-//  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the user.
-//  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that.
+//  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas (names_test.go).
+//  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the
+//     user (names_test.go).
+//  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that (causes_test.go).
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
-//     and resume, an edit that never starts and its undo.
-//  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again. That is in turns_test.go.
-//  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not. That is in choice_test.go.
+//     and resume, an edit that never starts and its undo (round_trips_test.go).
+//  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again (turns_test.go).
+//  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
 // left to the simulation in package plan.
@@ -48,9 +49,15 @@ type lives struct {
 	records records
 }
 
+// recorded is read once for all tests, because that takes as long as ten lives.
+var recorded records
+
 func newLives(t *testing.T) lives {
 	ctrl.SetLogger(logr.Discard())
-	return lives{newKubectl(t.TempDir()), readRecords(t)}
+	if recorded == nil {
+		recorded = readRecords(t)
+	}
+	return lives{newKubectl(t.TempDir()), recorded}
 }
 
 // TestLives prints the shortest life that it finds for each kind of violation. Keep that in testdata.
@@ -98,6 +105,25 @@ func TestLivesThatHaveFailed(t *testing.T) {
 				t.Error(l.describe(script))
 			}
 		})
+	}
+}
+
+// A failure can be replayed and shrunk only if its seed decides everything, down to the order of the writes.
+func TestASeedGivesOneRun(t *testing.T) {
+	l := newLives(t)
+	for n := range max(1, *seeds/200) {
+		// A second model gives maps the most entries, whose order could leak into a run.
+		run := func() []string {
+			script := withPeer(l.draw(*seed+n), rand.New(rand.NewPCG(*seed+n, 1)))
+			w, _ := l.live(append(script, "delete-peer"))
+			return slices.Concat(w.describeWrites(), strings.Split(w.transcript.String(), "\n"), []string{fmt.Sprint("violation: ", w.violation)})
+		}
+		one, other := run(), run()
+		for i := range min(len(one), len(other)) {
+			if one[i] != other[i] {
+				t.Fatalf("seed %d: two runs differ from line %d on:\n%s\n%s", *seed+n, i+1, one[i], other[i])
+			}
+		}
 	}
 }
 

@@ -1,7 +1,9 @@
 package life_test
 
 import (
+	"maps"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -74,8 +76,9 @@ func (w *world) deletePeer() {
 	w.routed = w.routed.Intersection(w.routedNames())
 	model := w.peer.model()
 	w.remove(model)
-	for _, objects := range w.objects {
-		for _, o := range slices.Clone(objects) {
+	byName := func(a, b reflect.Type) int { return strings.Compare(a.String(), b.String()) }
+	for _, kind := range slices.SortedFunc(maps.Keys(w.objects), byName) {
+		for _, o := range slices.Clone(w.objects[kind]) {
 			if metav1.IsControlledBy(o, model) || o.GetLabels()[names.LabelModelServing] == peerName {
 				w.remove(o)
 			}

@@ -2,6 +2,7 @@ package life_test
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -29,6 +30,19 @@ type store struct {
 	objects map[reflect.Type][]client.Object
 	// version counts the writes.
 	version int
+	writes  []write
+}
+
+type write struct {
+	verb   string
+	object client.Object
+}
+
+func (s *store) describeWrites() (lines []string) {
+	for _, w := range s.writes {
+		lines = append(lines, fmt.Sprintf("%s %T %s", w.verb, w.object, must(json.Marshal(w.object))))
+	}
+	return lines
 }
 
 func (s *store) Now() time.Time                  { return s.now }
@@ -73,6 +87,7 @@ func (s *store) find(like client.Object, name string) client.Object {
 // put creates or replaces an object, which must not be changed afterwards.
 func (s *store) put(o client.Object) {
 	s.version++
+	s.writes = append(s.writes, write{"put", o})
 	o.SetResourceVersion(strconv.Itoa(s.version))
 	if o.GetUID() == "" {
 		o.SetUID(types.UID(fmt.Sprint("uid-", s.version)))
@@ -110,6 +125,7 @@ func (s *store) remove(o client.Object) {
 	kind := reflect.TypeOf(o)
 	if i, found := s.index(kind, o.GetName()); found {
 		s.version++
+		s.writes = append(s.writes, write{"remove", o})
 		s.objects[kind] = slices.Delete(s.objects[kind], i, i+1)
 	}
 }

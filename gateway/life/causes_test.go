@@ -1,0 +1,158 @@
+package life_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+)
+
+// checkCause has promise 3: a Pod is replaced only for a cause that the user would name. stored is the object before the action.
+func (w *world) checkCause(a action.Action, stored client.Object) {
+	switch old := stored.(type) {
+	case *appsv1.Deployment:
+		now := &a.Object.(*appsv1.Deployment).Spec.Template
+		isSame := aspectsOf(&now.Spec, now.Annotations) == aspectsOf(&old.Spec.Template.Spec, old.Spec.Template.Annotations)
+		if isSame && !reflect.DeepEqual(now, &old.Spec.Template) {
+			w.violate("needless rollout: the template of the Deployment changes in nothing that the user has written")
+		}
+	case *corev1.Pod:
+		if ms := w.modelServing(); ms != nil && a.Verb == action.Delete && old.DeletionTimestamp == nil {
+			if w.deleted[old.Name] == "" {
+				w.deleted[old.Name] = a.Reason
+			}
+			if why := w.whyNeedless(ms, old, a.Reason); why != "" {
+				w.violate("needless deletion: %s, but %s", describeAction(a), why)
+			}
+		}
+	}
+}
+
+// whyNeedless returns "" if the user has given a reason to delete a Pod.
+func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, reason string) string {
+	switch reason {
+	case "Rollout":
+		w.replaced.Insert(pod.UID)
+		return w.whyNoRollout(ms, pod)
+	case "ScaleDown":
+		if w.isScaled || w.isRolling || w.isIdle || w.isStarting || w.autoscaler != nil {
+			return ""
+		}
+		return "nobody has asked for fewer replicas"
+	default:
+		if w.mayFail[pod.UID] || !w.isHealthy() || w.isStarting {
+			return ""
+		}
+		return "no Pod has failed"
+	}
+}
+
+// whyNoRollout compares what the user has written for a Pod, or for its ServingGroup, with the spec.
+func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) string {
+	own := w.find(&appsv1.ControllerRevision{}, names.RevisionName(ms.Name, pod.Labels[names.LabelRevision]))
+	had, wants := must(revision.Decode(own.(*appsv1.ControllerRevision))), revision.TemplateOf(ms)
+	var data struct {
+		Source struct{ Roles []workloadv1alpha1.Role }
+	}
+	check(json.Unmarshal(own.(*appsv1.ControllerRevision).Data.Raw, &data))
+	written := data.Source.Roles
+	if written == nil {
+		written = had.Roles
+	}
+	if !reflect.DeepEqual(had.Weights, wants.Weights) || len(had.Roles) != len(wants.Roles) || w.wereLeaving.Has(pod.Labels[names.LabelGroup]) {
+		return ""
+	}
+	m, onlyImages := editable(ms), false
+	for i, role := range wants.Roles {
+		if m.rollsRoles() && role.Name != pod.Labels[names.LabelRole] {
+			continue
+		}
+		old, _ := had.Role(role.Name)
+		before, after := aspectsOfRole(old), aspectsOfRole(role)
+		for j := range before {
+			onlyImages = onlyImages || before[j].image != after[j].image
+			before[j].image = after[j].image
+		}
+		// A port that is written out changes the template, even if it is the default.
+		was, is := &written[i].EntryTemplate.Spec.Containers[0], &ms.Spec.Template.Roles[i].EntryTemplate.Spec.Containers[0]
+		if before != after || !slices.Equal(was.Args, is.Args) || len(was.Ports) != len(is.Ports) {
+			return ""
+		}
+	}
+	isInPlace := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.UpdateMethod == workloadv1alpha1.UpdateInPlace
+	switch {
+	case !onlyImages:
+		return "nothing that the user has written for it has changed"
+	case isInPlace && w.isHealthy():
+		return "only images have changed, which are to be updated in place"
+	}
+	return ""
+}
+
+// aspects are the parts of a Pod that the steps change. What a plugin adds by itself is not among them.
+type aspects struct {
+	image, engine, weights, restartedAt string
+}
+
+func aspectsOf(pod *corev1.PodSpec, annotations map[string]string) aspects {
+	a := aspects{image: pod.Containers[0].Image, engine: fmt.Sprint(engineOf(pod)), restartedAt: annotations["kubectl.kubernetes.io/restartedAt"]}
+	for _, v := range pod.Containers[0].Env {
+		if v.Name == "MODEL_PATH" {
+			a.weights = v.Value
+		}
+	}
+	return a
+}
+
+func aspectsOfRole(role workloadv1alpha1.Role) (both [2]aspects) {
+	for i, template := range []*workloadv1alpha1.PodTemplateSpec{&role.EntryTemplate, role.WorkerTemplate} {
+		if template == nil {
+			continue
+		}
+		var annotations map[string]string
+		if template.Metadata != nil {
+			annotations = template.Metadata.Annotations
+		}
+		both[i] = aspectsOf(&template.Spec, annotations)
+	}
+	return both
+}
+
+// forecast returns the deletions that kubectl gangway plan foretells for an edit that was just applied to a ServingGroup at
+// rest. It is nil if an assumption of that command does not hold.
+func (w *world) forecast() map[string]string {
+	ms := w.modelServing()
+	isOnlyEdit := ms != nil && w.version == w.restedAt+1 && w.translated == w.restedAt && ms.Generation > ms.Status.ObservedGeneration
+	if !isOnlyEdit || !w.isHealthy() || w.autoscaler != nil || len(w.load) > 0 || w.isIdle {
+		return nil
+	}
+	f := must(forecast.Run(forecast.Input{Snapshot: must(w.observer.ModelServing(context.Background(), clone(ms))), Now: w.now}))
+	foretold := map[string]string{}
+	for _, step := range f.Steps {
+		for _, write := range step.Writes {
+			if write.Verb == action.Delete && write.Kind == "Pod" && foretold[write.Name] == "" {
+				foretold[write.Name] = write.Reason
+			}
+		}
+	}
+	return foretold
+}
+
+// checkForecast has the rest of promise 3: plan foretells what an edit replaces, with its cause.
+func (w *world) checkForecast(foretold map[string]string) {
+	if foretold != nil && w.isHealthy() && !maps.Equal(foretold, w.deleted) {
+		w.violate("wrong forecast: plan has foretold the deletions %v, and they were %v", foretold, w.deleted)
+	}
+}

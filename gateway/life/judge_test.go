@@ -1,0 +1,108 @@
+package life_test
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// judge has what the promises need to know of the past. The words before the colon of a violation identify its kind.
+type judge struct {
+	violation error
+	// owed are the names that have been answered, and that nothing has ended since.
+	owed sets.Set[string]
+	// routed are the names that the route of the model or of its peer has had at the last check.
+	routed sets.Set[string]
+	// comparedShares counts how often both have served an alias at rest.
+	comparedShares int
+	// dropped are the names that an edit has taken out of the spec since the model was last at rest.
+	dropped sets.Set[string]
+	// These say what has happened since the model was last at rest. With isStarting, requests may wait for new Pods.
+	isRolling, isScaled, isStarting bool
+	// alarm is the last message of NameNotServed which says that waiting will not help.
+	alarm string
+	// mayFail are the Pods that were there when some have failed.
+	mayFail map[types.UID]bool
+	// restedAt is the version of the store when the model was last healthy and at rest.
+	restedAt int
+	// deleted has the reason for each Pod that the manager has deleted since then.
+	deleted map[string]string
+	// replaced are all Pods that a rollout has deleted.
+	replaced sets.Set[types.UID]
+	// wereLeaving are the ServingGroups whose removal had begun when the spec changed again. It is not called off.
+	wereLeaving sets.Set[string]
+}
+
+func newJudge() judge {
+	return judge{
+		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{},
+		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](),
+	}
+}
+
+func (j *judge) violate(format string, args ...any) {
+	if j.violation == nil {
+		j.violation = fmt.Errorf(format, args...)
+	}
+}
+
+// noteEdit ends the names that the user has dropped. Only the name that a rename replaces lives on with its Pods.
+func (w *world) noteEdit(before, after manifest) {
+	for i, name := range before.names() {
+		if slices.Contains(after.names(), name) {
+			continue
+		}
+		w.dropped.Insert(name)
+		if i > 0 {
+			w.owed.Delete(name)
+		}
+	}
+	w.noteRollout()
+}
+
+func (w *world) noteRollout() {
+	if ms := w.modelServing(); ms != nil {
+		for _, removal := range ms.Status.Removals {
+			w.wereLeaving.Insert(removal.Group)
+		}
+	}
+	w.isRolling = true
+	// A partition of all replicas scales the canary away, even one that a surge has brought.
+	w.isScaled = w.isScaled || editable(w.model()).holdsAllReplicas()
+	w.isStarting = w.isStarting || editable(w.model()).allowsDowntime()
+}
+
+func (w *world) noteFailure() {
+	w.isStarting, w.mayFail = true, map[types.UID]bool{}
+	for _, p := range w.pods() {
+		w.mayFail[p.UID] = true
+	}
+}
+
+// checkAtRest ends the excuses of promise 2.
+func (w *world) checkAtRest() {
+	if w.alarm != "" && w.autoscaler == nil && meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
+		w.violate("false alarm: the model has become Ready by itself after it said %s", w.alarm)
+	}
+	if w.isHealthy() {
+		for _, name := range sets.List(w.owed) {
+			// A user who scales, or who holds a rollout back, may leave a name without Pods. The model then says so.
+			got := w.ask(name)
+			saysSo := !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) || **editable(w.model()).replicas == 0
+			if got.failure != "" && !got.wakes && (w.isScaled || w.isRolling && saysSo) {
+				w.owed.Delete(name)
+			}
+		}
+		w.isScaled, w.isStarting, w.mayFail, w.restedAt = false, false, nil, w.version
+	}
+	w.isRolling = false
+	clear(w.dropped)
+	clear(w.deleted)
+	clear(w.wereLeaving)
+	w.checkNames()
+}

@@ -1,0 +1,91 @@
+package life_test
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// listed returns the names of the spec and of the route.
+func (w *world) listed() sets.Set[string] {
+	return w.routedNames().Insert(editable(w.model()).names()...)
+}
+
+func (w *world) routedNames() sets.Set[string] {
+	all := sets.New[string]()
+	if route := w.route(); route != nil {
+		for _, rule := range route.Spec.Rules {
+			for _, match := range rule.Matches {
+				for _, header := range match.Headers {
+					all.Insert(header.Value)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// checkNames has promise 2: a name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or
+// are scaled away by the user.
+func (w *world) checkNames() {
+	m := editable(w.model())
+	for _, name := range sets.List(w.listed().Union(w.owed)) {
+		got := w.ask(name)
+		switch {
+		case got.failure == "":
+			w.owed.Insert(name)
+		case !w.owed.Has(name), got.wakes && w.isIdle:
+		case w.hasLostToPeer(name):
+			w.owed.Delete(name) // checkSharedNames follows it from here.
+		case w.hasServerFor(name, got):
+			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
+		case !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)):
+			w.owed.Delete(name)
+		case w.dropped.Has(name) && m.lacksWeights():
+			// An edit reaches no Pod before its weights are there, so the rollout that ends the name goes on.
+			w.owed.Delete(name)
+		case !w.isStarting && !w.isScaled:
+			w.violate("name lost: %q gets %s", name, got.failure)
+		}
+	}
+}
+
+// hasFoundRoom reports whether a Deployment that had stalled in a full cluster serves its new name, because it has shrunk.
+func (w *world) hasFoundRoom(m manifest) bool {
+	return m.v != nil && w.isFull && w.ask(m.names()[0]).failure == ""
+}
+
+// hasServerFor reports whether a Pod that the manager has selected for requests could answer a name that fails.
+func (w *world) hasServerFor(name string, got outcome) bool {
+	return len(got.pods) > 0 || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
+		isSelected := p.Labels[names.LabelServing] == names.EntryValue || p.Labels[names.LabelVLLMService] != ""
+		e := engineOf(&p.Spec)
+		return isSelected && isReady(p) && p.DeletionTimestamp == nil && e.checksNames && slices.Contains(e.names, name)
+	})
+}
+
+// checkReady has promise 1: each name that a Ready model lists is answered, or wakes it. It is for the moment at which the
+// manager has seen all objects as they are.
+func (w *world) checkReady() {
+	ready := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionReady)
+	if ready == nil || ready.ObservedGeneration != w.model().GetGeneration() {
+		return
+	}
+	if ready.Reason == workloadv1alpha1.ReasonNameNotServed && !strings.HasPrefix(ready.Message, "no available Pod") {
+		w.alarm = ready.Message
+	}
+	if ready.Status != "True" || **editable(w.model()).replicas == 0 {
+		return
+	}
+	for _, name := range sets.List(w.listed()) {
+		if got := w.ask(name); got.failure != "" && !got.wakes {
+			w.violate("Ready in vain: %q gets %s", name, got.failure)
+		}
+	}
+}
