@@ -26,8 +26,8 @@ const undoLong = `Apply the template and the weights of an earlier revision to a
 The numbers of replicas, the gang policy and the rollout settings stay as they are. The rollout to the earlier revision
 has the same limits as any other.
 
-The gatewayRef changes only if a name would otherwise be lost, or working Pods be replaced. It then gets back its models
-and its port, and the newer name of the model becomes an alias.`
+The gatewayRef changes only if a name would otherwise be lost, if working Pods would be replaced, or if the revisions
+differ in nothing else. It then gets back its models and its port, and the newer name of the model becomes an alias.`
 
 const undoExample = `  # Back to the previous revision
   kubectl gangway undo ms/sample

@@ -41,14 +41,9 @@ func (v versions) hasOtherFlags() bool {
 		!maps.Equal(v.restored.template.RoleHashes, v.earlier.template.RoleHashes)
 }
 
-// withOtherFlags corrects the outcome of such a rollback. All Pods are replaced anyway, and the new ones know today's names.
-func (v versions) withOtherFlags(result outcome) (outcome, error) {
-	had := asJSON(v.earlierRoute)
-	if maps.Equal(v.restored.template.RoleHashes, v.newer.template.RoleHashes) {
-		return outcome{}, fmt.Errorf("that revision differs only in flags that follow from spec.gatewayRef, which clients depend on; it had %s, so edit the gatewayRef", had)
-	}
-	result.done += ", except for the flags that follow from spec.gatewayRef, which had " + had
-	return result, nil
+// differsOnlyInRoute reports whether the template of the target changes nothing by itself, as after a rename through a plugin.
+func (v versions) differsOnlyInRoute() bool {
+	return maps.Equal(v.restored.template.RoleHashes, v.newer.template.RoleHashes)
 }
 
 // losesName reports whether a name of today's gatewayRef would fail after the undo, or be answered by other weights.
@@ -60,7 +55,7 @@ func (v versions) losesName() bool {
 }
 
 func (v versions) isNewAdapter(name string) bool {
-	return slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Refuses(name)
+	return slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Lacks(name, v.newer.names)
 }
 
 // portOf returns the gatewayRef.port that reaches a version; 0 for none.

@@ -2,6 +2,7 @@ package change
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -29,6 +30,8 @@ func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
 		return ms
 	}
 	short, byHand := model(vllm, "old", "chat", ""), model("", "old", "chat", worker)
+	withAlias := short.DeepCopy()
+	withAlias.Spec.GatewayRef.Aliases = &[]string{"talk"}
 	for name, tc := range map[string]struct {
 		target, current, want *workloadv1alpha1.ModelServing
 		says                  string
@@ -37,7 +40,7 @@ func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
 		"to the plugin":      {short, byHand, short, "rolled back"},
 		"from the plugin":    {byHand, short, byHand, "rolled back"},
 		"an image and names": {short, model(vllm, "new", "talk", ""), model(vllm, "old", "talk", ""), `gatewayRef, which had {"models":["chat"]}`},
-		"only names":         {short, model(vllm, "old", "talk", ""), model(vllm, "old", "talk", ""), "so edit the gatewayRef"},
+		"only names":         {short, model(vllm, "old", "talk", ""), withAlias, "rolled back"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target, _, _, err := revision.Resolve(tc.target, nil)
@@ -49,7 +52,7 @@ func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
 				t.Fatal(err)
 			}
 			withoutPods := func(*workloadv1alpha1.ModelServing) (state.Snapshot, error) { return state.Snapshot{}, nil }
-			r := rollback{ms: tc.current, revisions: []*appsv1.ControllerRevision{target}, target: target, observe: withoutPods}
+			r := rollback{ms: tc.current, revisions: []*appsv1.ControllerRevision{target}, target: target, observe: withoutPods, warnings: io.Discard}
 			result, err := r.apply(&unstructured.Unstructured{Object: content})
 			if said := fmt.Sprint(result.done, err); !strings.Contains(said, tc.says) {
 				t.Errorf("undo says %q, want %q", said, tc.says)

@@ -28,7 +28,8 @@ import (
 )
 
 // Clients depend on the gatewayRef, so undo leaves it alone if it can. It cannot if the earlier engine would refuse a name, or
-// listen on another port. Nor can it if a plugin would derive other flags from it, and so replace Pods that work.
+// listen on another port. Nor can it if a plugin would derive other flags from it, and so replace Pods that work, or
+// leave nothing to undo.
 
 // rollback is the undo of one ModelServing.
 type rollback struct {
@@ -78,14 +79,16 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	if err != nil {
 		return outcome{}, err
 	}
-	isInUse := r.isInUse(versions.earlier, observed.Pods)
-	if !losesName && !isInUse {
-		return versions.withOtherFlags(result)
+	needsSameFlags := r.isInUse(versions.earlier, observed.Pods) || versions.differsOnlyInRoute()
+	if !losesName && !needsSameFlags {
+		// All Pods are replaced anyway, and the new Pods know today's names.
+		result.done += ", except for the flags that follow from spec.gatewayRef, which had " + asJSON(versions.earlierRoute)
+		return result, nil
 	}
 
 	fields, err := versions.earlierFields(observed.Pods)
 	if err == nil {
-		err = r.setFields(obj, fields, isInUse)
+		err = r.setFields(obj, fields, needsSameFlags)
 	}
 	if err != nil {
 		return outcome{}, fmt.Errorf("undo to revision %d would make requests fail, so nothing was changed: %w", r.target.Revision, err)
@@ -159,7 +162,7 @@ func (r rollback) isInUse(earlier version, pods []*corev1.Pod) bool {
 }
 
 // setFields changes the gatewayRef of obj, unless requests would fail or working Pods be replaced nevertheless.
-func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]any, isInUse bool) error {
+func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]any, needsSameFlags bool) error {
 	for name, value := range fields {
 		unstructured.RemoveNestedField(obj.Object, "spec", "gatewayRef", name)
 		if value == nil {
@@ -173,7 +176,7 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 	if err != nil {
 		return err
 	}
-	if earlier, _ := revision.Decode(r.target); isInUse && !maps.Equal(version.template.RoleHashes, earlier.RoleHashes) {
+	if earlier, _ := revision.Decode(r.target); needsSameFlags && !maps.Equal(version.template.RoleHashes, earlier.RoleHashes) {
 		return errors.New("its Pods have flags that follow from a gatewayRef which undo cannot restore; apply the earlier manifest instead")
 	}
 	observed, err := r.observe(restored)
