@@ -18,54 +18,79 @@ const (
 
 // Names are those by which clients can ask a server for a model.
 type Names struct {
-	// Base are those of the model itself, and Adapters those of its LoRA adapters.
+	// Base are the names of the model itself, and Adapters the names of its LoRA adapters, as far as the flags show them.
 	Base, Adapters []string
-	// IsComplete says that the server is known to refuse all others.
-	IsComplete bool
-	// LoadsAdapters says that it would, if it could not load more adapters while it runs.
-	LoadsAdapters bool
+	Others         OtherNames
 }
 
-// Refuses reports whether the server is known to refuse a name.
-func (n Names) Refuses(name string) bool { return n.IsComplete && !n.Lists(name) }
+// OtherNames is what is known of the names that the flags of a server do not list. A higher value leaves less open.
+type OtherNames int
 
-// Lacks is Refuses for a server beside other revisions of its model. One that loads adapters can have any name, but not that
-// which another revision gives the model itself.
-func (n Names) Lacks(name string, revisions ...Names) bool {
-	isOfModel := func(other Names) bool { return slices.Contains(other.Base, name) }
-	return n.Refuses(name) || n.LoadsAdapters && !n.Lists(name) && slices.ContainsFunc(revisions, isOfModel)
-}
+const (
+	// OthersAccepted is for an engine that ignores the name in a request, and for an unknown program.
+	OthersAccepted OtherNames = iota
+	// OthersHidden says that a wrapper, a file or a sidecar can give the server any further name.
+	OthersHidden
+	// OthersLoaded says that the server loads further adapters while it runs.
+	OthersLoaded
+	// OthersUnlikely says that only envFrom could let it load adapters. That usually has the key of a bucket or of the hub.
+	OthersUnlikely
+	// OthersRefused says that the server has no further name.
+	OthersRefused
+)
 
 // Lists reports whether the flags of the server have a name.
 func (n Names) Lists(name string) bool {
 	return slices.Contains(n.Base, name) || slices.Contains(n.Adapters, name)
 }
 
-// Equal reports whether the same is known of two servers.
-func (n Names) Equal(other Names) bool {
-	return n.IsComplete == other.IsComplete && n.LoadsAdapters == other.LoadsAdapters &&
-		slices.Equal(n.Base, other.Base) && slices.Equal(n.Adapters, other.Adapters)
+// Refuses reports whether the server is known to refuse a name.
+func (n Names) Refuses(name string) bool { return n.Others == OthersRefused && !n.Lists(name) }
+
+// MayLack reports whether the server refuses a name, or only may have a name that another revision of its model lists. That
+// is reason enough to prefer the other revision. A server whose own name is hidden probably has the name of the others.
+func (n Names) MayLack(name string, revisions ...Names) bool {
+	comesFirst := func(other Names) bool {
+		return slices.Contains(other.Adapters, name) || len(n.Base) > 0 && slices.Contains(other.Base, name)
+	}
+	return n.Refuses(name) || n.Others != OthersAccepted && !n.Lists(name) && slices.ContainsFunc(revisions, comesFirst)
 }
 
-// NamesAt returns the names for requests to a port of the Pod. None is known behind a sidecar, which may change them.
+// Lacks is MayLack with enough certainty to report a fault. A server that loads adapters can have any adapter, but hardly the
+// name that another revision gives the model itself.
+func (n Names) Lacks(name string, revisions ...Names) bool {
+	isOfModel := slices.ContainsFunc(revisions, func(other Names) bool { return slices.Contains(other.Base, name) })
+	return n.MayLack(name, revisions...) && (n.Others > OthersLoaded || n.Others == OthersLoaded && isOfModel)
+}
+
+// NamesAt returns the names for requests to a port of the Pod. A sidecar on that port may accept further names.
 func (s *Server) NamesAt(port int32) Names {
+	names := s.Names()
 	if s.IsPortOfSidecar(port) {
-		return Names{}
+		names.Others = min(names.Others, OthersHidden)
 	}
-	return s.Names()
+	return names
 }
 
-// Names returns those of the engine itself.
-func (s *Server) Names() Names {
-	if s.call.form == hidden || s.call.hasBranches() {
-		return Names{}
+// Names returns the names of the engine itself. The arguments of a wrapper count, because it usually passes them on.
+func (s *Server) Names() (names Names) {
+	showsAll := false
+	if s.Engine != nil && !s.call.hasBranches() {
+		names.Base = s.baseNames()
+		names.Adapters, showsAll = s.Adapters()
 	}
-	adapters, areAll := s.Adapters()
-	names := Names{Base: s.baseNames(), Adapters: adapters}
-	checksNames := len(names.Base) > 0 && areAll && !s.HasConfigFile() && s.Engine.checksNames != nil && s.Engine.checksNames(s)
-	hasUnknownVariables := len(s.Container().EnvFrom) > 0 && s.Arguments().Has(EnableAdaptersFlag)
-	names.LoadsAdapters = checksNames && (hasUnknownVariables || slices.ContainsFunc(s.Engine.adapterVariables, s.mayTurnOn))
-	names.IsComplete = checksNames && !names.LoadsAdapters
+	switch {
+	case s.Engine == nil || s.Engine.checksNames == nil:
+		names.Others = OthersAccepted
+	case !showsAll, len(names.Base) == 0, s.call.form == hidden, s.HasConfigFile(), !s.Engine.checksNames(s):
+		names.Others = OthersHidden
+	case slices.ContainsFunc(s.Engine.adapterVariables, s.mayTurnOn):
+		names.Others = OthersLoaded
+	case len(s.Container().EnvFrom) > 0 && s.Arguments().Has(EnableAdaptersFlag):
+		names.Others = OthersUnlikely
+	default:
+		names.Others = OthersRefused
+	}
 	return names
 }
 
@@ -90,7 +115,7 @@ func (s *Server) baseNames() (names []string) {
 	switch flag, isWritten := s.call.last(ServedNameFlag); {
 	case isWritten:
 		names = s.call.arguments.List(flag)
-	case !s.call.isAssumed && !s.HasConfigFile():
+	case s.call.form != hidden && !s.call.isAssumed && !s.HasConfigFile():
 		names = []string{s.WrittenModel()}
 	}
 	if s.IsInScript() {

@@ -25,7 +25,7 @@ func Reduce(pod *corev1.PodSpec) corev1.PodSpec {
 		reduced.Containers = []corev1.Container{own}
 		return reduced
 	}
-	if names.LoadsAdapters {
+	if names.Others == OthersLoaded || names.Others == OthersUnlikely {
 		own.Env = []corev1.EnvVar{{Name: s.Engine.adapterVariables[0], Value: "1"}}
 	}
 	if s.Ranks().AreOnWorkers() {
@@ -56,11 +56,13 @@ func (s *Server) reducedArguments(names Names) (args []string) {
 	if s.ListensLocally() {
 		args = append(args, HostFlag, "localhost")
 	}
-	if len(names.Base) > 0 && s.Engine == VLLM {
-		if !names.IsComplete && !names.LoadsAdapters {
+	if s.Engine == VLLM {
+		if names.Others == OthersHidden {
 			args = append(args, "--middleware", "unknown") // It stands for whatever leaves the names open.
 		}
-		args = append(append(args, ServedNameFlag), names.Base...)
+		if len(names.Base) > 0 {
+			args = append(append(args, ServedNameFlag), names.Base...)
+		}
 		if len(names.Adapters) > 0 {
 			args = append(args, s.Engine.adapterFlag[0])
 		}

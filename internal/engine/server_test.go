@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -119,8 +120,34 @@ func TestNames(t *testing.T) {
 
 func TestAdaptersThatAreLoadedLater(t *testing.T) {
 	for form, s := range readBoth(t, `{command: [vllm, serve, m, --lora-modules=a=/a], env: [{name: VLLM_LORA_RESOLVER_CACHE_DIR, value: /all}]}`) {
-		if want := (Names{Base: []string{"m"}, Adapters: []string{"a"}, LoadsAdapters: true}); !s.Names().Equal(want) {
+		if want := (Names{Base: []string{"m"}, Adapters: []string{"a"}, Others: OthersLoaded}); !reflect.DeepEqual(s.Names(), want) {
 			t.Errorf("%s: got %+v, want %+v", form, s.Names(), want)
+		}
+	}
+}
+
+func TestWhatAServerLacksBesideAnotherRevision(t *testing.T) {
+	other := Names{Base: []string{"second"}, Adapters: []string{"sql"}}
+	// A question mark follows a name that the server only may lack.
+	for containers, want := range map[string]string{
+		`{command: [vllm, serve, first]}`:                                          "second sql typo",
+		`{command: [vllm, serve, first, --enable-lora], envFrom: [{}]}`:            "second sql",
+		`{command: [env, VLLM_ALLOW_RUNTIME_LORA_UPDATING=1, vllm, serve, first]}`: "second sql?",
+		`{name: vllm, command: [/start], args: [--served-model-name=first]}`:       "second? sql?",
+		`{command: [vllm, serve, --config, /c]}`:                                   "sql?",
+		`{command: [sglang, serve, first]}`:                                        "",
+	} {
+		names := readOne(t, containers).Names()
+		var got []string
+		for _, name := range []string{"first", "second", "sql", "typo"} {
+			if names.Lacks(name, other) {
+				got = append(got, name)
+			} else if names.MayLack(name, other) {
+				got = append(got, name+"?")
+			}
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: lacks %q, want %q", containers, got, want)
 		}
 	}
 }

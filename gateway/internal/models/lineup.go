@@ -56,11 +56,11 @@ func LineupOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1
 		m.names, m.namesOfSpec = namesOf(own, m.port), namesOf(newest, portOfNewest)
 		members = append(members, m)
 	}
-	l := lineupOf(members, port.Number)
-	if ref, host := ms.Spec.GatewayRef, ms.Status.Host; l.Names != nil && ref != nil && host != nil {
-		addStandIns(l.Names, ptr.Deref(ref.Models, nil), host.Models)
+	var models, routed []string
+	if ref, host := ms.Spec.GatewayRef, ms.Status.Host; ref != nil && host != nil {
+		models, routed = ptr.Deref(ref.Models, nil), host.Models
 	}
-	return l
+	return lineupOf(members, port.Number, models, routed)
 }
 
 // isAtRest reports whether all Pods are known to have the revision of the spec. It saves the decoding of the revisions.
@@ -94,23 +94,31 @@ func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, por
 		m.pod = pod
 		members = append(members, m)
 	}
-	l := lineupOf(members, port)
-	if ref, host := v.Spec.GatewayRef, v.Status.Host; l.Names != nil && ref != nil && host != nil {
-		addStandIns(l.Names, ptr.Deref(ref.Models, nil), host.Models)
+	var models, routed []string
+	if ref, host := v.Spec.GatewayRef, v.Status.Host; ref != nil && host != nil {
+		models, routed = ptr.Deref(ref.Models, nil), host.Models
 	}
-	return l
+	return lineupOf(members, port, models, routed)
 }
 
-// addStandIns finds the revisions at which the aliases stood for an adapter. models are those of the spec, and routed those of
-// status.host, which keeps a name that a rename has dropped while Pods serve it. If clients can also ask a revision for the model
-// itself, nothing says which of the two was the first.
-func addStandIns(all *balancing.Names, models, routed []string) {
-	for i := range all.Revisions {
-		r := &all.Revisions[i]
+// inferNames adds what the flags of the revisions do not say.
+func inferNames(revisions []balancing.Revision, models, routed []string) {
+	isDropped := func(name string) bool { return slices.Contains(routed, name) && !slices.Contains(models, name) }
+	var staying []string
+	for _, r := range revisions {
+		staying = slices.DeleteFunc(append(staying, r.Models...), isDropped)
+	}
+	for i := range revisions {
+		r := &revisions[i]
 		isBase := func(name string) bool { return slices.Contains(r.Models, name) }
-		isDroppedAdapter := func(name string) bool { return slices.Contains(r.Adapters, name) && !slices.Contains(models, name) }
-		if j := slices.IndexFunc(routed, isDroppedAdapter); j >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase) {
-			r.StandIns = map[string]string{models[0]: routed[j]}
+		dropped := slices.IndexFunc(routed, func(name string) bool { return slices.Contains(r.Adapters, name) && isDropped(name) })
+		switch {
+		case len(r.Models) == 0 && r.Others == balancing.MayHaveOthers:
+			// The model's name is hidden. If an edit only moves it into a file, the last old Pod must not get all requests.
+			r.Models = staying
+		case dropped >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase):
+			// The aliases stood for this adapter. If clients could also ask for the model itself, either might have been the first.
+			r.StandIns = map[string]string{models[0]: routed[dropped]}
 		}
 	}
 }
@@ -162,9 +170,9 @@ func namesOf(s *engine.Server, port int32) balancing.Revision {
 	known := s.NamesAt(port)
 	r := balancing.Revision{Models: known.Base, Adapters: known.Adapters}
 	switch {
-	case known.IsComplete:
+	case known.Others == engine.OthersRefused:
 		r.Others = balancing.RefusesOthers
-	case len(known.Base) > 0 && s.Engine == engine.VLLM:
+	case known.Others != engine.OthersAccepted:
 		r.Others = balancing.MayHaveOthers
 	}
 	return r
@@ -174,7 +182,9 @@ func compareNames(a, b balancing.Revision) int {
 	return cmp.Or(slices.Compare(a.Models, b.Models), slices.Compare(a.Adapters, b.Adapters), cmp.Compare(a.Others, b.Others))
 }
 
-func lineupOf(members []member, port int32) (l Lineup) {
+// lineupOf is for both kinds of model. models is gatewayRef.models, and routed has the names of status.host, where the planner
+// keeps an old name while Pods serve it.
+func lineupOf(members []member, port int32, models, routed []string) (l Lineup) {
 	if slices.ContainsFunc(members, func(m member) bool { return m.port != port }) {
 		l.Ports = make(map[string]int32, len(members))
 		for _, m := range members {
@@ -183,8 +193,10 @@ func lineupOf(members []member, port int32) (l Lineup) {
 	}
 	differs := func(m member) bool { return compareNames(m.names, m.namesOfSpec) != 0 }
 	canRefuse := func(m member) bool { return m.names.Others != balancing.AcceptsOthers }
-	if slices.ContainsFunc(members, differs) && slices.ContainsFunc(members, canRefuse) {
+	showsNames := func(m member) bool { return len(m.names.Models)+len(m.names.Adapters) > 0 }
+	if slices.ContainsFunc(members, differs) && slices.ContainsFunc(members, canRefuse) && slices.ContainsFunc(members, showsNames) {
 		l.Names = &balancing.Names{Revisions: revisionsOf(members)}
+		inferNames(l.Names.Revisions, models, routed)
 	}
 	return l
 }

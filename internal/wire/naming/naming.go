@@ -10,6 +10,9 @@
 //	a name that no revision has      answers with 404    answers with 404
 //
 // If an alias stood for an adapter before the rollout, an old server gets it as that adapter.
+//
+// Some servers may have more names than their flags list. Such a server gets a name that another revision lists only while no
+// server that is known to have the name is ready.
 package naming
 
 import (
@@ -95,20 +98,19 @@ func New(names *balancing.Names, isReady func(*Subset) bool) *Directory {
 
 func (d *Directory) newEntry(name string, isReady func(*Subset) bool) entry {
 	isAdapter := slices.ContainsFunc(d.revisions, func(r balancing.Revision) bool { return slices.Contains(r.Adapters, name) })
-	if !isAdapter {
-		// A server that loads adapters is unlikely to have one with the name of another revision. It gets the request only
-		// while no other server can take it.
-		certain := d.without(func(r *balancing.Revision) bool { return mayRefuse(r, name) }, isReady)
-		if certain == nil || certain.Ready {
-			return entry{servers: certain, isModel: true}
+	knownFirst := func(needsName func(*balancing.Revision) bool) *Subset {
+		known := d.without(func(r *balancing.Revision) bool { return needsName(r) && mayRefuse(r, name) }, isReady)
+		if known == nil || known.Ready {
+			return known
 		}
+		return d.without(func(r *balancing.Revision) bool { return needsName(r) && refuses(r, name) }, isReady)
 	}
-	e := entry{servers: d.without(func(r *balancing.Revision) bool { return refuses(r, name) }, isReady), isModel: !isAdapter}
-	// An alias of the model itself avoids no server, because each gets its own name.
-	if isAdapter {
-		e.forAlias = d.without(func(r *balancing.Revision) bool { return refuses(r, name) && r.StandIns[name] == "" }, isReady)
+	return entry{
+		servers: knownFirst(func(*balancing.Revision) bool { return true }),
+		// An alias of the model itself avoids no server, because each gets its own name.
+		forAlias: knownFirst(func(r *balancing.Revision) bool { return isAdapter && r.StandIns[name] == "" }),
+		isModel:  !isAdapter,
 	}
-	return e
 }
 
 // without returns the servers that are left without some revisions.

@@ -13,6 +13,7 @@ func TestWhoGetsARequestUnderWhichName(t *testing.T) {
 	}
 	renamed := []balancing.Revision{revision("old", balancing.RefusesOthers, "first both", ""), revision("new", balancing.RefusesOthers, "second both", "sql")}
 	loadsAdapters := []balancing.Revision{revision("old", balancing.MayHaveOthers, "first", ""), revision("new", balancing.MayHaveOthers, "second", "")}
+	mayHaveBoth := []balancing.Revision{revision("old", balancing.MayHaveOthers, "base", "sql"), revision("new", balancing.MayHaveOthers, "base", "sql2")}
 	gainsResolver := []balancing.Revision{revision("old", balancing.RefusesOthers, "first", ""), revision("new", balancing.MayHaveOthers, "first", "")}
 	mergesAdapter := []balancing.Revision{revision("old", balancing.RefusesOthers, "base", "sql"), revision("new", balancing.RefusesOthers, "sql", "")}
 	three := append([]balancing.Revision{revision("oldest", balancing.RefusesOthers, "zeroth", "")}, mergesAdapter...)
@@ -53,6 +54,10 @@ func TestWhoGetsARequestUnderWhichName(t *testing.T) {
 		"a new name beside a resolver":        {loadsAdapters, "second", "", "", "new"},
 		"the same before it has a server":     {loadsAdapters, "second", "", "new", "old new"},
 		"an alias beside a resolver":          {loadsAdapters, "second", "chat", "", "old=first? new"},
+		"an old adapter that both may have":   {mayHaveBoth, "sql", "", "", "old"},
+		"a new adapter that both may have":    {mayHaveBoth, "sql2", "", "", "new"},
+		"an alias of that adapter":            {mayHaveBoth, "sql2", "chat", "", "new"},
+		"that adapter before it has a server": {mayHaveBoth, "sql2", "", "new", "old new"},
 		"an engine that ignores names":        {changesEngine, "second", "", "", "old new"},
 		"an alias at such an engine":          {changesEngine, "first", "chat", "", "old new=second"},
 	} {

@@ -42,7 +42,7 @@ func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, mod
 	// spec or of another Pod, so a meaning that neither has must end.
 	in.AwaitsWeights = in.AwaitsWeights && !slices.ContainsFunc(slices.Collect(maps.Values(routedAliases(&in))), l.earlierRefuse)
 	for _, name := range promotedAliases(&in, models) {
-		lacksIt := func(earlier engine.Names) bool { return earlier.Lacks(name, l.Newest) }
+		lacksIt := func(earlier engine.Names) bool { return earlier.MayLack(name, l.Newest) }
 		if !l.NewestServes && l.Newest.Lists(name) && slices.ContainsFunc(l.Earlier, lacksIt) {
 			in.StillAliases = append(in.StillAliases, name)
 		}
@@ -50,14 +50,8 @@ func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, mod
 	kept := in
 	for _, name := range droppedNames(&in, held) {
 		servesItInstead := func(pod engine.Names) bool {
-			isNew := func(model string) bool {
-				if pod.LoadsAdapters {
-					// Such a Pod can have any name, so only the flags show a rename.
-					return pod.Lists(name) && !pod.Lists(model) && l.Newest.Lists(model)
-				}
-				return pod.Refuses(model) && !l.Newest.Refuses(model)
-			}
-			return !pod.Refuses(name) && slices.ContainsFunc(in.Models, isNew)
+			isNew := func(model string) bool { return pod.MayLack(model, l.Newest) && !l.Newest.Refuses(model) }
+			return pod.Lists(name) && slices.ContainsFunc(models, isNew)
 		}
 		if slices.ContainsFunc(l.Earlier, servesItInstead) {
 			kept.Models = append(slices.Clip(kept.Models), name)

@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// LacksName reports whether the revision of a unit is known to lack a name of gatewayRef.models that the spec's engine has. A
+// LacksName reports whether the revision of a unit may lack a name of gatewayRef.models that the spec's engine has. A
 // rollout replaces such units first, so that the last replica which knows the name stays until it has a successor.
 func (m *Model) LacksName(u *Unit) bool {
 	if !u.Due || u.target == nil || len(m.View.Route.Models) == 0 {
@@ -20,7 +20,7 @@ func (m *Model) LacksName(u *Unit) bool {
 			return served.Entry(m.ModelServing, rev.Template, m.View.RequestRole).Names()
 		}
 		own, newest := namesOf(u.target), namesOf(m.Update)
-		lacks = slices.ContainsFunc(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.Lacks(name, newest) })
+		lacks = slices.ContainsFunc(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.MayLack(name, newest) })
 		m.lacksName[u.target] = lacks
 	}
 	return lacks
