@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -67,18 +66,14 @@ func modelsOfRoute(r *ir.Route, isModel map[string]bool) (models []string) {
 	return models
 }
 
-// hasPriceInUsage follows the bill of a data plane. The usage has the prices of the policies down to the first that finds the
-// client or, if none of these keeps usage, down to the first that does.
 func hasPriceInUsage(model string, r *ir.Route, configs map[string]*tokenpolicy.Config) bool {
-	var passed []*tokenpolicy.Config
+	pricing := spending.Pricing{Model: model}
 	for _, f := range r.Filters {
 		if config := configs[f.Policy]; f.Name == tokenpolicy.Filter && config != nil {
-			passed = append(passed, config)
+			pricing.Pass(config.Spending, config.APIKeys)
 		}
 	}
-	finder := slices.IndexFunc(passed, func(c *tokenpolicy.Config) bool { return c.APIKeys })
-	keeper := slices.IndexFunc(passed, func(c *tokenpolicy.Config) bool { return c.Spending != nil })
-	return slices.ContainsFunc(passed[:max(finder, keeper)+1], func(c *tokenpolicy.Config) bool { return c.Spending.HasPrice(model) })
+	return pricing.InUsage.IsListed
 }
 
 // withUnpriced adds adminapi.Usage.Unpriced to the JSON object of a data plane, which can be too large to decode.

@@ -31,14 +31,6 @@ type Model struct {
 
 func (m Model) String() string { return m.Kind + " " + strings.TrimPrefix(m.ID, m.Kind+"/") }
 
-// PriceNames returns the values of prices[].model that match the model with an ID.
-func PriceNames(id string) (names []string) {
-	for isQualified := true; isQualified; _, id, isQualified = strings.Cut(id, "/") {
-		names = append(names, id)
-	}
-	return names
-}
-
 // ServedNames returns the names that the servers of a ModelServing, VLLMService or AIService know, and the name of their weights.
 func ServedNames(model metav1.Object) (names []string) {
 	add := func(s *engine.Server) {
@@ -62,8 +54,8 @@ func ServedNames(model metav1.Object) (names []string) {
 	return names
 }
 
-// UnmatchedPrices returns the prices that count for no request. matches says whether a name is one of the PriceNames of a backend
-// behind the policy. models is called only to explain a mistake, and can return a model several times.
+// UnmatchedPrices returns the prices that count for no request. matches says whether a name is one of the spending.PriceNames of a
+// backend behind the policy. models is called only to explain a mistake, and can return a model several times.
 func UnmatchedPrices(spec *gangwayv1alpha1.TokenPolicySpec, matches func(name string) bool, models func() []Model) (found []Mistake) {
 	var known *catalog
 	for i, price := range spec.Prices {

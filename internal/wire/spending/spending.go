@@ -52,19 +52,6 @@ func (r *Rules) HasPrice(model string) bool {
 	return found
 }
 
-// Prices are by NAME, by NAMESPACE/NAME, or by AIService/NAMESPACE/NAME.
-type Prices map[string]Price
-
-// Of returns the price of a model, which is a result of ModelOf. The longest name counts.
-func (all Prices) Of(model string) (Price, bool) {
-	for isQualified := true; isQualified; _, model, isQualified = strings.Cut(model, "/") {
-		if price, found := all[model]; found {
-			return price, true
-		}
-	}
-	return Price{}, false
-}
-
 const providerPrefix = "AIService/"
 
 // ModelOf returns the name under which the backend KIND/NAMESPACE/NAME/PORT counts: NAMESPACE/NAME, which is the same for a

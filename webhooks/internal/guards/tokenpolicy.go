@@ -10,6 +10,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -70,7 +71,7 @@ func (s Surroundings) priceWarnings() []validating.Warning {
 	}
 	matching := sets.New[string]()
 	for _, b := range backends {
-		matching.Insert(tokenrules.PriceNames(b.ID)...)
+		matching.Insert(slices.Collect(spending.PriceNames(b.ID))...)
 	}
 	return warnOf(warnPriceOfNoModel, tokenrules.UnmatchedPrices(&s.Policy.Spec, matching.Has, func() []tokenrules.Model { return s.modelsAmong(backends) }))
 }

@@ -111,7 +111,10 @@ func modelNamed(c *cluster.Cluster, object cluster.Ref) metav1.Object {
 func (p *prices) chargesOf(_ cluster.Ref, passages *[]passage) *[]charge {
 	var found []charge
 	for _, way := range *passages {
-		hasPrice := make([]bool, len(way.backends))
+		pricings := make([]spending.Pricing, len(way.backends))
+		for i, b := range way.backends {
+			pricings[i].Model = b.id
+		}
 		for _, policy := range way.policies() {
 			rules := p.rules.Get(policy)
 			if rules == nil {
@@ -119,12 +122,12 @@ func (p *prices) chargesOf(_ cluster.Ref, passages *[]passage) *[]charge {
 			}
 			isInMoney := rules.HasBudget((*spending.Limit).IsInMoney)
 			for i, b := range way.backends {
-				matched := slices.DeleteFunc(tokenrules.PriceNames(b.id), func(name string) bool {
+				matched := slices.DeleteFunc(slices.Collect(spending.PriceNames(b.id)), func(name string) bool {
 					_, isListed := rules.Prices[name]
 					return !isListed
 				})
-				hasPrice[i] = hasPrice[i] || len(matched) > 0
-				found = append(found, charge{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !hasPrice[i]})
+				pricings[i].Pass(rules, false) // The price in a budget does not depend on which policy finds the client.
+				found = append(found, charge{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
 			}
 		}
 	}

@@ -32,25 +32,17 @@ func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) boo
 }
 
 // Bill returns who pays for a request that a cluster has answered, without its tokens. It requires KeepUsage.
-//
-// A policy takes the prices that it lacks from those above it. It never takes them from below, where another team may set them.
-// The usage has the cost under the policy that has found the client or, if nothing up to that one keeps usage, under the first
-// that does.
 func (all Accounts) Bill(arrived time.Time, cluster string) ledger.Bill {
 	b := ledger.Bill{Arrived: arrived, Model: spending.ModelOf(cluster)}
-	finder := max(0, slices.IndexFunc(all, func(a Account) bool { return a.Client != "" }))
-	var price spending.Price
-	for i, a := range all {
-		if a.Spending == nil {
-			continue
-		}
-		if own, found := a.Spending.Prices.Of(b.Model); found {
-			price = own
-		}
-		b.Budgets = append(b.Budgets, ledger.Charge{Owner: a.Name, Client: a.InLedger(), Price: price})
-		if i <= finder || b.Usage.Owner == "" {
-			b.Usage = ledger.Charge{Owner: a.Spending.Gateway, Client: ledger.Client{FoundBy: all[finder].Name, Name: all[finder].Client}, Price: price}
+	pricing := spending.Pricing{Model: b.Model}
+	for _, a := range all {
+		pricing.Pass(a.Spending, a.Client != "")
+		if a.Spending != nil {
+			b.Usage.Owner = a.Spending.Gateway
+			b.Budgets = append(b.Budgets, ledger.Charge{Owner: a.Name, Client: a.InLedger(), Price: pricing.InBudget.Price})
 		}
 	}
+	payer := all.Payer()
+	b.Usage.Client, b.Usage.Price = ledger.Client{FoundBy: payer.Name, Name: payer.Client}, pricing.InUsage.Price
 	return b
 }
