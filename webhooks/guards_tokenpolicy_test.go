@@ -25,11 +25,15 @@ func TestPricesAndClientsThatDoNotFitGetAWarning(t *testing.T) {
 	c := sharedCluster(t)
 	platform, team, keyed, open := c.Namespace(t, nil), c.Namespace(t, nil), c.Namespace(t, nil), c.Namespace(t, nil)
 	gateway, model := gatewayWith("llm", "gangway"), vllmOn("chat", "sectionName: http, models: [m], aliases: [fast]")
+	withSets := strings.Replace(gateway, "listeners:", "allowedListeners: {namespaces: {from: All}}, listeners:", 1)
+	listenerSet := manifests(httpRoutes, "ListenerSet", "parentRef: {name: llm, namespace: %s}, listeners: [{name: web, port: 81, protocol: HTTP}]")
 	for ns, texts := range map[string][]string{
-		platform: {gateway, model, policy("top", "Gateway, name: llm", signIn)},
+		platform: {withSets, model, policy("top", "Gateway, name: llm", signIn)},
 		keyed:    {gateway, model, keysFor("top", listener)},
 		open:     {gateway, model, gatewayWith("empty", "gangway"), provider("in-set", "{kind: ListenerSet, name: set}")},
 		team: {
+			listenerSet("set", platform),
+			provider("in-set", "{kind: ListenerSet, name: set}"),
 			provider("api", "{name: llm, namespace: "+platform+"}"),
 			strings.Replace(vllmOn("coder", "sectionName: http, namespace: "+platform), "llm.example.com", "team.example.com", 1),
 			"{kind: Role, " + rbac + ", rules: [{apiGroups: [gangway.dev], resources: [tokenpolicies], verbs: [create]}]}",
@@ -62,6 +66,11 @@ func TestPricesAndClientsThatDoNotFitGetAWarning(t *testing.T) {
 		{open, "", chat, "allowedClients: [alice]", "closes its targets"},
 		{keyed, "", "Gateway, name: llm, sectionName: https", "allowedClients: [alice]", "closes its targets"},
 		{open, "", "HTTPRoute, name: in-set", "allowedClients: [alice]", ""},
+
+		{team, "", "HTTPRoute, name: in-set", "allowedClients: [staff]", ""},
+		{team, "", "HTTPRoute, name: in-set", "allowedClients: [/staff]", "TokenPolicy " + platform + "/top finds the clients"},
+		{team, "", "ListenerSet, name: set, sectionName: web", "apiKeys: {secret: own}", "also passes TokenPolicy " + platform + "/top"},
+		{team, "member", "HTTPRoute, name: in-set", "allowedClients: [/staff]", ""},
 
 		{platform, "", chat, "apiKeys: {secret: own}", "no key or token of this policy also passes TokenPolicy " + platform + "/top"},
 		{keyed, "", chat, "apiKeys: {secret: own}", ""},

@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -55,13 +56,13 @@ func newGuardsObject(kind string) metav1.Object {
 
 // warnings says nothing of a Gateway that the requester may not get.
 func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (warnings []validating.Warning, _ error) {
-	reader := guards.Reader{Live: h.cluster.live, Cached: h.cluster.cached}
+	reader := h.readerFor(ctx, applied)
 	gateways, err := reader.Gateways(ctx, applied)
 	if err != nil {
 		return nil, err
 	}
 	for _, g := range gateways {
-		if !h.mayBeOurs(ctx, g) {
+		if !reader.MayBeOurs(g) {
 			continue
 		}
 		state, err := reader.State(ctx, g, applied)
@@ -69,7 +70,7 @@ func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (wa
 			return warnings, err
 		}
 		found := guards.Warnings(applied, state)
-		if len(found) > 0 && h.isVisible(ctx, g, applied) {
+		if len(found) > 0 && reader.MayGet("gateways", client.ObjectKeyFromObject(g)) {
 			warnings = append(warnings, found...)
 		}
 	}
@@ -77,20 +78,23 @@ func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (wa
 	if !isPolicy {
 		return warnings, nil
 	}
-	around, err := reader.Surroundings(ctx, policy, func(g *gatewayv1.Gateway) bool { return h.mayBeOurs(ctx, g) && h.isVisible(ctx, g, applied) })
+	around, err := reader.Surroundings(ctx, policy)
 	if err != nil {
 		return warnings, err
 	}
 	return append(warnings, around.Warnings()...), nil
 }
 
-// mayBeOurs is false for other implementations, which ignore TokenPolicies. A class that is not known may have been applied a
-// moment ago.
-func (h *guardsHandler) mayBeOurs(ctx context.Context, g *gatewayv1.Gateway) bool {
-	controller := h.cluster.controllerName(ctx, g)
-	return controller == "" || controller == names.GatewayController
-}
-
-func (h *guardsHandler) isVisible(ctx context.Context, g *gatewayv1.Gateway, applied metav1.Object) bool {
-	return g.Namespace == applied.GetNamespace() || h.cluster.permissions.isAllowed(ctx, "get", gatewaysResource, g.Namespace, g.Name)
+func (h *guardsHandler) readerFor(ctx context.Context, applied metav1.Object) guards.Reader {
+	return guards.Reader{
+		Live: h.cluster.live, Cached: h.cluster.cached,
+		MayGet: func(resource string, name client.ObjectKey) bool {
+			return name.Namespace == applied.GetNamespace() ||
+				h.cluster.permissions.isAllowed(ctx, "get", gatewaysResource.GroupVersion().WithResource(resource), name.Namespace, name.Name)
+		},
+		MayBeOurs: func(g *gatewayv1.Gateway) bool {
+			controller := h.cluster.controllerName(ctx, g)
+			return controller == "" || controller == names.GatewayController // An unknown class may have been applied a moment ago.
+		},
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
@@ -52,5 +53,28 @@ func TestWhyNamesTheRoutesPastAllowedClients(t *testing.T) {
 		if strings.Contains(out, r.name+finding) != r.isNamed {
 			t.Errorf("%s should be named: %t, in:\n%s", r.name, r.isNamed, out)
 		}
+	}
+}
+
+func TestThePolicyOfAGatewayCoversTheRoutesOfItsListenerSets(t *testing.T) {
+	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
+	model := newModel().(*workloadv1alpha1.ModelServing)
+	model.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{Name: "llm", SectionName: "http", Host: "llm.example.com"}
+	create(t, s.namespace, model)
+	withStatus(t, s.namespace, "TokenPolicy", "top", "allowedClients: [a], targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}]", "ancestors: []")
+	for _, gateway := range []string{"llm", "other"} {
+		for spec, object := range map[string]client.Object{
+			"parentRef: {name: %[1]s}, listeners: [{name: web, port: 81, protocol: HTTP}]":                             &gatewayv1.ListenerSet{},
+			"parentRefs: [{kind: ListenerSet, name: below-%[1]s}], rules: [{backendRefs: [{name: sample, port: 80}]}]": &gatewayv1.HTTPRoute{},
+		} {
+			if err := yaml.UnmarshalStrict(fmt.Appendf(nil, "{metadata: {name: below-%[1]s}, spec: {"+spec+"}}", gateway), object); err != nil {
+				t.Fatal(err)
+			}
+			create(t, s.namespace, object)
+		}
+	}
+	out, _, _ := s.run("ms/sample")
+	if strings.Contains(out, "below-llm") || !strings.Contains(out, "below-other: can open this private model") {
+		t.Errorf("only the route below the other Gateway should be named:\n%s", out)
 	}
 }

@@ -60,7 +60,7 @@ func (s State) getsChallenges(l gatewayv1.Listener) bool {
 		parents, createsRoutes := s.Issuers[i].solverRoutes()
 		isAsked := s.Issuers[i].isAskedBy(s.Gateway)
 		// A solver without parents uses the Gateway that has asked.
-		if s.selects(parents, s.Gateway.Namespace, l) || isAsked && createsRoutes && len(parents) == 0 {
+		if s.parent().isSelected(parents, s.Gateway.Namespace, l) || isAsked && createsRoutes && len(parents) == 0 {
 			return true
 		}
 		awaitsIssuer = awaitsIssuer && !isAsked

@@ -71,23 +71,21 @@ func Warnings(applied metav1.Object, s State) []validating.Warning {
 	}
 }
 
-// guardOf returns the name of a policy that asks for keys or tokens at an object or at its section, or "". One that loses a conflict
-// counts too, because it closes its target.
-func (s State) guardOf(namespace, kind, name string, section gatewayv1.SectionName) string {
-	covers := func(t policies.Target) bool {
-		return t.Kind == kind && t.Name == name && (t.Section == "" || t.Section == string(section))
-	}
+// guardOf returns the name of a policy that asks for keys or tokens on the way to a listener or a rule, or "". A policy that loses
+// a conflict counts too, because it closes its target.
+func (s State) guardOf(stop policies.Level) string {
+	levels := policies.Levels(s.parent().gateway, stop)
 	for i := range s.Policies {
-		if p := &s.Policies[i]; p.Namespace == namespace && policies.Authenticates(&p.Spec) && slices.ContainsFunc(policies.TargetsOf(p), covers) {
+		if p := &s.Policies[i]; policies.Authenticates(&p.Spec) && policies.Names(p, levels...) {
 			return p.Name
 		}
 	}
 	return ""
 }
 
-func (s State) guardOfListener(l gatewayv1.Listener) string {
-	return s.guardOf(s.Gateway.Namespace, "Gateway", s.Gateway.Name, l.Name)
-}
+func (s State) guardOfListener(l gatewayv1.Listener) string { return s.guardOf(s.parent().levelOf(l)) }
+
+func (s State) parent() parent { return gatewayAsParent(s.Gateway) }
 
 func isHTTP(l gatewayv1.Listener) bool {
 	return l.Protocol == gatewayv1.HTTPProtocolType || l.Protocol == gatewayv1.HTTPSProtocolType

@@ -12,6 +12,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -73,18 +74,11 @@ func (r Route) matchesHostOf(l gatewayv1.Listener) bool {
 	})
 }
 
-// serves reports whether one of the parentRefs of a route attaches it to a listener. A selector of namespaces is taken to match.
-func (s State) serves(l gatewayv1.Listener, r Route, parents ...gatewayv1.ParentReference) bool {
-	hasSelector := l.AllowedRoutes != nil && l.AllowedRoutes.Namespaces != nil && l.AllowedRoutes.Namespaces.Selector != nil
-	isAllowed := hasSelector || route.NamespaceNotAllowed(&l, s.Gateway.Namespace, r.namespace, nil) == ""
-	return isAllowed && s.selects(parents, r.namespace, l) && r.matchesHostOf(l)
-}
-
 // openListenerOf returns a listener without keys that serves a route, or false.
 func (s State) openListenerOf(r Route) (gatewayv1.SectionName, bool) {
 	_, open := s.listeners()
 	for _, l := range open {
-		if s.serves(l, r, r.parents...) {
+		if s.parent().serves(l, r, r.parents...) {
 			return l.Name, true
 		}
 	}
@@ -99,7 +93,9 @@ func (s State) openModelWarnings(field, namespace string) (warnings []validating
 	}
 	for _, r := range s.Routes {
 		listener, isOnOpenListener := s.openListenerOf(r)
-		hasOpenRule := slices.ContainsFunc(r.rules, func(rule gatewayv1.SectionName) bool { return s.guardOf(r.namespace, "HTTPRoute", r.name, rule) == "" })
+		hasOpenRule := slices.ContainsFunc(r.rules, func(rule gatewayv1.SectionName) bool {
+			return s.guardOf(policies.NewLevel("HTTPRoute", r.namespace, r.name, string(rule))) == ""
+		})
 		if !isOnOpenListener || !hasOpenRule {
 			continue
 		}

@@ -19,7 +19,6 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 )
@@ -31,43 +30,44 @@ type Reader struct {
 	// Live is for the objects of one namespace, because one kubectl apply creates them within milliseconds. Cached is for
 	// those of all namespaces.
 	Live, Cached client.Reader
+	// MayGet reports whether the requester may know of a Gateway or a ListenerSet, and so of its policies.
+	MayGet func(resource string, name types.NamespacedName) bool
+	// MayBeOurs is false for the Gateways of other implementations.
+	MayBeOurs func(*gatewayv1.Gateway) bool
 }
 
 // Gateways returns those on which an object has an effect.
 func (r Reader) Gateways(ctx context.Context, applied metav1.Object) ([]*gatewayv1.Gateway, error) {
-	names := sets.New[types.NamespacedName]()
 	switch o := applied.(type) {
 	case *gatewayv1.Gateway:
 		return []*gatewayv1.Gateway{o}, nil
 	case *Issuer:
 		return r.gatewaysOfIssuer(ctx, o)
-	case *gangwayv1alpha1.TokenPolicy:
-		for _, target := range policies.TargetsOf(o) {
-			if target.Kind == "Gateway" {
-				names.Insert(types.NamespacedName{Namespace: o.Namespace, Name: target.Name})
-			}
-		}
 	case client.Object:
-		for _, ref := range routeOf(o).parents {
-			if name, isGateway := gatewayOf(ref, o.GetNamespace()); isGateway {
-				names.Insert(name)
-			}
-		}
+		return getAll[gatewayv1.Gateway](ctx, r.Live, parentsNamedBy(o, "Gateway")...)
 	}
-	var gateways []*gatewayv1.Gateway
-	for name := range names {
+	return nil, nil
+}
+
+// getAll leaves out the objects that do not exist.
+func getAll[T any, P interface {
+	*T
+	client.Object
+}](ctx context.Context, from client.Reader, names ...types.NamespacedName) (found []P, _ error) {
+	for _, name := range names {
 		if !objectkey.CanExist(name) {
 			continue
 		}
-		g := &gatewayv1.Gateway{}
-		switch err := r.Live.Get(ctx, name, g); {
+		o := P(new(T))
+		err := from.Get(ctx, name, o)
+		switch {
 		case err == nil:
-			gateways = append(gateways, g)
+			found = append(found, o)
 		case !autoscalers.IsAbsent(err):
-			return gateways, fmt.Errorf("get Gateway %s: %w", name, err)
+			return found, fmt.Errorf("get %T %s: %w", o, name, err)
 		}
 	}
-	return gateways, nil
+	return found, nil
 }
 
 func (r Reader) gatewaysOfIssuer(ctx context.Context, issuer *Issuer) (gateways []*gatewayv1.Gateway, _ error) {

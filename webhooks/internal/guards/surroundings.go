@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -19,12 +18,13 @@ import (
 )
 
 // Surroundings are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
-// neither Secrets nor AIServices, and does not follow ListenerSets and GRPCRoutes. The status of the policy covers all cases.
+// neither Secrets nor AIServices, and does not follow GRPCRoutes. The status of the policy covers all cases.
 type Surroundings struct {
 	Policy *gangwayv1alpha1.TokenPolicy
-	// Gateways are those of the policy's targets that the requester may know of.
-	Gateways []*gatewayv1.Gateway
-	// Policies are those of the namespaces of the policy and the Gateways.
+	// Gateways and ListenerSets are those above the policy's targets that the requester may know of.
+	Gateways     []*gatewayv1.Gateway
+	ListenerSets []*gatewayv1.ListenerSet
+	// Policies are those of the namespaces of the policy, the Gateways and the ListenerSets.
 	Policies []gangwayv1alpha1.TokenPolicy
 	// Objects are models and HTTPRoutes. A model stands for its own HTTPRoute, which may still have to be created.
 	Objects []client.Object
@@ -40,19 +40,37 @@ func (s Surroundings) objectOf(t policies.Target) client.Object {
 	return nil
 }
 
+// parents leaves out a ListenerSet whose Gateway is not known, since the policies above it are not known either.
+func (s Surroundings) parents() (all []parent) {
+	for _, g := range s.Gateways {
+		all = append(all, gatewayAsParent(g))
+		for _, set := range s.ListenerSets {
+			if g.Spec.AllowedListeners != nil && policies.GatewayOf(set) == client.ObjectKeyFromObject(g) {
+				all = append(all, setAsParent(set))
+			}
+		}
+	}
+	return all
+}
+
 // ways returns those on which requests reach the policy. areAll is false if there may be others.
 func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
 	areAll = true
+	parents := s.parents()
 	for _, t := range policies.TargetsOf(s.Policy) {
-		switch o := s.objectOf(t); {
-		case t.Kind == "Gateway":
-			ways = append(ways, s.wayThrough(s.levels(s.Policy.Namespace, t)))
+		target := t.In(s.Policy.Namespace)
+		isTarget := func(p parent) bool { return p.Level == target.Whole() }
+		switch o, i := s.objectOf(t), slices.IndexFunc(parents, isTarget); {
+		case t.Kind == "Gateway": // Nothing is above a Gateway, so it need not exist yet.
+			ways = append(ways, s.wayThrough(policies.Levels(target.NamespacedName, target)))
+		case i >= 0:
+			ways = append(ways, s.wayThrough(policies.Levels(parents[i].gateway, target)))
 		case o == nil:
 			areAll = false
 		default:
 			r := routeOf(o)
-			for _, parent := range r.parents {
-				found := s.waysFrom(parent, r, t)
+			for _, ref := range r.parents {
+				found := s.waysFrom(ref, r, target)
 				ways, areAll = append(ways, found...), areAll && len(found) > 0
 			}
 		}
@@ -61,38 +79,20 @@ func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
 }
 
 // waysFrom returns a way for each listener that a parentRef of a route selects.
-func (s Surroundings) waysFrom(parent gatewayv1.ParentReference, r Route, t policies.Target) (ways []tokenrules.Way) {
-	for _, g := range s.Gateways {
-		for _, l := range g.Spec.Listeners {
-			if isHTTP(l) && (State{Gateway: g}).serves(l, r, parent) {
-				listener := policies.Target{Group: gatewayv1.GroupName, Kind: "Gateway", Name: g.Name, Section: string(l.Name)}
-				ways = append(ways, s.wayThrough(append(s.levels(g.Namespace, listener), s.levels(r.namespace, t)...)))
+func (s Surroundings) waysFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (ways []tokenrules.Way) {
+	for _, p := range s.parents() {
+		for _, l := range p.listeners {
+			if isHTTP(l) && p.serves(l, r, ref) {
+				ways = append(ways, s.wayThrough(policies.Levels(p.gateway, p.levelOf(l), target)))
 			}
 		}
 	}
 	return ways
 }
 
-// levels returns the policies that are in force on the whole object of a target, and on its section.
-func (s Surroundings) levels(namespace string, t policies.Target) (inForce []*gangwayv1alpha1.TokenPolicy) {
-	var local []metav1.Object
-	for i := range s.Policies {
-		if s.Policies[i].Namespace == namespace {
-			local = append(local, &s.Policies[i])
-		}
-	}
-	whole := policies.Target{Group: t.Group, Kind: t.Kind, Name: t.Name}
-	for _, level := range slices.Compact([]policies.Target{whole, t}) {
-		if p, exists := policies.InForce(local, level).(*gangwayv1alpha1.TokenPolicy); exists {
-			inForce = append(inForce, p)
-		}
-	}
-	return inForce
-}
-
 // wayThrough returns the Finders that come before the policy.
-func (s Surroundings) wayThrough(levels []*gangwayv1alpha1.TokenPolicy) (way tokenrules.Way) {
-	for _, p := range levels {
+func (s Surroundings) wayThrough(levels []policies.Level) (way tokenrules.Way) {
+	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
 		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
 			break
 		}
@@ -106,8 +106,8 @@ func (s Surroundings) wayThrough(levels []*gangwayv1alpha1.TokenPolicy) (way tok
 // losesConflict reports whether another policy takes the place of this one on a target.
 func (s Surroundings) losesConflict() bool {
 	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
-		inForce := s.levels(s.Policy.Namespace, t)
-		return len(inForce) > 0 && inForce[len(inForce)-1].Name != s.Policy.Name
+		inForce := policies.TokenPoliciesOn(s.Policies, t.In(s.Policy.Namespace))
+		return len(inForce) > 0 && inForce[0].Name != s.Policy.Name
 	})
 }
 
@@ -142,7 +142,7 @@ func (s Surroundings) backendsOn(g *gatewayv1.Gateway, listener string) (all []b
 	for _, o := range s.Objects {
 		r := routeOf(o)
 		isServed := slices.ContainsFunc(g.Spec.Listeners, func(l gatewayv1.Listener) bool {
-			return (listener == "" || listener == string(l.Name)) && State{Gateway: g}.serves(l, r, r.parents...)
+			return (listener == "" || listener == string(l.Name)) && gatewayAsParent(g).serves(l, r, r.parents...)
 		})
 		if isServed || g.Spec.AllowedListeners != nil && slices.ContainsFunc(r.parents, isListenerSet) {
 			for _, b := range backendsOf(o, "") {

@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Surroundings reads those of a policy. It leaves out the Gateways for which mayTellOf is false.
-func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy, mayTellOf func(*gatewayv1.Gateway) bool) (s Surroundings, err error) {
+// Surroundings reads those of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
+func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (s Surroundings, err error) {
 	s.Policy = p
 	s.Objects, err = r.objectsBehind(ctx, p)
 	if err != nil {
@@ -34,7 +34,15 @@ func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy
 			referrers = append(referrers, o)
 		}
 	}
+	s.ListenerSets, err = r.listenerSets(ctx, referrers)
+	if err != nil {
+		return s, err
+	}
 	namespaces := sets.New(p.Namespace)
+	for _, set := range s.ListenerSets {
+		referrers = append(referrers, set)
+		namespaces.Insert(set.Namespace)
+	}
 	for _, o := range referrers {
 		gateways, err := r.Gateways(ctx, o)
 		if err != nil {
@@ -42,7 +50,7 @@ func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy
 		}
 		for _, g := range gateways {
 			isKnown := slices.ContainsFunc(s.Gateways, func(known *gatewayv1.Gateway) bool { return known.UID == g.UID })
-			if !isKnown && mayTellOf(g) {
+			if !isKnown && r.MayBeOurs(g) && r.MayGet("gateways", client.ObjectKeyFromObject(g)) {
 				s.Gateways = append(s.Gateways, g)
 				namespaces.Insert(g.Namespace)
 			}
@@ -56,6 +64,18 @@ func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy
 		s.Policies = append(s.Policies, more...)
 	}
 	return s, nil
+}
+
+func (r Reader) listenerSets(ctx context.Context, referrers []client.Object) ([]*gatewayv1.ListenerSet, error) {
+	var visible []client.ObjectKey
+	for _, o := range referrers {
+		for _, name := range parentsNamedBy(o, "ListenerSet") {
+			if !slices.Contains(visible, name) && r.MayGet("listenersets", name) {
+				visible = append(visible, name)
+			}
+		}
+	}
+	return getAll[gatewayv1.ListenerSet](ctx, r.Live, visible...)
 }
 
 // objectsBehind returns the models and HTTPRoutes that a policy names, and for the prices of a Gateway those of all namespaces.

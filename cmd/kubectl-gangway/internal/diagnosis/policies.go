@@ -97,13 +97,8 @@ func isOnRoute(policy metav1.Object, model route.Input) bool {
 	if model.Ref == nil {
 		return false
 	}
-	onRoute := map[string]client.ObjectKey{
-		"HTTPRoute": {Namespace: model.Owner.Namespace, Name: names.HTTPRoute(model.Owner.Name)},
-		"Gateway":   {Namespace: model.Ref.Namespace, Name: model.Ref.Name},
-	}
-	return slices.ContainsFunc(policies.TargetsOf(policy), func(t policies.Target) bool {
-		return onRoute[t.Kind] == client.ObjectKey{Namespace: policy.GetNamespace(), Name: t.Name}
-	})
+	return policies.NamesPartOf(policy, policies.NewLevel("HTTPRoute", model.Owner.Namespace, names.HTTPRoute(model.Owner.Name), "")) ||
+		policies.NamesPartOf(policy, policies.NewLevel("Gateway", model.Ref.Namespace, model.Ref.Name, ""))
 }
 
 // problemOf returns the condition of a policy that is False and matters most, or nil.

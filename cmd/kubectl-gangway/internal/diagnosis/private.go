@@ -16,6 +16,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/plan/explain"
@@ -23,8 +24,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// reference names a backend, or a target of a policy.
-type reference struct{ kind, namespace, name, section string }
+// reference names a backend.
+type reference struct{ kind, namespace, name string }
 
 // addUncoveredRoutes names the HTTPRoutes that lead to a private model past its allowedClients.
 func (a *Answer) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
@@ -33,8 +34,11 @@ func (a *Answer) addUncoveredRoutes(ctx context.Context, c client.Reader, m evid
 		return nil
 	}
 	own := route.HTTPRoute(model)
-	private, err := privatePoliciesOn(ctx, c, own)
-	private = slices.DeleteFunc(private, func(p gangwayv1alpha1.TokenPolicy) bool { return !appliesTo(&p, own, own.Spec.ParentRefs[0], "") })
+	ownWays, err := waysTo(ctx, c, own, "")
+	if err != nil {
+		return err
+	}
+	private, err := privatePoliciesOn(ctx, c, ownWays)
 	if err != nil || len(private) == 0 {
 		return err
 	}
@@ -52,11 +56,15 @@ func (a *Answer) addUncoveredRoutes(ctx context.Context, c client.Reader, m evid
 		if len(rules) == 0 || client.ObjectKeyFromObject(r) == client.ObjectKeyFromObject(own) {
 			continue
 		}
-		guards, err := privatePoliciesOn(ctx, c, r)
+		ways, err := waysTo(ctx, c, r, rules...)
 		if err != nil {
 			return err
 		}
-		isBypassed := func(p gangwayv1alpha1.TokenPolicy) bool { return !keepTo(p.Spec.AllowedClients, guards, r, rules) }
+		guards, err := privatePoliciesOn(ctx, c, ways)
+		if err != nil {
+			return err
+		}
+		isBypassed := func(p gangwayv1alpha1.TokenPolicy) bool { return !keepTo(p.Spec.AllowedClients, guards, ways) }
 		if at := slices.IndexFunc(private, isBypassed); at >= 0 {
 			a.Findings = append(a.Findings, describeUncovered(r, &private[at], own.Namespace))
 		}
@@ -86,19 +94,52 @@ func (a *Answer) listRoutes(ctx context.Context, c client.Reader, namespace stri
 	return list.Items, unlessUnreadable("HTTPRoutes", err)
 }
 
-// unlessUnreadable returns the error of a list, or nil if the cluster lacks the kind or the user may not read it.
-func unlessUnreadable(kinds string, err error) error {
+// unlessUnreadable returns the error of a read, or nil if the cluster lacks the kind or the user may not read it.
+func unlessUnreadable(what string, err error) error {
 	if err == nil || apierrors.IsForbidden(err) || autoscalers.IsAbsent(err) {
 		return nil
 	}
-	return fmt.Errorf("list %s: %w", kinds, err)
+	return fmt.Errorf("read %s: %w", what, err)
 }
 
-// privatePoliciesOn returns the policies with allowedClients in the namespaces of a route and of its parents.
-func privatePoliciesOn(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute) (private []gangwayv1alpha1.TokenPolicy, _ error) {
-	namespaces := sets.New(r.Namespace)
-	for _, parent := range r.Spec.ParentRefs {
-		namespaces.Insert(namespaceOf(parent.Namespace, r))
+// waysTo returns the levels that requests pass from each parent of a route to each of some of its rules.
+func waysTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules ...string) (ways [][]policies.Level, _ error) {
+	for _, ref := range r.Spec.ParentRefs {
+		parent := policies.LevelOfParent(ref, r.Namespace)
+		gateway, err := gatewayOf(ctx, c, parent)
+		if err != nil {
+			return nil, err
+		}
+		for _, rule := range rules {
+			ways = append(ways, policies.Levels(gateway, parent, policies.NewLevel("HTTPRoute", r.Namespace, r.Name, rule)))
+		}
+	}
+	return ways, nil
+}
+
+// gatewayOf returns an empty name for a ListenerSet that the user cannot read.
+func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (client.ObjectKey, error) {
+	if parent.Kind == "Gateway" {
+		return parent.NamespacedName, nil
+	}
+	if parent.Kind != "ListenerSet" || !objectkey.CanExist(parent.NamespacedName) {
+		return client.ObjectKey{}, nil
+	}
+	var set gatewayv1.ListenerSet
+	if err := c.Get(ctx, parent.NamespacedName, &set); err != nil {
+		return client.ObjectKey{}, unlessUnreadable("ListenerSet "+parent.String(), err)
+	}
+	return policies.GatewayOf(&set), nil
+}
+
+// privatePoliciesOn returns the policies with allowedClients on any of the ways. A policy that loses a conflict counts too,
+// because it closes its target.
+func privatePoliciesOn(ctx context.Context, c client.Reader, ways [][]policies.Level) (private []gangwayv1alpha1.TokenPolicy, _ error) {
+	levels, namespaces := slices.Concat(ways...), sets.New[string]()
+	for _, level := range levels {
+		if level.Namespace != "" {
+			namespaces.Insert(level.Namespace)
+		}
 	}
 	for _, namespace := range sets.List(namespaces) {
 		var list gangwayv1alpha1.TokenPolicyList
@@ -107,12 +148,14 @@ func privatePoliciesOn(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRo
 		}
 		private = append(private, list.Items...)
 	}
-	return slices.DeleteFunc(private, func(p gangwayv1alpha1.TokenPolicy) bool { return p.Spec.AllowedClients == nil }), nil
+	return slices.DeleteFunc(private, func(p gangwayv1alpha1.TokenPolicy) bool {
+		return p.Spec.AllowedClients == nil || !policies.Names(&p, levels...)
+	}), nil
 }
 
 // backendsOf returns a model, its own Services, and other Services that select its Pods.
 func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []*corev1.Pod) (sets.Set[reference], error) {
-	backends := sets.New(reference{model.Kind, model.Namespace, model.Name, ""}, reference{"Service", model.Namespace, names.Service(model.Name), ""})
+	backends := sets.New(reference{model.Kind, model.Namespace, model.Name}, reference{"Service", model.Namespace, names.Service(model.Name)})
 	var list corev1.ServiceList
 	err := c.List(ctx, &list, client.InNamespace(model.Namespace))
 	for i := range list.Items {
@@ -121,7 +164,7 @@ func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []
 			return len(s.Spec.Selector) > 0 && labels.SelectorFromSet(s.Spec.Selector).Matches(labels.Set(pod.Labels))
 		}
 		if kind, name := owner.Model(s); kind == model.Kind && name == model.Name || slices.ContainsFunc(pods, isSelected) {
-			backends.Insert(reference{"Service", s.Namespace, s.Name, ""})
+			backends.Insert(reference{"Service", s.Namespace, s.Name})
 		}
 	}
 	return backends, unlessUnreadable("Services", err)
@@ -130,7 +173,7 @@ func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []
 // rulesTo returns the name, or "", of each rule that sends requests or their copies to one of the backends.
 func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []string) {
 	isOfModel := func(ref gatewayv1.BackendObjectReference) bool {
-		return backends.Has(reference{string(ptr.Deref(ref.Kind, "Service")), namespaceOf(ref.Namespace, r), string(ref.Name), ""})
+		return backends.Has(reference{string(ptr.Deref(ref.Kind, "Service")), namespaceOf(ref.Namespace, r), string(ref.Name)})
 	}
 	forwards := func(ref gatewayv1.HTTPBackendRef) bool { return isOfModel(ref.BackendObjectReference) }
 	mirrors := func(f gatewayv1.HTTPRouteFilter) bool {
@@ -144,33 +187,17 @@ func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []stri
 	return rules
 }
 
-// keepTo reports whether the guards admit only allowed clients to some rules of a route, through each of its parents.
-func keepTo(allowed []string, guards []gangwayv1alpha1.TokenPolicy, r *gatewayv1.HTTPRoute, rules []string) bool {
-	for _, parent := range r.Spec.ParentRefs {
-		for _, rule := range rules {
-			covers := func(p gangwayv1alpha1.TokenPolicy) bool {
-				return appliesTo(&p, r, parent, rule) && sets.New(allowed...).HasAll(p.Spec.AllowedClients...)
-			}
-			if !slices.ContainsFunc(guards, covers) {
-				return false
-			}
+// keepTo reports whether the guards admit only allowed clients on each of the ways.
+func keepTo(allowed []string, guards []gangwayv1alpha1.TokenPolicy, ways [][]policies.Level) bool {
+	for _, levels := range ways {
+		covers := func(p gangwayv1alpha1.TokenPolicy) bool {
+			return policies.Names(&p, levels...) && sets.New(allowed...).HasAll(p.Spec.AllowedClients...)
+		}
+		if !slices.ContainsFunc(guards, covers) {
+			return false
 		}
 	}
 	return true
-}
-
-// appliesTo reports whether a policy has a target on the way from a parent to a rule of a route.
-func appliesTo(p *gangwayv1alpha1.TokenPolicy, r *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference, rule string) bool {
-	kind, namespace := string(ptr.Deref(parent.Kind, "Gateway")), namespaceOf(parent.Namespace, r)
-	levels := []reference{
-		{kind, namespace, string(parent.Name), ""},
-		{kind, namespace, string(parent.Name), string(ptr.Deref(parent.SectionName, ""))},
-		{"HTTPRoute", r.Namespace, r.Name, ""},
-		{"HTTPRoute", r.Namespace, r.Name, rule},
-	}
-	return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool {
-		return slices.Contains(levels, reference{t.Kind, p.Namespace, t.Name, t.Section})
-	})
 }
 
 func namespaceOf(written *gatewayv1.Namespace, r *gatewayv1.HTTPRoute) string {

@@ -58,7 +58,7 @@ type Parent struct {
 func New(c *cluster.Cluster, controller gatewayv1.GatewayController, limit report.Limit) *Gateways {
 	sets := memo.Group(c.ListenerSets, func(a, b *gatewayv1.ListenerSet) int { return policies.CompareAge(a, b) },
 		func(_ types.NamespacedName, s *gatewayv1.ListenerSet, put func(types.NamespacedName, *gatewayv1.ListenerSet)) {
-			put(gatewayOf(s), s)
+			put(policies.GatewayOf(s), s)
 		})
 	keyPair := memo.Func(c.Graph, func(of keySource) certificates.KeyPair {
 		return certificates.ReadKeyPair(c.Secrets.Get(of.secret), of.use, of.envoy)
@@ -99,16 +99,6 @@ func ParentOf(ref *gatewayv1.ParentReference, namespace string) cluster.Ref {
 	return cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Gateway)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(namespace))), string(ref.Name))
 }
 
-// gatewayOf returns the name of the Gateway of a ListenerSet, which is empty if its parent is no Gateway.
-func gatewayOf(s *gatewayv1.ListenerSet) types.NamespacedName {
-	ref := s.Spec.ParentRef
-	parent := ParentOf(&gatewayv1.ParentReference{Group: ref.Group, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}, s.Namespace)
-	if parent.Kind != cluster.Gateway {
-		return types.NamespacedName{}
-	}
-	return parent.NamespacedName
-}
-
 func findParent(c *cluster.Cluster, gateways *memo.Table[types.NamespacedName, *Gateway], ref cluster.Ref) *Parent {
 	var gateway types.NamespacedName
 	switch ref.Kind {
@@ -116,7 +106,7 @@ func findParent(c *cluster.Cluster, gateways *memo.Table[types.NamespacedName, *
 		gateway = ref.NamespacedName
 	case cluster.ListenerSet:
 		if s := c.ListenerSets.Get(ref.NamespacedName); s != nil {
-			gateway = gatewayOf(s)
+			gateway = policies.GatewayOf(s)
 		}
 	}
 	g := gateways.Get(gateway)

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // OnRule is what the policies do to the requests of one rule on one listener.
@@ -55,13 +56,16 @@ func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (
 
 // levelsOf returns the targets that the requests of a rule pass, the widest first.
 func levelsOf(l *listeners.Point, route cluster.Ref, rule string) []target {
-	return []target{
-		{Ref: cluster.Ref{Kind: cluster.Gateway, NamespacedName: l.Gateway}},
-		{Ref: l.Parent}, // The ListenerSet, if the listener is in one.
-		{l.Parent, l.Name},
-		{Ref: route},
-		{route, rule},
+	levels := policies.Levels(l.Gateway, target{l.Parent, l.Name}.level(), target{route, rule}.level())
+	all := make([]target, len(levels))
+	for i, level := range levels {
+		all[i] = target{cluster.NewRef(level.Kind, level.Namespace, level.Name), level.Section}
 	}
+	return all
+}
+
+func (t target) level() policies.Level {
+	return policies.NewLevel(t.Kind, t.Namespace, t.Name, t.section)
 }
 
 // forBackend returns the policies of a backend. Unlike those of a rule, they do not add up: the levels have the narrowest first,

@@ -1,7 +1,7 @@
 // Package targets is the step of the translator that decides which policies apply where, for all kinds:
 //
 //   - decide.go: whether a policy applies to one of its targets, loses to another policy, or closes the target.
-//   - levels.go: which targets a request passes, and so which policies a rule or a backend gets.
+//   - levels.go: which policies a rule gets on its policies.Levels, and which a backend gets.
 //   - private.go: whether any policy finds the clients that a private policy names.
 //   - status.go: what the policy's status says of that.
 //
