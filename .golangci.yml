@@ -159,6 +159,9 @@ linters:
         translate-crosscheck:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck, desc: it is a later step}]
+        translate-aliasguards:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/aliasguards, desc: it is a later step}]
         translate-hosts:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/hosts, desc: it is a later step}]

@@ -74,7 +74,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	in.Base.Host, in.Base.NameSplit = writes.Route.Host, writes.NameSplit
 	reported := status.Report(in)
 	report.AddUnservedName(outcome, writes.UnservedName, &reported)
-	report.AddFallback(outcome, &reported)
+	report.AddRouteStatus(outcome, &reported)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)

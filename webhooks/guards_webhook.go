@@ -33,10 +33,16 @@ func (h *guardsHandler) Handle(ctx context.Context, req admission.Request) admis
 	}
 	ctx, cancel := context.WithTimeout(admission.NewContextWithRequest(ctx, req), 2*lookupTimeout) // It has no other work.
 	defer cancel()
-	warnings, err := h.warnings(ctx, applied)
+	reader := h.readerFor(ctx, applied)
+	ofGateways, err := gatewayWarnings(ctx, reader, applied)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Keys of the Gateway not checked")
 	}
+	aliases, err := reader.Aliases(ctx, applied)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Guards of shared aliases not checked")
+	}
+	warnings := append(aliases.Warnings(applied), ofGateways...)
 	return allowed.WithWarnings(warningTexts(warnings)...)
 }
 
@@ -54,9 +60,8 @@ func newGuardsObject(kind string) metav1.Object {
 	}[kind]
 }
 
-// warnings says nothing of a Gateway that the requester may not get.
-func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (warnings []validating.Warning, _ error) {
-	reader := h.readerFor(ctx, applied)
+// gatewayWarnings says nothing of a Gateway that the requester may not get.
+func gatewayWarnings(ctx context.Context, reader guards.Reader, applied metav1.Object) (warnings []validating.Warning, _ error) {
 	gateways, err := reader.Gateways(ctx, applied)
 	if err != nil {
 		return nil, err

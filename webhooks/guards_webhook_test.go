@@ -20,6 +20,7 @@ const (
 	challengeWarning = "the challenges of Let's Encrypt have no key"
 	openModelWarning = "the keys of a listener do not guard"
 	noStoreWarning   = "each data plane grants the whole budget"
+	aliasWarning     = "models that share an alias should have the same guards"
 
 	twoListeners = `{name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}},
 		{name: https, port: 443, protocol: HTTPS, hostname: llm.example.com, tls: {certificateRefs: [{name: tls}]}}`
@@ -41,7 +42,8 @@ func expectGuardWarning(t *testing.T, c *testCluster, username string, object cl
 	gangwaytesting.Eventually(t, "the warnings", func(ctx context.Context) error {
 		err := user.Create(ctx, object.DeepCopyObject().(client.Object), client.DryRunAll)
 		got := slices.DeleteFunc(recorder.take(), func(w string) bool {
-			return !strings.Contains(w, challengeWarning) && !strings.Contains(w, openModelWarning) && !strings.Contains(w, noStoreWarning)
+			return !strings.Contains(w, challengeWarning) && !strings.Contains(w, openModelWarning) && !strings.Contains(w, noStoreWarning) &&
+				!strings.Contains(w, aliasWarning)
 		})
 		isMissing := func(part string) bool { return !strings.Contains(got[0], part) }
 		if err == nil && (len(got) != min(len(parts), 1) || slices.ContainsFunc(parts, isMissing)) {

@@ -51,6 +51,7 @@ type world struct {
 	// written are the HTTPRoutes of users.
 	written    []*gatewayv1.HTTPRoute
 	policies   []metav1.Object
+	secrets    []*corev1.Secret
 	translator *translate.Translator
 	result     *translate.Result
 	routes     *routing.Routes
@@ -159,11 +160,15 @@ func (m *model) input() (in route.Input) {
 	return in
 }
 
-func (m *model) routeReady() metav1.Condition {
+func (m *model) condition(conditionType string) *metav1.Condition {
 	if m.ms != nil {
-		return *meta.FindStatusCondition(m.ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady)
+		return meta.FindStatusCondition(m.ms.Status.Conditions, conditionType)
 	}
-	return *meta.FindStatusCondition(m.v.Status.Conditions, workloadv1alpha1.ConditionRouteReady)
+	return meta.FindStatusCondition(m.v.Status.Conditions, conditionType)
+}
+
+func (m *model) routeReady() metav1.Condition {
+	return *m.condition(workloadv1alpha1.ConditionRouteReady)
 }
 
 // pass plans one model, and reports whether that has changed something. With stops, the manager restarts before it writes
@@ -244,6 +249,7 @@ func (w *world) translated() *translate.Result {
 		return w.result
 	}
 	r := &translate.Resources{GatewayClasses: classes, Gateways: []*gatewayv1.Gateway{w.gateway}, HTTPRoutes: slices.Clone(w.written), Policies: w.policies}
+	r.Secrets = w.secrets
 	for _, m := range w.models {
 		r.ModelServings, r.VLLMServices = appendSet(r.ModelServings, m.ms), appendSet(r.VLLMServices, m.v)
 		r.Services, r.HTTPRoutes = appendSet(r.Services, m.service), appendSet(r.HTTPRoutes, m.route)

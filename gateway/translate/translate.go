@@ -7,6 +7,7 @@
 package translate
 
 import (
+	"github.com/gangway-serving/gangway/gateway/translate/internal/aliasguards"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/assembly"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
@@ -76,13 +77,16 @@ func New(o Options) *Translator {
 	// The status of policies, with the prices and clients that do not fit the models behind them and the policies above them.
 	policyStatus := crosscheck.New(objects, attachments, allPolicies)
 
+	// The models that share an alias, but not their guards.
+	differingGuards := aliasguards.New(objects, attachments)
+
 	// The rules of each host name, with their policies, by their precedence.
 	allHosts := hosts.New(objects, gateways, attachments, allPolicies)
 
 	// The Snapshots and the status.
 	assembled := assembly.New(assembly.Input{
 		Cluster: objects, Gateways: gateways, Backends: allBackends, Servers: allServers, Attachments: attachments,
-		Policies: allPolicies, Hosts: allHosts, Controller: o.ControllerName,
+		Policies: allPolicies, DifferingGuards: differingGuards, Hosts: allHosts, Controller: o.ControllerName,
 	})
 	return &Translator{cluster: objects, result: collectResult(gateways, allPolicies, policyStatus, assembled)}
 }

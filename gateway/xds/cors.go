@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/origins"
 )
 
 // corsFilter is the name of the HTTP filter, which has an effect only on Routes with a CorsPolicy.
@@ -30,21 +31,16 @@ func corsPolicy(c *ir.CORS) (map[string]*anypb.Any, error) {
 		policy.MaxAge = strconv.Itoa(int(c.MaxAge.Seconds()))
 	}
 	for _, origin := range c.AllowOrigins {
-		policy.AllowOriginStringMatch = append(policy.AllowOriginStringMatch, originMatch(strings.ToLower(origin)))
+		policy.AllowOriginStringMatch = append(policy.AllowOriginStringMatch, originMatch(origins.Canonical(origin)))
 	}
 	packed, err := pack(policy)
 	return map[string]*anypb.Any{corsFilter: packed}, err
 }
 
-// originMatch compares the header Origin. Browsers omit the default port of the scheme.
+// originMatch compares the header Origin.
 func originMatch(origin string) *matcherv3.StringMatcher {
 	if origin == "*" {
 		return stringMatch(ir.Value{Kind: ir.Regex, Value: ".*"})
-	}
-	for scheme, port := range map[string]string{"http://": ":80", "https://": ":443"} {
-		if strings.HasPrefix(origin, scheme) {
-			origin = strings.TrimSuffix(origin, port)
-		}
 	}
 	if !strings.Contains(origin, "*") {
 		return stringMatch(ir.Value{Kind: ir.Exact, Value: origin})

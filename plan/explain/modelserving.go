@@ -67,7 +67,7 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	a.Findings = append(a.Findings, missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
 	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
 	a.Findings = merge(append(a.Findings, x.groups()...))
-	a.Findings = append(a.Findings, unresolvedFallback("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
+	a.Findings = append(a.Findings, otherModels("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
 	return a
 }
 

@@ -71,7 +71,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		})
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
-	a.Findings = append(a.Findings, unresolvedFallback("VLLMService", v.Name, v.Status.Conditions)...)
+	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
 }
 

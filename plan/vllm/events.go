@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gatewayconditions "github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -49,6 +50,9 @@ func isRoutine(c metav1.Condition) bool {
 
 // eventType returns Warning for conditions that need an action by a user.
 func eventType(c metav1.Condition) string {
+	if c.Type == gatewayconditions.ModelGuardsDiffer {
+		return corev1.EventTypeWarning
+	}
 	if c.Status == metav1.ConditionTrue || c.Type == workloadv1alpha1.ConditionAsleep {
 		return corev1.EventTypeNormal
 	}

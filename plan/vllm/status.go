@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/fallback"
+	"github.com/gangway-serving/gangway/plan/internal/routestatus"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -76,8 +76,10 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		c.set(v1alpha1.ConditionRouteReady, r)
 		results = append(results, r, checkNames(s))
 	}
-	if found := fallback.Resolved(s.Route); found != nil {
-		c.set(found.Type, result{status: found.Status, reason: found.Reason, message: found.Message})
+	for _, found := range []*metav1.Condition{routestatus.FallbackResolved(s.Route), routestatus.GuardsDiffer(s.Route)} {
+		if found != nil {
+			c.set(found.Type, result{status: found.Status, reason: found.Reason, message: found.Message})
+		}
 	}
 	if claimed := route.HostClaimed(s.Route, v.Generation, now); claimed != nil {
 		c.result = append(c.result, *claimed)

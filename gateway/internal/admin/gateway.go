@@ -127,7 +127,7 @@ var abnormal = map[string]metav1.ConditionStatus{
 	"Accepted": metav1.ConditionFalse, "ResolvedRefs": metav1.ConditionFalse, "Programmed": metav1.ConditionFalse,
 	"Conflicted": metav1.ConditionTrue, "PartiallyInvalid": metav1.ConditionTrue, conditions.IgnoredFields: metav1.ConditionTrue,
 	conditions.DetachedGuard: metav1.ConditionTrue, conditions.DataPlanesBehind: metav1.ConditionTrue, conditions.UnmatchedPrices: metav1.ConditionTrue,
-	conditions.Shadowed: metav1.ConditionTrue, conditions.FallbackResolved: metav1.ConditionFalse,
+	conditions.Shadowed: metav1.ConditionTrue, conditions.FallbackResolved: metav1.ConditionFalse, conditions.GuardsDiffer: metav1.ConditionTrue,
 }
 
 func appendProblems(problems []string, list []metav1.Condition) []string {

@@ -27,6 +27,13 @@ const (
 	ReasonFallbackFound = "FallbackFound"
 	// ReasonFallbackNotFound is the reason if it is False. On Envoy, that is ReasonUnsupportedField.
 	ReasonFallbackNotFound = "FallbackNotFound"
+	// GuardsDiffer is True on the HTTPRoutes of models that share an alias, if one is open to clients, paths or origins that another
+	// refuses. Other routes do not have it.
+	GuardsDiffer = "gangway.dev/GuardsDiffer"
+	// ModelGuardsDiffer is the condition in which the manager repeats GuardsDiffer on the model.
+	ModelGuardsDiffer = "GuardsDiffer"
+	// ReasonSharedAlias is the reason of GuardsDiffer.
+	ReasonSharedAlias = "SharedAlias"
 	// Closed is True on the HTTPRoute of a gatewayRef while its requests fail because a policy cannot be enforced. Other routes
 	// do not have it.
 	Closed = "gangway.dev/Closed"

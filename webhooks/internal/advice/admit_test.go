@@ -114,6 +114,7 @@ func (w *world) admit() (all complaints) {
 	if policy := get[*gangwayv1alpha1.TokenPolicy](w, "policy"); policy != nil {
 		all.add(nil, w.surroundings(policy).Warnings())
 	}
+	all.add(nil, w.aliasWarnings())
 	for _, applied := range w.guardedObjects() {
 		all.add(nil, guards.Warnings(applied, w.guardsState()))
 	}

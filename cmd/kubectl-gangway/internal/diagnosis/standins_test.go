@@ -90,3 +90,13 @@ func TestWhyNamesAFallbackThatNothingAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyNamesGuardsThatDiffer(t *testing.T) {
+	for status, want := range map[string]int{`conditions: [{type: GuardsDiffer, status: "True", message: Add the route}]`: 1, "conditions: []": 0} {
+		for kind, a := range diagnoseBothKinds(t, "weight: 0", status) {
+			if got := strings.Count(fmt.Sprint(a.Findings), "shares an alias with a model that has other guards [Add the route]"); got != want {
+				t.Errorf("a %s with %s has the findings %v", kind, status, a.Findings)
+			}
+		}
+	}
+}

@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
@@ -34,6 +35,8 @@ type Input struct {
 	Policies    *targets.Policies
 	Hosts       *hosts.Hosts
 	Controller  gatewayv1.GatewayController
+	// DifferingGuards is the result of package aliasguards.
+	DifferingGuards *memo.Table[cluster.Ref, *report.Problem]
 }
 
 // Assembly has the results of the step.

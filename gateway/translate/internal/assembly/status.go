@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
 // GatewayStatus returns the status of a Gateway.
@@ -31,6 +32,9 @@ func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv
 	var ofPolicies []metav1.Condition
 	if a.Route.IsOfModel {
 		ofPolicies = in.Policies.ModelConditions(a)
+		if problem := in.DifferingGuards.Get(a.Route.Ref); problem != nil {
+			ofPolicies = append(ofPolicies, report.True(conditions.GuardsDiffer, *problem, a.Route.Generation))
+		}
 	}
 	parents := &a.Status
 	for i, parent := range a.Status {

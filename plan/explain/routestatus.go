@@ -1,0 +1,21 @@
+package explain
+
+import (
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+)
+
+// otherModels reports a gatewayRef.fallback that nothing answers, and an alias whose models have different guards. The model is
+// Ready all the same, so the summary shows neither. The messages of the Gateway have the way out.
+func otherModels(kind, name string, observed []metav1.Condition) (findings []Finding) {
+	add := func(conditionType string, problem metav1.ConditionStatus, state string) {
+		if c := meta.FindStatusCondition(observed, conditionType); c != nil && c.Status == problem {
+			findings = append(findings, Finding{Subject: kind, Names: []string{name}, State: state, Why: []string{c.Message}})
+		}
+	}
+	add(conditions.ModelFallbackResolved, metav1.ConditionFalse, "its fallback has no effect, so clients get its errors")
+	add(conditions.ModelGuardsDiffer, metav1.ConditionTrue, "shares an alias with a model that has other guards")
+	return findings
+}

@@ -1,0 +1,43 @@
+// Package routestatus repeats in the status of a model what Gangway's own Gateway has found out about the other models behind its
+// names. The model is served either way, so no other condition depends on these. They lack their time and their generation.
+package routestatus
+
+import (
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// FallbackResolved is nil without a fallback, and until the Gateway has reported on an HTTPRoute with the fallback of the spec.
+func FallbackResolved(in route.Input) *metav1.Condition {
+	c := repeat(in, conditions.FallbackResolved, conditions.ModelFallbackResolved)
+	if c == nil {
+		return nil
+	}
+	routed := in.HTTPRoute.Annotations[reach.AnnotationFallback]
+	if routed == "" || routed != route.HTTPRoute(in).Annotations[reach.AnnotationFallback] {
+		return nil
+	}
+	return c
+}
+
+// GuardsDiffer is nil unless the model shares an alias with a model that has other guards.
+func GuardsDiffer(in route.Input) *metav1.Condition {
+	return repeat(in, conditions.GuardsDiffer, conditions.ModelGuardsDiffer)
+}
+
+func repeat(in route.Input, typeOnRoute, typeOnModel string) *metav1.Condition {
+	if in.Ref == nil || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
+		return nil
+	}
+	for _, p := range in.HTTPRoute.Status.Parents {
+		isOfGateway := string(p.ParentRef.Name) == in.Ref.Name && (in.ControllerName == "" || p.ControllerName == in.ControllerName)
+		if c := meta.FindStatusCondition(p.Conditions, typeOnRoute); c != nil && isOfGateway {
+			return &metav1.Condition{Type: typeOnModel, Status: c.Status, Reason: c.Reason, Message: c.Message}
+		}
+	}
+	return nil
+}

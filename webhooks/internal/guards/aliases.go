@@ -1,0 +1,73 @@
+package guards
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/sharers"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+var warnAliasGuards = validating.Rule{
+	ID: "alias-guards", Effect: validating.Warns, Field: "spec.gatewayRef.aliases, spec.gatewayRef.paths, spec.gatewayRef.cors, spec.targetRefs (TokenPolicy)",
+	Requirement: "models that share an alias should have the same guards",
+	Example:     "a canary whose HTTPRoute is missing in the targetRefs of the policy with allowedClients",
+	Fix:         "give both models the same TokenPolicy, paths and cors",
+}
+
+// Aliases has the models of one namespace that can share an alias, as they are stored before an object is applied.
+type Aliases struct {
+	Models []*sharers.Model
+	// Policies are those of that namespace, and those on the Gateways of the Models.
+	Policies []gangwayv1alpha1.TokenPolicy
+}
+
+// SharerOf returns nil unless an object is a model with a weight. It goes by the HTTPRoute that the model will get.
+func SharerOf(o metav1.Object) *sharers.Model {
+	in, isModel := route.For(o)
+	if !isModel || in.Ref == nil || o.GetDeletionTimestamp() != nil {
+		return nil
+	}
+	desired := route.HTTPRoute(in)
+	desired.CreationTimestamp = o.GetCreationTimestamp()
+	return sharers.Read(desired)
+}
+
+// Warnings returns those for a model or a TokenPolicy that is applied.
+func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning) {
+	if policy, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); isPolicy {
+		return a.policyWarnings(policy)
+	}
+	model := SharerOf(applied)
+	if model == nil {
+		return nil
+	}
+	for _, other := range a.Models {
+		for _, d := range sharers.Compare(model, other, a.Policies) {
+			warnings = append(warnings, warn(warnAliasGuards, d.Field, "%s", d.Message))
+		}
+	}
+	return warnings
+}
+
+// policyWarnings has the differences of the routes that a policy names, and those that its edit causes on other routes: when it
+// drops a route from its targets, or takes the keys from a Gateway.
+func (a Aliases) policyWarnings(policy *gangwayv1alpha1.TokenPolicy) (warnings []validating.Warning) {
+	after := withApplied(slices.Clone(a.Policies), policy)
+	for i, model := range a.Models {
+		for _, other := range a.Models[:i] {
+			for _, d := range sharers.Compare(model, other, after) {
+				isNamed := policies.NamesPartOf(policy, model.Route) || policies.NamesPartOf(policy, other.Route)
+				isNew := !slices.Contains(sharers.Compare(model, other, a.Policies), d)
+				if d.Field == sharers.ClientsField && (isNamed || isNew) {
+					warnings = append(warnings, warn(warnAliasGuards, "spec.targetRefs", "%s", d.Message))
+				}
+			}
+		}
+	}
+	return warnings
+}
