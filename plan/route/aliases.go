@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
+	"github.com/gangway-serving/gangway/plan/internal/served"
 )
 
 // addAliases adds the aliases to Models, as further names of the first model. It skips duplicates, and aliases without a
@@ -26,59 +27,35 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
-// keepAliases applies StillAliases.
-func (in *Input) keepAliases() {
-	if len(in.StillAliases) == 0 {
-		return
+// routedAliases returns the aliases of the HTTPRoute.
+func routedAliases(in Input) reach.Aliases {
+	if !in.ownsRoute() {
+		return nil
 	}
-	aliases := reach.Aliases{}
-	maps.Copy(aliases, in.aliases)
+	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // The Gateway ignores a malformed annotation too.
+	return aliases
+}
+
+// withOldNames applies served.Lineup.Names. It adds the old names to Models if the HTTPRoute has room for them.
+func withOldNames(in Input) Input {
+	if in.Ref == nil || len(in.Models) == 0 {
+		return in
+	}
+	offer := in.offer()
+	r := served.Route{Models: offer.Models, Aliases: offer.Aliases, Routed: routedNames(in), RoutedAliases: routedAliases(in), AwaitsWeights: in.AwaitsWeights}
+	r.Dropped = slices.DeleteFunc(slices.Concat(r.Routed, in.past.Record.Models), func(name string) bool {
+		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
+		return name == hosts.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
+	})
+	old, aliases := served.LineupIn(&in).Names(r)
+	if (len(in.Models)+len(old))*len(httpRouteMatches(nil, in.paths)) <= maxRules*matchesPerRule {
+		in.Models = slices.Concat(in.Models, old)
+	}
 	for _, name := range in.StillAliases {
 		aliases[name] = name
 	}
-	in.aliases = aliases
-}
-
-// keepServing keeps names in the HTTPRoute that the spec has dropped, until another object takes them over. If such a
-// name is an alias, it still stands for the same model.
-func (in *Input) keepServing(names []string, firstModel string) {
-	if len(names) == 0 {
-		return
-	}
-	before, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is rewritten.
-	maps.DeleteFunc(before, func(alias, _ string) bool { return !slices.Contains(names, alias) })
-	for alias, model := range before {
-		if alias == model {
-			// It was one of the StillAliases. No server knows it, and data planes translate it only while the spec has it.
-			before[alias] = firstModel
-		}
-	}
-	maps.Copy(before, in.aliases)
-	in.Models, in.aliases = slices.Concat(in.Models, names), before
-}
-
-// keepNamesOfOldPods keeps the names of the HTTPRoute with their meaning. New weights often come with a new name, which no
-// Pod knows until the download is complete. A name that another object asks for is not kept, so that it can move.
-func (in *Input) keepNamesOfOldPods() {
-	routed := routedNames(*in)
-	if len(routed) == 0 {
-		return
-	}
-	before, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases])
-	models, aliases := slices.Clone(in.Models), reach.Aliases{}
-	maps.Copy(aliases, in.aliases)
-	for _, name := range routed {
-		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
-		isDropped := name != hosts.Default && !slices.Contains(models, name)
-		if isDropped && !slices.ContainsFunc(in.Claims, asksForIt) {
-			models = append(models, name)
-		}
-		delete(aliases, name)
-		if model := before[name]; model != "" {
-			aliases[name] = model
-		}
-	}
-	in.Models, in.aliases = models, aliases
+	in.nextAliases = aliases
+	return in
 }
 
 // setAliases records which of the names that the HTTPRoute matches are aliases.

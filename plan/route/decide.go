@@ -2,6 +2,7 @@ package route
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,6 +38,7 @@ var solutions = map[Reason]string{
 // It reports the first problem in this order: an invalid gatewayRef, a name conflict, a problem of the
 // Gateway's spec, a host or name that another object holds, and what the Gateway controller reports.
 func Decide(in Input) Output {
+	in = withOldNames(in)
 	out := decide(in)
 	if in.Ref != nil && out.Host == nil {
 		out.Host = hostStatus(in, keptRecord(in))
@@ -117,13 +119,7 @@ func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Cond
 		return deleteRoute(in), metav1.Condition{}
 	}
 	if len(in.Models) > 0 {
-		firstModel := in.Models[0]
-		in.Models = got.Record.Models
-		in.keepAliases()
-		in.keepServing(got.Leaving, firstModel)
-		if in.AwaitsWeights {
-			in.keepNamesOfOldPods()
-		}
+		in.Models, in.aliases = slices.Concat(got.Record.Models, got.Leaving), in.nextAliases
 	}
 	return routeActions(in)
 }

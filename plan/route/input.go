@@ -20,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
+	"github.com/gangway-serving/gangway/plan/internal/served"
 )
 
 // Ref is a gatewayRef with its namespace defaulted.
@@ -82,6 +83,9 @@ type Claim struct {
 // carrier has the sharedalias.Offer of a Claim, under a name that is not exported.
 type carrier = sharedalias.Carrier
 
+// lineup has the served.Lineup of an Input, under a name that is not exported.
+type lineup = served.Carrier
+
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {
 	Owner Owner
@@ -94,11 +98,13 @@ type Input struct {
 	AwaitsWeights bool
 	// Models are the names that the object asks for on its host, the aliases last; none for the default of the host.
 	Models []string
-	// StillAliases are those of the Models that were aliases, and that no server knows yet. They stay aliases, of themselves,
-	// so that each server gets them under its own name.
+	// StillAliases are Models that become aliases of themselves, so that each server gets them under its own name.
+	//
+	// Deprecated: The planners find these names themselves.
 	StillAliases []string
-	// aliases has those of the Models that are rewritten.
-	aliases reach.Aliases
+	// aliases are those of the spec, and nextAliases those that the HTTPRoute gets. They differ during a rename.
+	aliases, nextAliases reach.Aliases
+	lineup
 	// weight and fallback are those fields of the gatewayRef.
 	weight   *int32
 	fallback string

@@ -14,8 +14,8 @@ import (
 const (
 	// modelHeader is where a Gateway with body-based routing puts the model of a request.
 	modelHeader = "X-Gateway-Model-Name"
-	// matchesPerRule is the limit of Gateway API 1.1.
-	matchesPerRule = 8
+	// These are the limits of an HTTPRoute in Gateway API 1.1.
+	maxRules, matchesPerRule = 16, 8
 )
 
 func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {

@@ -32,9 +32,8 @@ func routedWeights(in Input) map[string]int32 {
 	if err != nil {
 		return nil // The Gateway ignores such an annotation too, and the object's next plan corrects it.
 	}
-	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is an alias.
 	weights := map[string]int32{}
-	for alias := range aliases {
+	for alias := range routedAliases(in) {
 		weights[alias] = int32(weight)
 	}
 	return weights

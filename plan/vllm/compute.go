@@ -29,7 +29,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 		p.addSequence("adopt", adoptions)
 		return p
 	}
-	s = withOldNames(withSleep(withWeights(s, nil, now)))
+	s = withLineup(withSleep(withWeights(s, nil, now)))
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
 	if down := findScaleDown(s, now); down.survey.Wait > 0 {
@@ -78,7 +78,7 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	if len(faults) == 0 || s.VLLMService.DeletionTimestamp != nil {
 		return p.Status, p.Events
 	}
-	s = withOldNames(withSleep(withWeights(s, faults, now)))
+	s = withLineup(withSleep(withWeights(s, faults, now)))
 	st := newStatus(s, route.Decide(s.Route).WithFaults(faults), faults, now)
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }

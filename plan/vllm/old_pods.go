@@ -1,14 +1,15 @@
 package vllm
 
 import (
+	"cmp"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/served"
@@ -19,22 +20,24 @@ import (
 
 // During a rollout, old Pods can have another name and another port than the spec. They get requests until they are drained.
 
-// withOldNames keeps the names in the route that only old Pods serve.
-func withOldNames(s Snapshot) Snapshot {
-	held, models := (*workloadv1alpha1.HostStatus)(s.VLLMService.Status.Host), s.models()
-	if !served.IsRenamed(&s.Route, held, models) {
+// withLineup tells the route which names the Pods know. Each Pod counts as one of an earlier revision, because it does not show
+// whether its Deployment is about to replace it.
+func withLineup(s Snapshot) Snapshot {
+	if len(s.models()) == 0 {
 		return s
 	}
-	// NewestServes stays false, because a Pod does not show whether its Deployment is about to replace it.
-	l := served.Lineup{Newest: namesOfSpec(s)}
 	// Until the rollout ends, an old Pod that is down or has ended stands for the successor that its ReplicaSet creates.
 	isRolledOut := s.ownsDeployment() && hasRecovered(s)
+	var replicas []served.Replica[*corev1.PodSpec]
+	templates := map[string]*corev1.PodSpec{}
 	for _, p := range s.Pods {
-		if state.IsReady(p) && p.DeletionTimestamp == nil || !isRolledOut {
-			l.Earlier = append(l.Earlier, namesOf(&p.Spec))
+		if isAvailable := state.IsReady(p) && p.DeletionTimestamp == nil; isAvailable || !isRolledOut {
+			hash := cmp.Or(p.Labels[appsv1.DefaultDeploymentUniqueLabelKey], p.Name)
+			templates[hash] = cmp.Or(templates[hash], &p.Spec)
+			replicas = append(replicas, served.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
 		}
 	}
-	s.Route = l.KeepNames(s.Route, held, models)
+	*served.LineupIn(&s.Route) = served.NewLineup(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
 	return s
 }
 
@@ -48,19 +51,10 @@ func (s Snapshot) models() []string {
 
 func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt(portOfPod(pod)) }
 
-func namesOfSpec(s Snapshot) engine.Names {
-	return namesOf(new(podSpec(s.VLLMService, latestDefaults)))
-}
-
 // checkNames fails if the engine refuses a name of gatewayRef.models. It has no condition of its own: Ready reports it.
 func checkNames(s Snapshot) result {
-	models := s.models()
-	if len(models) == 0 {
-		return passed("", "")
-	}
-	newest := namesOfSpec(s)
-	if i := slices.IndexFunc(models, newest.Refuses); i >= 0 {
-		return pending(v1alpha1.ReasonNameNotServed, served.Refusal(models[i], newest))
+	if refusal := served.LineupIn(&s.Route).FindRefused(s.models()...); refusal != "" {
+		return pending(v1alpha1.ReasonNameNotServed, refusal)
 	}
 	return passed("", "")
 }

@@ -3,6 +3,7 @@ package v1alpha1
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
 // ModelServingStatus is the observed state of a ModelServing.
@@ -190,7 +191,53 @@ type NameSplitStatus struct {
 	// +optional
 	// +listType=atomic
 	Update []string `json:"update,omitempty"`
+
+	// Divisions has an entry for the ServingGroups, and one for each role that the rollout changes.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	Divisions []DivisionStatus `json:"divisions,omitempty"`
 }
+
+// DivisionStatus tells an autoscaler how a rollout divides replicas between the earlier revisions and the update revision.
+type DivisionStatus struct {
+	// Role is empty for the ServingGroups. For a role, minReplicas and partition apply in each ServingGroup.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Role string `json:"role,omitempty"`
+
+	// Earlier is the number of replicas that have or get an earlier revision.
+	// Since: Gangway 0.7.0.
+	Earlier int32 `json:"earlier"`
+
+	// Update is the number of replicas that have or get the update revision.
+	// Since: Gangway 0.7.0.
+	Update int32 `json:"update"`
+
+	// MinReplicas is the lowest number of replicas at which each name has one.
+	// Since: Gangway 0.7.0.
+	// +optional
+	MinReplicas int32 `json:"minReplicas,omitempty"`
+
+	// Partition is how many replicas keep or get an earlier revision when their number changes.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Partition *intstr.IntOrString `json:"partition,omitempty"`
+
+	// Growth says which revision added replicas get. Update: the update revision, beyond the partition. Paused, Unproven: an
+	// earlier revision. Proportional: both, in the ratio of earlier to update. It is empty if that is unknown.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Growth string `json:"growth,omitempty"`
+}
+
+// The values of DivisionStatus.Growth.
+const (
+	GrowthUpdate       = "Update"
+	GrowthPaused       = "Paused"
+	GrowthUnproven     = "Unproven"
+	GrowthProportional = "Proportional"
+)
 
 // RoleStatus is the state of one role, summed over all ServingGroups. It counts role replicas.
 type RoleStatus struct {

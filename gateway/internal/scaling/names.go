@@ -5,10 +5,12 @@ import (
 	"math"
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/autoscale"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
 // nameSplit is what follows for a target from revisions that know different names. It is zero at other times.
@@ -16,7 +18,6 @@ type nameSplit struct {
 	// names has those that only one side knows.
 	names [autoscale.Sides][]string
 	autoscale.Split
-	// division is zero if the number of replicas does not decide which revisions have some.
 	division division
 	// floor is the number of replicas that stay for the names. tooMany is a number that they need, and that maxReplicas forbids.
 	floor, tooMany int
@@ -29,63 +30,24 @@ func readNameSplit(t target, most int) nameSplit {
 		return nameSplit{}
 	}
 	s := nameSplit{names: [...][]string{autoscale.Earlier: ms.Status.NameSplit.Earlier, autoscale.Update: ms.Status.NameSplit.Update}}
-	s.division, s.Split = divisionOf(t)
-	if s.division.pools > 0 {
-		s.floor, s.tooMany = s.findFloor(most)
+	divisions := ms.Status.NameSplit.Divisions
+	if len(divisions) == 0 {
+		// A manager of Gangway 0.6 does not say which replicas the names need, so all stay.
+		s.floor = min(t.replicas, most)
+		return s
+	}
+	s.division = division{wanted: t.replicas, pools: 1}
+	if t.subject.Role != "" {
+		s.division.pools = max(1, int(ptr.Deref(ms.Spec.Replicas, 1)))
+	}
+	if i := slices.IndexFunc(divisions, func(d workloadv1alpha1.DivisionStatus) bool { return d.Role == t.subject.Role }); i >= 0 {
+		s.division.DivisionStatus = divisions[i]
+	}
+	s.Split, s.floor = s.division.split(), s.division.leastWith(int(s.division.MinReplicas))
+	if s.floor > most {
+		s.floor, s.tooMany = 0, s.floor
 	}
 	return s
-}
-
-// divisionOf returns how a rollout divides the replicas of a target. The division is zero if no number of replicas
-// would take a revision away.
-func divisionOf(t target) (division, autoscale.Split) {
-	ms, role := t.modelServing, t.subject.Role
-	groups := groupDivision(ms)
-	if !rollout.IsRoleRollingUpdate(&ms.Spec) {
-		switch {
-		case role == "":
-			return groups, autoscale.Split{Divide: groups.divide, Step: 1}
-		case groups.hasBoth(): // The role grows in the groups of both revisions.
-			return division{}, autoscale.Split{Divide: groups.inProportion, Step: 1}
-		}
-		return division{}, autoscale.Split{}
-	}
-	for _, status := range ms.Status.Roles {
-		switch d, isChanged := roleDivision(ms, status, t.replicas); {
-		case isChanged && status.Name == role:
-			return d, autoscale.Split{Divide: d.divide, Step: d.pools}
-		case role == "" && d.hasBoth() && d.leastForBoth() > 0: // Each group has both revisions.
-			return division{}, autoscale.Split{Divide: d.inProportion, Step: 1}
-		}
-	}
-	if role == "" {
-		return groups, autoscale.Split{}
-	}
-	return division{}, autoscale.Split{}
-}
-
-// findFloor adds replicas only for a name that has none. So an ordinary rename of one replica, whose surge has the new name,
-// costs no GPU. Neither does a partition that was raised to stop a rollout.
-func (s nameSplit) findFloor(most int) (floor, tooMany int) {
-	d := s.division
-	byPartition, oneOfEach := d.leastForBoth(), d.leastWith(2)
-	updateLacks := len(s.names[autoscale.Update]) > 0 && d.update == 0
-	earlierLacks := len(s.names[autoscale.Earlier]) > 0 && d.earlier == 0 && d.update > 0
-	switch {
-	case updateLacks && byPartition == 0 && d.hasEarlierCanary:
-		floor = min(d.wanted, oneOfEach)
-	case updateLacks || earlierLacks:
-		floor = byPartition
-	case !d.hasBoth():
-	case byPartition > 0 && byPartition <= most:
-		floor = min(d.wanted, byPartition)
-	default:
-		floor = min(d.wanted, oneOfEach)
-	}
-	if floor > most {
-		return 0, max(floor, byPartition)
-	}
-	return floor, 0
 }
 
 // requestsFor returns how many of some requests only one side can answer. They are a target's part of the total.
@@ -126,7 +88,7 @@ func (s nameSplit) describeAll() string { return s.describe(autoscale.Earlier, a
 
 func (s nameSplit) whyTooMany() *state {
 	wayOut := "finish or undo the rollout"
-	if s.tooMany > s.division.leastWith(2) {
+	if s.division.Partition != nil && s.tooMany > s.division.leastWith(2) {
 		wayOut = "lower the partition"
 	}
 	return failing(gangwayv1alpha1.ReasonNameWithoutReplica,
@@ -148,9 +110,9 @@ func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *state {
 	switch {
 	case side == autoscale.Earlier:
 		wayOut = "raise the partition, or pause the rollout"
-	case s.division.paused:
+	case s.division.Growth == workloadv1alpha1.GrowthPaused:
 		wayOut = "resume the rollout"
-	case s.division.unproven:
+	case s.division.Growth == workloadv1alpha1.GrowthUnproven:
 		wayOut = "the new revision has to serve first, so check its Pods"
 	}
 	return following(gangwayv1alpha1.ReasonNamesDiffer,

@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -23,37 +21,36 @@ func (s stripped) Get(ctx context.Context, key client.ObjectKey, o client.Object
 	return err
 }
 
+// These are fields of a division. TestDivisions in package plan has the rollouts that lead to them.
 const (
-	share  = "{rollingUpdateConfiguration: {partition: 75%}}"
-	number = "{rollingUpdateConfiguration: {partition: 3}}"
-	paused = "{paused: true}"
-	byRole = "{type: RoleRollingUpdate}"
+	share        = "growth: Update, partition: 75%, minReplicas: 4"
+	number       = "growth: Update, partition: 3, minReplicas: 4"
+	paused       = "growth: Paused, minReplicas: 2"
+	underWay     = "growth: Update, minReplicas: 2"
+	unproven     = "growth: Unproven, minReplicas: 2"
+	proportional = "growth: Proportional"
 )
 
 // renameBed has a model on its way from the name first to the name second, with some groups of each revision.
-func renameBed(t *testing.T, strategy string, earlier, update int) *bed {
+func renameBed(t *testing.T, division string, earlier, update int) *bed {
 	b := newBed(t)
 	b.cached = stripped{b.cached}
-	b.patch(modelServing, fmt.Sprintf("spec: {replicas: %d, rolloutStrategy: %s}", earlier+update, strategy))
-	b.patch(modelServing, "status: {currentRevision: qwen-old, updateRevision: qwen-new, nameSplit: {earlier: [first], update: [second]}}")
-	b.setGroups(earlier, update)
+	b.patch(modelServing, fmt.Sprintf("spec: {replicas: %d}", earlier+update))
+	b.patch(modelServing, fmt.Sprintf("status: {replicas: %d, servingReplicas: %[1]d, nameSplit: {earlier: [first], update: [second]}}", earlier+update))
+	b.setDivision(division, earlier, update)
 	return b
 }
 
-func (b *bed) setGroups(earlier, update int) {
+func (b *bed) setDivision(fields string, earlier, update int) {
 	b.Helper()
-	b.patch(modelServing, fmt.Sprintf("status: {replicas: %d, servingReplicas: %[1]d, updatedReplicas: %d}", earlier+update, update))
+	b.patch(modelServing, fmt.Sprintf("status: {nameSplit: {divisions: [{%s, earlier: %d, update: %d}]}}", fields, earlier, update))
 }
 
-// setDecode gives the role decode a partition, and replicas of each revision.
-func (b *bed) setDecode(partition string, earlier, update int) {
+// setDecode gives the role decode replicas of each revision.
+func (b *bed) setDecode(division string, earlier, update int) {
 	b.Helper()
-	ms := &workloadv1alpha1.ModelServing{}
-	b.must(server.Client.Get(b.Context(), client.ObjectKey{Namespace: b.namespace, Name: "qwen"}, ms))
-	ms.Spec.Template.Roles[1].Partition = new(intstr.Parse(partition))
-	b.must(server.Client.Update(b.Context(), ms))
-	const roles = "status: {roles: [{name: decode, replicas: %d, readyReplicas: %[1]d, updatedReplicas: %d, currentRevision: qwen-old}]}"
-	b.patch(modelServing, fmt.Sprintf(roles, earlier+update, update))
+	b.setDivision("role: decode, "+division, earlier, update)
+	b.patch(modelServing, fmt.Sprintf("status: {roles: [{name: decode, replicas: %d, readyReplicas: %[1]d, updatedReplicas: %d}]}", earlier+update, update))
 	b.patch(adapter("decode"), fmt.Sprintf("spec: {replicas: %d}", earlier+update))
 }
 
@@ -66,28 +63,28 @@ func (b *bed) loadByName(first, second int) {
 func TestKeepsAReplicaForEachName(t *testing.T) {
 	const keeps = `NamesDiffer: keeps %d replicas, so that each revision has one, because only one knows "first" and "second"`
 	for name, tc := range map[string]struct {
-		strategy        string
+		division        string
 		earlier, update int
 		replicas        int64
 		state           string
 	}{
 		"a share":                       {share, 6, 2, 4, fmt.Sprintf(keeps, 4)},
-		"a number":                      {"{rollingUpdateConfiguration: {partition: 2}}", 2, 3, 3, fmt.Sprintf(keeps, 3)},
+		"a number":                      {"growth: Update, partition: 2, minReplicas: 3", 2, 3, 3, fmt.Sprintf(keeps, 3)},
 		"paused":                        {paused, 3, 1, 2, fmt.Sprintf(keeps, 2)},
-		"under way":                     {"{}", 3, 1, 2, fmt.Sprintf(keeps, 2)},
+		"under way":                     {underWay, 3, 1, 2, fmt.Sprintf(keeps, 2)},
 		"up to a share":                 {share, 1, 0, 4, "ReplicasLoading"},
 		"up to a number":                {number, 2, 0, 4, "ReplicasLoading"},
-		"a partition that was raised":   {"{rollingUpdateConfiguration: {partition: 6}}", 2, 1, 3, fmt.Sprintf(keeps, 3)},
-		"no canary at any number":       {"{rollingUpdateConfiguration: {partition: 100%}}", 4, 0, 1, "Scaled"},
-		"paused before the canary":      {"{paused: true, rollingUpdateConfiguration: {partition: 75%}}", 2, 0, 1, "Scaled"},
-		"both exist beyond maxReplicas": {"{rollingUpdateConfiguration: {partition: 90%}}", 3, 1, 2, fmt.Sprintf(keeps, 2)},
+		"a partition that was raised":   {"growth: Update, partition: 5, minReplicas: 3", 2, 1, 3, fmt.Sprintf(keeps, 3)},
+		"no canary at any number":       {"growth: Update, partition: 100%", 4, 0, 1, "Scaled"},
+		"paused before the canary":      {"growth: Paused, partition: 75%", 2, 0, 1, "Scaled"},
+		"both exist beyond maxReplicas": {"growth: Update, partition: 90%, minReplicas: 4", 3, 1, 4, fmt.Sprintf(keeps, 4)},
 		"maxReplicas is too low": {
-			"{rollingUpdateConfiguration: {partition: 90%}}", 2, 0, 1,
+			"growth: Update, partition: 90%, minReplicas: 10", 2, 0, 1,
 			`NameWithoutReplica: cannot keep a replica of each revision, although only one knows "first" and "second": raise maxReplicas to 10, or lower the partition`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := renameBed(t, tc.strategy, tc.earlier, tc.update)
+			b := renameBed(t, tc.division, tc.earlier, tc.update)
 			b.autoscale("a", modelServing)
 			b.load(2, 0, "")
 			b.expect("a", 240, tc.replicas, tc.state)
@@ -103,9 +100,16 @@ func TestTheFloorEndsWithTheDifferenceOfNames(t *testing.T) {
 	b.expect("a", 100, 1, "Scaled")
 }
 
+func TestAllReplicasStayBesideAManagerThatWritesNoDivisions(t *testing.T) {
+	b := renameBed(t, share, 6, 2)
+	b.patch(modelServing, "status: {nameSplit: {divisions: null}}")
+	b.autoscale("a", modelServing)
+	b.expect("a", 100, 8, "NamesDiffer")
+}
+
 func TestARenameWithASurgeAddsNoReplica(t *testing.T) {
-	b := renameBed(t, "{rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}}", 1, 0)
-	b.setGroups(1, 1)
+	b := renameBed(t, "growth: Update, minReplicas: 1", 1, 1)
+	b.patch(modelServing, "spec: {replicas: 1}")
 	b.autoscale("a", modelServing)
 	b.loadByName(4, 4)
 	b.expect("a", 60, 1, "Scaled")
@@ -114,7 +118,7 @@ func TestARenameWithASurgeAddsNoReplica(t *testing.T) {
 func TestAddsOnlyReplicasThatGetLoad(t *testing.T) {
 	const starves = "NamesDiffer: the requests for %q need more replicas, but the next one would get a revision that does not know the name: %s"
 	for name, tc := range map[string]struct {
-		strategy, status string
+		division, status string
 		first, second    int
 		replicas         int64
 		state            string
@@ -125,14 +129,14 @@ func TestAddsOnlyReplicasThatGetLoad(t *testing.T) {
 		"the new name under a share":   {share, "{}", 0, 70, 4, fmt.Sprintf(starves, "second", "lower the partition")},
 		"the old name in a pause":      {paused, "{}", 60, 0, 7, "ReplicasLoading"},
 		"the new name in a pause":      {paused, "{}", 0, 80, 4, fmt.Sprintf(starves, "second", "resume the rollout")},
-		"the old name under way":       {"{}", "{}", 80, 0, 4, fmt.Sprintf(starves, "first", "raise the partition")},
-		"the old name while unproven":  {"{}", "{fallbackRevision: qwen-old}", 60, 0, 7, "ReplicasLoading"},
-		"the new name while unproven":  {"{}", "{fallbackRevision: qwen-old}", 0, 80, 4, fmt.Sprintf(starves, "second", "the new revision has to serve")},
+		"the old name under way":       {underWay, "{}", 80, 0, 4, fmt.Sprintf(starves, "first", "raise the partition")},
+		"the old name while unproven":  {unproven, "{}", 60, 0, 7, "ReplicasLoading"},
+		"the new name while unproven":  {unproven, "{}", 0, 80, 4, fmt.Sprintf(starves, "second", "the new revision has to serve")},
 		"names that both sides know":   {number, "{nameSplit: {earlier: [a], update: [b]}}", 70, 0, 7, "ReplicasLoading"},
 		"a manager that tells no name": {number, "{nameSplit: null}", 70, 0, 7, "ReplicasLoading"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := renameBed(t, tc.strategy, 3, 1)
+			b := renameBed(t, tc.division, 3, 1)
 			b.patch(modelServing, "status: "+tc.status)
 			b.autoscale("a", modelServing)
 			b.loadByName(tc.first, tc.second)
@@ -143,7 +147,7 @@ func TestAddsOnlyReplicasThatGetLoad(t *testing.T) {
 
 func TestAScaleDownLeavesEachNameItsReplicas(t *testing.T) {
 	for name, tc := range map[string]struct {
-		strategy        string
+		division        string
 		earlier, update int
 		first, second   int
 		replicas        int64
@@ -152,10 +156,10 @@ func TestAScaleDownLeavesEachNameItsReplicas(t *testing.T) {
 		"a share":                    {share, 6, 2, 1, 15, 8, "second"},
 		"a number":                   {number, 3, 5, 1, 15, 5, "second"},
 		"a pause can remove any":     {paused, 4, 4, 1, 22, 7, "second"},
-		"earlier ones would go next": {"{}", 4, 4, 22, 1, 7, "first"},
+		"earlier ones would go next": {underWay, 4, 4, 22, 1, 7, "first"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := renameBed(t, tc.strategy, tc.earlier, tc.update)
+			b := renameBed(t, tc.division, tc.earlier, tc.update)
 			b.autoscale("a", modelServing)
 			b.loadByName(tc.first, tc.second)
 			b.expect("a", 200, tc.replicas, fmt.Sprintf("NamesDiffer: keeps the replicas, because fewer could leave too few for the requests for %q", tc.kept))
@@ -164,12 +168,13 @@ func TestAScaleDownLeavesEachNameItsReplicas(t *testing.T) {
 }
 
 func TestThePartitionOfARoleAppliesInEachGroup(t *testing.T) {
-	b := renameBed(t, byRole, 2, 0)
-	b.setDecode("2", 2, 0)
+	const twoStay = "growth: Update, partition: 2, minReplicas: 3"
+	b := renameBed(t, proportional, 2, 0)
+	b.setDecode(twoStay, 2, 0)
 	b.autoscale("d", adapter("decode"))
 	b.expect("d", 10, 5, "ReplicasLoading") // Each of the two groups gets 3.
 	b.expectEvents(`only one revision knows "first" and "second"`)
-	b.setDecode("2", 4, 2)
+	b.setDecode(twoStay, 4, 2)
 	b.expect("d", 200, 5, "NamesDiffer: keeps 5 replicas")
 	b.loadByName(80, 0)
 	b.expect("d", 60, 5, `NamesDiffer: the requests for "first" need more`)
@@ -179,8 +184,7 @@ func TestThePartitionOfARoleAppliesInEachGroup(t *testing.T) {
 
 func TestNoFloorWhereEachReplicaHasBothRevisions(t *testing.T) {
 	t.Run("groups under a partition of a role", func(t *testing.T) {
-		b := renameBed(t, byRole, 4, 0)
-		b.setDecode("1", 4, 4)
+		b := renameBed(t, proportional, 2, 2)
 		b.autoscale("a", modelServing)
 		b.loadByName(0, 8) // Half of a group knows the name.
 		b.expect("a", 200, 2, "NamesDiffer: keeps the replicas")
@@ -189,7 +193,7 @@ func TestNoFloorWhereEachReplicaHasBothRevisions(t *testing.T) {
 	})
 	t.Run("a role under a partition of groups", func(t *testing.T) {
 		b := renameBed(t, share, 3, 1)
-		b.setDecode("0", 6, 2)
+		b.setDecode(proportional, 6, 2)
 		b.autoscale("d", adapter("decode"))
 		b.loadByName(0, 18)
 		b.expect("d", 200, 8, "NamesDiffer: keeps the replicas")

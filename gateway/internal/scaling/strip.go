@@ -27,7 +27,7 @@ func Strip(o any) (any, error) {
 	}
 	switch object := o.(type) {
 	case *workloadv1alpha1.ModelServing:
-		object.Spec.Template.Roles = onlyPartitions(object.Spec.Template.Roles)
+		object.Spec.Template.Roles = nil
 	case *aiinfrav1alpha1.VLLMService:
 		object.Spec = aiinfrav1alpha1.VLLMServiceSpec{Replicas: object.Spec.Replicas}
 	case *autoscalingv2.HorizontalPodAutoscaler:
@@ -42,14 +42,4 @@ func Strip(o any) (any, error) {
 		object.Spec, object.Status = corev1.PodSpec{}, corev1.PodStatus{Conditions: object.Status.Conditions}
 	}
 	return o, nil
-}
-
-// onlyPartitions returns the roles that have a partition, with no other field than that and their name.
-func onlyPartitions(roles []workloadv1alpha1.Role) (kept []workloadv1alpha1.Role) {
-	for _, role := range roles {
-		if role.Partition != nil {
-			kept = append(kept, workloadv1alpha1.Role{Name: role.Name, Partition: role.Partition})
-		}
-	}
-	return kept
 }

@@ -1,106 +1,127 @@
 package served
 
 import (
-	"fmt"
-	"maps"
+	"cmp"
 	"slices"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
-	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// maxRules is the limit of an HTTPRoute.
-const maxRules = 16
+// Why does the old name still answer? Because the route keeps it for the Pods of an earlier revision. NewLineup finds the
+// revisions, and Lineup.Names has the rules. Package internal/wire/naming then sends each request to a Pod that knows its name.
 
-// Lineup has the names of the revisions of a model.
+// Replica is a server that gets requests, or is still to come. T identifies its revision.
+type Replica[T comparable] struct {
+	Revision T
+	// IsWanted says that the model should have the replica now or, while it sleeps, when it wakes.
+	IsWanted, IsAvailable bool
+}
+
+// Lineup says which names the revisions of a model know, and how many replicas each has.
 type Lineup struct {
-	// Newest is that of the spec.
-	Newest engine.Names
-	// Earlier are the other revisions that get requests, or have replicas to come.
-	Earlier []engine.Names
-	// NewestServes is true if a Pod with the template of the spec gets requests.
+	// newest is the revision of the spec, and earlier are the other revisions with replicas.
+	newest  member
+	earlier []member
+	// all has the names of all revisions.
+	all []engine.Names
+	// NewestServes is true if a Pod with the template of the spec is known to get requests.
 	NewestServes bool
 }
 
-// IsRenamed reports whether KeepNames can change a route. held is status.host, and models is gatewayRef.models.
-func IsRenamed(in *route.Input, held *workloadv1alpha1.HostStatus, models []string) bool {
-	return in.AwaitsWeights || len(droppedNames(in, held))+len(promotedAliases(in, models)) > 0
+type member struct {
+	engine.Names
+	wanted, available int
 }
 
-// KeepNames returns a route that loses no name through a rename.
-//
-// It also asks for the names which the rename has dropped, as long as an earlier revision serves them. Its Pods do not know the
-// new name, so without the old one the model would answer nobody until a new Pod has loaded. A name that is only withdrawn goes
-// at once, and so does one that another object asks for.
-//
-// If the new name was an alias, the old Pods go on answering it until a new Pod does.
-func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, models []string) route.Input {
-	// While weights are awaited, aliases keep their meaning. But the data plane finds a Pod's own name only for a name of the
-	// spec or of another Pod, so a meaning that neither has must end.
-	in.AwaitsWeights = in.AwaitsWeights && !slices.ContainsFunc(slices.Collect(maps.Values(routedAliases(&in))), l.earlierRefuse)
-	for _, name := range promotedAliases(&in, models) {
-		lacksIt := func(earlier engine.Names) bool { return earlier.MayLack(name, l.Newest) }
-		if !l.NewestServes && l.Newest.Lists(name) && slices.ContainsFunc(l.Earlier, lacksIt) {
-			in.StillAliases = append(in.StillAliases, name)
+// NewLineup is for both kinds of model. It calls namesOf once for each revision.
+func NewLineup[T comparable](newest T, replicas []Replica[T], namesOf func(T) engine.Names) (l Lineup) {
+	var revisions []T
+	var members []member
+	for _, r := range append([]Replica[T]{{Revision: newest}}, replicas...) {
+		if !slices.Contains(revisions, r.Revision) {
+			names := namesOf(r.Revision)
+			revisions, members, l.all = append(revisions, r.Revision), append(members, member{Names: names}), append(l.all, names)
+		}
+		m := &members[slices.Index(revisions, r.Revision)]
+		if r.IsWanted {
+			m.wanted++
+		}
+		if r.IsAvailable {
+			m.available++
 		}
 	}
-	kept := in
-	for _, name := range droppedNames(&in, held) {
-		servesItInstead := func(pod engine.Names) bool {
-			isNew := func(model string) bool { return pod.MayLack(model, l.Newest) && !l.Newest.Refuses(model) }
-			return pod.Lists(name) && slices.ContainsFunc(models, isNew)
+	l.newest, l.earlier = members[0], members[1:]
+	return l
+}
+
+// AddWithoutReplicas adds a revision whose flags only show which names the other revisions lack.
+func (l *Lineup) AddWithoutReplicas(names engine.Names) { l.all = append(l.all, names) }
+
+// Route has the names that a model asks for, and the names that it has so far.
+type Route struct {
+	// Models and Aliases are from the gatewayRef. There is at least one model.
+	Models, Aliases []string
+	// Routed has the names of the HTTPRoute, and RoutedAliases says what the aliases among them stand for.
+	Routed        []string
+	RoutedAliases reach.Aliases
+	// Dropped are the names of the HTTPRoute or of status.host that neither this gatewayRef nor another asks for.
+	Dropped []string
+	// AwaitsWeights is true while the spec can have no Pods, because its weights are not there.
+	AwaitsWeights bool
+}
+
+// Names returns the dropped names that stay in a route, and what each alias stands for. The first case that applies decides.
+func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
+	aliases = reach.Aliases{}
+	for _, name := range slices.Concat(r.Models, r.Aliases, r.Dropped, r.Routed) {
+		stoodFor := r.RoutedAliases[name]
+		stays, standsFor := false, ""
+		switch {
+		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlier...):
+			// The edit has reached no Pod yet, so a name that is answered stays as it is.
+			stays, standsFor = true, stoodFor
+		case slices.Contains(r.Dropped, name):
+			stays = l.isRenamed(name, r.Models)
+		case slices.Contains(r.Models, name):
+			if stoodFor != "" && l.awaitsFirstPod(name) {
+				standsFor = name // An alias has become a model. As an alias of itself, it reaches the old Pods under their own name.
+			}
+		case slices.Contains(r.Aliases, name), stoodFor == name:
+			standsFor = r.Models[0]
+		default:
+			// The name moves to another model. It keeps its meaning until the route of that model has it.
+			standsFor = stoodFor
 		}
-		if slices.ContainsFunc(l.Earlier, servesItInstead) {
-			kept.Models = append(slices.Clip(kept.Models), name)
+		if stays && slices.Contains(r.Dropped, name) && !slices.Contains(old, name) {
+			old = append(old, name)
+		}
+		if standsFor != "" {
+			aliases[name] = standsFor
 		}
 	}
-	if len(kept.Models) > len(in.Models) && len(route.HTTPRoute(kept).Spec.Rules) > maxRules {
-		return in
-	}
-	return kept
+	return old, aliases
 }
 
-// earlierRefuse reports whether there are earlier revisions, and all of them refuse a name.
-func (l Lineup) earlierRefuse(name string) bool {
-	return len(l.Earlier) > 0 && !slices.ContainsFunc(l.Earlier, func(earlier engine.Names) bool { return !earlier.Refuses(name) })
+// isRenamed reports whether an earlier revision has a dropped name in place of one of the models. Without the old name, its
+// Pods would answer nobody. A name that is only withdrawn goes at once.
+func (l Lineup) isRenamed(dropped string, models []string) bool {
+	return slices.ContainsFunc(l.earlier, func(m member) bool {
+		isNew := func(model string) bool { return m.MayLack(model, l.newest.Names) && !l.newest.Refuses(model) }
+		return m.Lists(dropped) && slices.ContainsFunc(models, isNew)
+	})
 }
 
-func routedAliases(in *route.Input) reach.Aliases {
-	if in.HTTPRoute == nil || in.HTTPRoute.Annotations[reach.AnnotationAliases] == "" {
-		return nil
-	}
-	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is an alias.
-	return aliases
+// awaitsFirstPod reports whether a name is new in the spec's revision, of which no Pod serves yet.
+func (l Lineup) awaitsFirstPod(name string) bool {
+	return !l.NewestServes && l.newest.Lists(name) && l.anyMayLack(name, l.earlier...)
 }
 
-// promotedAliases returns the models that the HTTPRoute has as aliases.
-func promotedAliases(in *route.Input, models []string) []string {
-	aliases := routedAliases(in)
-	if len(aliases) == 0 {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(models), func(name string) bool { return aliases[name] == "" })
+func (l Lineup) anyMayLack(name string, members ...member) bool {
+	return slices.ContainsFunc(members, func(m member) bool { return m.MayLack(name, l.all...) })
 }
 
-// droppedNames returns the names that an object holds on its host, and that neither it nor another one asks for.
-func droppedNames(in *route.Input, held *workloadv1alpha1.HostStatus) (dropped []string) {
-	if in.Ref == nil || len(in.Models) == 0 || held == nil || held.Claim != in.Ref.ClaimKey() {
-		return nil
-	}
-	for _, name := range held.Models {
-		asksForIt := func(c route.Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
-		if name != hosts.Default && !slices.Contains(in.Models, name) && !slices.ContainsFunc(in.Claims, asksForIt) {
-			dropped = append(dropped, name)
-		}
-	}
-	return dropped
-}
-
-// Refusal describes a name of gatewayRef.models that the engine of the spec refuses, with the way out.
-func Refusal(name string, newest engine.Names) string {
-	return fmt.Sprintf("no Pod knows the name %q of gatewayRef.models, so its requests fail; the engine knows the model as %q: "+
-		"list that first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", name, newest.Base[0])
+// allLack reports whether there are members, and none of them knows a name.
+func (l Lineup) allLack(name string, members ...member) bool {
+	return len(members) > 0 && !slices.ContainsFunc(members, func(m member) bool { return !m.Lacks(name, l.all...) })
 }

@@ -22,3 +22,11 @@ func Entry(ms *workloadv1alpha1.ModelServing, t revision.Template, name string) 
 func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing.Revision {
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
+
+// Carrier takes a Lineup to package route inside of a released type, which embeds it and so gains no exported name.
+type Carrier struct{ lineup Lineup }
+
+func (c *Carrier) carried() *Lineup { return &c.lineup }
+
+// LineupIn returns the place of the Lineup in a value that embeds a Carrier.
+func LineupIn(value interface{ carried() *Lineup }) *Lineup { return value.carried() }

@@ -1,7 +1,9 @@
 package target
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/served"
@@ -24,4 +26,16 @@ func (m *Model) LacksName(u *Unit) bool {
 		m.lacksName[u.target] = lacks
 	}
 	return lacks
+}
+
+// templates is equal for units of one kind, whose Pods have the same templates and so the same names. Without Pods, it is empty.
+func (u *Unit) templates() string {
+	var hashes []string
+	for _, r := range u.group.Replicas {
+		if r.ActivePods > 0 && (u.Pool.Role == "" || r.ID == u.Key) {
+			hashes = append(hashes, cmp.Or(r.RoleHash, r.Revision))
+		}
+	}
+	slices.Sort(hashes)
+	return strings.Join(slices.Compact(hashes), " ")
 }

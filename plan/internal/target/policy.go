@@ -15,6 +15,8 @@ import (
 // Policy is how a rollout treats the units of a pool.
 type Policy struct {
 	Limits rollout.Limits
+	// partition is as the spec has it.
+	partition *intstr.IntOrString
 	// isShare is true if the partition is a percentage.
 	isShare bool
 	// current is the revision that the rollout leaves; see current.go.
@@ -46,6 +48,9 @@ func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGr
 	all := policies{"": ofGroups}
 
 	roles := strategy.rolledRoles(f)
+	if len(roles) == 0 {
+		ofGroups.partition = groupPartition(f)
+	}
 	for i := range roles {
 		role := &roles[i]
 		// Gangway 0.2 recorded no revisions of roles. The Pods are then a better source than the revision of the groups.
@@ -54,7 +59,7 @@ func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGr
 			recorded = cmp.Or(recorded, f.Status.CurrentRevision)
 		}
 		limits, _ := rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))
-		all[role.Name] = &Policy{Limits: limits, isShare: isPercentage(role.Partition), current: findCurrent(f, observed, role.Name, recorded)}
+		all[role.Name] = &Policy{Limits: limits, partition: role.Partition, isShare: isPercentage(role.Partition), current: findCurrent(f, observed, role.Name, recorded)}
 	}
 	for _, record := range byOrdinal {
 		if p := all[record.Role]; p != nil {

@@ -38,7 +38,7 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	revisions := versionPool(in, pool)
 	units := make([]size.Unit, len(existing))
 	for i, g := range existing {
-		u := sizeUnit(&revisions, &g.Unit)
+		u := sizeUnit(in, &revisions, &g.Unit)
 		u.Available, u.Terminating = g.Available, g.ActivePods == 0
 		u.Health = in.GroupHealth(&g.Group)
 		if !g.Available && g.HoldsNodes() {
@@ -76,7 +76,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 	revisions := versionPool(in, &role.Pool)
 	units := make([]size.Unit, len(existing))
 	for i, r := range existing {
-		u := sizeUnit(&revisions, &r.Unit)
+		u := sizeUnit(in, &revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
 		u.Health = in.ReplicaHealth(r.Replica)
 		if in.KnowsServers() {
@@ -96,13 +96,16 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare,
 		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused,
-		// Without a pause, the partition keeps the outdated units, and PrefersUpdated the others.
-		KeepsBoth: in.Paused && in.Status.NameSplit != nil,
 	}
 }
 
-func sizeUnit(revisions *version.Pool, u *Unit) size.Unit {
-	return size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
+func sizeUnit(in *input, revisions *version.Pool, u *Unit) size.Unit {
+	unit := size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
+	// Without a pause, the partition keeps the outdated units, and PrefersUpdated the others.
+	if in.Paused && in.Status.NameSplit != nil {
+		unit.Kind = u.templates()
+	}
+	return unit
 }
 
 // groupsAreSettled reports whether a rollout no longer needs its surge groups: all groups exist, and the lowest ones, as

@@ -84,9 +84,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	add("unexpected", action.Stages(strays.deletes))
 	add("weights", action.Stages(o.Download.Actions))
 
-	routeInput := all.Selection.routeInput(o.View.Route)
-	routeInput.AwaitsWeights = o.Interim != nil
-	all.Route = route.Decide(all.addNames(o, routeInput))
+	all.addRoute(o)
 	add("route", all.Route.Stages)
 	if all.Route.RequeueAfter > 0 {
 		o.Clock.RequeueAt(o.Clock.Now.Add(all.Route.RequeueAfter))

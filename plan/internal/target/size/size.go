@@ -25,8 +25,6 @@ type Pool struct {
 	IsShare   bool
 	// PrefersUpdated is true if scaling down keeps the work of the rollout: it removes outdated units first.
 	PrefersUpdated bool
-	// KeepsBoth is true if scaling down spares an updated and an outdated unit, because each has names that the other lacks.
-	KeepsBoth bool
 }
 
 // Unit is a unit that has Pods and holds a position.
@@ -48,6 +46,8 @@ type Unit struct {
 	Outdated, Due bool
 	// HasCurrent is true if it has the current revision, so that it can be part of a share.
 	HasCurrent bool
+	// Kind is set if scaling down spares a unit of each kind, because each has names that the others lack.
+	Kind string
 }
 
 // The tiers of units. Scaling down empties one tier before it takes a unit from the next.
@@ -132,21 +132,33 @@ type byTier [tierStable + 1][]scale.Unit
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
 func (p Pool) candidates(units []Unit) (all byTier) {
 	var protections []func(Unit) bool
-	switch {
-	case p.KeepsBoth && p.Partition >= p.Wanted: // The partition would leave no place for the updated unit.
+	for _, kind := range p.sparedKinds(units) {
+		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
+	}
+	switch canaries := len(protections) - 1; {
+	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for them.
 	case p.IsShare:
 		protections = append(protections, p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent }))
 	default:
 		protections = append(protections, func(u Unit) bool { return u.Position < p.Partition })
-	}
-	if p.KeepsBoth {
-		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Outdated }), p.best(units, 1, func(u Unit) bool { return !u.Outdated }))
 	}
 	for _, u := range units {
 		isProtected := slices.ContainsFunc(protections, func(protects func(Unit) bool) bool { return protects(u) })
 		all[u.tier()] = append(all[u.tier()], p.candidate(u, isProtected))
 	}
 	return all
+}
+
+// sparedKinds returns the kinds of the units that work. If not all can stay, the updated kind and an outdated kind do.
+func (p Pool) sparedKinds(units []Unit) (kinds []string) {
+	for _, isOutdated := range []bool{false, true} {
+		for _, u := range units {
+			if u.Outdated == isOutdated && u.Kind != "" && u.Health > facts.Down && !slices.Contains(kinds, u.Kind) {
+				kinds = append(kinds, u.Kind)
+			}
+		}
+	}
+	return kinds[:min(len(kinds), max(2, p.Wanted))]
 }
 
 // best returns a test for the n units of some kind that a scale-down would remove last.

@@ -9881,6 +9881,55 @@ spec:
                   have replicas differ in the names that they know. A ModelAutoscaler
                   then keeps a replica for each name. Since: Gangway 0.6.0.'
                 properties:
+                  divisions:
+                    description: 'Divisions has an entry for the ServingGroups, and
+                      one for each role that the rollout changes. Since: Gangway 0.7.0.'
+                    items:
+                      description: DivisionStatus tells an autoscaler how a rollout
+                        divides replicas between the earlier revisions and the update
+                        revision.
+                      properties:
+                        earlier:
+                          description: 'Earlier is the number of replicas that have
+                            or get an earlier revision. Since: Gangway 0.7.0.'
+                          format: int32
+                          type: integer
+                        growth:
+                          description: 'Growth says which revision added replicas
+                            get. Update: the update revision, beyond the partition.
+                            Paused, Unproven: an earlier revision. Proportional: both,
+                            in the ratio of earlier to update. It is empty if that
+                            is unknown. Since: Gangway 0.7.0.'
+                          type: string
+                        minReplicas:
+                          description: 'MinReplicas is the lowest number of replicas
+                            at which each name has one. Since: Gangway 0.7.0.'
+                          format: int32
+                          type: integer
+                        partition:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          description: 'Partition is how many replicas keep or get
+                            an earlier revision when their number changes. Since:
+                            Gangway 0.7.0.'
+                          x-kubernetes-int-or-string: true
+                        role:
+                          description: 'Role is empty for the ServingGroups. For a
+                            role, minReplicas and partition apply in each ServingGroup.
+                            Since: Gangway 0.7.0.'
+                          type: string
+                        update:
+                          description: 'Update is the number of replicas that have
+                            or get the update revision. Since: Gangway 0.7.0.'
+                          format: int32
+                          type: integer
+                      required:
+                      - earlier
+                      - update
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   earlier:
                     description: Earlier lists the names that only the Pods of earlier
                       revisions know.

@@ -1,0 +1,104 @@
+package target
+
+import (
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
+)
+
+// Divisions returns status.nameSplit.divisions, which tells autoscalers what another number of replicas would do to the names.
+func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1alpha1.DivisionStatus {
+	groups := m.division("", ptr.Deref(m.Spec.Replicas, 1), split)
+	rollsRoles := len(m.Strategy.rolledRoles(m.Model)) > 0
+	if rollsRoles {
+		groups.Growth = "" // An added group gets what the rollouts of its roles give it.
+	}
+	var roles []workloadv1alpha1.DivisionStatus
+	for _, role := range m.Spec.Template.Roles {
+		d := m.division(role.Name, ptr.Deref(role.Replicas, 1), split)
+		switch {
+		case !rollsRoles && hasBoth(groups): // The role grows in the groups of both revisions.
+			d.Earlier, d.Update, d.Growth, d.MinReplicas = groups.Earlier, groups.Update, workloadv1alpha1.GrowthProportional, 0
+			roles = append(roles, d)
+		case rollsRoles && (d.Earlier > 0 || !version.SameTemplate(role.Name, m.NextCurrent(role.Name), m.Update)):
+			roles = append(roles, d)
+			if hasBoth(d) && d.Partition != nil && !m.Paused { // Each group has both revisions.
+				groups.Earlier, groups.Update, groups.Growth = d.Earlier, d.Update, workloadv1alpha1.GrowthProportional
+			}
+		}
+	}
+	return append([]workloadv1alpha1.DivisionStatus{groups}, roles...)
+}
+
+func hasBoth(d workloadv1alpha1.DivisionStatus) bool { return d.Earlier > 0 && d.Update > 0 }
+
+// division describes the replicas of a role or, with "", the groups. The spec has wanted of them in a pool.
+func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.NameSplitStatus) workloadv1alpha1.DivisionStatus {
+	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
+	if m.Paused {
+		d.Growth = workloadv1alpha1.GrowthPaused
+	} else if m.Trial.byRole[role] != nil {
+		d.Growth = workloadv1alpha1.GrowthUnproven
+	}
+	kinds, pools, passed := sets.New[string](), sets.New[*Pool](), 0
+	for u := range m.wantedUnits(role) {
+		kinds.Insert(u.templates())
+		pools.Insert(u.Pool)
+		if u.origin.Outdated || !version.SameTemplate(role, u.target, m.Update) {
+			d.Earlier++
+			continue
+		}
+		d.Update++
+		if u.Protected {
+			passed++
+		}
+	}
+	if partition := m.policies.of(role).partition; partitionOf(partition, 1) > 0 {
+		d.Partition = new(*partition)
+	}
+	d.MinReplicas = minReplicas(d, wanted, int32(kinds.Delete("").Len()), split)
+	if passed > 0 && d.Partition != nil && !isPercentage(d.Partition) {
+		d.Partition.IntVal -= int32(passed / pools.Len()) // A partition that was raised rolls no replica back.
+	}
+	return d
+}
+
+// minReplicas keeps a replica of each kind. It exceeds wanted only for a name without a replica, so an ordinary rename of one
+// replica, whose surge has the new name, costs no GPU. Neither does a partition that was raised to stop a rollout.
+func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *workloadv1alpha1.NameSplitStatus) int32 {
+	lacksReplica := len(split.Update) > 0 && d.Update == 0 || len(split.Earlier) > 0 && d.Earlier == 0 && d.Update > 0
+	// In a pause, a scale-down spares a replica of each kind, whatever the partition is.
+	followsPartition := d.Partition != nil && d.Growth != workloadv1alpha1.GrowthPaused
+	beyondPartition := firstBeyond(d.Partition)
+	switch {
+	case lacksReplica && followsPartition && beyondPartition > 0:
+		return beyondPartition
+	case kinds < 2 && !hasBoth(d):
+		return 0
+	case !followsPartition:
+		return min(wanted, max(2, kinds))
+	case beyondPartition == 0:
+		return wanted // Any scale-down would remove a canary first.
+	default:
+		return min(wanted, max(beyondPartition, kinds))
+	}
+}
+
+// firstBeyond returns the lowest number of replicas of which a partition does not hold back all, or 0 if there is none.
+func firstBeyond(partition *intstr.IntOrString) int32 {
+	const largestPool = 100 // That is the size that 99% needs.
+	for i := range largestPool {
+		if size := partitionOf(partition, 1) + 1 + i; partitionOf(partition, size) < size {
+			return int32(size)
+		}
+	}
+	return 0
+}
+
+func partitionOf(partition *intstr.IntOrString, replicas int) int {
+	held, _ := intstr.GetScaledValueFromIntOrPercent(partition, replicas, true) // Without a partition, it is 0.
+	return held
+}
