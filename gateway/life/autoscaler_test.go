@@ -1,7 +1,9 @@
 package life_test
 
 import (
+	"cmp"
 	"context"
+	"reflect"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,7 +15,10 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/scaling"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
+
+const maxReplicas, targetRequests = 5, 4
 
 // autoscaler runs the real reconciler of ModelAutoscalers. It is that reconciler's client, and its source of loads.
 type autoscaler struct {
@@ -24,13 +29,27 @@ type autoscaler struct {
 	reconciler *scaling.Reconciler
 }
 
-func (w *world) addAutoscaler() {
-	kind := kindOf(w.model())
+// autoscale adds an autoscaler for the model. With the argument "role", it scales the last role of a ServingGroup instead.
+func (w *world) autoscale(what string) {
+	if w.autoscaler != nil {
+		return
+	}
+	if ms := w.modelServing(); ms != nil && what == "role" {
+		roles := ms.Spec.Template.Roles
+		adapter := &gangwayv1alpha1.RoleScalingAdapter{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: w.name},
+			Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: w.name, Role: roles[len(roles)-1].Name},
+		}
+		w.tellManifest(adapter)
+		w.put(adapter)
+	}
+	target, _ := w.scaleTarget()
+	kind := kindOf(target)
 	object := &gangwayv1alpha1.ModelAutoscaler{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: w.name},
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Name: w.name},
-			MinReplicas:    new(int32(1)), MaxReplicas: 5, TargetRequests: 4, ScaleDownDelay: "30s",
+			MinReplicas:    new(int32(1)), MaxReplicas: maxReplicas, TargetRequests: targetRequests, ScaleDownDelay: "30s",
 		},
 	}
 	w.tellManifest(object)
@@ -38,6 +57,38 @@ func (w *world) addAutoscaler() {
 	a := &autoscaler{world: w, cache: newCache(scaling.Strip)}
 	a.reconciler = scaling.NewReconciler(a, a.cache, a, w.store, &events.FakeRecorder{}, nil)
 	w.autoscaler = a
+}
+
+// scaleTarget returns a copy of the object that the autoscaler scales, and its field for the replicas.
+func (w *world) scaleTarget() (target client.Object, replicas **int32) {
+	if adapter := first[*gangwayv1alpha1.RoleScalingAdapter](w.store); adapter != nil {
+		adapter = clone(adapter)
+		return adapter, &adapter.Spec.Replicas
+	}
+	m := editable(clone(w.model()))
+	return m.Object, m.replicas
+}
+
+// runRoleScaling writes what the manager decides for a RoleScalingAdapter, if there is one.
+func (w *world) runRoleScaling() {
+	stored := first[*gangwayv1alpha1.RoleScalingAdapter](w.store)
+	if stored == nil {
+		return
+	}
+	d := rolescaling.Compute(w.modelServing(), []gangwayv1alpha1.RoleScalingAdapter{*stored})[0]
+	if d.Change != nil {
+		ms := clone(w.modelServing())
+		ms.Spec.Template.Roles[d.Change.Index].Replicas = &d.Change.To
+		if err := w.admit(ms); err != nil {
+			d.Reject(err.Error())
+		}
+	}
+	adapter := clone(stored)
+	adapter.Spec.Replicas = cmp.Or(adapter.Spec.Replicas, d.Initial)
+	adapter.Status.Replicas, adapter.Status.Conditions = d.Replicas, []metav1.Condition{d.Ready}
+	if !reflect.DeepEqual(adapter, stored) {
+		w.put(adapter)
+	}
 }
 
 // run does nothing if a is nil.
@@ -52,8 +103,10 @@ func (a *autoscaler) run() {
 	must(a.reconciler.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(a.world.model())}))
 }
 
-// Total counts the requests that reach a server or wait for one.
-func (a *autoscaler) Total(context.Context, string) (total demand.Total, _ error) {
+func (a *autoscaler) Total(context.Context, string) (demand.Total, error) { return a.total(), nil }
+
+// total counts the requests that reach a server or wait for one.
+func (a *autoscaler) total() (total demand.Total) {
 	total.ByName = map[string]int{}
 	for name, requests := range a.world.load {
 		got := a.world.ask(name)
@@ -65,7 +118,7 @@ func (a *autoscaler) Total(context.Context, string) (total demand.Total, _ error
 			total.ByName[got.restrictedTo] += requests
 		}
 	}
-	return total, nil
+	return total
 }
 
 func (a *autoscaler) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
@@ -77,7 +130,7 @@ func (a *autoscaler) SubResource(string) client.SubResourceClient {
 	return subresources{world: a.world}
 }
 
-// subresources are the scale of the model, and the status of its autoscaler.
+// subresources are the scale of the target, and the status of its autoscaler.
 type subresources struct {
 	client.SubResourceClient
 	world *world
@@ -85,16 +138,18 @@ type subresources struct {
 
 func (s subresources) Get(_ context.Context, _, into client.Object, _ ...client.SubResourceGetOption) error {
 	scale := into.(*autoscalingv1.Scale)
-	scale.UID, scale.Spec.Replicas = s.world.model().GetUID(), **editable(s.world.model()).replicas
+	target, replicas := s.world.scaleTarget()
+	scale.UID, scale.Spec.Replicas = target.GetUID(), **replicas
 	return nil
 }
 
 func (s subresources) Update(_ context.Context, _ client.Object, opts ...client.SubResourceUpdateOption) error {
 	replicas := (&client.SubResourceUpdateOptions{}).ApplyOptions(opts).SubResourceBody.(*autoscalingv1.Scale).Spec.Replicas
-	m := editable(clone(s.world.model()))
-	*m.replicas = &replicas
 	s.world.tell("# The autoscaler sets %d replicas.", replicas)
-	s.world.put(m.Object)
+	target, field := s.world.scaleTarget()
+	s.world.checkScaleDown(**field, replicas)
+	*field = &replicas
+	s.world.put(target)
 	return nil
 }
 

@@ -109,6 +109,7 @@ func (w *world) carryOut(actions []action.Action) {
 		}
 		w.lastWrite = a
 		w.checkCause(a, stored)
+		w.checkOpenRequests(a, stored)
 		switch a.Verb {
 		case action.Create, action.Update:
 			w.put(o)
@@ -161,12 +162,15 @@ func (w *world) writeRouteStatus(result *translate.Result) {
 	}
 }
 
-// report says that drains have ended, and how the load is spread if the manager asks.
+// report says which drains have ended, and how the load is spread if the manager asks.
 func (w *world) report() *servers.Report {
 	report := &servers.Report{Draining: map[string]int{}}
 	for _, p := range w.pods() {
 		if key := servers.DrainKey(p); key != "" {
 			report.Draining[key] = 0
+			if w.hasOpenRequest(p) {
+				report.Draining[key], report.Time = 1, w.now
+			}
 		}
 	}
 	if asked := servers.SurveyAsked(w.conditions()); !asked.IsZero() {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -28,6 +29,11 @@ type judge struct {
 	alarm string
 	// mayFail are the Pods that were there when some have failed.
 	mayFail map[types.UID]bool
+	// struck are the Pods that have failed, and the others of their ServingGroups, which a recovery may stop at once.
+	struck sets.Set[types.UID]
+	// served are the Pods that got requests at the last check, and wasIdle says that the model was idle then.
+	served  []*corev1.Pod
+	wasIdle bool
 	// restedAt is the version of the store when the model was last healthy and at rest.
 	restedAt int
 	// deleted has the reason for each Pod that the manager has deleted since then.
@@ -41,7 +47,7 @@ type judge struct {
 func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{},
-		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](),
+		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
 	}
 }
 
@@ -77,14 +83,17 @@ func (w *world) noteRollout() {
 	w.isStarting = w.isStarting || editable(w.model()).allowsDowntime()
 }
 
-func (w *world) noteFailure() {
+func (w *world) noteFailure(failed []*corev1.Pod) {
 	w.isStarting, w.mayFail = true, map[types.UID]bool{}
 	for _, p := range w.pods() {
 		w.mayFail[p.UID] = true
+		if replicasOf(failed).Has(replicaOf(p)) {
+			w.struck.Insert(p.UID)
+		}
 	}
 }
 
-// checkAtRest ends the excuses of promise 2.
+// checkAtRest ends the excuses of the promises.
 func (w *world) checkAtRest() {
 	if w.alarm != "" && w.autoscaler == nil && meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
 		w.violate("false alarm: the model has become Ready by itself after it said %s", w.alarm)
@@ -99,6 +108,8 @@ func (w *world) checkAtRest() {
 			}
 		}
 		w.isScaled, w.isStarting, w.mayFail, w.restedAt = false, false, nil, w.version
+		clear(w.struck)
+		w.checkNoDrainIsLeft()
 	}
 	w.isRolling = false
 	clear(w.dropped)

@@ -104,12 +104,11 @@ func (w *world) usedRoom() (n int) {
 
 // schedule places all waiting Pods of a ServingGroup, or none.
 func (w *world) schedule() {
-	gangOf := func(p *corev1.Pod) string { return cmp.Or(p.Labels[names.LabelGroup], p.Name) }
 	waiting := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return p.Spec.NodeName != "" })
 	for len(waiting) > 0 {
-		name := gangOf(waiting[0])
-		gang := slices.DeleteFunc(slices.Clone(waiting), func(p *corev1.Pod) bool { return gangOf(p) != name })
-		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return gangOf(p) == name })
+		name := replicaOf(waiting[0])
+		gang := slices.DeleteFunc(slices.Clone(waiting), func(p *corev1.Pod) bool { return replicaOf(p) != name })
+		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return replicaOf(p) == name })
 		fits := !w.isFull || w.usedRoom()+len(gang) <= w.room
 		for _, p := range gang {
 			switch {

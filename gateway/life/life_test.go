@@ -12,6 +12,8 @@
 //     and resume, an edit that never starts and its undo (round_trips_test.go).
 //  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again (turns_test.go).
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
+//  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
+//  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
 // left to the simulation in package plan.
@@ -38,6 +40,12 @@ var (
 	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a tenth with -short")
 	peers = flag.Int("peers", 15, "how many percent of the lives have a second model")
 	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
+)
+
+const (
+	stepsOfALife = 6
+	// Some lives have open requests from their start, and some lives of a ModelServing begin with a canary.
+	busyPercent, canaryPercent = 30, 20
 )
 
 // A life is a script. Its first line is the model, and each other line a step with its argument.
@@ -111,7 +119,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 // A failure can be replayed and shrunk only if its seed decides everything, down to the order of the writes.
 func TestASeedGivesOneRun(t *testing.T) {
 	l := newLives(t)
-	for n := range max(1, *seeds/200) {
+	for n := range max(1, *seeds/300) {
 		// A second model gives maps the most entries, whose order could leak into a run.
 		run := func() []string {
 			script := withPeer(l.draw(*seed+n), rand.New(rand.NewPCG(*seed+n, 1)))
@@ -129,11 +137,10 @@ func TestASeedGivesOneRun(t *testing.T) {
 
 func (l lives) draw(seed uint64) life {
 	random := rand.New(rand.NewPCG(seed, 0))
-	pick := func(from ...string) string { return from[random.IntN(len(from))] }
-	model := pick(modelServing, modelServing, modelServing, modelServing, vllmService, stored, stored)
+	model := pick(random, modelServing, modelServing, modelServing, modelServing, vllmService, stored, stored)
 	header := []string{model}
 	if model == stored {
-		header = append(header, pick(l.records.names()...))
+		header = append(header, pick(random, l.records.names()...))
 	}
 	for _, f := range features {
 		if model != stored && (f.kind == "" || f.kind == model) && random.IntN(100) < f.percent {
@@ -141,14 +148,33 @@ func (l lives) draw(seed uint64) life {
 		}
 	}
 	script := life{strings.Join(header, " ")}
-	for range 6 {
+	if model == modelServing && random.IntN(100) < canaryPercent {
+		script = append(script, drawCanary(random)...)
+	}
+	for len(script) <= 2*stepsOfALife {
 		script = append(script, drawStep(steps(), random), drawPause(random))
+	}
+	if random.IntN(100) < busyPercent {
+		script = slices.Insert(script, 1, pick(random, "load first=1", "load first=6"), "rounds 1")
 	}
 	if random.IntN(100) < *peers {
 		return withPeer(script, random)
 	}
 	return script
 }
+
+// drawCanary gives some replicas a name that the others lack. A pause, an autoscaler and a further edit follow in any order,
+// because they would hardly ever meet by chance.
+func drawCanary(random *rand.Rand) life {
+	script := life{"edit " + pick(random, "partition=1", "partition=50%") + "," + pick(random, "rename=second", "adapter=lora-math"), "rest"}
+	next := []string{"gangway pause", "autoscale model", "edit " + pick(random, "image=v0.36.1", "flag=8192")}
+	for _, i := range random.Perm(len(next)) {
+		script = append(script, next[i], drawPause(random))
+	}
+	return script
+}
+
+func pick(random *rand.Rand, from ...string) string { return from[random.IntN(len(from))] }
 
 func drawStep(from []step, random *rand.Rand) string {
 	var urn []step
@@ -159,12 +185,11 @@ func drawStep(from []step, random *rand.Rand) string {
 	if len(s.arguments) == 0 {
 		return s.name
 	}
-	return s.name + " " + s.arguments[random.IntN(len(s.arguments))]
+	return s.name + " " + pick(random, s.arguments...)
 }
 
 func drawPause(random *rand.Rand) string {
-	pauses := []string{"rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8))}
-	return pauses[random.IntN(len(pauses))]
+	return pick(random, "rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8)))
 }
 
 // live returns the world at the end of a life, or at its first violation. isAccepted is false if admission refuses the model.
@@ -182,7 +207,7 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 		return w, false
 	}
 	w.isStarting = true
-	w.play(slices.Concat([]string{"rest"}, script[1:], []string{"rest"})...)
+	w.play(slices.Concat([]string{"rest"}, script[1:], []string{"rest", "end-troubles"})...)
 	return w, true
 }
 

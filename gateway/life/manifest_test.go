@@ -1,6 +1,7 @@
 package life_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -259,18 +260,34 @@ func (m manifest) setPartition(value string) {
 	}
 }
 
+// maxUnavailable returns the budget for ServingGroups, or for the Pods of a VLLMService. It is nil if the manifest has none.
+func (m manifest) maxUnavailable() *intstr.IntOrString {
+	switch {
+	case m.ms != nil:
+		return editable(clone(m.ms)).strategy().RollingUpdateConfiguration.MaxUnavailable
+	case m.v.Spec.Strategy == nil:
+		return nil
+	case m.v.Spec.Strategy.RollingUpdate == nil:
+		return new(intstr.FromString("100%")) // The type is Recreate.
+	}
+	return m.v.Spec.Strategy.RollingUpdate.MaxUnavailable
+}
+
 // allowsDowntime reports whether a rollout may stop a server before its successor is Ready.
 func (m manifest) allowsDowntime() bool {
-	var maxUnavailable *intstr.IntOrString
-	switch {
-	case m.rollsRoles():
+	maxUnavailable := m.maxUnavailable()
+	if m.rollsRoles() {
 		maxUnavailable = m.ms.Spec.Template.Roles[0].MaxUnavailable
-	case m.ms != nil:
-		maxUnavailable = editable(clone(m.ms)).strategy().RollingUpdateConfiguration.MaxUnavailable
-	case m.v.Spec.Strategy != nil && m.v.Spec.Strategy.RollingUpdate != nil:
-		maxUnavailable = m.v.Spec.Strategy.RollingUpdate.MaxUnavailable
 	}
 	return maxUnavailable == nil || *maxUnavailable != intstr.FromInt32(0)
+}
+
+func (m manifest) turnsDrainsOff() bool {
+	if m.ms == nil || m.ms.Spec.GatewayRef == nil {
+		return false
+	}
+	ref := m.ms.Spec.GatewayRef
+	return ptr.Equal(cmp.Or(ref.MaxDrainSeconds, ref.DrainSeconds), new(int32(0)))
 }
 
 // holdsAllReplicas reports whether the partition leaves no replica for the newest revision.

@@ -70,6 +70,17 @@ var features = []feature{
 		m.setWeights("/mnt/weights/a")
 		m.mount("weights", corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "tuned", ReadOnly: true}})
 	}},
+	// Gangway cannot see which variables such a Secret sets.
+	{"env-from", "", 35, func(m manifest) {
+		secret := corev1.EnvFromSource{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "hub"}}}
+		if m.v != nil {
+			m.v.Spec.EnvFrom = append(m.v.Spec.EnvFrom, secret)
+			return
+		}
+		for _, c := range m.engines() {
+			c.EnvFrom = append(c.EnvFrom, secret)
+		}
+	}},
 	{"weights-in-pods", "", 10, withWeights(workloadv1alpha1.WeightsSpec{})},
 	{"weights-on-nodes", "", 10, withWeights(workloadv1alpha1.WeightsSpec{HostPath: "/var/lib/models"})},
 	{"weights-on-a-claim", "", 12, withWeights(workloadv1alpha1.WeightsSpec{ClaimName: "models"})},

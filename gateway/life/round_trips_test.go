@@ -33,7 +33,7 @@ func (w *world) roundTrip(kind string) {
 		w.load = load
 		w.wake()
 	case "give-way":
-		w.takeTurns()
+		w.takeTurns("to-a-slow-model")
 	case "zero":
 		w.play("scale 0")
 		isWarned := slices.ContainsFunc(w.warnings, func(warning validating.Warning) bool { return warning.Rule == "zero-replicas-loses-revisions" })

@@ -2,6 +2,7 @@ package life_test
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -125,14 +126,11 @@ func steps() []step {
 		{"gangway", 5, []string{"undo", "undo", "undo --to-revision=1", "restart", "pause", "pause", "resume"}, (*world).command},
 		{"scale", 3, []string{"0", "1", "2", "3", "4"}, (*world).scale},
 		{"scale-role", 1, []string{"1", "2", "3"}, (*world).scaleRole},
-		{"autoscale", 3, nil, func(w *world, _ string) {
-			if w.autoscaler == nil {
-				w.addAutoscaler()
-			}
-		}},
+		{"autoscale", 3, []string{"model", "model", "role"}, (*world).autoscale},
 		{"load", 5, []string{"first=1", "first=18", "second=1", "second=18", "chat=10", "lora-sql=10"}, (*world).setLoad},
 		{"idle", 3, nil, func(w *world, _ string) { w.idle() }},
-		{"give-way", 5, nil, func(w *world, _ string) { w.takeTurns() }},
+		{"give-way", 5, slices.Sorted(maps.Keys(neighbors)), (*world).takeTurns},
+		{"stay-busy", 3, nil, func(w *world, _ string) { w.stayBusy() }},
 		{"lose", 3, []string{"one", "last", "all"}, (*world).lose},
 		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setRoom},
 		{"hour", 1, nil, func(w *world, _ string) {
@@ -142,6 +140,7 @@ func steps() []step {
 		}},
 		{"trip", 5, []string{"sleep", "sleep", "give-way", "zero", "pause"}, (*world).roundTrip},
 		{"trip", 2, brokenVersions, (*world).roundTrip},
+		{"end-troubles", 0, nil, func(w *world, _ string) { w.endTroubles() }},
 		// The generator puts one of these after most other steps.
 		{"rest", 0, nil, func(w *world, _ string) {
 			w.tell("# Wait until nothing changes.")
@@ -225,6 +224,12 @@ func (w *world) setLoad(text string) {
 	w.wake()
 }
 
+func (w *world) endRequests() {
+	clear(w.load)
+	clear(w.answersAt)
+	w.translated = 0
+}
+
 func (w *world) wake() {
 	if w.isIdle {
 		w.isIdle, w.isStarting, w.translated = false, true, 0
@@ -233,7 +238,7 @@ func (w *world) wake() {
 
 func (w *world) idle() {
 	w.tell("# No request comes for longer than idleSeconds.")
-	clear(w.load)
+	w.endRequests()
 	w.isIdle, w.translated = true, 0
 }
 
@@ -247,7 +252,7 @@ func (w *world) lose(which string) {
 	case which == "last":
 		pods = pods[len(pods)-1:]
 	}
-	w.noteFailure()
+	w.noteFailure(pods)
 	for _, p := range pods {
 		w.tell("# Pod %s is evicted by its node.", p.Name)
 		if p.Spec.NodeName != "" {

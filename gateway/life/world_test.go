@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
@@ -47,6 +48,8 @@ type world struct {
 	// load has the open requests by name. isIdle says that there were none for scaleToZero.idleSeconds.
 	load   map[string]int
 	isIdle bool
+	// answersAt has the Pods with an open request, and when the last one ends.
+	answersAt map[types.UID]time.Time
 	// turn is stored in the route while the model takes turns with a neighbor.
 	turn turn.Turn
 	// gaveWay counts how often it has made room for that neighbor.
@@ -74,7 +77,8 @@ type world struct {
 func newWorld(k *kubectl) *world {
 	w := &world{
 		store:   &store{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), objects: map[reflect.Type][]client.Object{}},
-		kubectl: k, load: map[string]int{}, judge: newJudge(), dataPlane: &dataPlane{}, transcript: &strings.Builder{},
+		kubectl: k, load: map[string]int{}, answersAt: map[types.UID]time.Time{},
+		judge: newJudge(), dataPlane: &dataPlane{}, transcript: &strings.Builder{},
 		controlPlane: newCache(source.CacheOptions().DefaultTransform),
 		translator:   translate.New(translate.Options{ControllerName: names.GatewayController}),
 	}
@@ -153,7 +157,9 @@ func (w *world) round() {
 	w.runDownloads()
 	w.runDeployment()
 	w.publish()
+	w.runClients()
 	w.autoscaler.run()
+	w.runRoleScaling()
 }
 
 func (w *world) publish() {
@@ -162,6 +168,7 @@ func (w *world) publish() {
 		w.translated = w.version
 		w.checkNames()
 		w.checkSharedNames()
+		w.checkServers()
 	}
 }
 

@@ -1,0 +1,151 @@
+package life_test
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// This file has promise 7: a model with open requests keeps its servers, beyond what the budget of its rollout allows. Neither
+// the manager nor the autoscaler takes more, and no Pod is stopped before its requests have ended. keepTurn has the same for turns.
+//
+// These are the exceptions, which docs/draining.md has as limits:
+//   - A recovery does not wait, because the requests may depend on the Pod that has failed.
+//   - The user can turn the wait off.
+//   - A model that has lost all of its names has no route, and only a route carries the report of open requests.
+
+// answerTime is how long a request stays open. It is above drainSeconds, so a drain has to wait for the Gateway's report.
+const answerTime = 2 * roundTime
+
+// servers returns the Pods of the model to which the data plane sends new requests, including those for prefill.
+func (w *world) servers() (pods []*corev1.Pod) {
+	addresses := sets.New[string]()
+	for i := range w.dataPlane.snapshot.Backends {
+		for _, s := range w.dataPlane.serversOf(&w.dataPlane.snapshot.Backends[i]) {
+			if !s.Draining {
+				addresses.Insert(s.Address)
+			}
+		}
+	}
+	for _, address := range sets.List(addresses) {
+		if pod, _ := w.engineAt(address); pod != nil {
+			pods = append(pods, pod)
+		}
+	}
+	return pods
+}
+
+// isRouted is false for a model that no request can reach: it has no gatewayRef, or the peer holds all of its names.
+func (w *world) isRouted() bool {
+	forwards := func(rule gatewayv1.HTTPRouteRule) bool { return len(rule.BackendRefs) > 0 }
+	return w.route() != nil && slices.ContainsFunc(w.route().Spec.Rules, forwards)
+}
+
+// replicaOf returns the ServingGroup of a Pod. For a VLLMService, it returns the Pod's name.
+func replicaOf(p *corev1.Pod) string { return cmp.Or(p.Labels[names.LabelGroup], p.Name) }
+
+func replicasOf(pods []*corev1.Pod) sets.Set[string] {
+	replicas := sets.New[string]()
+	for _, p := range pods {
+		replicas.Insert(replicaOf(p))
+	}
+	return replicas
+}
+
+// checkServers compares the servers with those of the last check. A model that is not idle can get a request at any time.
+func (w *world) checkServers() {
+	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) })
+	// The manager can put a model to sleep just before it learns of the request that wakes the model.
+	maySleep := w.isIdle || w.wasIdle
+	w.served, w.wasIdle = w.servers(), w.isIdle
+	if maySleep || !w.isRouted() {
+		return
+	}
+	m, replicas := editable(w.model()), replicasOf(w.served)
+	w.checkBudget("replicas", replicasOf(before).Len(), replicas.Len(), **m.replicas, m.maxUnavailable())
+	if m.ms == nil {
+		return
+	}
+	for _, group := range sets.List(replicas) {
+		for _, role := range m.ms.Spec.Template.Roles {
+			isOther := func(p *corev1.Pod) bool { return replicaOf(p) != group || p.Labels[names.LabelRole] != role.Name }
+			count := func(pods []*corev1.Pod) int { return len(slices.DeleteFunc(slices.Clone(pods), isOther)) }
+			w.checkBudget("replicas of "+role.Name+" in "+group, count(before), count(w.served), *role.Replicas, role.MaxUnavailable)
+		}
+	}
+}
+
+// checkBudget gets how many units have served before, and how many serve now. Only a rollout has a budget.
+func (w *world) checkBudget(units string, before, now int, wanted int32, maxUnavailable *intstr.IntOrString) {
+	least := int(wanted)
+	if w.isRolling || w.hasOutdatedPods() {
+		least -= must(intstr.GetScaledValueFromIntOrPercent(cmp.Or(maxUnavailable, new(intstr.FromInt32(1))), int(wanted), true))
+	}
+	if now < min(before, least) {
+		w.violate("servers lost: %d %s got requests and now %d do, although the budget keeps %d", before, units, now, least)
+	}
+}
+
+func (w *world) hasOutdatedPods() bool {
+	if ms := w.modelServing(); ms != nil {
+		return meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress) || ms.Status.UpdatedReplicas < ms.Status.Replicas
+	}
+	return slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
+		return w.deployment.newest == nil || p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != w.deployment.newest.hash
+	})
+}
+
+// runClients ends the requests that are answered, and opens one on each Pod that can get the load.
+func (w *world) runClients() {
+	for name := range w.load {
+		for _, p := range w.ask(name).pods {
+			w.answersAt[p.UID] = w.now.Add(answerTime)
+		}
+	}
+	for pod, end := range w.answersAt {
+		if w.now.After(end) {
+			delete(w.answersAt, pod)
+			w.translated = 0
+		}
+	}
+}
+
+func (w *world) hasOpenRequest(p *corev1.Pod) bool { return !w.answersAt[p.UID].IsZero() }
+
+// checkOpenRequests gets an action of the manager, and the object before it. A request needs all Pods of its role replica.
+func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
+	pod, isPod := stored.(*corev1.Pod)
+	if !isPod || w.struck.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff() {
+		return
+	}
+	changesImage := a.Reason != deletioncost.Reason && a.Object.(*corev1.Pod).Spec.Containers[0].Image != pod.Spec.Containers[0].Image
+	if a.Verb == action.Update && !changesImage {
+		return
+	}
+	for _, p := range w.pods() {
+		if replicaOf(p) == replicaOf(pod) && p.Labels[names.LabelRoleID] == pod.Labels[names.LabelRoleID] && w.hasOpenRequest(p) {
+			w.violate("request cut: %s, while a request is open on %s", describeAction(a), p.Name)
+		}
+	}
+}
+
+// checkScaleDown gets a change that the autoscaler makes.
+func (w *world) checkScaleDown(from, to int32) {
+	open := w.autoscaler.total().Requests[demand.Main].Open
+	if to < min(from, maxReplicas) && int(to)*targetRequests < open {
+		w.violate("scaled away: the autoscaler goes from %d to %d replicas while %d requests are open", from, to, open)
+	}
+}
