@@ -134,14 +134,15 @@ func (v versions) earlierNames(pods []*corev1.Pod) (models, aliases []string, er
 // has withdrawn since does not come back.
 func (v versions) earlierModels(staying []string) []string {
 	base := v.earlier.names.Base
-	isRouted := func(name string) bool {
-		return slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)
+	isWanted := func(name string) bool {
+		isRouted := slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)
+		return isRouted || v.isRenamedAdapter(name)
 	}
 	if v.earlierRoute != nil && len(v.earlierRoute.Models) > 0 {
-		return slices.DeleteFunc(slices.Clone(v.earlierRoute.Models), func(name string) bool { return !isRouted(name) && !slices.Contains(base, name) })
+		return slices.DeleteFunc(slices.Clone(v.earlierRoute.Models), func(name string) bool { return !isWanted(name) && !slices.Contains(base, name) })
 	}
 	// Without a plugin, a revision does not store its gatewayRef. The route still has the names that its Pods were asked for.
-	known := slices.DeleteFunc(slices.Concat(base, v.earlier.names.Adapters), func(name string) bool { return !isRouted(name) })
+	known := slices.DeleteFunc(slices.Concat(base, v.earlier.names.Adapters), func(name string) bool { return !isWanted(name) })
 	switch first := v.route.Models[0]; {
 	case slices.Contains(staying, first):
 		return append([]string{first}, known...)
@@ -150,6 +151,13 @@ func (v versions) earlierModels(staying []string) []string {
 	default:
 		return known
 	}
+}
+
+// isRenamedAdapter reports whether the first of today's models has replaced an adapter of the target. The route forgets the name
+// of that adapter with its last Pod, although the user has not withdrawn it.
+func (v versions) isRenamedAdapter(name string) bool {
+	replaced := slices.DeleteFunc(slices.Clone(v.earlier.names.Adapters), v.newer.names.Lists)
+	return v.isNewAdapter(v.route.Models[0]) && slices.Equal(replaced, []string{name})
 }
 
 // mayBeAnswered is false if a model has Pods, and none that is Ready has a name.

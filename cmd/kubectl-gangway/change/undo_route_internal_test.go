@@ -64,6 +64,9 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		"a port":                 {earlierRef: "port: 8000", earlierFlags: "--port=8000", ref: "port: 8001", flags: "--port=8001", sets: `{"port":8000}`},
 		"a port for the plugin":  {earlierRef: "models: [first]", ref: "models: [first], port: 8001", sets: `{"port":null}`},
 		"an adapter that is new": {earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, sets: `{"models":["first"]}`},
+		"a renamed adapter that has no Pod left": {
+			earlierRef: "models: [sql]", earlierFlags: sql, ref: "models: [math]", flags: "--enable-lora, --lora-modules=math=/sql", sets: `{"models":["sql"]}`,
+		},
 		"an adapter that is answered": {
 			earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, newerServes: true,
 			refuses: `lacks the adapter "sql"; to give that up, remove it from gatewayRef.models first`,
