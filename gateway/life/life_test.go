@@ -149,7 +149,7 @@ func (l lives) draw(seed uint64) life {
 	}
 	script := life{strings.Join(header, " ")}
 	if model == modelServing && random.IntN(100) < canaryPercent {
-		script = append(script, drawCanary(random)...)
+		script = append(script, drawCanary(header, random)...)
 	}
 	for len(script) <= 2*stepsOfALife {
 		script = append(script, drawStep(steps(), random), drawPause(random))
@@ -165,9 +165,13 @@ func (l lives) draw(seed uint64) life {
 
 // drawCanary gives some replicas a name that the others lack. A pause, an autoscaler and a further edit follow in any order,
 // because they would hardly ever meet by chance.
-func drawCanary(random *rand.Rand) life {
+func drawCanary(header []string, random *rand.Rand) life {
 	script := life{"edit " + pick(random, "partition=1", "partition=50%") + "," + pick(random, "rename=second", "adapter=lora-math"), "rest"}
-	next := []string{"gangway pause", "autoscale model", "edit " + pick(random, "image=v0.36.1", "flag=8192")}
+	autoscale := "autoscale model"
+	if slices.Contains(header, "rolls-roles") {
+		autoscale = "autoscale role"
+	}
+	next := []string{"gangway pause", autoscale, "edit " + pick(random, "image=v0.36.1", "flag=8192")}
 	for _, i := range random.Perm(len(next)) {
 		script = append(script, next[i], drawPause(random))
 	}
