@@ -29,7 +29,7 @@ type autoscaler struct {
 	reconciler *scaling.Reconciler
 }
 
-// autoscale adds an autoscaler for the model. With the argument "role", it scales the last role of a ServingGroup instead.
+// autoscale adds an autoscaler for the model. With the argument "role", it scales the last role of a ModelServing instead.
 func (w *world) autoscale(what string) {
 	if w.autoscaler != nil {
 		return

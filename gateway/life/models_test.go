@@ -115,8 +115,7 @@ var features = []feature{
 	}},
 	// kubectl gangway serve writes this for a LoRA repository. Clients cannot ask for the base model.
 	{"only-an-adapter", modelServing, 12, func(m manifest) {
-		// An engine that loads adapters while it runs can have any name, so nothing would show a rename of this adapter.
-		if !m.isVLLM() || m.loadsAdapters() {
+		if !m.isVLLM() {
 			return
 		}
 		if m.hasFlag("--served-model-name") {

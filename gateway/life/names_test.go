@@ -72,6 +72,9 @@ func (w *world) hasServerFor(name string, got outcome) bool {
 
 // checkReady has promise 1: each name that a Ready model lists is answered, or wakes it. It is for the moment at which the
 // manager has seen all objects as they are.
+//
+// The exception is an adapter in the flags of an engine that also loads adapters while it runs. Nothing tells the manager whether
+// an old Pod finds that adapter. docs/models.md has that limit.
 func (w *world) checkReady() {
 	ready := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionReady)
 	if ready == nil || ready.ObservedGeneration != w.model().GetGeneration() {
@@ -80,10 +83,15 @@ func (w *world) checkReady() {
 	if ready.Reason == workloadv1alpha1.ReasonNameNotServed && !strings.HasPrefix(ready.Message, "no available Pod") {
 		w.alarm = ready.Message
 	}
-	if ready.Status != "True" || **editable(w.model()).replicas == 0 {
+	m := editable(w.model())
+	if ready.Status != "True" || **m.replicas == 0 {
 		return
 	}
-	for _, name := range sets.List(w.listed()) {
+	promised := w.listed()
+	if adapter, _ := m.adapter(); m.loadsAdapters() && w.hasOutdatedPods() {
+		promised.Delete(adapter)
+	}
+	for _, name := range sets.List(promised) {
 		if got := w.ask(name); got.failure != "" && !got.wakes {
 			w.violate("Ready in vain: %q gets %s", name, got.failure)
 		}

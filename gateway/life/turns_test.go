@@ -36,7 +36,7 @@ const (
 	busyClients clients = true
 )
 
-// besideNeighbor fills the cluster with the model, and lets a request wait for a neighbor until a story has ended.
+// besideNeighbor fills the cluster with the model, and lets a request wait for a neighbor while story runs.
 func (w *world) besideNeighbor(p pace, story func(*neighbor)) {
 	if models.ScaleToZero(w.model()).Yield == 0 || **editable(w.model()).replicas == 0 || w.isIdle || w.usedRoom() == 0 {
 		return
@@ -62,12 +62,12 @@ func (w *world) stayBusy() {
 	w.besideNeighbor(neighbors["to-a-slow-model"], w.keepTurn)
 }
 
-// keepTurn has promise 7 for turns: a model with requests keeps its room, also while it loads or rolls out.
+// keepTurn has promise 7 for turns: a model with requests keeps its room, also while it loads or rolls out. A recovery is
+// the exception: while the model has no Pods, nothing claims its room. docs/guides/many-models.md has that limit.
 func (w *world) keepTurn(n *neighbor) {
 	w.tell("# Both models have requests.")
 	n.hasRequests = true
 	hasLostTurn := w.awaitTurn(n, busyClients, func() bool { return w.isIdle || w.holdsRequests() || n.holdsRoom() })
-	// GPUs are not reserved for a recovery.
 	if hasLostTurn && w.struck.Len() == 0 {
 		w.violate("turn lost: the model has requests and is %q, and the neighbor is %q", w.turn.Phase, n.Turn.Phase)
 	}
@@ -131,7 +131,8 @@ func (w *world) returnFrom(n *neighbor) {
 		w.tell("# The neighbor has never started, and keeps its room for %s.", patience)
 		w.now = w.now.Add(patience)
 	}
-	if w.awaitTurn(n, busyClients, n.isStopping) {
+	isStopping := w.awaitTurn(n, busyClients, n.isStopping)
+	if isStopping {
 		w.tell("# A request comes for the neighbor while its Pods take %s to stop.", n.stop)
 		n.hasRequests = true
 	}

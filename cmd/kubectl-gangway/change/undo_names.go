@@ -55,7 +55,18 @@ func (v versions) losesName() bool {
 }
 
 func (v versions) isNewAdapter(name string) bool {
-	return slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Lacks(name, v.newer.names)
+	_, newName := v.renamedAdapter()
+	return name == newName || slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Lacks(name, v.newer.names)
+}
+
+// renamedAdapter returns empty names unless the first of today's models has replaced one adapter in the flags of the target.
+func (v versions) renamedAdapter() (from, to string) {
+	replaced := slices.DeleteFunc(slices.Clone(v.earlier.names.Adapters), v.newer.names.Lists)
+	added := slices.DeleteFunc(slices.Clone(v.newer.names.Adapters), v.earlier.names.Lists)
+	if len(replaced) != 1 || len(v.route.Models) == 0 || !slices.Contains(added, v.route.Models[0]) {
+		return "", ""
+	}
+	return replaced[0], v.route.Models[0]
 }
 
 // portOf returns the gatewayRef.port that reaches a version; 0 for none.
@@ -134,9 +145,11 @@ func (v versions) earlierNames(pods []*corev1.Pod) (models, aliases []string, er
 // has withdrawn since does not come back.
 func (v versions) earlierModels(staying []string) []string {
 	base := v.earlier.names.Base
+	// The route forgets the earlier name of an adapter with its last Pod, although the user has not withdrawn the adapter.
+	renamed, _ := v.renamedAdapter()
 	isWanted := func(name string) bool {
 		isRouted := slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)
-		return isRouted || v.isRenamedAdapter(name)
+		return isRouted || name == renamed
 	}
 	if v.earlierRoute != nil && len(v.earlierRoute.Models) > 0 {
 		return slices.DeleteFunc(slices.Clone(v.earlierRoute.Models), func(name string) bool { return !isWanted(name) && !slices.Contains(base, name) })
@@ -151,13 +164,6 @@ func (v versions) earlierModels(staying []string) []string {
 	default:
 		return known
 	}
-}
-
-// isRenamedAdapter reports whether the first of today's models has replaced an adapter of the target. The route forgets the name
-// of that adapter with its last Pod, although the user has not withdrawn it.
-func (v versions) isRenamedAdapter(name string) bool {
-	replaced := slices.DeleteFunc(slices.Clone(v.earlier.names.Adapters), v.newer.names.Lists)
-	return v.isNewAdapter(v.route.Models[0]) && slices.Equal(replaced, []string{name})
 }
 
 // mayBeAnswered is false if a model has Pods, and none that is Ready has a name.
