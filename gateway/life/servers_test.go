@@ -3,6 +3,7 @@ package life_test
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,10 +23,11 @@ import (
 // This file has promise 7: a model with open requests keeps its servers, beyond what the budget of its rollout allows. Neither
 // the manager nor the autoscaler takes more, and no Pod is stopped before its requests have ended. keepTurn has the same for turns.
 //
-// These are the exceptions, which docs/draining.md has as limits:
+// These are the exceptions, which docs/draining.md and docs/rollouts.md have as limits:
 //   - A recovery does not wait, because the requests may depend on the Pod that has failed.
 //   - The user can turn the wait off.
 //   - A model that has lost all of its names has no route, and only a route carries the report of open requests.
+//   - Prefill and decode pair only with equal weights, so a scale-down of one role can leave servers of the other role unused.
 
 // answerTime is how long a request stays open. It is above drainSeconds, so a drain has to wait for the Gateway's report.
 const answerTime = 2 * roundTime
@@ -81,11 +83,21 @@ func (w *world) checkServers() {
 	}
 	for _, group := range sets.List(replicas) {
 		for _, role := range m.ms.Spec.Template.Roles {
+			if w.scalesPartnersDown(group, role.Name) {
+				continue
+			}
 			isOther := func(p *corev1.Pod) bool { return replicaOf(p) != group || p.Labels[names.LabelRole] != role.Name }
 			count := func(pods []*corev1.Pod) int { return len(slices.DeleteFunc(slices.Clone(pods), isOther)) }
 			w.checkBudget("replicas of "+role.Name+" in "+group, count(before), count(w.served), *role.Replicas, role.MaxUnavailable)
 		}
 	}
+}
+
+// scalesPartnersDown reports whether another role of a ServingGroup shrinks during a rollout.
+func (w *world) scalesPartnersDown(group, role string) bool {
+	return w.hasOutdatedPods() && slices.ContainsFunc(w.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+		return r.Group == group && r.Reason == "ScaleDown" && !strings.HasPrefix(r.RoleID, role+"-")
+	})
 }
 
 // checkBudget gets how many units have served before, and how many serve now. Only a rollout has a budget.

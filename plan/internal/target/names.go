@@ -28,12 +28,20 @@ func (m *Model) LacksName(u *Unit) bool {
 	return lacks
 }
 
-// templates is equal for units of one kind, whose Pods have the same templates and so the same names. Without Pods, it is empty.
+// templates is equal for units of one kind, whose Pods have the same templates and so the same names.
+// A unit without Pods has the templates that it will get, so that an autoscaler keeps a canary while that is recovered.
 func (u *Unit) templates() string {
 	var hashes []string
 	for _, r := range u.group.Replicas {
 		if r.ActivePods > 0 && (u.Pool.Role == "" || r.ID == u.Key) {
 			hashes = append(hashes, cmp.Or(r.RoleHash, r.Revision))
+		}
+	}
+	if len(hashes) == 0 && u.target != nil {
+		for role, hash := range u.target.Template.RoleHashes {
+			if u.Pool.Role == "" || u.Pool.Role == role {
+				hashes = append(hashes, hash)
+			}
 		}
 	}
 	slices.Sort(hashes)
