@@ -47,7 +47,7 @@ func withOldNames(in Input) Input {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
 		return name == hosts.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
 	})
-	old, aliases := served.LineupIn(&in).Names(r)
+	old, aliases := served.LineupIn(&in.lineup).Names(r)
 	if (len(in.Models)+len(old))*len(httpRouteMatches(nil, in.paths)) <= maxRules*matchesPerRule {
 		in.Models = slices.Concat(in.Models, old)
 	}

@@ -104,6 +104,7 @@ type Input struct {
 	StillAliases []string
 	// aliases are those of the spec, and nextAliases those that the HTTPRoute gets. They differ during a rename.
 	aliases, nextAliases reach.Aliases
+	// lineup has the revisions of the model. The planners set it through served.LineupIn.
 	lineup
 	// weight and fallback are those fields of the gatewayRef.
 	weight   *int32

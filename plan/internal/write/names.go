@@ -37,16 +37,27 @@ type server struct {
 	role     string
 }
 
-// readLineup describes the replicas of the role that gets requests.
 func readLineup(o *arbiter.Outcome, selection *Selection) served.Lineup {
-	var replicas []served.Replica[server]
+	namesOf := func(s server) engine.Names {
+		return served.Entry(o.ModelServing, s.revision.Template, s.role).NamesAt(portOf(o, s.revision, s.role))
+	}
+	replicas, newestServes := frontReplicas(o, selection)
+	lineup := served.NewLineup(server{o.Update, o.View.RequestRole}, replicas, namesOf)
+	lineup.NewestServes = newestServes
+	if o.Interim != nil { // The route has the names of that revision, even if a partition has kept it from all replicas.
+		lineup.AddWithoutReplicas(namesOf(server{o.Interim, o.View.RequestRole}))
+	}
+	return lineup
+}
+
+// frontReplicas describes the replicas of the role that gets requests.
+func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.Replica[server], newestServes bool) {
 	add := func(rev *state.Revision, role string, r served.Replica[server]) {
 		if rev != nil && (rev != o.Update || role == o.View.RequestRole) {
 			r.Revision = server{rev, role}
 			replicas = append(replicas, r)
 		}
 	}
-	newestServes := false
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
 			if selection.serving[r.Entry()] == names.EntryValue {
@@ -65,13 +76,5 @@ func readLineup(o *arbiter.Outcome, selection *Selection) served.Lineup {
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
 		add(rev, o.View.RequestRole, served.Replica[server]{IsWanted: sleeps})
 	}
-	namesOf := func(s server) engine.Names {
-		return served.Entry(o.ModelServing, s.revision.Template, s.role).NamesAt(portOf(o, s.revision, s.role))
-	}
-	lineup := served.NewLineup(server{o.Update, o.View.RequestRole}, replicas, namesOf)
-	if o.Interim != nil { // The route has its names, even if a partition has kept it from all replicas.
-		lineup.AddWithoutReplicas(namesOf(server{o.Interim, o.View.RequestRole}))
-	}
-	lineup.NewestServes = newestServes
-	return lineup
+	return replicas, newestServes
 }

@@ -136,7 +136,7 @@ func (p Pool) candidates(units []Unit) (all byTier) {
 		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
 	}
 	switch canaries := len(protections) - 1; {
-	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for them.
+	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for the canaries.
 	case p.IsShare:
 		protections = append(protections, p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent }))
 	default:
