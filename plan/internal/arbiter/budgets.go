@@ -71,13 +71,9 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 			cost[g] = withoutNodes
 		}
 	}
-	names := func(g *Group) int {
-		if o.LacksName(&g.Unit) {
-			return 0
-		}
-		return 1
-	}
-	slices.SortFunc(kept, func(a, b *Group) int { return cmp.Or(cost[a]-cost[b], names(a)-names(b), b.Ordinal-a.Ordinal) })
+	slices.SortFunc(kept, func(a, b *Group) int {
+		return cmp.Or(cost[a]-cost[b], o.MissingNames(&b.Unit)-o.MissingNames(&a.Unit), b.Ordinal-a.Ordinal)
+	})
 	return kept
 }
 

@@ -144,12 +144,8 @@ func rollout(o *outcome) (all []proposal) {
 			step(arbiter.Replace, nil)
 		}
 		for _, role := range g.Roles {
-			for _, cost := range [...]int{isBroken, lacksName, isWhole} {
-				for _, r := range slices.Backward(role.Replicas) {
-					if r.Due && costOf(o, g, r) == cost {
-						step(arbiter.Replace, r)
-					}
-				}
+			for _, r := range dueReplicas(o, g, role) {
+				step(arbiter.Replace, r)
 			}
 		}
 		for _, r := range g.Surplus {
@@ -161,22 +157,20 @@ func rollout(o *outcome) (all []proposal) {
 	return all
 }
 
-// What it costs to lose a role replica, the least first.
-const (
-	isBroken = iota
-	lacksName
-	isWhole
-)
-
-func costOf(o *outcome, g *arbiter.Group, r *target.Replica) int {
-	switch {
-	case !r.IsWhole(g.Gone):
-		return isBroken
-	case o.LacksName(&r.Unit):
-		return lacksName
-	default:
-		return isWhole
+// dueReplicas returns the broken replicas of a role first, and then those that lack most names.
+func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Replica {
+	var broken, whole []*target.Replica
+	for _, r := range slices.Backward(role.Replicas) {
+		switch {
+		case !r.Due:
+		case r.IsWhole(g.Gone):
+			whole = append(whole, r)
+		default:
+			broken = append(broken, r)
+		}
 	}
+	slices.SortStableFunc(whole, func(a, b *target.Replica) int { return o.MissingNames(&b.Unit) - o.MissingNames(&a.Unit) })
+	return append(broken, whole...)
 }
 
 // oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.

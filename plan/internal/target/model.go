@@ -38,8 +38,8 @@ type Model struct {
 	policies policies
 	// gangs caches the gangs that groups of one revision share.
 	gangs map[gangKey]gang.Gang
-	// lacksName caches the results of LacksName.
-	lacksName map[*state.Revision]bool
+	// missingNames caches the results of MissingNames.
+	missingNames map[*state.Revision]int
 }
 
 // Pool is a set of units that can stand in for each other: the groups of a model, or the replicas of a role in a group.

@@ -6,26 +6,27 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/served"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// LacksName reports whether the revision of a unit may lack a name of gatewayRef.models that the spec's engine has. A
-// rollout replaces such units first, so that the last replica which knows the name stays until it has a successor.
-func (m *Model) LacksName(u *Unit) bool {
+// MissingNames counts the names of gatewayRef.models that the spec's engine has, and that the revision of a unit may lack. A
+// rollout begins with the units that lack most, so that the last replica which knows a name stays until it has a successor.
+func (m *Model) MissingNames(u *Unit) int {
 	if !u.Due || u.target == nil || len(m.View.Route.Models) == 0 {
-		return false
+		return 0
 	}
-	lacks, isKnown := m.lacksName[u.target]
+	missing, isKnown := m.missingNames[u.target]
 	if !isKnown {
 		namesOf := func(rev *state.Revision) engine.Names {
 			return served.Entry(m.ModelServing, rev.Template, m.View.RequestRole).Names()
 		}
 		own, newest := namesOf(u.target), namesOf(m.Update)
-		lacks = slices.ContainsFunc(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.MayLack(name, newest) })
-		m.lacksName[u.target] = lacks
+		missing = facts.Count(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.MayLack(name, newest) })
+		m.missingNames[u.target] = missing
 	}
-	return lacks
+	return missing
 }
 
 // templates is equal for units of one kind, whose Pods have the same templates and so the same names.

@@ -83,6 +83,6 @@ func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.Ordi
 	return &Model{
 		Model: f, Strategy: strategy, Groups: groups, Pool: pool, Trial: trial, Sleep: sleep, StandIns: standIns,
 		Coordination: roleCoordination, CoordinationErrors: coordinationErrors, OrdinalPartitions: byOrdinal,
-		policies: in.policies, gangs: map[gangKey]gang.Gang{}, lacksName: map[*state.Revision]bool{},
+		policies: in.policies, gangs: map[gangKey]gang.Gang{}, missingNames: map[*state.Revision]int{},
 	}
 }
