@@ -70,12 +70,17 @@ func wakesWithSameRevisions(f *facts.Model, strategy Strategy, observed []*Group
 		}
 	}
 	gets := newColdStart(f, strategy, "", current).revisions()
-	isLost := func(rev *state.Revision) bool {
-		i := slices.Index(gets, rev)
-		if i >= 0 {
-			gets = slices.Delete(gets, i, i+1)
+	// The groups beyond spec.replicas go with or without the sleep, so they may be lost while their revision comes back.
+	surplus, lost, free := max(0, len(have)-len(gets)), 0, slices.Clone(gets)
+	for _, rev := range have {
+		if !slices.Contains(gets, rev) {
+			return false
 		}
-		return i < 0
+		if i := slices.Index(free, rev); i >= 0 {
+			free = slices.Delete(free, i, i+1)
+		} else {
+			lost++
+		}
 	}
-	return !slices.ContainsFunc(have, isLost)
+	return lost <= surplus
 }
