@@ -48,6 +48,7 @@ func (w *world) endTroubles() {
 	w.tell("# All troubles end, and a request comes.")
 	w.wake()
 	w.setRoom("has-room")
+	w.finishNodeDrains()
 	w.apply(manifest.mend)
 	if **editable(w.model()).replicas == 0 {
 		w.scale("1")
@@ -55,6 +56,23 @@ func (w *world) endTroubles() {
 	w.play("rest", "hour", "rest")
 	w.checkPodsFollowSpec()
 	w.checkNoRecordIsLeft()
+}
+
+// finishNodeDrains evicts the Pods whose stand-ins wait for that. Some releases have recorded a model in this state.
+func (w *world) finishNodeDrains() {
+	ms := w.modelServing()
+	if ms == nil {
+		return
+	}
+	for _, standIn := range ms.Status.StandIns {
+		for _, p := range w.pods() {
+			if standIn.Node != "" && p.Spec.NodeName == standIn.Node {
+				w.tell("kubectl delete pod %s", p.Name)
+				w.noteFailure([]*corev1.Pod{p})
+				w.delete(p)
+			}
+		}
+	}
 }
 
 // mend lets a model start, and lets its rollout end.

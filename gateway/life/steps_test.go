@@ -25,6 +25,8 @@ type step struct {
 
 var adapters = []string{adapterPrefix + "sql", adapterPrefix + "math"}
 
+const secondName = "other"
+
 // edits are the changes of a manifest.
 var edits = map[string]func(m manifest, argument string){
 	"image": func(m manifest, tag string) {
@@ -59,6 +61,11 @@ var edits = map[string]func(m manifest, argument string){
 				return other != name && (other == earlier || slices.Contains(adapters, other))
 			}
 			setList(m.models, slices.DeleteFunc(list(m.models), isReplaced))
+			// With --enable-lora, a plugin takes each further name for an adapter, so docs/pod-plugins.md advises an alias.
+			if slices.Contains(list(m.models), secondName) {
+				setList(m.models, without(m.models, secondName))
+				setList(m.aliases, append(without(m.aliases, secondName), secondName))
+			}
 			m.addArgument("--enable-lora")
 			m.setFlag("--lora-modules", name+"=/adapters/"+name)
 		}
@@ -114,8 +121,8 @@ func steps() []step {
 	return []step{
 		{"edit", 10, []string{
 			"image=v0.36.1", "image=v0.36.0", "image-of-last-role=v0.36.2", "flag=8192", "flag=4096", "weights=Org/b", "weights=Org/a", "port=8001", "port=8000",
-			"adapter=lora-sql", "adapter=lora-math", "second-name=other", "alias=chat", "drop=chat", "drop=lora-sql", "drop=other", "drop=first",
-			"in-place,image=v0.36.3",
+			"adapter=lora-sql", "adapter=lora-math", "second-name=" + secondName, "alias=chat",
+			"drop=chat", "drop=lora-sql", "drop=" + secondName, "drop=first", "in-place,image=v0.36.3",
 		}, (*world).edit},
 		{"edit", 8, []string{
 			"rename=second", "rename=third", "rename=first", "rename-with-alias=second", "rename-with-alias=first",
