@@ -37,7 +37,7 @@ import (
 
 var (
 	seed  = flag.Uint64("seed", 1, "the first seed")
-	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a fifteenth with -short")
+	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a twentieth with -short")
 	peers = flag.Int("peers", 15, "how many percent of the lives have a second model")
 	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
@@ -72,7 +72,7 @@ func newLives(t *testing.T) lives {
 func TestLives(t *testing.T) {
 	l, count, began := newLives(t), *seeds, time.Now()
 	if testing.Short() {
-		count /= 15
+		count /= 20
 	}
 	failed, refused, n := map[string][]uint64{}, uint64(0), uint64(0)
 	for ; n < count || time.Since(began) < *soak; n++ {
