@@ -1,6 +1,7 @@
 package forecast_test
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -133,7 +134,7 @@ func TestInputIsNotChanged(t *testing.T) {
 	if _, err := forecast.Run(in); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(before, in, cmp.AllowUnexported(route.Input{})); diff != "" {
+	if diff := cmp.Diff(before, in, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
 		t.Errorf("(-before +after):\n%s", diff)
 	}
 }
