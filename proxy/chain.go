@@ -47,7 +47,7 @@ func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
 	var quarantined *quarantine.Records
-	if !twin.LacksRules(o) {
+	if !twin.Of(o).LacksRules {
 		quarantined = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))
 	}
 	return link.Chain{
@@ -81,6 +81,8 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: fallback.ToServices(p.providers), For: link.Balanced},
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
+		{Link: link.Func(fallback.SkipIfDown), For: link.Balanced},
+		{Link: fallback.Count(o.Registry), For: link.Balanced | link.Fallback},
 		{Link: usageoption.Final(), For: link.Forwarded | link.Fallback},
 		{Link: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
 		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
@@ -96,6 +98,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(rank.Link), For: link.Forwarded},
 		{Link: link.Func(prefill.Link), For: link.Forwarded},
 		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
+		{Link: link.Func(fallback.SkipAfterQueue), For: link.Balanced},
 		{Link: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
 		{Link: link.Func(retry.Link), For: link.Forwarded, Filter: filter.Retry},
 		// An AIService is last, so that no mirror gets its credential.

@@ -44,7 +44,7 @@ func newLimits(o *Options) *limits {
 	}
 	headers := fmt.Sprintf("the headers of the request have more than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
-	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, twin.LacksRules(o)
+	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, twin.Of(o).LacksRules
 	return &limits{
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,

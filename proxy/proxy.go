@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
@@ -109,6 +110,7 @@ func New(o Options) *Proxy {
 	p.statements = statement.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
+	p.upstream.Twin = *twin.Of(&o)
 	return p
 }
 
@@ -147,7 +149,8 @@ func (p *Proxy) renewServers(cluster, address string) {
 
 // use gives new requests the routes and servers of a Table. The caller holds the mutex.
 func (p *Proxy) use(table *routing.Table) {
-	c := &request.Config{Table: table, Clusters: upstream.Clusters(table, p.config.Clusters, p.upstream), Latest: p.latest.Load}
+	clusters := upstream.Clusters(table, p.config.Clusters, p.upstream)
+	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: twin.Of(&p.options).Seed}
 	// This comes before the links, because the requests that a queue then lets go need the new servers.
 	p.latest.Store(c)
 	p.catalog.Configure(c)

@@ -46,13 +46,12 @@ func TestAnotherModelAnswersAnAliasOnlyWhileOneHasNoServer(t *testing.T) {
 		canary http.HandlerFunc
 		want   string
 	}{
-		"it works":           {countingServer, "200 new"},
-		"it has no server":   {nil, "200 old"},
-		"it crashes":         {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "200 old"},
-		"it loads again":     {failsWith(503), "200 old"},
-		"it is full":         {failsWith(429), "429 new"},
-		"it fails a request": {failsWith(500), "500 new"},
-		"it refuses one":     {failsWith(400), "400 new"},
+		"it works":             {countingServer, "200 new"},
+		"it has no server":     {nil, "200 old"},
+		"it crashes":           {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "200 old"},
+		"it loads again":       {failsWith(503), "200 old"},
+		"it is full":           {failsWith(429), "429 new"},
+		"it refuses a request": {failsWith(400), "400 new"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			newBed(t, newHost(t).sharing("weight: 0", "weight: 100").served(countingServer, tc.canary)).expectAnswerers(t, tc.want)

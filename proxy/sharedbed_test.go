@@ -44,13 +44,13 @@ func forSDK(s *ir.Snapshot) *ir.Snapshot {
 	return storing(s)
 }
 
-// addProbe attaches a plugin to the routes whose names have a prefix.
-func addProbe(t *testing.T, s *ir.Snapshot, name, prefix string) {
+// addProbe attaches a plugin to the routes whose names have one of the prefixes.
+func addProbe(t *testing.T, s *ir.Snapshot, name string, prefixes ...string) {
 	f := addPlugin(t, snapshot(), wasmtest.Module(t, "probe"), probePlugin(name)).Filters[0]
 	s.Filters = append(s.Filters, f)
 	for _, h := range s.Tables[0].Hosts {
 		for _, r := range h.Routes {
-			if strings.HasPrefix(r.Name, prefix) {
+			if slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(r.Name, prefix) }) {
 				r.Filters = append(slices.Clip(r.Filters), ir.FilterRef{Name: f.Name, Policy: f.Policy})
 			}
 		}

@@ -102,6 +102,8 @@ func failure(event, details gjson.Result) *Failure {
 		f.Status = http.StatusInternalServerError
 	case fullSGLang.MatchString(f.Message):
 		f.Status = http.StatusServiceUnavailable
+	case f.Code == "server_error" && tooLongForSGLang.MatchString(f.Message):
+		f.Status = http.StatusBadRequest
 	}
 	return f
 }

@@ -37,6 +37,8 @@ type Call struct {
 	spreads bool
 	// awaitsEngine says that the request runs a model.
 	awaitsEngine bool
+	// hasStandIn says that another backend gets the request if this backend fails it.
+	hasStandIn bool
 	// beganWhileEjected is true for the probe, and for calls that had no better server.
 	beganWhileEjected, isProbe bool
 	// judged says that the call has its verdict, and doubted that this verdict is a doubt.
@@ -49,6 +51,8 @@ type Call struct {
 type Request struct {
 	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
 	HasOwnID bool
+	// Sequences is the number of the answers that the request asks for.
+	Sequences int
 	// Standing is zero unless the request is a suspect of the quarantine, or a part of a list.
 	Standing quarantine.Standing
 }
@@ -60,6 +64,7 @@ func (c *Call) Begin(to Member, r Request, now time.Time) {
 		server: s, draining: to.Draining, heard: now.Sub(s.created), beganWhileEjected: s.ejectedFor != Healthy,
 		hasOwnID: r.HasOwnID, abortCallsBefore: s.group.abortCalls.Load(), isProbe: s.AwaitsProbe(now),
 	}
+	c.waits.sequences = classOf(int64(r.Sequences / fewSequences))
 	s.port.Log.begin(c, r.Standing, now)
 	if s.owed != nil {
 		s.owed[c] = now
@@ -84,6 +89,7 @@ func (c *Call) ranks() []*Server {
 // Expect says what a request to a model asks for.
 func (c *Call) Expect(asked *engine.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
+	c.hasStandIn = asked.HasStandIn
 	c.waits.first = waitKindOf(asked, r, ofPrefill)
 }
 
@@ -146,7 +152,7 @@ func (c *Call) Succeeded() {
 		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverDoubts{}, 0, false
 	}
 	if c.awaitsEngine {
-		s.lastSuccess, s.lastClient = time.Now(), c.client
+		s.lastSuccess, s.lastClient, s.keptWith = time.Now(), c.client, Healthy
 		c.measureGaps()
 	}
 	c.judged, c.complete = true, true

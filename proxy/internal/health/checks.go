@@ -2,8 +2,8 @@ package health
 
 import (
 	"context"
+	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"time"
 
@@ -76,9 +76,11 @@ func (g *Group) StartChecks(checks Checks) {
 }
 
 // awaitCheck waits until the next check is due. It reports false if the checks have been stopped.
-func awaitCheck(ctx context.Context, interval time.Duration, first bool) bool {
+func (s *Server) awaitCheck(ctx context.Context, interval time.Duration, first bool) bool {
 	if first {
-		interval = rand.N(interval) // Data planes do not all check at the same moment.
+		// Data planes do not all check at the same moment.
+		random := s.port.Seed.For(fmt.Sprint("checks of ", s.port.Address, " rank ", s.rank))
+		interval = time.Duration(random.Int64N(int64(interval)))
 	}
 	select {
 	case <-ctx.Done():
@@ -92,7 +94,7 @@ func awaitCheck(ctx context.Context, interval time.Duration, first bool) bool {
 func (s *Server) checkPath(ctx context.Context, settings balancing.HealthCheck) {
 	// contrary is the number of results in a row that contradict the state.
 	contrary := 0
-	for first := true; awaitCheck(ctx, settings.Interval, first); first = false {
+	for first := true; s.awaitCheck(ctx, settings.Interval, first); first = false {
 		passed, threshold := s.port.passes(ctx, settings), settings.UnhealthyThreshold
 		if passed {
 			threshold = settings.HealthyThreshold
@@ -132,12 +134,12 @@ func (p *port) passes(ctx context.Context, settings balancing.HealthCheck) bool 
 // checkToken runs the check for one token, which a policy calls healthCheck.generate.
 func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck) {
 	g, p, check := s.group, s.port, s.newTokenCheck(settings)
-	for first := true; awaitCheck(ctx, settings.Interval, first); first = false {
+	for first := true; s.awaitCheck(ctx, settings.Interval, first); first = false {
 		verdict := check.Next(ctx)
 		g.mu.Lock()
 		if ctx.Err() == nil {
 			if s.tokenCheck.Result.IsFailure() && !verdict.Result.IsFailure() {
-				s.readySince = time.Now()
+				s.readySince, s.keptWith = time.Now(), Healthy
 			}
 			s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), verdict.Result.IsFailure())
 			s.tokenCheck = verdict

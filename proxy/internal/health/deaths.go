@@ -56,6 +56,9 @@ func (log *CallLog) begin(c *Call, standing quarantine.Standing, now time.Time) 
 // noteWork says that the engine was alive for the call with a number.
 func (log *CallLog) noteWork(call uint64) { log.calls.LastWorked = max(log.calls.LastWorked, call) }
 
+// owesOutput reports whether a call is open, or the latest call has ended without output.
+func (log *CallLog) owesOutput() bool { return log.open > 0 || log.calls.Last > log.calls.LastWorked }
+
 func (log *CallLog) noteFirstOutput(c *Call) {
 	log.noteWork(c.number)
 	if m := log.marked[c]; m != nil {

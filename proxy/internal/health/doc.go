@@ -21,7 +21,8 @@
 // of the servers. An ejection for the other two faults covers a whole Pod. Since a request can be to blame, a model's failure
 // before any output is at first only a doubt, which counts as a failure when another server has answered the same request.
 //
-// An avoided server still gets requests if no better server is left. Package picking decides that.
+// An avoided server still gets requests if no better server is left. Package picking decides that. But if all servers of a
+// model have faults, the model is down for each request that another model can take (outage.go).
 //
 // # Why have the keep-alives of this request stopped?
 //
@@ -33,7 +34,7 @@
 //	does not pass            move                   nothing happens: the engine is full, or reads a long prompt
 //	does not pass            are missing            the server is ejected as Silent, and the keep-alives stop
 //	is refused               stand still            the same
-//	fails                    stand still            the same, and each call without output moves if a healthy server is left;
+//	fails                    stand still            the same, and each call without output moves if a server or model is left;
 //	                                                after three examinations, the other streams end, except background jobs
 //
 // Any output brings the keep-alives back. Only the servers of models are examined, so a provider gets no request that costs money.

@@ -47,7 +47,7 @@ func (g *Group) Configure(config Config) {
 	g.config = config
 	for _, m := range config.Members {
 		if m.ejectedFor.mayBeDueToRequests() && !g.canSpare(m) {
-			m.endEjection(cannotBeSpared)
+			g.keep(m.Server, m.ejectedFor, time.Now())
 		}
 	}
 }
@@ -90,7 +90,7 @@ func (c *Call) countFailure(f Fault) {
 	case f == Failing && s.streak < g.config.Outliers.Failures:
 		s.endEjection("its probe has reached it, and too few requests have failed")
 	case f.mayBeDueToRequests() && !g.canSpare(Member{s, c.draining}):
-		s.endEjection(cannotBeSpared)
+		g.keep(s, f, now)
 	default:
 		g.eject(s, f, now)
 	}
@@ -110,10 +110,10 @@ func (g *Group) eject(s *Server, f Fault, now time.Time) {
 	until, ejections := now.Add(length), s.ejections+1
 	for _, each := range g.sharing(f, s) {
 		each.ejectedFor, each.nextProbe, each.ejections, each.inEngine = f, until, ejections, s.inEngine
+		each.keptWith = Healthy
 	}
+	g.nextProbe = until
 }
-
-const cannotBeSpared = "too few other servers are left"
 
 // endEjection readmits the server, if it is ejected. The caller holds the mutex.
 func (s *Server) endEjection(because string) {

@@ -15,6 +15,8 @@ import (
 const (
 	// smallBody is the size of the smallest class of requests. A slow engine reads such a prompt in a second.
 	smallBody = 4 << 10
+	// fewSequences is the number of answers from which a request is in another class than a single answer.
+	fewSequences = 4
 	// assumedMean and assumedLongest stand in for the times of an answer without a stream, until such an answer has been measured.
 	assumedMean    = 5 * time.Second
 	assumedLongest = 30 * time.Second
@@ -36,6 +38,8 @@ type waitKind struct {
 	awaits output
 	// size is the class of the body's size. length is the class of the limit on the tokens of a whole answer.
 	size, length uint8
+	// sequences is the class of the number of answers. A list with more prompts than its engine has slots takes several rounds.
+	sequences uint8
 }
 
 // classOf returns 0 for 0 or less, and one more for each factor of four.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
 	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
@@ -31,6 +32,10 @@ type Group struct {
 	config Config
 	// latencies tell an impatient client from a frozen server.
 	latencies latencies
+	// nextProbe is when a model that is down gets one request again. probeBegan is zero unless that request is open.
+	nextProbe, probeBegan time.Time
+	// unanswered counts the Visits that have ended in silence since the last output.
+	unanswered int
 }
 
 // NewGroup returns a Group without servers.
@@ -83,6 +88,7 @@ type Port struct {
 	Log *CallLog
 	// ReadySince is zero for servers without a slow start.
 	ReadySince time.Time
+	Seed       chance.Seed
 }
 
 // port is a Port with its servers. It does not change.
@@ -133,6 +139,9 @@ type Server struct {
 	// ejectedFor is Healthy unless the server is ejected. An ejected server gets one request at nextProbe.
 	ejectedFor Fault
 	nextProbe  time.Time
+	// keptWith is Healthy, or the fault for which the server would have been ejected at keptSince if it could be spared.
+	keptWith  Fault
+	keptSince time.Time
 	// inEngine says that requests which run the model have failed. Only such a request can show the recovery.
 	inEngine bool
 	// ejections counts the ejections since the last complete response.
@@ -195,7 +204,7 @@ func (s *Server) ReadySince() time.Time { return s.readySince }
 
 // Rejoin is for a server that Kubernetes calls Ready again, and that is therefore no longer dead. The caller holds the mutex.
 func (s *Server) Rejoin(since time.Time) {
-	s.readySince = since
+	s.readySince, s.keptWith = since, Healthy
 	s.port.Log.noteWork(s.port.Log.calls.Last + 1)
 }
 

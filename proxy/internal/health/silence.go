@@ -24,6 +24,8 @@ const (
 type waits struct {
 	// first is the kind of its wait for the first output.
 	first waitKind
+	// sequences is waitKind.sequences.
+	sequences uint8
 	// outputs counts the times that output has come, and between is the time from the first to the last.
 	outputs int32
 	between time.Duration
@@ -40,7 +42,9 @@ func (c *Call) waitKind() waitKind {
 	case c.answer.IsStream(): // The data plane need not have read the body that asked for a stream.
 		return waitKind{awaits: firstToken, size: c.waits.first.size}
 	}
-	return c.waits.first
+	kind := c.waits.first
+	kind.sequences = c.waits.sequences
+	return kind
 }
 
 // RestartWait is for a call to decode, whose server is not to blame for the time of prefill.
@@ -103,11 +107,11 @@ func (s *Server) endSilence() {
 
 // noteSignOfWork is endSilence for a caller that holds the mutex.
 func (s *Server) noteSignOfWork() {
-	s.unanswered = 0
+	s.unanswered, s.group.unanswered = 0, 0
 	s.watch.resume()
-	if s.ejectedFor == Silent {
+	if s.ejectedFor == Silent || s.keptWith == Silent {
 		s.endEjection("its engine works")
-		s.streak = 0
+		s.streak, s.keptWith = 0, Healthy
 	}
 }
 

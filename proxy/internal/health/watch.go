@@ -170,8 +170,9 @@ func (w *watch) stall(isFrozen bool) {
 	if !isFrozen {
 		return
 	}
-	canMove := s.hasSubstitute()
-	for _, call := range w.calls {
+	hasSubstitute := s.hasSubstitute()
+	for c, call := range w.calls {
+		canMove := hasSubstitute || c.hasStandIn
 		if call.end != nil && (canMove && !call.hasOutput || w.stalls >= lastExamination) {
 			call.end(engine.ErrFrozen)
 		}

@@ -29,7 +29,7 @@ func (p *Picker) newBalancer() Balancer {
 	case balancing.RoundRobin:
 		return roundRobin{}
 	case balancing.Random:
-		return random{}
+		return random{p.random}
 	case balancing.ConsistentHash:
 		return consistentHash{}
 	default:
@@ -63,11 +63,11 @@ func (roundRobin) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Ca
 	return best
 }
 
-type random struct{}
+type random struct{ *rand.Rand }
 
-func (random) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+func (b random) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
 	for {
-		if c := &candidates[rand.N(len(candidates))]; rand.Float64() < c.weight {
+		if c := &candidates[b.IntN(len(candidates))]; b.Float64() < c.weight {
 			return c
 		}
 	}

@@ -63,7 +63,7 @@ func (m *Memory) askForCache(at *port) {
 		w.reported = reading.Size
 	}
 	for _, rank := range at.records {
-		rank.slots = slotsOf(rank, m.settings)
+		m.resize(rank)
 		if hasRestarted {
 			rank.history.Clear()
 		}

@@ -9,7 +9,7 @@
 //  2. It keeps the healthiest of the rest, by the faults of package health. Among these, a draining server comes last. So a
 //     request goes to an ejected server rather than to none.
 //  3. If a server has failed the request for an unknown reason, it leaves out the servers that have just failed any request.
-//  4. It takes the server on which the queue has given the request a slot.
+//  4. It takes the server on which the queue has given the request a slot, unless other data planes have filled it (slots.go).
 //  5. It takes the server of the request's stored response or session, or else the first healthy server that an endpoint picker
 //     has named. If all named servers have faults, it takes the first that is neither Lost nor Silent. If the address has several
 //     ranks, only these ranks go on.

@@ -55,6 +55,8 @@ func (p *Picker) PickPair(r *Request, needsPair bool, now time.Time) (prefillInd
 	partner := withID(decode, r.SlotsAt)
 	if partner == nil {
 		partner = p.choose(leastRequest{}, r.Affinity, inOtherReplicas(decode, r.Tried))
+	} else {
+		partner = p.besidePeers(leastRequest{}, r, partner, decode, now)
 	}
 	return int(chosen.index), int(partner.index)
 }

@@ -3,7 +3,6 @@ package picking
 import (
 	"cmp"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -26,6 +25,8 @@ type Candidate struct {
 	index int32
 	// slotWait is how long the request would wait in the queue for a slot of this server.
 	slotWait time.Duration
+	// own counts the sequences of the request itself that have their slots on this server.
+	own int
 }
 
 // Pick returns the index of the best server that the request has not tried, or None. The caller holds the mutex.
@@ -38,8 +39,9 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 		// Servers that have just failed look idle, because they fail at once.
 		candidates = without(candidates, func(s Candidate) bool { return s.failing })
 	}
+	discountOwnWork(r, candidates)
 	if first := withID(candidates, r.First); first != nil {
-		return int(first.index)
+		return int(p.besidePeers(p.balancer, r, first, candidates, now).index)
 	}
 	own := ownOf(r.Affinity, candidates)
 	if own == nil {
@@ -58,7 +60,6 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	default:
 		candidates = inOtherReplicas(candidates, r.Tried)
 	}
-	discountOwnWork(r, candidates)
 	return int(p.choose(p.balancer, r.Affinity, candidates).index)
 }
 
@@ -177,7 +178,8 @@ func inOtherReplicas(candidates []Candidate, tried []*Record) []Candidate {
 func discountOwnWork(r *Request, candidates []Candidate) {
 	for i := range candidates {
 		if s := &candidates[i]; s.ID == r.SlotsAt {
-			s.Busy -= float64(r.Work.SequencesAt(s.Load))
+			s.own = r.Work.SequencesAt(s.Load)
+			s.Busy -= float64(s.own)
 		}
 	}
 }
@@ -232,7 +234,7 @@ func (p *Picker) PickAny() int {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
 	fallback := None
-	for _, i := range rand.Perm(len(p.config.Servers)) {
+	for _, i := range p.random.Perm(len(p.config.Servers)) {
 		s := &p.config.Servers[i]
 		if s.Draining {
 			continue

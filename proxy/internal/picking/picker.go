@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
@@ -34,6 +35,7 @@ type Config struct {
 	Prefill *Picker
 	// Peers can be nil.
 	Peers *peers.Exchange
+	Seed  chance.Seed
 }
 
 // Server is one server in a Config.
@@ -84,14 +86,16 @@ type Port struct {
 	// Loads and Health have an element for each server behind the address.
 	Loads  []*load.Server
 	Health []*health.Server
+	Seed   chance.Seed
 }
 
 // NewRecords returns the records of the servers behind a port, in the order of their ranks.
 func NewRecords(described Port) []*Record {
 	p := &port{id: affinity.Hash(described.Address), address: described.Address, stated: described.Stated, engine: described.Engine}
+	turns := described.Seed.For("turns at " + described.Address)
 	for rank, work := range described.Loads {
 		// The turn is random, so that data planes do not all begin with the same server.
-		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, turn: -rand.Int64()})
+		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, turn: -turns.Int64()})
 	}
 	return p.records
 }
@@ -113,7 +117,8 @@ type Memory struct {
 	// latest are the servers of the latest version.
 	latest []Server
 	// settings are those of the latest version.
-	settings *balancing.Settings
+	settings  *balancing.Settings
+	isPrefill bool
 	// balancer is of the type balancerType. A version with the same type takes it over.
 	balancer     Balancer
 	balancerType string
@@ -131,13 +136,14 @@ type Picker struct {
 	config   Config
 	memory   *Memory
 	balancer Balancer
+	random   *rand.Rand
 	// recordsByID is for the notices of peers.
 	recordsByID func() map[uint64]*Record
 }
 
 // NewPicker returns the Picker of the latest version. Requests can go on to use earlier Pickers.
 func (m *Memory) NewPicker(config Config) *Picker {
-	p := &Picker{config: config, memory: m}
+	p := &Picker{config: config, memory: m, random: config.Seed.For(config.Name)}
 	p.recordsByID = sync.OnceValue(p.findRecords)
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -145,9 +151,9 @@ func (m *Memory) NewPicker(config Config) *Picker {
 		m.balancer, m.balancerType = p.newBalancer(), config.Settings.Type
 	}
 	p.balancer, m.latest, m.caches.Servers = m.balancer, config.Servers, len(config.Servers)
-	m.settings = config.Settings
+	m.settings, m.isPrefill = config.Settings, config.Settings.PrefillDecode != nil && config.Prefill == nil
 	for _, s := range config.Servers {
-		s.slots = slotsOf(s.Record, m.settings)
+		m.resize(s.Record)
 	}
 	return p
 }

@@ -16,9 +16,16 @@ const (
 	assumedAnswer = 1 << 20
 )
 
+// resize sets the slots of a server. A prefill server has none, since its sequences end with their prompts. The caller holds the mutex.
+func (m *Memory) resize(s *Record) {
+	if !m.isPrefill {
+		s.slots = slotsOf(s, m.settings)
+	}
+}
+
 // slotsOf returns how many sequences the engine of a server runs at once, or 0 if the pick need not or cannot know that.
 func slotsOf(s *Record, settings *balancing.Settings) int {
-	if settings.Queue.FollowsEngines || settings.PrefillDecode != nil {
+	if settings.Queue.FollowsEngines {
 		return 0
 	}
 	slots := demand.BetterSize(settings.Flag(s.port.address), s.port.watch.reported).Slots
@@ -39,12 +46,55 @@ func (r *Record) sequencesOfPeers(peers int, now time.Time) int {
 	return r.history.OfPeers() + max(0, peers*own-heard)
 }
 
-// engineWait returns prefix.Server.SlotWait. The sequences that the request itself has at the server are not among Candidate.Busy.
+// overflowOfSiblings estimates how many sequences a rank has got from the other ranks of its port. A list of prompts counts for
+// one rank, but the engine spreads it over all of them.
+func (r *Record) overflowOfSiblings(now time.Time) (sequences int) {
+	if !r.port.hasRanks() || r.slots == 0 || !r.CanSpread(now) {
+		return 0
+	}
+	for _, other := range r.port.records {
+		if other != r {
+			sequences += max(0, other.Load.Sequences()+other.history.OfPeers()-other.slots)
+		}
+	}
+	return sequences / (len(r.port.records) - 1)
+}
+
+// inEngine estimates the sequences that are ahead of a request at a server.
+func (c *Candidate) inEngine(peers int, now time.Time) int {
+	return c.Load.Sequences() - c.own + c.sequencesOfPeers(peers, now) + c.overflowOfSiblings(now)
+}
+
+// besidePeers returns the server on which the queue has given a request its slots, unless other data planes have filled that
+// engine and another has room. The queue knows only its share: shares overlap while slots are free, and they assume that each
+// data plane spreads its requests evenly. The slots move with the request.
+func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
+	peers := p.config.Peers.Peers()
+	isTied := r.Pinned != 0 || r.Session != 0 || r.Preferred != nil
+	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
+		return given
+	}
+	needed := given.own
+	lacksRoom := func(c Candidate) bool { return c.inEngine(peers, now)+needed > p.queueSlots(&c) }
+	if withRoom := without(candidates, lacksRoom); len(withRoom) < len(candidates) {
+		return p.choose(b, r.Affinity, withRoom)
+	}
+	return given
+}
+
+func (p *Picker) queueSlots(c *Candidate) int {
+	if q := p.config.Settings.Queue; !q.FollowsEngines {
+		return c.Load.PartOf(q.RequestsPerServer)
+	}
+	return p.memory.load.SlotsOf(c.Load)
+}
+
+// engineWait returns prefix.Server.SlotWait.
 func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
 	if c.slots == 0 {
 		return 0
 	}
-	mustEnd := min(int(c.Busy), c.Load.Sequences()) + c.sequencesOfPeers(b.peers.Peers(), now) + 1 - c.slots
+	mustEnd := c.inEngine(b.peers.Peers(), now) + 1 - c.slots
 	if mustEnd <= 0 {
 		return 0
 	}

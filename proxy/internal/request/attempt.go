@@ -98,7 +98,7 @@ func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destinat
 	if c := earlier.Call; c != nil {
 		a.Call = &engine.Call{
 			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens,
-			HoldsUntilOutput: c.HoldsUntilOutput, Client: c.Client, Quarantine: c.Quarantine,
+			HoldsUntilOutput: c.HoldsUntilOutput, HasStandIn: c.HasStandIn, Client: c.Client, Quarantine: c.Quarantine,
 		}
 	}
 }

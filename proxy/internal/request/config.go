@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
@@ -21,6 +22,7 @@ type Config struct {
 	Clusters map[string]*upstream.Cluster
 	// Latest returns the version that is in force now.
 	Latest func() *Config
+	Seed   chance.Seed
 }
 
 // Filters returns what the policies of a route configure in the filter with a name, those of the Gateway first.
@@ -79,7 +81,7 @@ func (c *Config) Readiness(name string) bymodel.Readiness {
 	}
 	sleep := latest.Table.Clusters[cluster.Name()].ScaleToZero
 	switch isReady := latest.HasReadyServer(cluster.Name()) && !sleep.HoldsRequests; {
-	case isReady && cluster.Picker().HasHealthyServer():
+	case isReady && cluster.Picker().HasHealthyServer() && !cluster.IsDown():
 		return bymodel.Serving
 	case !isReady && sleep.Model != "":
 		return bymodel.Asleep

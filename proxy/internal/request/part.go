@@ -15,7 +15,8 @@ type partsSent struct {
 func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,
-		Route: req.Route, Model: req.Model, Span: req.Span, HasFallback: req.HasFallback, EarlyHeader: req.EarlyHeader,
+		Route: req.Route, Model: req.Model, Span: req.Span, EarlyHeader: req.EarlyHeader,
+		HasFallback: req.HasFallback, HasStandIn: req.HasStandIn, IsProbe: req.IsProbe,
 		Body:  Body{Budget: req.Body.Budget},
 		Usage: &Usage{Series: req.Usage.Series},
 		Log:   accesslog.Record{Time: req.Log.Time, RequestID: req.Log.RequestID, Host: req.Log.Host},

@@ -56,6 +56,11 @@ type Request struct {
 	Replied bool
 	// HasFallback says that an AIService or another model gets the request if its backend refuses it.
 	HasFallback bool
+	// HasStandIn says that another backend can take the request if its own is down: a fallback, another model of its alias, or
+	// the model from which it has come.
+	HasStandIn bool
+	// IsProbe says that the request goes to a backend that is down, to see whether the backend works again.
+	IsProbe bool
 	// Err says why the response is incomplete, or not that of a server.
 	Err error
 
@@ -143,8 +148,10 @@ type Model struct {
 	SelectsRoute bool
 	// AsksForUsage says that the client wants its own usage. Then Offered also has the models without a name, on any host.
 	AsksForUsage bool
-	// IsFallback says that the request has taken the one step to a gatewayRef.fallback.
+	// IsFallback says that the request has gone to a gatewayRef.fallback, and has got that name.
 	IsFallback bool
+	// HasPeer says that the request's route was chosen among several that can lead to an answer.
+	HasPeer bool
 	// Name is the model that the client has asked for, and Offered are those of the host.
 	Name    string
 	Offered []*routing.Model

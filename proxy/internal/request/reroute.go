@@ -17,24 +17,23 @@ type earlierRoute struct {
 	*routing.Route
 	// counted are the accounts whose limits and budgets have seen the request there.
 	counted account.Accounts
+	// wasTakenBack says that the request has returned from the route, and has lost what its plugins have done.
+	wasTakenBack bool
 }
 
 // Reroute gives the request the route of another model, whose links it is to pass from the first. The caller has closed its
-// Usage. takeBack is for a client that gets the result of the earlier route after all.
+// Usage. takeBack returns the request to the earlier route, if the other model has not answered either.
 func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()) {
 	route, attempt, usage, accounts := req.Route, req.Attempt, req.Usage, req.Client.Accounts
 	log, headers := req.Log, maps.Clone(req.responseHeaders)
-	earlier := earlierRoute{Route: route}
-	if usage != nil {
-		earlier.counted = accounts
-	}
-	req.earlier = append(req.earlier, earlier)
+	model, depth := req.Model, len(req.earlier)
+	req.leaveRoute()
 	for _, f := range req.atReroute {
 		f()
 	}
 	req.atReroute = nil
 
-	req.Route, req.Usage, req.HasFallback = to, nil, false
+	req.Route, req.Usage, req.HasFallback, req.HasStandIn = to, nil, false, false
 	req.Log.Route, req.Log.Record = to.Name, pair.Record{}
 	req.operation.isCurrent = false
 	req.Attempt = &Attempt{Decompress: attempt.Decompress}
@@ -43,12 +42,31 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 	req.later = append(req.later, req.Attempt)
 
 	return func() {
+		req.leaveRoute()
+		for i := depth; i < len(req.earlier); i++ {
+			req.earlier[i].wasTakenBack = true
+		}
+		req.Model = model
 		req.Route, req.Attempt, req.Usage, req.Client.Accounts = route, attempt, usage, accounts
 		log.QueueDuration, log.Fallback, log.Estimated = req.Log.QueueDuration, req.Log.Fallback, req.Log.Estimated
 		req.Log, req.responseHeaders, req.Replied, req.Err = log, headers, false, nil
 		req.operation.isCurrent = false
 	}
 }
+
+func (req *Request) leaveRoute() {
+	earlier := earlierRoute{Route: req.Route}
+	if req.Usage != nil {
+		earlier.counted = req.Client.Accounts
+	}
+	req.earlier = append(req.earlier, earlier)
+}
+
+// WasRerouted reports whether the request has had another route.
+func (req *Request) WasRerouted() bool { return len(req.earlier) > 0 }
+
+// IsBack reports whether the request has been rerouted to the route on which it began.
+func (req *Request) IsBack() bool { return req.WasRerouted() && req.earlier[0].Route == req.Route }
 
 // AtReroute calls f if the request leaves its model for another.
 func (req *Request) AtReroute(f func()) { req.atReroute = append(req.atReroute, f) }
@@ -60,9 +78,11 @@ func (req *Request) HasTried(route *routing.Route) bool {
 		slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return xdsname.Route(e.Name) == object })
 }
 
-// HasPassed reports whether a route that the request has left has a filter too, as all routes have those of their Gateway.
+// HasPassed reports whether a route that has led the request here has a filter too, as all routes have those of their Gateway.
 func (req *Request) HasPassed(f *routing.Filter) bool {
-	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return slices.Contains(req.Config.Filters(e.Route, f.Name), f) })
+	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool {
+		return !e.wasTakenBack && slices.Contains(req.Config.Filters(e.Route, f.Name), f)
+	})
 }
 
 // WasCheckedBy reports whether the limits and the budget of an account have admitted the request before it was rerouted.

@@ -122,7 +122,7 @@ func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir
 		t.Cleanup(options.AccessLog.Close)
 	}
 	if s.WithoutRules {
-		twin.RemoveRules(&options)
+		twin.Of(&options).LacksRules = true
 	}
 	p := proxy.New(options)
 	t.Cleanup(p.Close)

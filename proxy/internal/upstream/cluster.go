@@ -314,7 +314,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 func (c *Cluster) newPicker() *picking.Picker {
 	config := picking.Config{
 		Name: c.Name(), IsModel: c.Model(), Settings: &c.settings.Balancing, Names: c.names, Peers: c.metrics.Peers(),
-		Servers: make([]picking.Server, len(c.servers)),
+		Servers: make([]picking.Server, len(c.servers)), Seed: c.metrics.twin().Seed,
 	}
 	for i, s := range c.servers {
 		config.Servers[i] = s.Server

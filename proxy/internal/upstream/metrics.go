@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -23,6 +24,8 @@ type Metrics struct {
 	Journal *health.Journal
 	// MinWatchPeriod replaces health.MinWatchPeriod in tests with a real clock.
 	MinWatchPeriod time.Duration
+	// Twin is zero outside of the simulation.
+	Twin twin.Settings
 
 	connectionFailures, resends prometheus.Counter
 	// clusters are the Clusters in force, including the Clusters of prefill.
@@ -74,6 +77,14 @@ func (m *Metrics) minWatchPeriod() time.Duration {
 		return health.MinWatchPeriod
 	}
 	return m.MinWatchPeriod
+}
+
+// twin is also for nil Metrics.
+func (m *Metrics) twin() twin.Settings {
+	if m == nil {
+		return twin.Settings{}
+	}
+	return m.Twin
 }
 
 // Load returns the count of the work of all Clusters. The Metrics can be nil.

@@ -99,7 +99,7 @@ func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
 		l.work = &l.ownWork
 	}
 	l.work.BeginCall(l.Load)
-	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Standing: d.standing()}, now)
+	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Sequences: d.request.Weight.Sequences, Standing: d.standing()}, now)
 	return l
 }
 

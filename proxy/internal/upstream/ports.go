@@ -141,8 +141,9 @@ func (all *ports) at(address string) *port {
 	for rank := range count {
 		p.loads = append(p.loads, c.load.Rank(c.countedAs(), address, rank, count))
 	}
-	healths := c.health.NewServers(health.Port{Address: address, Line: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince})
-	p.records = picking.NewRecords(picking.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths})
+	seed := c.metrics.twin().Seed
+	healths := c.health.NewServers(health.Port{Address: address, Line: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince, Seed: seed})
+	p.records = picking.NewRecords(picking.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths, Seed: seed})
 	all.byAddress[address] = p
 	return p
 }

@@ -17,6 +17,7 @@ import (
 // before its equals, or 0.
 func (d *round) admit(first uint64) (*lease, error) {
 	if !d.runsEngine() {
+		d.beforePick()
 		return d.leaseNext(d.sender, first)
 	}
 	ctx, tracked := d.message.Context(), &d.request.Call.Quarantine
@@ -24,6 +25,7 @@ func (d *round) admit(first uint64) (*lease, error) {
 		return nil, err
 	}
 	if tracked.Standing() == (quarantine.Standing{}) {
+		d.beforePick()
 		return d.leaseNext(d.sender, first)
 	}
 	return d.admitForTrial(first)
@@ -32,6 +34,7 @@ func (d *round) admit(first uint64) (*lease, error) {
 // admitForTrial is for a suspect, and for a part of a list.
 func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
 	isPlaced, err := health.AwaitTrial(d.message.Context(), &d.request.Call.Quarantine, func() bool {
+		d.beforePick()
 		l, leaseErr = d.leaseApart(first)
 		return !errors.Is(leaseErr, errBarred)
 	})

@@ -54,6 +54,12 @@ func (d *round) run(first uint64) (*http.Response, error) {
 	}
 }
 
+func (d *round) beforePick() {
+	if await := d.cluster.metrics.twin().BeforePick; await != nil {
+		await(d.message, d.request.Ticket.Server())
+	}
+}
+
 func (d *round) sendUnderUniqueID(l *lease) result {
 	sent := d.withUniqueID(d.message)
 	r := d.sender.send(sent, d.content, l, d.rules.Harmless)

@@ -25,6 +25,8 @@ type Call struct {
 	MaxTokens int64
 	// HoldsUntilOutput says that the client gets keep-alives, so the headers of a stream can be held for as long as it takes.
 	HoldsUntilOutput bool
+	// HasStandIn says that another backend gets the request if this backend fails it before any output.
+	HasStandIn bool
 	// Client tells its sender from others.
 	Client string
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.

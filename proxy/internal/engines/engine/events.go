@@ -90,9 +90,10 @@ func (a *Answer) event(e sse.Event) inference.EventKind {
 }
 
 // mayBeRefusal reports whether a failure can be that of a bad request, although it is called one of the server. SGLang ends a
-// stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it.
+// stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it. That
+// doubt must not keep the request from another backend that can answer it.
 func (a *Answer) mayBeRefusal(f *inference.Failure) bool {
-	return a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
+	return !a.call.HasStandIn && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }
 
 // note records what an event shows of the engine.

@@ -3,7 +3,6 @@ package quarantine
 import (
 	"context"
 	"errors"
-	"hash/maphash"
 	"slices"
 	"sync"
 	"time"
@@ -57,7 +56,7 @@ func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, err
 	}
 	r.Identify() // This takes the body of the client, which the parts do not have.
 	strikes, err := r.check(ctx)
-	l := &list{parameters: r.hash(parameters...), strikesBefore: strikes, answered: make(chan struct{})}
+	l := &list{parameters: r.atModel(r.hash(parameters...)), strikesBefore: strikes, answered: make(chan struct{})}
 	if r.isRepeat {
 		l.failures = 1
 	} else {
@@ -66,16 +65,6 @@ func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, err
 	part := *r
 	part.list = l
 	return part, err
-}
-
-func (r *Request) hash(texts ...[]byte) uint64 {
-	var h maphash.Hash
-	h.SetSeed(r.records.seed)
-	maphash.WriteComparable(&h, r.identity)
-	for _, text := range texts {
-		_, _ = h.Write(text) // It never fails.
-	}
-	return h.Sum64() | 1
 }
 
 // isOnTrial reports whether the servers of the list are limited. The caller holds the mutex.

@@ -8,6 +8,7 @@
 //     server. After a wait of 30 seconds, a suspect takes any server.
 //  3. With three strikes, a request is refused for five minutes. Two strikes are enough if it was alone on both servers. Copies
 //     that were open at the same time prove nothing, so one of the strikes must come from a repetition.
+//     The other models behind its name refuse it too.
 //  4. A request that succeeds loses its strikes.
 //
 // A trial is the short time in which a request is kept apart, because an engine that a request crashes mostly dies at once. The
@@ -39,7 +40,7 @@ var ErrRefused = errors.New("several servers have died with this request open")
 
 // record is what is held against one request.
 type record struct {
-	key uint64
+	key, commonKey uint64
 	// strikes has one failure for each death. unconfirmed has the failures whose servers have not been found dead.
 	strikes, unconfirmed []*failure
 	expires              time.Time

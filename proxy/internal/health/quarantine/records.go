@@ -26,6 +26,8 @@ type Records struct {
 	mu       sync.Mutex
 	records  map[uint64]*record
 	sendings uint64
+	// refusers has, by its common key, the key of the record with which a request has gone into quarantine.
+	refusers map[uint64]uint64
 	// harmless says when a part of a list was last answered, by the hash of the list's parameters.
 	harmless map[uint64]time.Time
 }
@@ -34,6 +36,7 @@ type Records struct {
 func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Records {
 	return &Records{
 		seed: maphash.MakeSeed(), listTrialTime: listTrialTime, records: map[uint64]*record{}, harmless: map[uint64]time.Time{},
+		refusers: map[uint64]uint64{},
 		quarantined: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_quarantined_requests_total",
 			Help: "Number of different requests that are refused for 5 minutes, because two or three servers have died with them open.",
@@ -58,7 +61,7 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	now, r := time.Now(), all.find(request.key)
 	if r == nil {
 		all.makeRoom(now)
-		r = &record{key: request.key}
+		r = &record{key: request.key, commonKey: request.commonKey}
 		all.records[r.key] = r
 	}
 	r.expires = now.Add(Duration)
@@ -95,6 +98,9 @@ func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool
 	}
 	all.mu.Lock()
 	defer all.mu.Unlock()
+	if r := all.find(all.refusers[request.commonKey]); r != nil && r.isQuarantined() {
+		return true, len(r.strikes), ErrRefused
+	}
 	switch r := all.find(request.key); {
 	case r == nil:
 		return false, 0, nil
@@ -174,7 +180,11 @@ func (all *Records) decide(f *failure, health Health) {
 		return
 	}
 	r.addStrike(f)
-	if r.isQuarantined() && !r.counted {
+	if !r.isQuarantined() {
+		return
+	}
+	all.refusers[r.commonKey] = r.key
+	if !r.counted {
 		r.counted = true
 		all.quarantined.Inc()
 	}
@@ -191,6 +201,7 @@ func (all *Records) find(key uint64) *record {
 // makeRoom drops the records that have expired, and then the least important one if that is not enough. The caller holds the mutex.
 func (all *Records) makeRoom(now time.Time) {
 	maps.DeleteFunc(all.records, func(_ uint64, r *record) bool { return !now.Before(r.expires) })
+	maps.DeleteFunc(all.refusers, func(_, key uint64) bool { return all.records[key] == nil })
 	if len(all.records) < maxRecords {
 		return
 	}

@@ -3,6 +3,7 @@ package quarantine
 import (
 	"context"
 	"errors"
+	"hash/maphash"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
@@ -10,7 +11,8 @@ import (
 // Identity is what a retry has in common with its request, besides the body.
 type Identity struct {
 	Client, Host, Path string
-	// Model is set if several models can get the request. That one of them survives it says nothing of the others.
+	// Model is set if several models can get the request. That one of them survives it says nothing of the others, so
+	// each counts its own strikes. But what one model refuses, all refuse.
 	Model string
 }
 
@@ -21,7 +23,8 @@ type Request struct {
 	identity Identity
 	// content is nil once key is known.
 	content *body.Body
-	key     uint64
+	// key is the hash of the request at its model, and commonKey is the same at all models.
+	key, commonKey uint64
 	// list is nil unless the request is a part. checkedFailures is the number of the list's failures that the last Check knew.
 	list            *list
 	checkedFailures uint32
@@ -54,8 +57,25 @@ func (r *Request) Identify() bool {
 	if !inMemory {
 		return false
 	}
-	r.key, r.content = r.hash(data), nil
+	r.commonKey, r.content = r.hash(data), nil
+	r.key = r.atModel(r.commonKey)
 	return true
+}
+
+// hash leaves out the model.
+func (r *Request) hash(texts ...[]byte) uint64 {
+	var h maphash.Hash
+	h.SetSeed(r.records.seed)
+	maphash.WriteComparable(&h, [...]string{r.identity.Client, r.identity.Host, r.identity.Path})
+	for _, text := range texts {
+		_, _ = h.Write(text) // It never fails.
+	}
+	return h.Sum64()
+}
+
+// atModel adds the model to a hash. The result is never 0.
+func (r *Request) atModel(hash uint64) uint64 {
+	return (hash ^ maphash.String(r.records.seed, r.identity.Model)) | 1
 }
 
 // Check is called before each server gets the request. It returns an error if no server may.

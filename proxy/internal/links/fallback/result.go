@@ -47,11 +47,38 @@ func (r result) mayGoElsewhere(sent *http.Request) bool {
 	return canRepeat(sent) && !errors.Is(r.err, request.ErrStopping)
 }
 
-// foundNoServer reports whether a failure shows that the servers of a model are gone, dying or not yet ready. The endpoints of
-// the model show that only seconds later.
-func (r result) foundNoServer(c *request.Config) bool {
+// showsOutage reports whether a failure shows that the servers of a model are gone, dying, failing or not yet ready. The
+// endpoints of the model show that only seconds later, if at all.
+func (r result) showsOutage(c *request.Config) bool {
 	isUnavailable := r.status() == http.StatusBadGateway || r.status() == http.StatusServiceUnavailable
-	return isUnavailable && !errors.Is(r.err, upstream.ErrOverloaded) || c.Readiness(r.attempt.Backend()) != bymodel.Serving
+	return isUnavailable && !errors.Is(r.err, upstream.ErrOverloaded) ||
+		c.Readiness(r.attempt.Backend()) != bymodel.Serving || r.attempt.Cluster.FailsEverywhere()
+}
+
+// wasSkipped reports whether the model was taken to be down, and so has not got the request.
+func (r result) wasSkipped() bool { return errors.Is(r.err, errDown) }
+
+// isBusy reports whether a backend works, and will take the request when its client retries.
+func (r result) isBusy() bool { return r.status() == http.StatusTooManyRequests }
+
+// routeFailed is backendFailed for the result of a whole route. Its plugins turn errors into replies, and can refuse a request
+// with any status.
+func (r result) routeFailed(req *request.Request) bool {
+	if r.err == nil && req.Replied {
+		return req.Err != nil && result{err: req.Err}.backendFailed()
+	}
+	return r.backendFailed()
+}
+
+// isQuarantined reports whether the request would end the servers of another model too.
+func (r result) isQuarantined(sent *http.Request) bool {
+	return r.attempt.Call != nil && r.attempt.Call.Quarantine.IsRefused(sent.Context())
+}
+
+func (r result) close() {
+	if r.err == nil {
+		_ = r.response.Body.Close() // Nobody reads it.
+	}
 }
 
 // refused reports whether an AIService cannot take a request, which another backend may well accept.

@@ -10,12 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// service is an AIService that can take a request.
-type service struct {
-	destination *routing.Destination
-	client      *provider.Client
-}
-
 // ToServices returns the link that tries the AIServices of a rule, in their order.
 func ToServices(providers *provider.Clients) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
@@ -29,25 +23,31 @@ func ToServices(providers *provider.Clients) link.Func {
 				return next(req, attempt, r)
 			}
 			body.Of(r).Keep()
-			req.HasFallback = true
-			chosen := send(next, req, attempt, r)
-			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
-				chosen = fallBack(t, req, r, services, chosen)
-				req.Attempt = chosen.attempt
+			req.HasFallback, req.HasStandIn = true, true
+			first := send(next, req, attempt, r)
+			if !first.backendFailed() || !first.mayGoElsewhere(r) {
+				return first.unpack()
 			}
+			chosen := fallBack(t, req, r, services, first)
+			if first.wasSkipped() && chosen.backendFailed() && !chosen.isBusy() && chosen.mayGoElsewhere(r) {
+				chosen.close()
+				req.HasStandIn = false
+				chosen = send(next, req, attempt, r)
+			}
+			req.Attempt = chosen.attempt
 			return chosen.unpack()
 		}
 	}
 }
 
-func servicesFor(req *request.Request, method string, destinations []*routing.Destination, providers *provider.Clients) (services []service) {
+func servicesFor(req *request.Request, method string, destinations []*routing.Destination, providers *provider.Clients) (services []*routing.Destination) {
 	for _, d := range destinations {
 		f := req.Config.Provider(d.Cluster)
 		if f == nil {
 			continue
 		}
 		if client := providers.Get(f); client != nil && client.Fallback && client.Serves(method, req.Operation()) {
-			services = append(services, service{d, client})
+			services = append(services, d)
 		}
 	}
 	return services
@@ -55,7 +55,7 @@ func servicesFor(req *request.Request, method string, destinations []*routing.De
 
 // fallBack returns the result of the first service that succeeds, or else that of the last one. If the last one has refused the
 // request, the first failure stands: a client would not retry after status 400, although its own model may soon be back.
-func fallBack(t link.Target, req *request.Request, r *http.Request, services []service, first result) result {
+func fallBack(t link.Target, req *request.Request, r *http.Request, services []*routing.Destination, first result) result {
 	reason := first.describe()
 	first = first.inMemory()
 	// A request that has got no slot has reserved no tokens yet. One that its limit has refused is refused here too.
@@ -65,18 +65,15 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 		}
 	}
 	req.Log.NoteFallback(reason)
-	for i, s := range services {
-		s.client.Fallbacks.Inc()
-		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)
+	for i, service := range services {
+		next := send(t.Rest(link.Fallback, service), req, req.NewAttempt(first.attempt, service), r)
 		isLast := i == len(services)-1 || !canRepeat(r)
 		if !next.refused() && (isLast || !next.backendFailed()) {
 			noteDemand(req, r, first.attempt, next)
 			return next
 		}
 		req.Log.NoteFallback(next.describe())
-		if next.err == nil {
-			_ = next.response.Body.Close() // Nobody reads it.
-		}
+		next.close()
 		if isLast {
 			break
 		}

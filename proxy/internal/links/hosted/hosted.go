@@ -40,9 +40,6 @@ func New(providers *provider.Clients) link.Func {
 			if !namesResponse && !client.Serves(r.Method, req.Operation()) {
 				return answerAlone(req, client, r)
 			}
-			if req.Model.IsFallback && t.Kind == link.Balanced {
-				client.Fallbacks.Inc()
-			}
 			newCall := client.NewCall
 			p, err := req.Body.Payload(r)
 			switch {

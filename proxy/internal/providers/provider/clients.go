@@ -32,8 +32,8 @@ type Clients struct {
 	// Dial opens the connections to providers and to the HTTP proxy.
 	Dial egress.Dial
 
-	exit                atomic.Pointer[exit]
-	attempts, fallbacks *prometheus.CounterVec
+	exit     atomic.Pointer[exit]
+	attempts *prometheus.CounterVec
 
 	mu sync.Mutex
 	// clients have the Policy of their Filter.
@@ -48,10 +48,6 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 			Name: "gangway_proxy_provider_attempts_total",
 			Help: "Number of attempts to call an AIService (NAMESPACE/NAME), by the status code of the provider, or none.",
 		}, []string{"aiservice", "code"}),
-		fallbacks: factory.NewCounterVec(prometheus.CounterOpts{
-			Name: "gangway_proxy_fallbacks_total",
-			Help: "Number of requests that an AIService (NAMESPACE/NAME) got because another backend failed.",
-		}, []string{"aiservice"}),
 	}
 	c.exit.Store(&exit{guard: guard})
 	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
@@ -81,7 +77,6 @@ func (c *Clients) Configure(t *routing.Table) {
 		}
 		if next[policy] == nil {
 			c.attempts.DeletePartialMatch(prometheus.Labels{"aiservice": old.name})
-			c.fallbacks.DeleteLabelValues(old.name)
 		}
 	}
 	c.clients = next
@@ -97,8 +92,6 @@ func (c *Clients) Get(f *routing.Filter) *Client {
 // Client calls one provider.
 type Client struct {
 	aiservice.Config
-	// Fallbacks counts the requests that it gets as a reserve.
-	Fallbacks prometheus.Counter
 
 	clients *Clients
 	filter  *routing.Filter
@@ -123,7 +116,6 @@ func (c *Clients) newClient(f *routing.Filter) *Client {
 		return nil
 	}
 	_, client.name, _ = strings.Cut(f.Policy, "/")
-	client.Fallbacks = c.fallbacks.WithLabelValues(client.name)
 	c.attempts.WithLabelValues(client.name, "none")
 	return client
 }

@@ -30,11 +30,12 @@ type Chooser struct {
 	responseKey *stored.Key
 	// decoded has the *reach.Rules of each route that was asked for.
 	decoded sync.Map
+	random  *rand.Rand
 }
 
 // NewChooser returns the Chooser for one configuration.
 func NewChooser(c *request.Config, policies *account.Policies) *Chooser {
-	return &Chooser{config: c, policies: policies, responseKey: stored.KeyOf(c.Table)}
+	return &Chooser{config: c, policies: policies, responseKey: stored.KeyOf(c.Table), random: c.Seed.For("shares")}
 }
 
 // candidate is the rule of a model that a request would take. It implements bymodel.Rule.
@@ -86,19 +87,47 @@ func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 
 // Peer returns the route of another model that shares the alias of a request and has a server, or nil.
 func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
+	return c.peer(req, r, func(m candidate) bool { return c.readiness(m) == bymodel.Serving })
+}
+
+// PeerWithoutServer returns the route of another model that shares the alias of a request, and that sleeps or has a fallback for
+// the request. It returns nil if there is none. A model with the weight 0 is woken only for an outage of the request's model.
+func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOutage bool) *routing.Route {
+	return c.peer(req, r, func(m candidate) bool {
+		switch c.readiness(m) {
+		case bymodel.Asleep:
+			return m.rules.Weight > 0 || isOutage
+		case bymodel.FallsBack:
+			return !req.Model.IsFallback && len(untried(req, c.fallbacksOf(req, r, m.Route))) > 0
+		default:
+			return false
+		}
+	})
+}
+
+func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candidate) bool) *routing.Route {
 	rules := c.rules(req.Route)
 	if !rules.Shares {
 		return nil
 	}
-	isUnfit := func(m candidate) bool { return req.HasTried(m.Route) || c.readiness(m) != bymodel.Serving }
-	all := c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name)
-	return c.byWeight(req, r, slices.DeleteFunc(all, isUnfit))
+	all := untried(req, c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name))
+	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return !isFit(m) }))
+}
+
+// WasAskedFor reports whether the model of a request's route has the name that the client has asked for. So it is with the
+// fallback of a canary, which shares the canary's alias.
+func (c *Chooser) WasAskedFor(req *request.Request, r *http.Request) bool {
+	all := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
+	return slices.ContainsFunc(all, func(m candidate) bool { return m.Object() == xdsname.Route(req.Route.Name) })
+}
+
+func untried(req *request.Request, all []candidate) []candidate {
+	return slices.DeleteFunc(all, func(m candidate) bool { return req.HasTried(m.Route) })
 }
 
 // Fallback returns the route that stands in for that of a request, or nil if there is none for this request.
 func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route {
-	all := c.fallbacksOf(req, r, req.Route)
-	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return req.HasTried(m.Route) }))
+	return c.byWeight(req, r, untried(req, c.fallbacksOf(req, r, req.Route)))
 }
 
 // fallbacksOf returns several candidates if the fallback of a route is a shared alias.
@@ -138,7 +167,7 @@ func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candida
 	return found
 }
 
-// byWeight returns nil without candidates. If the request is due to a model that sleeps, it notes that model in the request.
+// byWeight returns nil without candidates. It sets Model.Sleeper and Model.HasPeer in the request.
 func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	if len(all) == 0 {
 		return nil
@@ -147,18 +176,19 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	for _, m := range all {
 		shares = append(shares, bymodel.Share{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
 	}
-	answers, due := bymodel.Choose(conversationOf(req, r, all), shares)
+	answers, due := bymodel.Choose(c.conversationOf(req, r, all), shares)
 	if due != answers && shares[due].Readiness == bymodel.Asleep {
 		req.Model.Sleeper = all[due].backend()
 	}
+	req.Model.HasPeer = slices.ContainsFunc(shares, func(s bymodel.Share) bool { return s != shares[answers] && s.Readiness != bymodel.Down })
 	return all[answers].Route
 }
 
 // conversationOf keeps apart the conversations of different clients that begin alike.
-func conversationOf(req *request.Request, r *http.Request, all []candidate) uint64 {
+func (c *Chooser) conversationOf(req *request.Request, r *http.Request, all []candidate) uint64 {
 	conversation := prefix.Conversation(req.Operation(), r.Header, req.Body.Scanned())
 	if conversation == 0 {
-		return rand.Uint64()
+		return c.random.Uint64()
 	}
 	// Routes with their own keys can know the client by different names, and the order of the routes changes with their weights.
 	var client uint64

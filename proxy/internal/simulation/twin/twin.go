@@ -1,19 +1,32 @@
-// Package twin lets the simulation start a data plane without the rules for trouble that no setting turns off: the quarantine,
-// and newest first in a queue. Such a twin shows what the rules cost ordinary traffic.
+// Package twin has the settings of a data plane that only the simulation uses, to compare two runs of the same scenario.
 //
 // proxy.Options embeds an Option, which has no exported field or method. So it adds nothing to what a release promises to keep.
 package twin
 
-// Option says whether a data plane is a twin. Its zero value is the ordinary data plane.
-type Option struct{ lacksRules bool }
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
+)
+
+// Settings are zero for the ordinary data plane.
+type Settings struct {
+	// LacksRules removes the rules for trouble that no policy turns off: the quarantine, and newest first in a queue. Such a twin
+	// shows what the rules cost ordinary traffic.
+	LacksRules bool
+	Seed       chance.Seed
+	// BeforePick lets the simulation order the requests that wake together. slotsAt is the ID of the server on which a queue has
+	// given the request its slots, or 0.
+	BeforePick func(r *http.Request, slotsAt uint64)
+}
+
+// Option holds the Settings.
+type Option struct{ settings Settings }
 
 func (o *Option) option() *Option { return o }
 
 // Options is a struct that embeds an Option.
 type Options interface{ option() *Option }
 
-// RemoveRules makes the options those of a twin.
-func RemoveRules(o Options) { o.option().lacksRules = true }
-
-// LacksRules reports whether the options are those of a twin.
-func LacksRules(o Options) bool { return o.option().lacksRules }
+// Of returns the Settings in the options.
+func Of(o Options) *Settings { return &o.option().settings }

@@ -1,0 +1,66 @@
+package health
+
+import "time"
+
+// The last servers of a model are not ejected, since its requests have no better server. But a request with a fallback or a
+// shared alias has another model. For such a request, a model is down while each of its servers is ejected, fails a check, or
+// would be ejected if it could be spared. From time to time, one request is let through as the probe of the whole model (visit.go).
+
+// keep is for a server that has earned an ejection, but cannot be spared. The caller holds the mutex.
+func (g *Group) keep(s *Server, f Fault, now time.Time) {
+	s.endEjection("too few other servers are left")
+	if ejectsNothing := g.config.Outliers.MaxPercent == 0; ejectsNothing {
+		return
+	}
+	if s.keptWith == Healthy {
+		s.keptSince = now
+	}
+	s.keptWith = f
+	// The pause grows with the age of the fault and not with the failures, since many clients give up at once.
+	first, longest := g.ejectionTimes(f)
+	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
+}
+
+// hasFault reports whether the server is ejected, fails a check, or is kept in spite of a fault. The caller holds the mutex.
+func (s *Server) hasFault() bool {
+	return s.ejectedFor != Healthy || s.keptWith != Healthy || s.failsCheck()
+}
+
+// holdsForAll reports whether a condition holds for each server that stays. It is false without such servers, since
+// the endpoints then say whether the model sleeps or is gone. The caller holds the mutex.
+func (g *Group) holdsForAll(condition func(*Server) bool) bool {
+	hasServers := false
+	for _, m := range g.config.Members {
+		if m.Draining {
+			continue
+		}
+		if !condition(m.Server) {
+			return false
+		}
+		hasServers = true
+	}
+	return hasServers
+}
+
+// isProbeDue is for a Group in which each server has a fault. The caller holds the mutex.
+func (g *Group) isProbeDue(now time.Time) bool {
+	isAvoided := func(s *Server) bool { return s.AvoidedFor(now) != Healthy }
+	// A patient client can wait at a frozen engine for ever, so an open probe counts only for some time.
+	hasOpenProbe := now.Sub(g.probeBegan) < g.config.Outliers.MaxEjection()
+	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.holdsForAll(isAvoided)
+}
+
+// IsDown reports whether each server has a fault, and no probe is due.
+func (g *Group) IsDown() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.holdsForAll((*Server).hasFault) && !g.isProbeDue(time.Now())
+}
+
+// FailsEverywhere reports whether each server has a fault, or has failed as many requests in a row as an ejection takes. Doubts
+// count too. One client's bad requests can cause these, so the result must decide only about a request that has failed itself.
+func (g *Group) FailsEverywhere() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.holdsForAll(func(s *Server) bool { return s.hasFault() || s.streak+s.doubts.count >= g.config.Outliers.Failures })
+}

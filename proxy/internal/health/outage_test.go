@@ -1,0 +1,73 @@
+package health
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+)
+
+// leave ends a Visit without a response, after some time.
+func leave(v Visit, after time.Duration) {
+	time.Sleep(after)
+	v.Unanswered(&engine.Call{Streams: true}, &http.Request{})
+	v.EndProbe()
+}
+
+func TestAFrozenModelGetsOneProbeAtATime(t *testing.T) {
+	withModel(t, 1, func(m *model) {
+		patient := ask(m, "0")
+		giveUp(ask(m, "0"), time.Second)
+		for _, pause := range []time.Duration{10 * time.Second, 20 * time.Second, 30 * time.Second, 30 * time.Second} {
+			time.Sleep(pause - time.Millisecond)
+			if !m.IsDown() || m.Ejected() != 0 {
+				t.Fatalf("within %v, the model is down: %t, and %d servers are ejected", pause, m.IsDown(), m.Ejected())
+			}
+			time.Sleep(time.Millisecond)
+			probe, _ := m.Admit()
+			_, admitsSecond := m.Admit()
+			if !probe.IsProbe || admitsSecond {
+				t.Fatalf("after %v, there is a probe: %t, and a second request: %t", pause, probe.IsProbe, admitsSecond)
+			}
+			leave(probe, 10*time.Second)
+		}
+		refused := ask(m, "0")
+		refused.Responded(&http.Response{StatusCode: http.StatusBadRequest})
+		refused.Succeeded()
+		if !m.IsDown() {
+			t.Error("an answer of the API server has ended the outage")
+		}
+		patient.Worked()
+		if m.IsDown() {
+			t.Error("a token has not ended the outage")
+		}
+	})
+}
+
+func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
+	for name, tc := range map[string]struct {
+		busy     []string
+		patience time.Duration
+		clients  int
+		isDown   bool
+	}{
+		"all servers owe an answer": {[]string{"0", "1"}, 10 * time.Second, 3, true},
+		"one server is only idle":   {[]string{"0"}, 10 * time.Second, 3, false},
+		"the clients are impatient": {[]string{"0", "1"}, 2 * time.Second, 10, false},
+		"few clients have left":     {[]string{"0", "1"}, 10 * time.Second, 2, false},
+	} {
+		withModel(t, 2, func(m *model) {
+			for _, address := range tc.busy {
+				ask(m, address)
+			}
+			for range tc.clients {
+				v, _ := m.Admit()
+				leave(v, tc.patience)
+			}
+			if m.IsDown() != tc.isDown {
+				t.Errorf("%s: the model is down: %t", name, m.IsDown())
+			}
+		})
+	}
+}

@@ -1,0 +1,106 @@
+package fallback
+
+import (
+	"fmt"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// search looks for a stand-in: another model that answers a request which has failed at the model of its route.
+type search struct {
+	*model
+	req     *request.Request
+	message *http.Request
+	// first is the failure, and isOutage says that it shows the model to be down.
+	first    result
+	isOutage bool
+	// final is what the client gets. It stays the first failure if no stand-in answers, because a client would not retry after
+	// the refusal of a fallback.
+	final result
+	// hasGivenUp says that the first failure is recorded, and metBusy that a stand-in has had no room for the request.
+	hasGivenUp, metBusy, isOver bool
+}
+
+// afterFailure has the order of the stand-ins.
+func (m *model) afterFailure(req *request.Request, r *http.Request, first result) result {
+	if first.isQuarantined(r) || !first.mayGoElsewhere(r) {
+		return first
+	}
+	s := &search{model: m, req: req, message: r, first: first, final: first, isOutage: first.showsOutage(req.Config)}
+	hasFallback, isFirstRoute := req.HasFallback, !req.WasRerouted()
+	if s.isOutage {
+		s.askPeer(m.chooser.Peer(req, r))
+	}
+	if !s.isOver && hasFallback {
+		s.askFallback()
+	}
+	// Without this model, the request would have waited for the other model to wake, or would have got that model's fallback.
+	if !s.isOver {
+		s.askPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
+	}
+	// Without any other model, the request would have tried its own servers, which may work after all.
+	if !s.isOver && first.wasSkipped() && isFirstRoute && !s.metBusy {
+		s.final, _ = s.sendTo(req.Route, m.restart)
+	}
+	if hasFallback {
+		noteDemand(req, r, first.attempt, s.final)
+	}
+	return s.final
+}
+
+// askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final.
+func (s *search) askPeer(route *routing.Route) {
+	if route == nil {
+		return
+	}
+	next, takeBack := s.sendTo(route, s.restart)
+	s.conclude(next, next.routeFailed(s.req), takeBack)
+}
+
+func (s *search) askFallback() {
+	route := s.chooser.Fallback(s.req, s.message)
+	if route == nil {
+		s.giveUpFirst()
+		s.req.Log.NoteFallback(fmt.Sprintf("no route of the namespace admits the request for %q", s.rules.Fallback))
+		return
+	}
+	next, takeBack := s.sendTo(route, s.restartAsFallback)
+	s.conclude(next, next.err != nil || next.status() >= http.StatusBadRequest, takeBack)
+}
+
+func (s *search) giveUpFirst() {
+	if !s.hasGivenUp {
+		s.final, s.hasGivenUp = s.first.giveUp(s.req), true
+	}
+}
+
+func (s *search) sendTo(route *routing.Route, handler link.Handler) (next result, takeBack func()) {
+	s.giveUpFirst()
+	takeBack = s.req.Reroute(route, s.message)
+	// A retry at a model that is only full is better than a wait at a stand-in that is frozen.
+	s.req.HasStandIn = !s.isOutage
+	next = send(handler, s.req, s.req.Attempt, s.message)
+	next.attempt = s.req.Attempt
+	return next, takeBack
+}
+
+// conclude ends the search with the result of a stand-in, or takes the request back to this route.
+func (s *search) conclude(next result, hasFailed bool, takeBack func()) {
+	req := s.req
+	if !hasFailed || req.Context.Err() != nil {
+		s.final, s.isOver = next, true
+		return
+	}
+	next = next.giveUp(req)
+	// A plugin can withhold an answer that the client has paid for. After the first failure, the client would retry and pay again.
+	if wasBilled := req.Log.InputTokens+req.Log.OutputTokens > 0; wasBilled {
+		s.final, s.isOver = next, true
+		return
+	}
+	takeBack()
+	s.metBusy = s.metBusy || next.isBusy()
+	s.isOver = s.first.isQuarantined(s.message) || !next.mayGoElsewhere(s.message)
+}
