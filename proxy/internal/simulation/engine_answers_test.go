@@ -118,6 +118,24 @@ func (a *answer) end() {
 	fmt.Fprint(a.w, "{", members, "}")
 }
 
+// fail reports an error of the engine before the first token, in a stream after its opening.
+func (a *answer) fail() {
+	const details = `"error":{"code":"server_error","type":"server_error","message":"The engine has failed."}`
+	if !a.stream || a.api == ollamaAPI {
+		refuse(a.w, http.StatusInternalServerError, "The engine has failed.")
+		return
+	}
+	a.begin()
+	switch a.api {
+	case responsesAPI:
+		a.event("response.failed", `,"response":{`+responseHead+a.modelMember()+`,"status":"failed","output":[],`+details+`}`)
+	case messagesAPI:
+		a.event("error", ","+details)
+	default:
+		a.data(details)
+	}
+}
+
 func (a *answer) modelMember() string { return `"model":"` + a.model + `"` }
 
 func (a *answer) data(members string) { fmt.Fprint(a.w, "data: {", members, "}\n\n") }

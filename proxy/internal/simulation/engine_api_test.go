@@ -2,7 +2,6 @@ package simulation
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -27,6 +26,8 @@ type engineAPI struct {
 }
 
 func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	order := api.world.order
+	order.pass(order.placeOf(api.engine.ip, r.Header.Get(balancing.RankHeader), r.URL.Path, r.Header.Get(numberHeader), r.ContentLength))
 	if dialects[apiPath(r.URL.Path)] != nil {
 		api.complete(w, r)
 		return
@@ -85,6 +86,16 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	a := newAnswer(w, apiPath(r.URL.Path), body)
 	a.model, a.reportsCache = api.engine.model.name(), api.engine.PricesCache
 	sender := api.senderOf(r, data)
+	switch {
+	case sender == nil && api.engine.isProvider: // The client has just left.
+		return
+	case sender != nil && sender.IsRefusedByEngines:
+		refuse(w, http.StatusBadRequest, "The prompt is not allowed.")
+		return
+	case api.isFailing():
+		a.fail()
+		return
+	}
 	jobs, end := api.world.receive(ranks, sender, body)
 	if body["background"].Bool() {
 		api.writeBackground(w, sender.number, "queued", "null")
@@ -99,18 +110,29 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	a.promptTokens /= max(1, int(body["n"].Int()))
 
 	a.begin()
-	for output := outputOf(r.Context(), jobs); ; {
+	var place uint64
+	api.world.locked(func() {
+		api.engine.answers++
+		place = api.world.order.placeOf(api.engine.ip, api.engine.answers)
+	})
+	for unfinished := len(a.texts); unfinished > 0; {
 		select {
 		case <-r.Context().Done():
 			return
-		case t, more := <-output:
-			if !more {
-				a.end()
-				return
-			}
+		case t := <-jobs[0].output:
+			api.world.order.pass(place)
 			a.add(t)
+			if t.last {
+				unfinished--
+			}
 		}
 	}
+	a.end()
+}
+
+func (api engineAPI) isFailing() (isFailing bool) {
+	api.world.locked(func() { isFailing = api.engine.Outage.Kind == fails && api.engine.Outage.isAt(api.world.now) })
+	return isFailing
 }
 
 // senderOf returns the request of a client, or nil for a health check.
@@ -123,46 +145,6 @@ func (api engineAPI) senderOf(r *http.Request, body []byte) (sender *request) {
 		}
 	})
 	return sender
-}
-
-// outputOf returns the tokens of a request. Several jobs are the ranks that have one of its sequences each.
-func outputOf(ctx context.Context, jobs []*job) <-chan tokens {
-	if len(jobs) == 1 {
-		return jobs[0].output
-	}
-	room := 0
-	for _, j := range jobs {
-		room += cap(j.output)
-	}
-	all, finished := make(chan tokens, room), make(chan bool, len(jobs))
-	for sequence, j := range jobs {
-		go func() { finished <- forward(ctx, j.output, all, sequence) }()
-	}
-	go func() {
-		for range jobs {
-			if !<-finished {
-				return
-			}
-		}
-		close(all)
-	}()
-	return all
-}
-
-// forward gives the tokens of a job the number of their sequence. It reports whether the job has finished.
-func forward(ctx context.Context, from <-chan tokens, to chan<- tokens, sequence int) bool {
-	for {
-		select {
-		case <-ctx.Done():
-			return false
-		case t, more := <-from:
-			if !more {
-				return true
-			}
-			t.sequence = sequence
-			to <- t
-		}
-	}
 }
 
 func refuse(w http.ResponseWriter, status int, message string) {

@@ -35,7 +35,7 @@ type engine struct {
 	// readInPass are the tokens of prompts that this pass reads.
 	readInPass int
 
-	readTokens, generatedTokens int
+	answers, readTokens, generatedTokens int
 	// shown changes only at the end of a pass, as the gauges of vLLM do.
 	shown, nextShown gauges
 }
@@ -48,8 +48,14 @@ type job struct {
 	// request is nil for a health check.
 	request   *request
 	sequences []*sequence
-	// output has room for all tokens, and is closed after the last.
+	// output has room for all tokens. The ranks that have one sequence of a request each share it.
 	output chan tokens
+	// first is the index of its first sequence in the answer.
+	first int
+	// isSpread says that the engine has chosen its rank.
+	isSpread bool
+	// arrived is when the engine has got the job of a client.
+	arrived time.Duration
 }
 
 // sequence is one answer to one prompt.
@@ -77,13 +83,11 @@ func (j *job) isFinished() bool {
 	return !slices.ContainsFunc(j.sequences, func(s *sequence) bool { return !s.isFinished() })
 }
 
-func (e *engine) add(r *request, prompts []prompt) *job {
-	j, all := &job{engine: e, request: r}, 0
+func (e *engine) add(r *request, prompts []prompt, first int, output chan tokens) *job {
+	j := &job{engine: e, request: r, first: first, output: output}
 	for _, p := range prompts {
 		j.sequences = append(j.sequences, &sequence{prompt: p})
-		all += p.answerTokens
 	}
-	j.output = make(chan tokens, all)
 	e.jobs = append(e.jobs, j)
 	return j
 }
@@ -167,7 +171,7 @@ func (e *engine) endPass(now time.Duration) {
 			s.generated++
 			s.unsent++
 			if s.generated == 1 || s.isFinished() || s.unsent >= e.StreamInterval {
-				j.output <- tokens{sequence: i, count: s.unsent, cached: s.cached, last: s.isFinished()}
+				j.output <- tokens{sequence: j.first + i, count: s.unsent, cached: s.cached, last: s.isFinished()}
 				s.unsent = 0
 			}
 			// vLLM does not show what has just finished. Where prompts take no time, the next sequence has its place at once.
@@ -179,15 +183,13 @@ func (e *engine) endPass(now time.Duration) {
 				r.firstToken = now
 			}
 		}
-		if j.isFinished() {
-			close(j.output)
-		}
 	}
 	e.jobs = slices.DeleteFunc(e.jobs, (*job).isFinished)
 }
 
 func (e *engine) isFrozen(now time.Duration) bool {
-	return slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until })
+	return e.Outage.Kind == freezes && e.Outage.isAt(now) ||
+		slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until })
 }
 
 // probeTime is enough for the one answer with which an engine shows that it works again.
@@ -197,7 +199,7 @@ const probeTime = 3 * time.Second
 var recoveryTime = balancing.DefaultOutliers.MaxEjection() + probeTime
 
 func (e *engine) isHealthy(now time.Duration) bool {
-	return !slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until+recoveryTime })
+	return !e.Outage.isAt(now) && !slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until+recoveryTime })
 }
 
 // load returns the sequences that the engine has of the selected requests. All those of a job count until its last has ended,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -14,11 +15,11 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/relay"
 	"github.com/gangway-serving/gangway/proxy"
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
 	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 )
 
@@ -109,7 +110,8 @@ type dataPlane struct {
 }
 
 // startDataPlane starts a real data plane that reports to the control plane.
-func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot, log *accessLog) dataPlane {
+func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
+	n, s := &w.network, w.scenario
 	metrics := slotMetrics{prometheus.NewRegistry()}
 	options := proxy.Options{
 		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
@@ -118,15 +120,20 @@ func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir
 		MaxConnections:   s.MaxConnections,
 	}
 	if s.KeepsUsage {
-		options.AccessLog = proxy.NewAccessLog(log)
+		options.Registry = metrics.Registry // A life reads all metrics, but only once.
+		options.AccessLog = proxy.NewAccessLog(&w.log)
 		t.Cleanup(options.AccessLog.Close)
 	}
-	if s.WithoutRules {
-		twin.Of(&options).LacksRules = true
+	*twin.Of(&options) = twin.Settings{
+		LacksRules: s.WithoutRules,
+		Seed:       chance.Seed(w.order.placeOf(planeName(plane))),
+		BeforePick: func(r *http.Request, slotsAt uint64) {
+			w.order.pass(w.order.placeOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
+		},
 	}
 	p := proxy.New(options)
 	t.Cleanup(p.Close)
-	if err := p.Apply(resources(config)); err != nil {
+	if err := p.Apply(resources(w.configuration())); err != nil {
 		t.Fatal(err)
 	}
 	connect := func() (*grpc.ClientConn, error) {

@@ -309,7 +309,7 @@ func TestDaysOfAJob(t *testing.T) {
 			if !d.isMain {
 				gangwaytesting.Variant(t)
 			}
-			for seed := uint64(1); seed <= *leastRuns; seed++ {
+			for seed := uint64(1); seed <= *runsOfADay; seed++ {
 				with, without := d.run(t, seed, true), d.run(t, seed, false)
 				t.Logf("Throughput %.3f. With a queue, %v. Without, %v.", float64(with.read)/float64(without.read), with, without)
 				for _, expect := range d.expect {

@@ -34,7 +34,8 @@ func (j *judge) answersNameTheirModel() {
 		}
 		// Routes without a weight or a fallback name no model.
 		named := ""
-		if j.SharesHost && r.way().host != ownHost {
+		isShared := len(j.modelsAt(r.way())) > 1
+		if isShared || j.fallbacksAt(r.way()) != nil {
 			named = name
 		}
 		for _, line := range j.world.log.lines[r.number] {
@@ -53,6 +54,9 @@ func (j *judge) bodiesNameTheirModel() {
 		want, fallbacks := r.way().name, j.fallbacksAt(r.way())
 		if want != j.Alias && fallbacks != nil && r.jobs != nil && r.lastEngine().model.name() != want {
 			want = fallbacks[0]
+		}
+		if want == providerName { // Its route has no alias, so the provider names its own model.
+			want = modelName
 		}
 		if slices.ContainsFunc(r.told.body, func(name string) bool { return name != want }) {
 			j.violate(violation{kind: "an answer names another model", detail: fmt.Sprintf("%v is told %q instead of %s", r, r.told.body, want)}, r)

@@ -17,7 +17,10 @@ type feature struct {
 }
 
 // The promises know these features by name.
-const queueFeature, idleClientFeature = "queue", "idle-client"
+const (
+	queueFeature, idleClientFeature        = "queue", "idle-client"
+	sharedAliasFeature, ownFallbackFeature = "shared-alias", "own-fallback"
+)
 
 const idleClient = "support"
 
@@ -58,7 +61,7 @@ var features = []feature{
 		s.set(backendPolicy, "keepAlive: {interval: %v}", s.KeepAlive)
 	}},
 	{"limits", func(s *setup, random *rand.Rand) {
-		// Only the clients of a trouble reach these limits, and the two clients below their own.
+		// Only the clients of a trouble reach these limits, and the clients below have their own refusals.
 		s.TokensPerMinute, s.WaitOnLimit, s.LimitSeconds = 200_000, !oneIn(random, 3), 3
 		s.set(tokenPolicy, "tokensPerMinute: %d", s.TokensPerMinute)
 		if s.WaitOnLimit {
@@ -70,11 +73,12 @@ var features = []feature{
 			c.MaxOpenRequests = maxOpen
 		}
 		s.addBystander(&client{Name: "trial", PerSecond: 0.2, BudgetTokens: 100})
+		s.add(&client{Name: "rude", PerSecond: 0.1, IsRefusedByEngines: true, Forms: s.client("app").Forms})
 		s.add(&client{Name: "burst", From: 4 * time.Second, AtOnce: 10, MaxOpenRequests: 1, Forms: s.client("app").Forms}).Retries = 0
 	}},
 	{"fallback", func(s *setup, _ *rand.Rand) { s.Fallback = true }},
 	{"scale-to-zero", func(s *setup, _ *rand.Rand) {
-		s.Sleeps = true
+		s.Sleeps = s.Outage.Kind != vanishes // A request would bring the servers back.
 		s.before("Wait until the models with scaleToZero have no Pods.")
 	}},
 	{"alias", func(s *setup, _ *rand.Rand) { s.Alias = aliasName }},
@@ -105,7 +109,7 @@ var features = []feature{
 		s.before("Give the engines VLLM_ENABLE_RESPONSES_API_STORE=1. Fetch each response of research at /v1/responses/ID until it is completed, and once more.")
 	}},
 	// A feature that changes the model belongs above, so that the further models get it too.
-	{"shared-alias", shareAlias},
-	{"own-fallback", fallBackToOwnModel},
+	{sharedAliasFeature, shareAlias},
+	{ownFallbackFeature, fallBackToOwnModel},
 	{"private", makePrivate},
 }

@@ -4,11 +4,15 @@ import (
 	"cmp"
 	"math/rand/v2"
 	"slices"
+	"time"
 )
 
 // This file has the features that put further models on the host. These models copy the features that the first model has so far.
 
 const aliasName, canaryName, spareName, retiredName = "assistant", "canary", "spare", "retired"
+
+// enginesOfStandIn have room for all calls during an outage.
+const enginesOfStandIn = 4
 
 // shareAlias adds a canary, which has the trouble of the first model.
 func shareAlias(s *setup, random *rand.Rand) {
@@ -20,9 +24,24 @@ func shareAlias(s *setup, random *rand.Rand) {
 	if s.Fallback {
 		canary.FallsBackTo = providerName
 	}
-	s.before("Do to the canary all that the steps do to the model.")
+	if s.Outage.Kind == "" {
+		s.before("Do to the canary all that the steps do to the model.")
+	} else {
+		prepareForOutage(s, canary, random)
+	}
 	app := s.client("app")
 	s.addBystander(&client{Name: "talk", PerSecond: 0.6, Turns: 4, SystemBytes: 400, Forms: app.Forms, Stream: app.Stream, Planes: app.Planes})
+}
+
+// prepareForOutage lets either the first model or the canary go down. The other model answers for both.
+func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
+	// The canary of docs/guides/canary.md falls back to the first model.
+	canary.FallsBackTo = pick(random, modelName, modelName, canary.FallsBackTo)
+	if oneIn(random, 3) {
+		s.Outage, canary.Outage, s.Engines = outage{}, s.Outage, enginesOfStandIn
+		return
+	}
+	canary.NoQueue, canary.QueueTimeout = false, time.Second
 }
 
 // fallBackToOwnModel adds a spare model, and the two name each other. Most troubles let few requests fail. So some calls ask for a
@@ -31,7 +50,12 @@ func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	for _, m := range s.models {
 		m.FallsBackTo = cmp.Or(m.FallsBackTo, spareName)
 	}
-	s.addModel(spareName).FallsBackTo = modelName
+	spare := s.addModel(spareName)
+	spare.FallsBackTo = modelName
+	if s.noticed > 0 {
+		spare.Engines = enginesOfStandIn
+		return
+	}
 
 	retired := s.addModel(retiredName)
 	retired.Engines, retired.IsStopped, retired.Sleeps = 0, true, false
@@ -50,7 +74,7 @@ func (s *setup) addModel(name string) *model {
 	m := *s.model
 	m.Name, m.Engines, m.Clients = name, max(1, s.Engines/2), nil
 	m.Alias, m.SharesAlias, m.Weight, m.Fallback = "", false, 0, false
-	m.Freezes, m.MeshRestarts, m.Rollout = nil, nil, 0
+	m.Freezes, m.MeshRestarts, m.Rollout, m.Outage = nil, nil, 0, outage{}
 	s.models = append(s.models, &m)
 	return &m
 }

@@ -17,6 +17,8 @@ type neglect struct {
 	lastServed map[*request]time.Duration
 	// waitsSince is when a job has begun to wait in its engine.
 	waitsSince map[*job]time.Duration
+	// isExcused has what waitsBehindUnknownWork has returned then.
+	isExcused map[*job]bool
 	// inEngine is the first request that has waited in an engine, or nil.
 	inEngine *neglected
 	// inDataPlane has the moments at which a request has waited beside empty servers of any models. Only the access log tells
@@ -47,6 +49,7 @@ func newNeglect() neglect {
 		withRoom:    vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
 		lastServed:  map[*request]time.Duration{},
 		waitsSince:  map[*job]time.Duration{},
+		isExcused:   map[*job]bool{},
 		inDataPlane: map[*request][]emptyServers{},
 	}
 }
@@ -81,15 +84,41 @@ func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Du
 func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
-		n.waitsSince[j] = cmp.Or(n.waitsSince[j], now)
+		if n.waitsSince[j] == 0 {
+			n.waitsSince[j], n.isExcused[j] = now, j.waitsBehindUnknownWork()
+		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
 			picked = j.request.sent
 		}
-		if since < picked && now-n.waitsSince[j] > neglectTime {
+		if since < picked && now-n.waitsSince[j] > neglectTime && !n.isExcused[j] {
 			n.inEngine = cmp.Or(n.inEngine, &neglected{vacancy{server, since}, j.request})
 		}
 	}
+}
+
+// waitsBehindUnknownWork reports whether an engine is full only with work of which the job's data plane cannot know. These are
+// the exceptions that docs/load-balancing.md states:
+//
+//   - Responses in the background, whose end the data plane does not see.
+//   - The choices of one prompt, whose ranks the engine has chosen.
+//   - Later requests that have reached decode while the job's request was at prefill.
+//   - What the other data plane has sent at the same moment, beyond as much as this data plane has sent.
+func (j *job) waitsBehindUnknownWork() bool {
+	var all, earlier int
+	var atOnce [planes]int
+	for _, ahead := range j.engine.jobs[:slices.Index(j.engine.jobs, j)] {
+		all += len(ahead.sequences)
+		switch r := ahead.request; {
+		case r == nil, r.InBackground, ahead.isSpread && r.Prompts == 0, j.engine.PrefillDecode && r.number > j.request.number:
+		case ahead.arrived == j.arrived:
+			atOnce[r.plane] += len(ahead.sequences)
+		default:
+			earlier += len(ahead.sequences)
+		}
+	}
+	own, ofPeer := atOnce[j.request.plane], atOnce[1-j.request.plane]
+	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
 }
 
 func (j *judge) noServerIsNeglected() {
@@ -143,11 +172,14 @@ func (v vacancies) longestOfRole(d *deployment, now time.Duration, role func(*en
 	return longest, since
 }
 
-// couldBeginAtOnce reports whether an engine has a free slot, and no prompt that takes it more than a step.
+// couldBeginAtOnce reports whether an engine has a free slot, and no prompt that takes it more than a step. All sequences
+// of a request hold their slots until its last has ended, since an answer need not show the end of the others.
 func (e *engine) couldBeginAtOnce() bool {
 	sequences, unread := 0, 0
+	for _, j := range e.jobs {
+		sequences += len(j.sequences)
+	}
 	for s := range e.unfinished {
-		sequences++
 		if s.generated == 0 {
 			unread += s.tokens()
 		}

@@ -26,6 +26,9 @@ var lifePromises = []struct {
 	{"A request stays with its model", []func(*judge){
 		(*judge).conversationsStayWithTheirModel, (*judge).storedResponsesAreFound, (*judge).fallbacksTakeOneStep,
 	}},
+	{"Afterwards, all is as before", []func(*judge){(*judge).allIsAsBefore}},
+	{"A refusal is final", []func(*judge){(*judge).refusalsCauseNoFallback, (*judge).quarantinedRequestsReachNoEngine}},
+	{"A further model takes nothing away", []func(*judge){(*judge).standInsAnswer, (*judge).furtherModelsLoseNothing}},
 }
 
 const (
@@ -45,7 +48,6 @@ const (
 // violation is a broken promise. Violations of one kind are taken to have one cause.
 type violation struct {
 	kind, detail, story string
-	needsTwin           bool
 }
 
 // judge checks one run of a life.
@@ -60,7 +62,7 @@ type judge struct {
 
 // violations runs a life, and returns its first violation of each kind.
 func (l life) violations(t *testing.T) map[string]violation {
-	j := &judge{record: l.run(t), t: t, life: l, violations: map[string]violation{}}
+	j := &judge{record: l.runAndThen(t, (*record).endTrouble), t: t, life: l, violations: map[string]violation{}}
 	for _, p := range lifePromises {
 		j.promise = p.name
 		for _, check := range p.checks {
@@ -88,16 +90,23 @@ func (r *record) storyOf(c *call) (story string) {
 		if try.call != c {
 			continue
 		}
-		for _, line := range c.deployment.story.events {
-			if strings.Contains(line, try.String()) {
-				story += line
-			}
-		}
+		story += try.events()
 		for _, line := range r.world.log.lines[try.number] {
 			story += fmt.Sprintf("%9s%s", "", line.AppendLine(nil))
 		}
 	}
 	return story
+}
+
+// events returns the lines of the story that are about a request.
+func (r *request) events() (lines string) {
+	name := r.String()
+	for _, line := range r.deployment.story.events {
+		if strings.Contains(line, name) {
+			lines += line
+		}
+	}
+	return lines
 }
 
 // requests yields those of all clients, in their order.
@@ -120,14 +129,19 @@ func (j *judge) fewServersDie() {
 	}
 }
 
-// failedCalls returns those of the bystanders that have ended without an answer. Status 429 is the purpose of queues and limits.
-// If the queue of a fallback refuses a request, the client gets the first error instead, and only the log tells.
+// wasRefusedOnPurpose is true for status 429, which is the purpose of queues and limits. If the queue of a fallback refuses a
+// request, the client gets the first error instead, and only the log tells.
+func (r *record) wasRefusedOnPurpose(try *request) bool {
+	lines := r.world.log.lines[try.number]
+	return len(lines) > 0 && (lines[0].Status == http.StatusTooManyRequests || strings.Contains(lines[0].Fallback, "the model is busy"))
+}
+
+// failedCalls returns those of the bystanders that have ended without an answer.
 func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	for _, bystander := range bystanders {
 		for _, c := range r.callsOf(bystander.Name) {
-			lines := r.world.log.lines[c.last.number]
-			isOnPurpose := len(lines) > 0 && (lines[0].Status == http.StatusTooManyRequests || strings.Contains(lines[0].Fallback, "the model is busy"))
-			if !c.succeeded() && !isOnPurpose && !slices.Contains(r.hanging, c) {
+			isExcused := c.began < r.noticed || c.hasNoStandIn() || r.wasRefusedOnPurpose(c.last)
+			if !c.succeeded() && !isExcused && !slices.Contains(r.hanging, c) {
 				failed = append(failed, c)
 			}
 		}
@@ -146,11 +160,11 @@ func (j *judge) noFeatureLosesCalls() {
 		case len(twin.hanging) > 0:
 		case len(j.hanging) > 0:
 			detail := fmt.Sprintf("%d calls are still open after %v, and none without %s", len(j.hanging), hangTime, f.name)
-			j.violate(violation{kind: "calls hang", detail: detail, needsTwin: true}, j.hanging[0].last)
+			j.violate(violation{kind: "calls hang", detail: detail}, j.hanging[0].last)
 			return
 		case len(failed) > 2*len(failedInTwin)+unluckyCalls:
 			detail := fmt.Sprintf("%d calls fail, and %d without it", len(failed), len(failedInTwin))
-			j.violate(violation{kind: "calls fail because of " + f.name, detail: detail, needsTwin: true}, failed[0].last)
+			j.violate(violation{kind: "calls fail because of " + f.name, detail: detail}, failed[0].last)
 		}
 	}
 }
@@ -206,7 +220,7 @@ func (j *judge) bystandersGetTheirTurn() {
 		if usual := twin().medianWait(j.troubleBegins, c); wait > usual+turnTime {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the trouble", c.Name, wait, usual)
 			calls := j.callsOf(c.Name)
-			j.violate(violation{kind: "a bystander waits behind a load", detail: detail, needsTwin: true}, calls[len(calls)-1].last)
+			j.violate(violation{kind: "a bystander waits behind a load", detail: detail}, calls[len(calls)-1].last)
 		}
 	}
 }
@@ -223,7 +237,7 @@ func (j *judge) idleClientChangesNothing() {
 		}
 		if usual := twin().medianWait(j.loadedSince(), c); wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds() {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)
-			j.violate(violation{kind: "others wait longer", detail: detail, needsTwin: true}, nil)
+			j.violate(violation{kind: "others wait longer", detail: detail}, nil)
 		}
 	}
 }

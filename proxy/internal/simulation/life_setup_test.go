@@ -23,8 +23,12 @@ type setup struct {
 	recipe
 	// duration is how long the clients begin calls.
 	duration, troubleBegins time.Duration
+	// noticed is 0, or when the data planes must have found an outage. Until then, docs/providers.md lets them lose requests.
+	noticed time.Duration
 	// bystanders are the clients that ask for little, and troubleClients those that cause the trouble.
 	bystanders, troubleClients []*client
+	// outageStep is empty, or says how a person takes down the model whose name is its argument.
+	outageStep string
 }
 
 // setup returns a model with its ordinary clients, and then adds the trouble and the features.
@@ -47,6 +51,11 @@ func (l life) setup() *setup {
 	l.trouble.cause(s, l.random("trouble"))
 	for _, f := range l.features {
 		f.add(s, l.random(f.name))
+	}
+	for _, m := range s.models {
+		if m.Outage.Kind != "" {
+			s.at(m.Outage.From, s.outageStep, m.name())
+		}
 	}
 	// The place of a client decides its calls, which must be the same in the twin without the idle client.
 	if i := slices.IndexFunc(s.Clients, func(c *client) bool { return c.Name == idleClient }); i >= 0 {
@@ -99,12 +108,16 @@ type record struct {
 	hanging []*call
 	neglect neglect
 	ledger  ledger
+	afterwards
 	// sharersWereServing has the result of sharersAreServing for each step.
 	sharersWereServing map[time.Duration]bool
 }
 
-// run lets the clients begin their calls, and goes on until the bystanders have ended theirs.
-func (l life) run(t *testing.T) *record {
+// run is for a twin, of which nobody asks what is left afterwards.
+func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *testing.T) {}) }
+
+// runAndThen lets the clients begin their calls, and calls then when the bystanders have ended theirs.
+func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}}
 	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
@@ -124,12 +137,18 @@ func (l life) run(t *testing.T) *record {
 			w.generate()
 		}
 		w.letClientsLeave()
-		for end := w.now + logTime; w.log.requests() < len(w.requests) && w.now < end; {
-			w.generate()
-		}
+		w.awaitLog()
+		then(r, t)
+		w.awaitLog()
 		r.ledger = w.readLedger()
 	})
 	return r
+}
+
+func (w *world) awaitLog() {
+	for end := w.now + logTime; w.log.requests() < len(w.requests) && w.now < end; {
+		w.generate()
+	}
 }
 
 func (r *record) openCalls() (open []*call) {
@@ -138,7 +157,7 @@ func (r *record) openCalls() (open []*call) {
 			open = append(open, caller.active...)
 		}
 	}
-	return open
+	return slices.DeleteFunc(open, (*call).hasNoStandIn)
 }
 
 // modelsTriedBy returns the models at which a request can have waited, according to the access log.

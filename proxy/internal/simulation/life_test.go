@@ -1,21 +1,21 @@
 package simulation
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"hash/fnv"
-	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 )
 
-var onlyFeatures = flag.String("features", "", "the features of the only life that TestLives runs for each seed, with commas; or none")
-
-// repeats is in how many runs in a row a life must break a promise. The data planes choose servers at random, so a single run can
-// differ from its twin by chance. With -soak, a single run is enough for the promises that need no twin.
-const repeats = 6
+var (
+	onlyFeatures = flag.String("features", "", "the features of the only life that TestLives runs for each seed, with commas; or none")
+	shrinks      = flag.Bool("shrink", true, "look for the fewest features with which a life fails")
+	onlyTrouble  = flag.String("trouble", "", "with -features, the name of that life's trouble; default: the trouble of the seed")
+)
 
 // life is a trouble with some features. Its seed decides all details, whichever features it has.
 type life struct {
@@ -26,23 +26,18 @@ type life struct {
 
 // TestLives prints the life with the fewest features that it finds for each kind of violation.
 func TestLives(t *testing.T) {
-	failed, count := map[string][]uint64{}, 0
+	hasFailed, count := map[string]bool{}, 0
 	for seed := range seedsFor(uint64(len(troubles)), 2*uint64(len(troubles))) {
 		for _, l := range livesToRun(t, seed) {
 			count++
 			for kind, v := range l.violations(t) {
-				if slices.Contains(failed[kind], seed) || !l.confirms(t, v) {
-					continue
-				}
-				failed[kind] = append(failed[kind], seed)
-				if len(failed[kind]) == 1 {
+				t.Logf("%v: %s: %s", l, kind, v.detail)
+				if !hasFailed[kind] {
+					hasFailed[kind] = true
 					t.Error(l.shrink(t, v))
 				}
 			}
 		}
-	}
-	for _, kind := range slices.Sorted(maps.Keys(failed)) {
-		t.Logf("%s: seeds %v", kind, failed[kind])
 	}
 	t.Logf("%d lives", count)
 }
@@ -50,31 +45,43 @@ func TestLives(t *testing.T) {
 // TestLivesThatHaveFailed has lives beyond the usual seeds that have once shown a fault.
 func TestLivesThatHaveFailed(t *testing.T) {
 	for _, failed := range []struct {
-		fault    string
-		seed     uint64
-		features string
+		fault             string
+		seed              uint64
+		trouble, features string
 	}{
-		{"a list hung at a frozen rank", 34, "completions,responses,ollama,lists,ranks,keep-alives,limits,fallback,alias,streams,two-data-planes"},
-		{"peers did not know of a list of short prompts", 19, "priorities,responses,messages,lists,keep-alives,limits,two-data-planes"},
-		{"peers did not know the load of decode", 17, "completions,messages,lists,prefill-decode,limits,scale-to-zero,two-data-planes"},
-		{"a full queue pushed a job into the engine and not to the fallback", 7, "queue,own-fallback"},
-		{"the refusal of a second model hid the work of the first", 19, "lists,shared-alias"},
+		{"a list hung at a frozen rank", 34, "a frozen engine", "completions,responses,ollama,lists,ranks,keep-alives,limits,fallback,alias,streams,two-data-planes"},
+		{"peers did not know of a list of short prompts", 19, "a request that crashes engines", "priorities,responses,messages,lists,keep-alives,limits,two-data-planes"},
+		{"peers did not know the load of decode", 17, "no trouble", "completions,messages,lists,prefill-decode,limits,scale-to-zero,two-data-planes"},
+		{"a full queue pushed a job into the engine and not to the fallback", 7, "a job with long prompts", "queue,own-fallback"},
+		{"the refusal of a second model hid the work of the first", 19, "a request that crashes engines", "lists,shared-alias"},
+		{"two queues overfilled an engine in a burst", 110, "a flood", "queue,two-data-planes"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
-			l := livesOf(failed.seed)[0].withOnly(t, failed.features)
+			l := life{seed: failed.seed, trouble: troubleNamed(t, failed.trouble)}.withOnly(t, failed.features)
 			for _, v := range l.violations(t) {
-				if l.confirms(t, v) {
-					t.Error(l.shrink(t, v))
-				}
+				t.Error(l.shrink(t, v))
 			}
 		})
 	}
+}
+
+func troubleNamed(t *testing.T, name string) trouble {
+	var names []string
+	for _, each := range slices.Concat(troubles, outages) {
+		if each.name == name {
+			return each
+		}
+		names = append(names, each.name)
+	}
+	t.Fatalf("%q is no trouble; use one of %q", name, names)
+	return trouble{}
 }
 
 func livesToRun(t *testing.T, seed uint64) []life {
 	lives := livesOf(seed)
 	switch {
 	case *onlyFeatures != "":
+		lives[0].trouble = troubleNamed(t, cmp.Or(*onlyTrouble, lives[0].trouble.name))
 		return []life{lives[0].withOnly(t, *onlyFeatures)}
 	// The race detector makes a life ten times as slow. So it gets only the life with all features, and none with a load.
 	case hasRaceDetector && lives[0].trouble.isLoad:
@@ -82,7 +89,7 @@ func livesToRun(t *testing.T, seed uint64) []life {
 	case hasRaceDetector:
 		return lives[:1]
 	}
-	return lives
+	return append(lives, outagesOf(lives)...)
 }
 
 // withOnly returns the life with the features that a flag names.
@@ -133,28 +140,17 @@ func (l life) String() string {
 	return fmt.Sprintf("seed %d (%s) with the features %s", l.seed, l.trouble.name, namesOf(l.features))
 }
 
-// confirms reports whether a violation comes again as often as it must.
-func (l life) confirms(t *testing.T, v violation) bool {
-	if *soak > 0 && !v.needsTwin {
-		return true
-	}
-	for range repeats - 1 {
-		if _, isBroken := l.violations(t)[v.kind]; !isBroken {
-			t.Logf("Not in each run: %v: %s: %s", l, v.kind, v.detail)
-			return false
-		}
-	}
-	return true
-}
-
 // shrink drops the features without which a life still fails in the same way, and describes what is left.
 func (l life) shrink(t *testing.T, v violation) string {
 	for _, f := range slices.Backward(l.features) {
+		if !*shrinks {
+			break
+		}
 		shorter := l.without(f.name)
-		if found, isBroken := shorter.violations(t)[v.kind]; isBroken && (!v.needsTwin || shorter.confirms(t, found)) {
+		if found, isBroken := shorter.violations(t)[v.kind]; isBroken {
 			l, v = shorter, found
 		}
 	}
-	return fmt.Sprintf("%v\n%s: %s\n\nTo run it again:\ngo test ./proxy/internal/simulation -run 'TestLives$' -seed=%d -seeds=1 -features=%s\n\n%s\nOn a cluster:\n%s",
-		l, v.kind, v.detail, l.seed, namesOf(l.features), v.story, l.setup().describe())
+	return fmt.Sprintf("%v\n%s: %s\n\nTo run it again:\ngo test ./proxy/internal/simulation -run 'TestLives$' -seed=%d -seeds=1 -trouble='%s' -features=%s\n\n%s\nOn a cluster:\n%s",
+		l, v.kind, v.detail, l.seed, l.trouble.name, namesOf(l.features), v.story, l.setup().describe())
 }

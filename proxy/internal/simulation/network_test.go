@@ -17,10 +17,14 @@ import (
 const socketBuffer = 64 << 10
 
 // network has the listeners by address. Unlike those of net.Pipe, its connections have buffers, as sockets do.
-type network struct{ listeners sync.Map }
+type network struct {
+	listeners sync.Map
+	order     *turnstile
+}
 
 func (n *network) listen(address string) *listener {
 	l := &listener{
+		order:    n.order,
 		address:  net.TCPAddrFromAddrPort(netip.MustParseAddrPort(address)),
 		incoming: make(chan net.Conn),
 		closed:   make(chan struct{}),
@@ -60,6 +64,7 @@ const (
 )
 
 type listener struct {
+	order    *turnstile
 	address  net.Addr
 	incoming chan net.Conn
 	closed   chan struct{}
@@ -91,13 +96,22 @@ func (l *listener) setState(state listenerState) {
 	}
 }
 
-// cutConnections makes both ends of each fail with an error.
+// cutConnections makes both ends of each connection fail with an error. Their readers notice that one after the other.
 func (l *listener) cutConnections(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, p := range l.pipes {
-		p.update(func() { p.err = &net.OpError{Op: "read", Net: "tcp", Err: err} })
+		p.mu.Lock()
+		p.err = &net.OpError{Op: "read", Net: "tcp", Err: err}
+		p.mu.Unlock()
 	}
+	cut := slices.DeleteFunc(slices.Clone(l.pipes), (*pipe).isClosed)
+	go func() {
+		for _, p := range cut {
+			l.order.pass(l.order.placeOf(l.address))
+			p.update(func() {})
+		}
+	}()
 }
 
 func (l *listener) Addr() net.Addr { return l.address }

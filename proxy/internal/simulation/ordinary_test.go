@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-var leastRuns = flag.Uint64("runs", 1, "the least number of seeds for each day of TestOrdinaryDays and TestDaysOfAJob")
+var runsOfADay = flag.Uint64("runs", 1, "the number of seeds for each day that is compared with a twin")
 
 const (
 	// These are the most that the rules may cost, as factors.
@@ -23,9 +23,6 @@ const (
 	// They are compared for traceTime.
 	maxTrace               = 1.25
 	healingTime, traceTime = 2 * time.Minute, 30 * time.Second
-	// maxRuns limits how often a day is run. The data planes choose servers at random, so two runs of the same code can differ
-	// by more than the rules may cost. A day with such a difference gets more seeds, and is judged by all of them together.
-	maxRuns = 10
 )
 
 // TestOrdinaryDays shows that the rules for rare failures cost ordinary traffic almost nothing, and that trouble leaves no trace.
@@ -36,16 +33,12 @@ func TestOrdinaryDays(t *testing.T) {
 		}
 		t.Run(d.name, func(t *testing.T) {
 			var all twins
-			var v verdict
-			for seed := uint64(1); seed <= max(maxRuns, *leastRuns); seed++ {
+			for seed := uint64(1); seed <= *runsOfADay; seed++ {
 				all.add(t, d, seed)
-				v = all.judge(d)
-				if len(v.faults) > 0 || len(v.excesses) == 0 && seed >= *leastRuns {
-					break
-				}
 			}
+			v := all.judge(d)
 			t.Logf("%d runs: %s", len(all.withRules), strings.Join(v.figures, "; "))
-			for _, text := range slices.Concat(v.faults, v.excesses) {
+			for _, text := range v.faults {
 				t.Error(text)
 			}
 		})
@@ -91,14 +84,14 @@ func (all *twins) add(t *testing.T, d day, seed uint64) {
 	}
 }
 
-// verdict has what is wrong with a day. A single run proves a fault, whereas an excess can be chance.
-type verdict struct{ figures, faults, excesses []string }
+// verdict has what is wrong with a day.
+type verdict struct{ figures, faults []string }
 
-// limit notes a figure beside that of a twin, and an excess if it is above most.
+// limit notes a figure beside that of a twin, and a fault if it is above most.
 func (v *verdict) limit(what string, got, twin, most float64) {
 	v.figures = append(v.figures, fmt.Sprintf("%s %.4g (twin %.4g)", what, got, twin))
 	if got > most {
-		v.excesses = append(v.excesses, fmt.Sprintf("%s: %.4g, against %.4g in the twin; want at most %.4g", what, got, twin, most))
+		v.faults = append(v.faults, fmt.Sprintf("%s: %.4g, against %.4g in the twin; want at most %.4g", what, got, twin, most))
 	}
 }
 
@@ -152,7 +145,7 @@ func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
 	v.limit("needed replicas afterwards", got.mean(since, since+traceTime, needed), twinNeeded, max(maxTrace*twinNeeded, twinNeeded+1))
 	slots := func(s scaling) int { return s.size.Slots }
 	if size, twinSize := got.mean(since, since+traceTime, slots), twin.mean(since, since+traceTime, slots); maxTrace*size < twinSize {
-		v.excesses = append(v.excesses, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
+		v.faults = append(v.faults, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
 	}
 	v.limitWaits("waiting afterwards", got, twin, since, "")
 	v.expectOrder(got, since)

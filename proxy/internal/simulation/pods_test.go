@@ -102,12 +102,17 @@ func limitOf(body map[string]gjson.Result) int {
 
 // spread gives the sequences of a request to the ranks that may take them. Like vLLM, it gives each to the least busy rank.
 func spread(ranks []*engine, r *request, prompts []prompt) (jobs []*job) {
+	room := 0
+	for _, p := range prompts {
+		room += p.answerTokens
+	}
+	output := make(chan tokens, room)
 	if len(ranks) == 1 {
-		return []*job{ranks[0].add(r, prompts)}
+		return []*job{ranks[0].add(r, prompts, 0, output)}
 	}
 	for i := range prompts {
 		leastBusy := slices.MinFunc(ranks, func(a, b *engine) int { return len(a.jobs) - len(b.jobs) })
-		jobs = append(jobs, leastBusy.add(r, prompts[i:i+1]))
+		jobs = append(jobs, leastBusy.add(r, prompts[i:i+1], i, output))
 	}
 	return jobs
 }
@@ -152,6 +157,9 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 		r.reached = w.now
 	}
 	r.delivered += len(prompts)
+	for _, j := range jobs {
+		j.arrived, j.isSpread = w.now, len(ranks) > 1
+	}
 	r.jobs = append(r.jobs, jobs...)
 	r.noteEngine(jobs[0].engine, w.now)
 	d.arrivals = append(d.arrivals, jobs...)

@@ -3,12 +3,16 @@ package simulation
 import (
 	"context"
 	"sync"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/relay"
 )
 
 // inboxSize is more than the messages that a data plane gets in one step.
 const inboxSize = 1024
+
+// relayDelay is how long a message takes from one data plane to the others.
+const relayDelay = 10 * time.Millisecond
 
 // relayHub passes the messages of each data plane on to the others, as the leader of the control plane does.
 type relayHub struct {
@@ -40,7 +44,7 @@ func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
 		if err != nil {
 			return err
 		}
-		h.deliver(message, inbox)
+		time.AfterFunc(relayDelay, func() { h.deliver(message, inbox) })
 	}
 }
 

@@ -48,7 +48,15 @@ func (m *model) ways() []way {
 // way is the same for all calls of a conversation.
 func (c *call) way() way {
 	ways := c.deployment.ways()
-	return ways[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(ways))]
+	return cmp.Or(c.Way, ways[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(ways))])
+}
+
+// ownWay returns a way that leads to no other model while this model works.
+func (m *model) ownWay() way {
+	if m.SharesHost {
+		return way{m.host(), m.name()}
+	}
+	return m.ways()[0]
 }
 
 // addRoutes adds the routes of a model, with the filters that only they use.

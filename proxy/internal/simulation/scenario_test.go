@@ -71,6 +71,7 @@ type model struct {
 	// These troubles come at the given times. Rollout replaces all engines, and a restart of the mesh resets their connections.
 	LosesNode, Rollout time.Duration
 	MeshRestarts       []time.Duration
+	Outage             outage
 
 	NoQueue         bool
 	ReservedPercent int
@@ -118,6 +119,20 @@ type freeze struct {
 	From, Until time.Duration
 }
 
+// outage is a time in which no engine of a model answers. Until is 0 while the outage has no end.
+type outage struct {
+	Kind        outageKind
+	From, Until time.Duration
+}
+
+type outageKind string
+
+const freezes, vanishes, fails outageKind = "freezes", "vanishes", "fails"
+
+func (o outage) isAt(now time.Duration) bool {
+	return o.Kind != "" && o.From <= now && (o.Until == 0 || now < o.Until)
+}
+
 // client is a program that calls a model. Clients with the same name have the same API key.
 type client struct {
 	Name            string
@@ -127,6 +142,8 @@ type client struct {
 	BudgetTokens int
 	// Planes are the data planes that its connections reach. Default: the first.
 	Planes []int
+	// Way replaces the ways of its model.
+	Way way
 
 	// From and Until limit when it begins calls. Default: the whole scenario.
 	From, Until time.Duration
@@ -153,6 +170,8 @@ type client struct {
 	// RepeatsItself makes each of the Workers ask the same again and again.
 	RepeatsItself  bool
 	CrashesEngines bool
+	// IsRefusedByEngines gives its requests status 400 at each engine, as a filter for content does.
+	IsRefusedByEngines bool
 	// An answer has Tokens tokens, and at random up to ExtraTokens more.
 	Tokens, ExtraTokens int
 	// MedianTokens gives the answers to a list log-normal lengths, up to Tokens.

@@ -88,18 +88,16 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 					m.StatedSlots = 0
 					return m
 				}}
-				// Two runs of the same code differ by a few percent. So a day that falls short gets more seeds, and is judged by their mean.
 				var hits, tokens float64
-				for seed := uint64(1); seed <= maxRuns; seed++ {
+				for seed := uint64(1); seed <= *runsOfADay; seed++ {
 					with, without := d.run(t, seed, true), d.run(t, seed, false)
 					hits += (with.hitShare()/without.hitShare() - hits) / float64(seed)
 					tokens += (float64(with.generated)/float64(without.generated) - tokens) / float64(seed)
-					t.Logf("Cache hits %.3f, tokens %.3f.", hits, tokens)
-					if min(hits, tokens) >= 0.95 {
-						return
-					}
 				}
-				t.Error("want at least 0.95 of the hits and tokens without a queue")
+				t.Logf("Cache hits %.3f, tokens %.3f.", hits, tokens)
+				if min(hits, tokens) < 0.95 {
+					t.Error("want at least 0.95 of the hits and tokens without a queue")
+				}
 			})
 		}
 	}

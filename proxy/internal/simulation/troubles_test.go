@@ -31,6 +31,13 @@ func (d *deployment) causeTroubles(now time.Duration) {
 			r.deployment.story.note(now, "%v crashes %s", r, e.name)
 		}
 	}
+	if d.Outage.Kind == vanishes && d.Outage.From == now {
+		d.wanted = 0
+		for _, e := range d.engines {
+			e.cutConnections(now, syscall.ECONNRESET)
+			e.stop()
+		}
+	}
 	if d.LosesNode == 0 {
 		return
 	}
@@ -42,6 +49,16 @@ func (d *deployment) causeTroubles(now time.Duration) {
 		e.cutConnections(now, syscall.ETIMEDOUT)
 	case d.LosesNode + nodeTimeout:
 		e.isLeaving = true
+	}
+}
+
+// heal lets all engines that are left work again.
+func (d *deployment) heal(now time.Duration) {
+	d.Outage.Until = now
+	for _, e := range d.engines {
+		for _, server := range e.servers() {
+			server.freezes = nil
+		}
 	}
 }
 

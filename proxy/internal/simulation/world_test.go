@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -20,6 +21,7 @@ import (
 // world runs a scenario.
 type world struct {
 	*scenario
+	order        *turnstile
 	network      network
 	controlPlane *controlPlane
 	dataPlanes   [planes]dataPlane
@@ -38,6 +40,10 @@ type world struct {
 func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *world)) *world {
 	t.Helper()
 	w := &world{scenario: s, requests: map[int]*request{}, log: accessLog{lines: map[int][]accesslog.Record{}}}
+	w.order = &turnstile{seed: seed}
+	w.network.order = w.order
+	// On one processor, goroutines that wake each other mostly run in the same order.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	original := tcp.DialContext
 	defer func() { tcp.DialContext = original }()
 	tcp.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
@@ -55,8 +61,9 @@ func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *wor
 }
 
 func (w *world) letClientsLeave() {
-	for _, r := range w.requests {
-		_ = r.conn.Close()
+	for number := 1; number <= len(w.requests); number++ {
+		_ = w.requests[number].conn.Close()
+		w.order.settle()
 	}
 	for range time.Second / step {
 		w.generate()
@@ -105,9 +112,9 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 	}
 	w.controlPlane = startControlPlane(t, &w.network, w.Models)
 	for plane := range planes {
-		w.dataPlanes[plane] = startDataPlane(t, &w.network, plane, w.scenario, w.configuration(), &w.log)
+		w.dataPlanes[plane] = w.startDataPlane(t, plane)
 		// Data planes do not report at the same moment.
-		time.Sleep(time.Duration(random.Int64N(int64(demand.Interval))))
+		time.Sleep(time.Duration(w.order.placeOf("the start of", plane) % uint64(demand.Interval)))
 	}
 	time.Sleep(sharesMove)
 }
@@ -132,7 +139,7 @@ func (w *world) wake(d *deployment) {
 
 // manage lets engines come and go, and tells the data planes. It is for each second.
 func (w *world) manage(t *testing.T) {
-	synctest.Wait()
+	w.order.settle()
 	hasChanged := false
 	w.locked(func() {
 		for _, d := range w.deployments {
@@ -153,10 +160,12 @@ func (w *world) manage(t *testing.T) {
 	if !hasChanged {
 		return
 	}
+	w.order.settle()
 	for _, p := range w.dataPlanes {
 		if err := p.Apply(resources(w.configuration())); err != nil {
 			t.Fatal(err)
 		}
+		w.order.settle()
 	}
 }
 
@@ -168,7 +177,7 @@ func (w *world) locked(f func()) {
 
 // settled calls f under the mutex, when the data planes have done all that they can do now.
 func (w *world) settled(f func()) {
-	synctest.Wait()
+	w.order.settle()
 	w.locked(f)
 }
 
@@ -178,7 +187,7 @@ func (w *world) sendRequests(t *testing.T) {
 		w.locked(func() { due = c.due(w.now, w.Duration) })
 		for _, call := range due {
 			w.send(t, call)
-			synctest.Wait() // So the seed decides the order of arrival.
+			w.order.settle() // So the seed decides the order of arrival.
 		}
 	}
 }
@@ -216,18 +225,19 @@ func (w *world) noteState() {
 // generate lets the time of one step pass.
 func (w *world) generate() {
 	time.Sleep(step)
-	synctest.Wait()
+	w.order.settle()
 	w.locked(func() {
 		w.now += step
 		for _, d := range w.deployments {
 			d.generate(w.now)
 		}
 	})
+	w.order.settle()
 }
 
 // check waits until the data planes have done all that they can do now, and checks the promises.
 func (w *world) check() {
-	synctest.Wait()
+	w.order.settle()
 	var usedSlots [planes]map[string]int
 	for plane, p := range w.dataPlanes {
 		usedSlots[plane] = p.usedSlots()
