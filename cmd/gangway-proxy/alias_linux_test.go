@@ -24,7 +24,10 @@ func withAlias(models ...reach.Rules) func(*ir.Snapshot) {
 	}
 }
 
-var plainAlias = withAlias(reach.Rules{Model: "old"})
+var (
+	plainAlias        = withAlias(reach.Rules{Model: "old"})
+	aliasWithFallback = withAlias(reach.Rules{Model: "old", Fallback: "small"})
+)
 
 // BenchmarkSharedAlias compares the CPU time for an alias that two models share, and for one with a fallback, with that for a plain alias.
 func BenchmarkSharedAlias(b *testing.B) {
@@ -34,7 +37,7 @@ func BenchmarkSharedAlias(b *testing.B) {
 	for _, load := range workloads[:3] {
 		for name, change := range map[string]func(*ir.Snapshot){
 			"weight":   withAlias(reach.Rules{Model: "old", Shares: true, Weight: 90}, reach.Rules{Model: "new", Shares: true, Weight: 10}),
-			"fallback": withAlias(reach.Rules{Model: "old", Fallback: "small"}),
+			"fallback": aliasWithFallback,
 		} {
 			b.Run(load.name+"/"+name, func(b *testing.B) {
 				changes := [2]func(*ir.Snapshot){plainAlias, change}

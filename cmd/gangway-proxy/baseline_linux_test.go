@@ -35,6 +35,7 @@ var setups = []struct {
 	{"service", func(s *ir.Snapshot) { s.Backends[0].Model = false }},
 	{"model", nil},
 	{"alias", plainAlias},
+	{"fallback", aliasWithFallback},
 	{"keys", guardChat},
 	{"keys-on-a-shared-host", func(s *ir.Snapshot) {
 		guardChat(s)

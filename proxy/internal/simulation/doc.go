@@ -22,6 +22,12 @@
 //  6. A private model exists only for its clients, also behind a shared alias or a fallback.
 //  7. Who has answered is never hidden. The header or the trailer, and the access log, name the model whose engine has answered.
 //  8. A request stays with its model. So does a conversation while nothing fails, and a stored response. A fallback is one step.
+//  9. Afterwards, all is as before. Once the trouble has ended, each slot and counter is free, and each server gets requests.
+//  10. A refusal is final. No fallback or alias carries a request on that a limit, an engine or the quarantine has refused.
+//  11. A further model takes nothing away. Once an outage is noticed, the canary or the fallback answers all but the probes, and
+//     no more requests are lost than in the twin without either model.
+//
+// An exception stands beside its check, with the page of the manual that states the limit.
 //
 // A new feature is an entry in life_features_test.go, and a new trouble an entry in life_troubles_test.go. life_covering_test.go
 // combines them, life_promises_test.go has the promises, and parsers_test.go has what real clients make of an answer. The lives
@@ -36,11 +42,12 @@
 //
 // # Seeds
 //
-// A seed decides the scenario and all that the clients do. It does not decide the order of goroutines or the random choices of
-// the data planes, so a rare failure can need several runs. A life fails only if it breaks a promise in six runs in a row, and
-// -v shows the other violations. With -soak, one run is enough for the promises that need no twin.
+// A seed decides the scenario, all that the clients do, and the data planes' choices of models and servers. Events of the same
+// moment pass a turnstile in an order that the seed decides. Go still orders the goroutines that one event wakes within a data
+// plane, so a rare life with many features can differ between two runs. One violation fails a life. A comparison with a twin has
+// a margin, which life_promises_test.go states.
 //
 //	go test ./proxy/internal/simulation -run 'TestLives$' -seeds=100
 //	go test ./proxy/internal/simulation -run 'TestLives$' -seed=7 -seeds=1 -features=queue,streams
-//	go test ./proxy/internal/simulation -run TestRandom -seed=17 -seeds=1 -count=20
+//	go test ./proxy/internal/simulation -run TestRandom -seed=17 -seeds=1
 package simulation
