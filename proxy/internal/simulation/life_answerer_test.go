@@ -9,7 +9,17 @@ import (
 // This file judges which model has answered, and what the client and the operator are told of that.
 
 // lastEngine returns the engine that has given the answer, if the request has one.
-func (r *request) lastEngine() *engine { return r.jobs[len(r.jobs)-1].engine }
+func (r *request) lastEngine() *engine { return r.lastJob().engine }
+
+// lastJob passes over the calls for one token with which a data plane frees the hand-over of an earlier attempt.
+func (r *request) lastJob() *job {
+	for _, j := range slices.Backward(r.jobs) {
+		if j.sequences[0].answerTokens == r.tokens {
+			return j
+		}
+	}
+	return r.jobs[len(r.jobs)-1]
+}
 
 // answerer returns the name and the backend of the lastEngine.
 func (r *request) answerer() (name, backend string) {

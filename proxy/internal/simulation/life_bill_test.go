@@ -114,7 +114,7 @@ func (r *request) losesItsCache(line *accesslog.Record) bool {
 		return false
 	}
 	// The cached tokens of a pair are those of prefill.
-	return line.Estimated || !r.deployment.PrefillDecode && line.CachedTokens != int64(r.jobs[len(r.jobs)-1].sequences[0].cached)
+	return line.Estimated || !r.deployment.PrefillDecode && line.CachedTokens != int64(r.lastJob().sequences[0].cached)
 }
 
 // rowOf returns what a request adds to the usage: its line in the access log, unless a fetch has corrected that.

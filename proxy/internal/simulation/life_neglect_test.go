@@ -103,6 +103,7 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 //   - Responses in the background, whose end the data plane does not see.
 //   - The choices of one prompt, whose ranks the engine has chosen.
 //   - Later requests that have reached decode while the job's request was at prefill.
+//   - The single short prompts of the other data plane, for which a notice would cost more than it gains.
 //   - What the other data plane has sent at the same moment, beyond as much as this data plane has sent.
 func (j *job) waitsBehindUnknownWork() bool {
 	var all, earlier int
@@ -111,6 +112,7 @@ func (j *job) waitsBehindUnknownWork() bool {
 		all += len(ahead.sequences)
 		switch r := ahead.request; {
 		case r == nil, r.InBackground, ahead.isSpread && r.Prompts == 0, j.engine.PrefillDecode && r.number > j.request.number:
+		case r.plane != j.request.plane && r.isTooShortForNotice():
 		case ahead.arrived == j.arrived:
 			atOnce[r.plane] += len(ahead.sequences)
 		default:
@@ -119,6 +121,11 @@ func (j *job) waitsBehindUnknownWork() bool {
 	}
 	own, ofPeer := atOnce[j.request.plane], atOnce[1-j.request.plane]
 	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
+}
+
+func (r *request) isTooShortForNotice() bool {
+	const shortestWithNotice = 256
+	return r.sequences() == 1 && r.SystemBytes+r.PromptBytes < shortestWithNotice && !r.deployment.PrefillDecode
 }
 
 func (j *judge) noServerIsNeglected() {

@@ -12,6 +12,8 @@ import (
 func TestASeedGivesOneRun(t *testing.T) {
 	for seed := range seedsFor(1, 1) {
 		for _, l := range livesToRun(t, seed) {
+			// With these features, one event wakes many goroutines of a data plane, and only Go decides their order.
+			l = l.without("lists").without("scale-to-zero")
 			first, second := l.run(t), l.run(t)
 			// Only the order of the lines within one step can differ.
 			events, again := first.sortedEvents(), second.sortedEvents()

@@ -14,7 +14,7 @@ import (
 var (
 	onlyFeatures = flag.String("features", "", "the features of the only life that TestLives runs for each seed, with commas; or none")
 	shrinks      = flag.Bool("shrink", true, "look for the fewest features with which a life fails")
-	onlyTrouble  = flag.String("trouble", "", "with -features, the name of that life's trouble; default: the trouble of the seed")
+	onlyTrouble  = flag.String("trouble", "", "the name of the only trouble that TestLives runs, for each seed")
 )
 
 // life is a trouble with some features. Its seed decides all details, whichever features it has.
@@ -79,15 +79,19 @@ func troubleNamed(t *testing.T, name string) trouble {
 
 func livesToRun(t *testing.T, seed uint64) []life {
 	lives := livesOf(seed)
+	for i := range lives {
+		lives[i].trouble = troubleNamed(t, cmp.Or(*onlyTrouble, lives[i].trouble.name))
+	}
 	switch {
 	case *onlyFeatures != "":
-		lives[0].trouble = troubleNamed(t, cmp.Or(*onlyTrouble, lives[0].trouble.name))
 		return []life{lives[0].withOnly(t, *onlyFeatures)}
 	// The race detector makes a life ten times as slow. So it gets only the life with all features, and none with a load.
 	case hasRaceDetector && lives[0].trouble.isLoad:
 		return nil
 	case hasRaceDetector:
 		return lives[:1]
+	case *onlyTrouble != "":
+		return lives
 	}
 	return append(lives, outagesOf(lives)...)
 }
