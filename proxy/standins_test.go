@@ -36,6 +36,14 @@ func TestACanaryTakesNoFallbackAway(t *testing.T) {
 	b.awaitFreeBudget(t)
 }
 
+func TestACanaryWithASmallerContextTakesNoFallbackAway(t *testing.T) {
+	tooLong := inTurn(readsBody, answerWith(http.StatusBadRequest, `{"error":{"message":"This model's maximum context length is 2048 tokens."}}`))
+	for _, first := range []http.HandlerFunc{nil, failsWith(503)} {
+		newBed(t, withCanary(newHost(t), "weight: 0, fallback: old").served(first, tooLong)).expectAnswerers(t, "200 small")
+	}
+	newBed(t, withCanary(newHost(t), "weight: 1, fallback: old").served(tooLong, tooLong)).expectAnswerers(t, "400 new, 400 old")
+}
+
 func TestAFullCanaryLeavesARequestToTheModelThatSleeps(t *testing.T) {
 	s := withCanary(newHost(t), "weight: 1").served(nil, failsWith(429))
 	s.Backends[0].ScaleToZero = demand.Settings{Model: "a", Idle: time.Hour, Hold: time.Millisecond, MaxHeld: 1}
@@ -82,7 +90,8 @@ func TestAModelThatSeemsDownGetsWhatItsFallbackCannotTake(t *testing.T) {
 	const token = `{"choices":[{"index":0,"delta":{"content":"a"}}]}`
 	for want, small := range map[string]http.HandlerFunc{"200 small": countingServer, "200 big": failsWith(400), "503 big": failsWith(429)} {
 		var requests atomic.Int32
-		s := newHost(t).fallingBack("", "").served(func(w http.ResponseWriter, r *http.Request) {
+		// A request that comes back to its model counts there once.
+		s := newHost(t).fallingBack("", "").tokenPolicy("Gateway", "llm", "scope: model, requestsPerMinute: 2").served(func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodPost && requests.Add(1) == 1 {
 				inTurn(readsBody, streaming(eventOf(token)+eventOf(`{"error":{"message":"no","code":500}}`)))(w, r)
 				return

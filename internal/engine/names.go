@@ -33,7 +33,7 @@ const (
 	OthersHidden
 	// OthersLoaded says that the server loads further adapters while it runs.
 	OthersLoaded
-	// OthersUnlikely says that only envFrom could let it load adapters. That usually has the key of a bucket or of the hub.
+	// OthersUnlikely says that only envFrom could let it load adapters. envFrom usually holds only credentials.
 	OthersUnlikely
 	// OthersRefused says that the server has no further name.
 	OthersRefused

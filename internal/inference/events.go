@@ -102,7 +102,7 @@ func failure(event, details gjson.Result) *Failure {
 		f.Status = http.StatusInternalServerError
 	case fullSGLang.MatchString(f.Message):
 		f.Status = http.StatusServiceUnavailable
-	case f.Code == "server_error" && tooLongForSGLang.MatchString(f.Message):
+	case f.Code == "server_error" && f.TooLong(): // SGLang has only this code in a stream of /v1/responses.
 		f.Status = http.StatusBadRequest
 	}
 	return f

@@ -35,8 +35,12 @@ var noRoom = regexp.MustCompile(`(?i)queue|\bfull\b|busy|overload|capacity|backl
 // the code server_error.
 var fullSGLang = regexp.MustCompile(`^(503: )?(The request queue is full|The request is aborted by a higher priority request|Request waiting timeout reached)\.$`)
 
-// tooLongForSGLang matches the refusal of a long prompt. In a stream of /v1/responses, it has the code server_error too.
-var tooLongForSGLang = regexp.MustCompile(`^Input length \(\d+ tokens\) exceeds the maximum allowed length`)
+// TooLong reports whether a prompt does not fit into the context of the model, in the words of vLLM, SGLang or llama.cpp.
+func (f *Failure) TooLong() bool {
+	return f.Code == "context_length_exceeded" || tooLong.MatchString(f.Message)
+}
+
+var tooLong = regexp.MustCompile(`(maximum|model's) (context|model|allowed) length|exceeds the available context size`)
 
 // Aborted reports whether the failure is an abort, as SGLang ends a stream of /v1/responses with it.
 func (f *Failure) Aborted() bool {

@@ -33,7 +33,7 @@ func (s source) canHave(holder string) bool {
 // AnyClient as apiKeys.secret makes a policy stand for unknown keys and issuers. No real Secret has that name.
 const AnyClient = "*"
 
-// audience says for whom a token is meant. All keys have the zero value.
+// audience says for whom a token is meant. An API key has no audience.
 type audience struct{ claim, value string }
 
 // terms say which credentials of a source belong to a client.

@@ -8,8 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
-// Why does the old name still answer? Because the route keeps it for the Pods of an earlier revision. NewLineup finds the
-// revisions, and Lineup.Names has the rules. Package internal/wire/naming then sends each request to a Pod that knows its name.
+// Why does the old name still answer? Because the route keeps it for the Pods of an earlier revision, whose flags list that
+// name and not the new name. Lineup.Names has the rules. The name goes with the last replica of that revision, or sooner if another
+// model asks for it or the HTTPRoute has no room for it. Package internal/wire/naming sends each request to a Pod that knows its name.
 
 // Replica is a server that gets requests, or is still to come. T identifies its revision.
 type Replica[T comparable] struct {

@@ -35,7 +35,7 @@ func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1a
 
 func hasBoth(d workloadv1alpha1.DivisionStatus) bool { return d.Earlier > 0 && d.Update > 0 }
 
-// division describes the replicas of a role or, with "", the groups. The spec has wanted of them in a pool.
+// division describes the replicas of a role or, with "", the groups. wanted is their number in the spec: for a role, in each group.
 func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.NameSplitStatus) workloadv1alpha1.DivisionStatus {
 	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
 	if m.Paused {

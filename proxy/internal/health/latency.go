@@ -15,7 +15,7 @@ import (
 const (
 	// smallBody is the size of the smallest class of requests. A slow engine reads such a prompt in a second.
 	smallBody = 4 << 10
-	// fewSequences is the number of answers from which a request is in another class than a single answer.
+	// A request for fewer than fewSequences answers is timed like a single answer.
 	fewSequences = 4
 	// assumedMean and assumedLongest stand in for the times of an answer without a stream, until such an answer has been measured.
 	assumedMean    = 5 * time.Second
@@ -94,6 +94,15 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	}
 	assumed := prompt + min(slowest, assumedMean)
 	return assumed, assumed
+}
+
+// longestOfAll returns a time that no kind of request which was measured usually exceeds.
+func (all latencies) longestOfAll() (longest time.Duration) {
+	for kind := range all {
+		_, ofKind := all.usual(kind)
+		longest = max(longest, ofKind)
+	}
+	return longest
 }
 
 // assumedPromptTime allows a second for each whole smallBody in the largest body of a class, up to assumedLongest.

@@ -4,14 +4,12 @@ import (
 	"net/http"
 	"testing"
 	"time"
-
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
 // leave ends a Visit without a response, after some time.
 func leave(v Visit, after time.Duration) {
 	time.Sleep(after)
-	v.Unanswered(&engine.Call{Streams: true}, &http.Request{})
+	v.Unanswered()
 	v.EndProbe()
 }
 
@@ -47,17 +45,20 @@ func TestAFrozenModelGetsOneProbeAtATime(t *testing.T) {
 
 func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 	for name, tc := range map[string]struct {
-		busy     []string
-		patience time.Duration
-		clients  int
-		isDown   bool
+		busy       []string
+		patience   time.Duration
+		clients    int
+		answerTime time.Duration
+		isDown     bool
 	}{
-		"all servers owe an answer": {[]string{"0", "1"}, 10 * time.Second, 3, true},
-		"one server is only idle":   {[]string{"0"}, 10 * time.Second, 3, false},
-		"the clients are impatient": {[]string{"0", "1"}, 2 * time.Second, 10, false},
-		"few clients have left":     {[]string{"0", "1"}, 10 * time.Second, 2, false},
+		"all servers owe an answer":   {[]string{"0", "1"}, 10 * time.Second, 3, time.Second, true},
+		"one server is only idle":     {[]string{"0"}, 10 * time.Second, 3, time.Second, false},
+		"the clients are impatient":   {[]string{"0", "1"}, 2 * time.Second, 10, time.Second, false},
+		"few clients have left":       {[]string{"0", "1"}, 10 * time.Second, 2, time.Second, false},
+		"long answers hold the slots": {[]string{"0", "1"}, 10 * time.Second, 5, time.Minute, false},
 	} {
 		withModel(t, 2, func(m *model) {
+			m.latencies.add(waitKind{awaits: wholeAnswer}, tc.answerTime)
 			for _, address := range tc.busy {
 				ask(m, address)
 			}

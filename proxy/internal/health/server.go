@@ -34,8 +34,9 @@ type Group struct {
 	latencies latencies
 	// nextProbe is when a model that is down gets one request again. probeBegan is zero unless that request is open.
 	nextProbe, probeBegan time.Time
-	// unanswered counts the Visits that have ended in silence since the last output.
-	unanswered int
+	// unanswered counts the Visits that have ended in silence since the last output. The first of them began at silentSince.
+	unanswered  int
+	silentSince time.Time
 }
 
 // NewGroup returns a Group without servers.

@@ -1,13 +1,11 @@
 package health
 
 import (
-	"net/http"
 	"time"
-
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
-// minSilentVisit is how long a Visit must last to count as unanswered. A full queue refuses requests within one pass of a busy engine.
+// minSilentVisit is how long a Visit must last to count as unanswered. A full queue refuses at once, and so
+// short a silence says nothing about the engines.
 const minSilentVisit = 5 * time.Second
 
 // Visit is the stay at a model of a request that another model can take. It includes the time in the model's queue and at its
@@ -41,26 +39,30 @@ func (v Visit) EndProbe() {
 	g := v.group
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if v.IsProbe && g.probeBegan.Equal(v.began) {
+	if g.probeBegan.Equal(v.began) {
 		g.probeBegan = time.Time{}
 	}
 }
 
-// Unanswered is for a request that has left the model without a response. The model is taken to be frozen if several such
-// requests have waited longer than is usual, while all its servers had work and sent nothing to anybody.
-func (v Visit) Unanswered(asked *engine.Call, r *http.Request) {
+// Unanswered is for a request that has left the model without a response. The model is taken to be frozen if several requests
+// have left while all its servers had work and sent nothing to anybody. That silence must outlast the slowest kind of request,
+// since answers without a stream can hold all slots.
+func (v Visit) Unanswered() {
 	g, now := v.group, time.Now()
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	mean, _ := g.latencies.usual(waitKindOf(asked, r, false))
 	standsStill := func(s *Server) bool {
 		return s.hasFault() || s.port.Log.owesOutput() && !checkedServer{s}.HeardSince(v.began)
 	}
-	if v.began.IsZero() || now.Sub(v.began) <= max(mean, minSilentVisit) || !g.holdsForAll(standsStill) {
+	if v.began.IsZero() || now.Sub(v.began) < minSilentVisit || !g.holdsForAll(standsStill) {
 		return
 	}
+	if g.unanswered == 0 {
+		g.silentSince = v.began
+	}
 	g.unanswered++
-	if g.unanswered < maxUnanswered && !v.IsProbe {
+	seemsFrozen := g.unanswered >= maxUnanswered && now.Sub(g.silentSince) > g.latencies.longestOfAll()
+	if !seemsFrozen && !v.IsProbe {
 		return
 	}
 	for _, m := range g.config.Members {

@@ -1,7 +1,9 @@
 package health
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -171,7 +173,9 @@ func (w *watch) stall(isFrozen bool) {
 		return
 	}
 	hasSubstitute := s.hasSubstitute()
-	for c, call := range w.calls {
+	byAge := func(a, b *Call) int { return cmp.Compare(a.number, b.number) }
+	for _, c := range slices.SortedFunc(maps.Keys(w.calls), byAge) {
+		call := w.calls[c]
 		canMove := hasSubstitute || c.hasStandIn
 		if call.end != nil && (canMove && !call.hasOutput || w.stalls >= lastExamination) {
 			call.end(engine.ErrFrozen)

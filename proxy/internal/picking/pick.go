@@ -60,6 +60,10 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	default:
 		candidates = inOtherReplicas(candidates, r.Tried)
 	}
+	// A retry, and a request for decode alone, have slots but no server from the queue.
+	if r.SlotsAt != 0 && p.IsPrefixAware() {
+		candidates = p.withRoom(candidates, 1, now)
+	}
 	return int(p.choose(p.balancer, r.Affinity, candidates).index)
 }
 

@@ -74,12 +74,16 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
 		return given
 	}
-	needed := given.own
-	lacksRoom := func(c Candidate) bool { return c.inEngine(peers, now)+needed > p.queueSlots(&c) }
-	if withRoom := without(candidates, lacksRoom); len(withRoom) < len(candidates) {
-		return p.choose(b, r.Affinity, withRoom)
+	if others := p.withRoom(candidates, given.own, now); len(others) < len(candidates) {
+		return p.choose(b, r.Affinity, others)
 	}
 	return given
+}
+
+// withRoom is for a backend with a queue. It keeps the candidates whose engines have room for some sequences, unless none has.
+func (p *Picker) withRoom(candidates []Candidate, sequences int, now time.Time) []Candidate {
+	peers := p.config.Peers.Peers()
+	return without(candidates, func(c Candidate) bool { return c.inEngine(peers, now)+sequences > p.queueSlots(&c) })
 }
 
 func (p *Picker) queueSlots(c *Candidate) int {

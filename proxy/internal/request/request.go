@@ -150,7 +150,7 @@ type Model struct {
 	AsksForUsage bool
 	// IsFallback says that the request has gone to a gatewayRef.fallback, and has got that name.
 	IsFallback bool
-	// HasPeer says that the request's route was chosen among several that can lead to an answer.
+	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
 	HasPeer bool
 	// Name is the model that the client has asked for, and Offered are those of the host.
 	Name    string

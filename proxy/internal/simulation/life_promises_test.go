@@ -197,9 +197,9 @@ func (r *record) medianWait(since time.Duration, of *client) time.Duration {
 	return waits[(len(waits)-1)/2]
 }
 
-// loadedSince returns when the last client of the trouble begins.
+// loadedSince returns when the last client of the trouble begins, or when an outage is noticed.
 func (s *setup) loadedSince() time.Duration {
-	since := s.troubleBegins
+	since := max(s.troubleBegins, s.noticed)
 	for _, c := range s.troubleClients {
 		since = max(since, c.From)
 	}

@@ -13,11 +13,11 @@ var errDown = &request.Error{Status: http.StatusServiceUnavailable, Code: "no_se
 // SkipIfDown fails a request at once if its model is down and another backend can take it. A frozen engine would keep the request
 // until its client gives up. The link comes after the guards of the route, so that an outage is no way around them.
 func SkipIfDown(t link.Target, next link.Handler) link.Handler {
-	if !mayHaveStandIn(t) {
+	if !t.Cluster.Model {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		if !req.HasStandIn || !attempt.RunsModel() || attempt.Cluster == nil {
+		if !req.HasStandIn || !attempt.RunsModel() {
 			return next(req, attempt, r)
 		}
 		attempt.UseLatestServers(req.Config)
@@ -29,7 +29,7 @@ func SkipIfDown(t link.Target, next link.Handler) link.Handler {
 		attempt.Call.HasStandIn, req.IsProbe = true, visit.IsProbe
 		response, err := next(req, attempt, r)
 		if err != nil {
-			visit.Unanswered(attempt.Call, r)
+			visit.Unanswered()
 		}
 		switch {
 		case !visit.IsProbe:
@@ -45,7 +45,7 @@ func SkipIfDown(t link.Target, next link.Handler) link.Handler {
 // SkipAfterQueue is for the requests whose model has gone down while they waited. Each would otherwise get a slot of a frozen
 // engine in turn.
 func SkipAfterQueue(t link.Target, next link.Handler) link.Handler {
-	if !mayHaveStandIn(t) || !t.IsQueued() {
+	if !t.Cluster.Model || !t.IsQueued() {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
@@ -54,8 +54,4 @@ func SkipAfterQueue(t link.Target, next link.Handler) link.Handler {
 		}
 		return next(req, attempt, r)
 	}
-}
-
-func mayHaveStandIn(t link.Target) bool {
-	return t.Cluster.Model || len(t.Route.Forward.Reserves()) > 0
 }

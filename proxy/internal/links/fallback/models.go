@@ -58,7 +58,10 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 	body.Of(r).Keep()
 	req.HasFallback, req.HasStandIn = hasFallback, req.HasStandIn || hasFallback || req.Model.HasPeer
 	first := send(m.next, req, attempt, r)
-	if !first.backendFailed() {
+	if req.Model.HasPeer {
+		first = first.readRefusal()
+	}
+	if !first.backendFailed() && !first.isTooLong {
 		return first.unpack()
 	}
 	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // The timeout of this route goes on.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
@@ -20,6 +21,8 @@ type result struct {
 	attempt  *request.Attempt
 	response *http.Response
 	err      error
+	// isTooLong says that the model has refused the request only because its context is too small.
+	isTooLong bool
 }
 
 func (r result) unpack() (*http.Response, error) { return r.response, r.err }
@@ -58,8 +61,21 @@ func (r result) showsOutage(c *request.Config) bool {
 // wasSkipped reports whether the model was taken to be down, and so has not got the request.
 func (r result) wasSkipped() bool { return errors.Is(r.err, errDown) }
 
-// isBusy reports whether a backend works, and will take the request when its client retries.
-func (r result) isBusy() bool { return r.status() == http.StatusTooManyRequests }
+// isBusy reports whether a backend is full or loading, and so may take the request when its client retries.
+func (r result) isBusy() bool {
+	hasNoServer := errors.Is(r.err, upstream.ErrNoServer) && !errors.Is(r.err, upstream.ErrOverloaded) || r.wasSkipped()
+	return r.status() == http.StatusTooManyRequests || r.status() == http.StatusServiceUnavailable && !hasNoServer
+}
+
+// readRefusal returns the result that takes the place of r, with isTooLong set.
+func (r result) readRefusal() result {
+	if r.err == nil && r.response.StatusCode == http.StatusBadRequest {
+		var text string
+		text, r.response = engine.Refusal(r.response)
+		r.isTooLong = inference.ReadError(http.StatusBadRequest, text).TooLong()
+	}
+	return r
+}
 
 // routeFailed is backendFailed for the result of a whole route. Its plugins turn errors into replies, and can refuse a request
 // with any status.
@@ -150,7 +166,7 @@ func send(handler link.Handler, req *request.Request, attempt *request.Attempt, 
 	r = r.Clone(r.Context())
 	r.Body = content
 	response, err := handler(req, attempt, r)
-	return result{attempt, response, err}
+	return result{attempt: attempt, response: response, err: err}
 }
 
 func canRepeat(r *http.Request) bool { return r.Context().Err() == nil && body.Of(r).Repeatable() }

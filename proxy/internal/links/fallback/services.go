@@ -31,7 +31,7 @@ func ToServices(providers *provider.Clients) link.Func {
 			chosen := fallBack(t, req, r, services, first)
 			if first.wasSkipped() && chosen.backendFailed() && !chosen.isBusy() && chosen.mayGoElsewhere(r) {
 				chosen.close()
-				req.HasStandIn = false
+				req.HasStandIn, attempt.Call.HasStandIn = false, false
 				chosen = send(next, req, attempt, r)
 			}
 			req.Attempt = chosen.attempt

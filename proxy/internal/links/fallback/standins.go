@@ -30,14 +30,15 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 		return first
 	}
 	s := &search{model: m, req: req, message: r, first: first, final: first, isOutage: first.showsOutage(req.Config)}
-	hasFallback, isFirstRoute := req.HasFallback, !req.WasRerouted()
+	hasFallback, isFirstRoute := req.HasFallback && !first.isTooLong, !req.WasRerouted()
 	if s.isOutage {
 		s.askPeer(m.chooser.Peer(req, r))
 	}
 	if !s.isOver && hasFallback {
 		s.askFallback()
 	}
-	// Without this model, the request would have waited for the other model to wake, or would have got that model's fallback.
+	// Next comes a model of the alias that sleeps, or that is down and has a fallback. It would have got the request if this model
+	// had not joined the alias.
 	if !s.isOver {
 		s.askPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}
@@ -51,13 +52,15 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	return s.final
 }
 
-// askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final.
+// askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final,
+// unless it is only about the size of its context.
 func (s *search) askPeer(route *routing.Route) {
 	if route == nil {
 		return
 	}
 	next, takeBack := s.sendTo(route, s.restart)
-	s.conclude(next, next.routeFailed(s.req), takeBack)
+	next = next.readRefusal()
+	s.conclude(next, next.routeFailed(s.req) || next.isTooLong, takeBack)
 }
 
 func (s *search) askFallback() {
@@ -80,7 +83,7 @@ func (s *search) giveUpFirst() {
 func (s *search) sendTo(route *routing.Route, handler link.Handler) (next result, takeBack func()) {
 	s.giveUpFirst()
 	takeBack = s.req.Reroute(route, s.message)
-	// A retry at a model that is only full is better than a wait at a stand-in that is frozen.
+	// If the first model still works, a stand-in that is down is skipped: the client had better retry.
 	s.req.HasStandIn = !s.isOutage
 	next = send(handler, s.req, s.req.Attempt, s.message)
 	next.attempt = s.req.Attempt

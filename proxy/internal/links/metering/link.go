@@ -3,6 +3,7 @@
 package metering
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -62,8 +63,10 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *
 // newMeter is apart from the handler, whose frame stays on the stack below all later links.
 func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records) *meter {
 	m := &meter{req: req}
-	identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy}
-	m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}
+	// The models of an alias can know the same client through different policies.
+	client := cmp.Or(req.Client.Accounts.Verified().Client, req.Client.Address)
+	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy}
+	m.call = engine.Call{Operation: *req.Operation(), Client: req.Client.Name(), Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }
 

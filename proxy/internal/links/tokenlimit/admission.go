@@ -54,7 +54,8 @@ func (l *Link) newAdmission(req *request.Request, backendHasQueue bool) *admissi
 		if needsTokens && a.LimitsTokens() {
 			wanted.Tokens = req.Usage.Estimate.Likely(int64(a.ReservedOutputTokens))
 		}
-		counters = append(counters, counter{Account: a, wanted: wanted, hasArrived: req.WasCountedBy(a)})
+		hasArrived := req.WasCountedBy(a) || req.IsBack() && req.WasCheckedBy(a)
+		counters = append(counters, counter{Account: a, wanted: wanted, hasArrived: hasArrived})
 	}
 	if len(counters) == 0 {
 		return nil

@@ -114,8 +114,8 @@ func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candida
 	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return !isFit(m) }))
 }
 
-// WasAskedFor reports whether the model of a request's route has the name that the client has asked for. So it is with the
-// fallback of a canary, which shares the canary's alias.
+// WasAskedFor reports whether the model of a request's route has the name that the client has asked for. For example, a
+// canary can fall back to the stable model of its own alias.
 func (c *Chooser) WasAskedFor(req *request.Request, r *http.Request) bool {
 	all := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
 	return slices.ContainsFunc(all, func(m candidate) bool { return m.Object() == xdsname.Route(req.Route.Name) })
