@@ -43,6 +43,11 @@ func AwaitTrial(ctx context.Context, r *quarantine.Request, place func() bool) (
 // BarredFor returns the indexes of the servers on which a request may not begin now.
 func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
 	standing := r.Standing()
+	if standing.IsPart {
+		for _, s := range servers {
+			r.NoteWaiting(s.InQuarantine(), g.load.WaitedUntil(s.port.Loads[s.rank]))
+		}
+	}
 	only, isStale := r.ListServers(ofPrefill)
 	if only == nil && !isStale && !standing.IsSuspect {
 		return nil

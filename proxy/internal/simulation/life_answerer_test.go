@@ -11,10 +11,11 @@ import (
 // lastEngine returns the engine that has given the answer, if the request has one.
 func (r *request) lastEngine() *engine { return r.lastJob().engine }
 
-// lastJob passes over the calls for one token with which a data plane frees the hand-over of an earlier attempt.
+// lastJob passes over the calls to decode that an earlier attempt has left behind: those that were aborted, and those that
+// free a hand-over with one token.
 func (r *request) lastJob() *job {
 	for _, j := range slices.Backward(r.jobs) {
-		if j.sequences[0].answerTokens == r.tokens {
+		if j.sequences[0].answerTokens == r.tokens && (j.isFinished() || r.result.outcome != answered) {
 			return j
 		}
 	}

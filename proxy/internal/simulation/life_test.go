@@ -55,6 +55,11 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"a full queue pushed a job into the engine and not to the fallback", 7, "a job with long prompts", "queue,own-fallback"},
 		{"the refusal of a second model hid the work of the first", 19, "a request that crashes engines", "lists,shared-alias"},
 		{"two queues overfilled an engine in a burst", 110, "a flood", "queue,two-data-planes"},
+		{"the trial of a list ended while its parts waited in full engines", 2029, "a request that crashes engines", "queue,lists,limits,scale-to-zero,two-data-planes"},
+		{"the parts of a failed list went on at decode", 2002, "a request that crashes engines", "queue,lists,prefill-decode,limits,fallback,scale-to-zero,two-data-planes"},
+		{"a rank looked free beside a list", 14, "a flood", "responses,lists,ranks,limits,scale-to-zero,two-data-planes,idle-client,private"},
+		{"a queue fed its requests to a frozen model", 120, "a frozen model", "queue,prefill-decode,keep-alives,fallback,scale-to-zero,streams,background,own-fallback,private"},
+		{"failing prefill servers kept their share of an alias", 129, "a model that fails each request", "queue,prefill-decode,streams,shared-alias"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
 			l := life{seed: failed.seed, trouble: troubleNamed(t, failed.trouble)}.withOnly(t, failed.features)

@@ -166,7 +166,7 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 		}
 		wasRead()
 	}
-	h.cancelLate(client, call.Streams, over, cancel)
+	h.cancelLate(client, call, over, cancel)
 
 	content := body.ConcatAnyway(h.budget, h.payload.Replace(nil, transferMember(h.params))...)
 	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
@@ -236,8 +236,8 @@ func noAnswer() *inference.Failure { return &inference.Failure{Status: http.Stat
 func isRefusal(f *inference.Failure) bool { return f.ByClient() || f.Full() }
 
 // cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.
-func (h *handOver) cancelLate(client context.Context, streams bool, over <-chan struct{}, cancel context.CancelCauseFunc) {
-	servers, start := h.to.Servers, time.Now()
+func (h *handOver) cancelLate(client context.Context, call *engine.Call, over <-chan struct{}, cancel context.CancelCauseFunc) {
+	servers, start, streams, tracked := h.to.Servers, time.Now(), call.Streams, call.Quarantine
 	context.AfterFunc(client, func() {
 		if cause := context.Cause(client); isClosed(over) || !errors.Is(cause, context.Canceled) {
 			cancel(cause)
@@ -245,7 +245,10 @@ func (h *handOver) cancelLate(client context.Context, streams bool, over <-chan 
 		}
 		servers.GiveUp(client, balancing.Decode)
 		grace := answerGrace - time.Since(start)
-		if streams {
+		switch {
+		case tracked.IsPartOfFailedList(): // The part may be about to crash this engine too, which is worse than stranded blocks.
+			grace = 0
+		case streams:
 			grace = streamGrace
 		}
 		select {

@@ -11,8 +11,8 @@ import (
 // With a queue, the parts of a long list of prompts run on all servers at once, and each part has the parameters of the list. So
 // a list begins with a trial, in which its parts reach only two servers. The parts that have slots on other servers wait.
 //
-//   - The trial ends when a part is answered, or after TrialTime. So the two servers keep a lead, and if they die later, the list
-//     fails before its parts have got as far on the other servers.
+//   - The trial ends when a part is answered, or after TrialTime in which nothing has waited in their engines. So the two servers
+//     keep a lead, and if they die later, the list fails before its parts have got as far on the other servers.
 //   - A list needs no trial if its client has lately had an answer with the same parameters. So a job pays for one trial only.
 //   - When a part fails, a new trial begins with only one server. So does the retry of a list that has failed.
 //   - A list fails at its second strike, as a single request does, and that ends its open parts.
@@ -114,6 +114,7 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.isOnTrial() {
+		l.hasPassed = true // The list has spread, so NoteWaiting must not take up its trial again.
 		return
 	}
 	if i := l.indexOf(s); i >= 0 {
@@ -121,6 +122,17 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 		return
 	}
 	l.places, l.ends = append(l.places, place{s, isPrefill, 1}), time.Now().Add(r.records.listTrialTime)
+}
+
+// NoteWaiting prolongs the trial of a part's list, if the server is in that trial and sequences have waited in its engine until
+// some time. A part that waits in a full engine has shown nothing yet.
+func (r *Request) NoteWaiting(s *Server, until time.Time) {
+	l := r.list
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if ends := until.Add(r.records.listTrialTime); l.indexOf(s) >= 0 && ends.After(l.ends) {
+		l.ends = ends
+	}
 }
 
 // NotTaken takes Reaches back, for a server that has not run the part. A server without parts shows nothing of the list.

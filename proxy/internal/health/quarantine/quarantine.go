@@ -46,13 +46,15 @@ type record struct {
 	expires              time.Time
 	// counted says that the metric has its quarantine.
 	counted bool
+	// hasRefused keeps the quarantine, also if it turns out later that the request was not alone at a death.
+	hasRefused bool
 }
 
 func (r *record) isQuarantined() bool {
 	// A popular question is open on all servers of a node that fails.
 	wasRepeated := slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.isRepeat })
 	wasAlwaysAlone := !slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.death.wasShared })
-	return wasRepeated && (len(r.strikes) > suspicious || len(r.strikes) == suspicious && wasAlwaysAlone)
+	return r.hasRefused || wasRepeated && (len(r.strikes) > suspicious || len(r.strikes) == suspicious && wasAlwaysAlone)
 }
 
 // addUnconfirmed keeps only the latest failure at each server, so that a client that repeats a bad request takes no further memory.

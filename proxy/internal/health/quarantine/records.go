@@ -98,17 +98,17 @@ func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool
 	}
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	if r := all.find(all.refusers[request.commonKey]); r != nil && r.isQuarantined() {
-		return true, len(r.strikes), ErrRefused
+	own := all.find(request.key)
+	for _, r := range [...]*record{own, all.find(all.refusers[request.commonKey])} {
+		if r != nil && r.isQuarantined() {
+			r.hasRefused = true
+			return true, len(r.strikes), ErrRefused
+		}
 	}
-	switch r := all.find(request.key); {
-	case r == nil:
+	if own == nil {
 		return false, 0, nil
-	case r.isQuarantined():
-		return true, len(r.strikes), ErrRefused
-	default:
-		return true, len(r.strikes), nil
 	}
+	return true, len(own.strikes), nil
 }
 
 // askAgain returns the questions that have to be answered before a request is sent again.

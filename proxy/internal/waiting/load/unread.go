@@ -43,8 +43,10 @@ type window struct {
 	prompts            []*unreadPrompt
 	begun, waitingSize int
 
-	// read is the Read of the last Gauges.
-	read float64
+	// read and waiting are from the last Gauges. waitedUntil is the result of WaitedUntil.
+	read        float64
+	waiting     int
+	waitedUntil time.Time
 
 	// These count from the last call of NoteReading.
 	begunSize int
@@ -162,13 +164,24 @@ func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	w, part := &s.window, b.partOfWindows()
-	w.read = g.Read
+	if g.Waiting > 0 || w.waiting > 0 {
+		w.waitedUntil = time.Now()
+	}
+	w.read, w.waiting = g.Read, g.Waiting
 	w.excess = min(max(0, w.excess+(w.waitingSize-w.limit)/excessReadings), w.limit/2)
 	w.setBegun(w.countBegun(g, 1-1/float64(b.activePlanes())))
 	progress := Progress{Begun: float64(w.begunSize) / part, WasFull: w.wasFull, HoldsRequests: w.wasFull && b.main().requests.waiting.value > 0}
 	w.begunSize, w.wasFull = 0, false
 	s.publishWindow()
 	return progress
+}
+
+// WaitedUntil returns the latest time up to which the readings show that sequences may have waited in a server's engine. It is
+// zero if no reading has shown any.
+func (b *Backend) WaitedUntil(s *Server) time.Time {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return s.window.waitedUntil
 }
 
 // AddUnread puts the prompt of work that has just got its slots into the window of a server. The prompt stays there until the
