@@ -88,7 +88,12 @@ func TestAModelThatFailsEachRequestLosesItsShare(t *testing.T) {
 
 func TestAModelThatSeemsDownGetsWhatItsFallbackCannotTake(t *testing.T) {
 	const token = `{"choices":[{"index":0,"delta":{"content":"a"}}]}`
-	for want, small := range map[string]http.HandlerFunc{"200 small": countingServer, "200 big": failsWith(400), "503 big": failsWith(429)} {
+	for _, tc := range []struct {
+		small http.HandlerFunc
+		want  string
+	}{
+		{countingServer, "200 small"}, {failsWith(400), "200 big"}, {nil, "200 big"}, {failsWith(429), "503 big"}, {failsWith(500), "503 big"},
+	} {
 		var requests atomic.Int32
 		// A request that comes back to its model counts there once.
 		s := newHost(t).fallingBack("", "").tokenPolicy("Gateway", "llm", "scope: model, requestsPerMinute: 2").served(func(w http.ResponseWriter, r *http.Request) {
@@ -97,11 +102,11 @@ func TestAModelThatSeemsDownGetsWhatItsFallbackCannotTake(t *testing.T) {
 				return
 			}
 			countingServer(w, r)
-		}, small)
+		}, tc.small)
 		s.Backends[0].Balancing = &balancing.Settings{Outliers: balancing.Outliers{Failures: 1, Interval: time.Hour, BaseEjection: time.Hour, MaxPercent: 50}}
 		b := newBed(t, s)
 		b.expectAnswerer(t, "big", "200 big")
-		b.expectAnswerer(t, "big", want)
+		b.expectAnswerer(t, "big", tc.want)
 		b.awaitFreeBudget(t)
 	}
 }

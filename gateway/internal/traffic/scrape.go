@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,8 @@ const (
 	usedSlots    = "gangway_proxy_queue_used_slots"
 	queueWait    = "gangway_proxy_queue_wait_seconds"
 	checks       = "gangway_proxy_upstream_generate_check"
+	down         = "gangway_proxy_upstream_down"
+	fallbacks    = "gangway_proxy_fallbacks_total"
 	roleOpen     = "gangway_proxy_role_open_requests"
 	roleDuration = "gangway_proxy_role_request_duration_seconds"
 	outcomes     = "gangway_proxy_prefill_decode_requests_total"
@@ -100,21 +103,31 @@ func decode(text io.Reader, now time.Time) (sample, error) {
 			return sample{}, errors.New("it runs Envoy, which does not measure models")
 		}
 		for _, m := range family.GetMetric() {
-			if family.GetName() == checks {
-				s.addCheck(m)
-			} else if name := seriesOf(family.GetName(), m); name.model != "" {
-				s.series[name] = valueOf(m)
-			}
+			s.add(family.GetName(), m)
 		}
 	}
 }
 
-func (s *sample) addCheck(m *dto.Metric) {
+func (s *sample) add(metric string, m *dto.Metric) {
+	switch name := seriesOf(metric, m); {
+	case metric == checks:
+		s.addCheck(m, "")
+	case metric == down && m.GetGauge().GetValue() > 0:
+		s.addCheck(m, adminapi.BackendIsDown)
+	case metric == fallbacks: // Its series exist also for models that have had no request.
+	case name.model != "":
+		s.series[name] = valueOf(m)
+	}
+}
+
+// addCheck takes the result from the labels, unless the caller has one.
+func (s *sample) addCheck(m *dto.Metric, result string) {
 	labels := map[string]string{}
 	for _, l := range m.GetLabel() {
 		labels[l.GetName()] = l.GetValue()
 	}
-	if result := labels["result"]; result != "working" && result != "busy" {
+	result = cmp.Or(result, labels["result"])
+	if result != "working" && result != "busy" {
 		s.checks = append(s.checks, adminapi.Check{Backend: labels["backend"], Server: labels["server"], Result: result, Code: labels["code"]})
 	}
 }

@@ -156,3 +156,14 @@ func TestQueuesOfDataPlanesAddUp(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestAModelThatIsDownIsAmongTheChecks(t *testing.T) {
+	s, err := decode(strings.NewReader(`# TYPE gangway_proxy_upstream_down gauge
+gangway_proxy_upstream_down{backend="Service/ai/big/80"} 1
+gangway_proxy_upstream_down{backend="Service/ai/small/80"} 0
+gangway_proxy_fallbacks_total{aiservice="",model="ai/idle"} 0
+`), time.Time{})
+	if got := fmt.Sprint(s.checks, len(s.series), err); got != "[{Service/ai/big/80  down }] 0 <nil>" {
+		t.Errorf("got %s", got)
+	}
+}

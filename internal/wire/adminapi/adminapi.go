@@ -285,7 +285,7 @@ type Traffic struct {
 	Aliases []SharedAlias `json:"aliases,omitempty"`
 	// Clients are those of TokenPolicies that have used tokens, sorted by name, policy and model.
 	Clients []Client `json:"clients,omitempty"`
-	// Checks are those of healthCheck.generate that fail for some data plane.
+	// Checks are those of healthCheck.generate that fail for some data plane, and one for each model that is down.
 	Checks []Check `json:"checks,omitempty"`
 	Drains []Drain `json:"drains,omitempty"`
 	// Ranks are sorted by model, Pod and number.
@@ -352,6 +352,9 @@ type Drain struct {
 	Pod   string `json:"pod"`
 	Open  int    `json:"open"`
 }
+
+// BackendIsDown is the Result of a Check without a Server. All servers of its backend are frozen or failing.
+const BackendIsDown = "down"
 
 // Check is the result of a server's check: refused, unavailable, silent or hung. Code is the status of its response, if any.
 type Check struct {

@@ -1,6 +1,12 @@
 package health
 
-import "time"
+import (
+	"context"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+)
 
 // The last servers of a model are not ejected, since its requests have no better server. But a request with a fallback or a
 // shared alias has another model. For such a request, a model is down while each of its servers is ejected, fails a check, or
@@ -19,6 +25,24 @@ func (g *Group) keep(s *Server, f Fault, now time.Time) {
 	// The pause grows with the age of the fault and not with the failures, since many clients give up at once.
 	first, longest := g.ejectionTimes(f)
 	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
+	if f == Silent && g.hasVisits && !g.config.NeedsPrefill && !s.isExamined {
+		s.isExamined = true
+		go s.examine(g.config.Watch)
+	}
+}
+
+// examine asks a server that is kept as Silent for a token. A client may only have given up a long answer, and that must not
+// take a healthy model from the other clients.
+func (s *Server) examine(settings WatchSettings) {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	found := s.newTokenCheck(balancing.HealthCheck{Timeout: settings.Period, Model: settings.Model}).Examine(ctx)
+	s.group.mu.Lock()
+	defer s.group.mu.Unlock()
+	s.isExamined = false
+	if found == tokencheck.Answers || found == tokencheck.Progresses {
+		s.noteSignOfWork()
+	}
 }
 
 // hasFault reports whether the server is ejected, fails a check, or is kept in spite of a fault. The caller holds the mutex.
@@ -48,6 +72,14 @@ func (g *Group) isProbeDue(now time.Time) bool {
 	// A patient client can wait at a frozen engine for ever, so an open probe counts only for some time.
 	hasOpenProbe := now.Sub(g.probeBegan) < g.config.Outliers.MaxEjection()
 	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.holdsForAll(isAvoided)
+}
+
+// HasOutage reports whether each server has a fault, also while a probe is due. It is false for a model whose requests have never
+// had another model to go to, since nothing is decided from it there.
+func (g *Group) HasOutage() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.hasVisits && g.holdsForAll((*Server).hasFault)
 }
 
 // IsDown reports whether each server has a fault, and no probe is due.

@@ -3,6 +3,7 @@ package health
 import (
 	"net/http"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -15,6 +16,7 @@ func leave(v Visit, after time.Duration) {
 
 func TestAFrozenModelGetsOneProbeAtATime(t *testing.T) {
 	withModel(t, 1, func(m *model) {
+		defer time.Sleep(time.Minute) // The examinations end before the clock stops.
 		patient := ask(m, "0")
 		giveUp(ask(m, "0"), time.Second)
 		for _, pause := range []time.Duration{10 * time.Second, 20 * time.Second, 30 * time.Second, 30 * time.Second} {
@@ -58,6 +60,7 @@ func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 		"long answers hold the slots": {[]string{"0", "1"}, 10 * time.Second, 5, time.Minute, false},
 	} {
 		withModel(t, 2, func(m *model) {
+			defer time.Sleep(time.Minute) // The examinations end before the clock stops.
 			m.latencies.add(waitKind{awaits: wholeAnswer}, tc.answerTime)
 			for _, address := range tc.busy {
 				ask(m, address)
@@ -66,9 +69,23 @@ func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 				v, _ := m.Admit()
 				leave(v, tc.patience)
 			}
-			if m.IsDown() != tc.isDown {
+			if m.IsDown() != tc.isDown || m.HasOutage() != tc.isDown {
 				t.Errorf("%s: the model is down: %t", name, m.IsDown())
 			}
 		})
 	}
+}
+
+func TestAnImpatientClientTakesNoHealthyModelDown(t *testing.T) {
+	withModel(t, 1, func(m *model) {
+		m.lineOf(m.members[0].Server).answer = func(*http.Request) (int, string) {
+			return http.StatusOK, `{"data":[{"id":"llm"}],"choices":[{"text":"a"}]}`
+		}
+		m.Admit()
+		giveUp(ask(m, "0"), time.Minute)
+		synctest.Wait()
+		if m.IsDown() {
+			t.Error("the model is down, although its engine gives a token")
+		}
+	})
 }

@@ -32,6 +32,8 @@ type Group struct {
 	config Config
 	// latencies tell an impatient client from a frozen server.
 	latencies latencies
+	// hasVisits says that the model has had a request which another model could take.
+	hasVisits bool
 	// nextProbe is when a model that is down gets one request again. probeBegan is zero unless that request is open.
 	nextProbe, probeBegan time.Time
 	// unanswered counts the Visits that have ended in silence since the last output. The first of them began at silentSince.
@@ -53,6 +55,8 @@ type Config struct {
 	Outliers balancing.Outliers
 	// Dispensable says that the members are prefill servers without which decode can work, so even the last can be ejected.
 	Dispensable bool
+	// NeedsPrefill says that the members are decode servers that cannot answer alone, so a check does not show that the model works.
+	NeedsPrefill bool
 	// Watch is for the calls whose clients get keep-alives.
 	Watch WatchSettings
 	// Journal is optional.
@@ -143,6 +147,8 @@ type Server struct {
 	// keptWith is Healthy, or the fault for which the server would have been ejected at keptSince if it could be spared.
 	keptWith  Fault
 	keptSince time.Time
+	// isExamined says that examine runs.
+	isExamined bool
 	// inEngine says that requests which run the model have failed. Only such a request can show the recovery.
 	inEngine bool
 	// ejections counts the ejections since the last complete response.

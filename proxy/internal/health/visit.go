@@ -21,6 +21,7 @@ type Visit struct {
 func (g *Group) Admit() (v Visit, isAdmitted bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	g.hasVisits = true
 	v = Visit{group: g, IsProbe: g.holdsForAll((*Server).hasFault)}
 	if len(g.config.Members) > 0 {
 		v.began = time.Now()

@@ -17,7 +17,7 @@ type neglect struct {
 	lastServed map[*request]time.Duration
 	// waitsSince is when a job has begun to wait in its engine.
 	waitsSince map[*job]time.Duration
-	// isExcused has what waitsBehindUnknownWork has returned then.
+	// isExcused says that the data plane could not avoid that wait.
 	isExcused map[*job]bool
 	// inEngine is the first request that has waited in an engine, or nil.
 	inEngine *neglected
@@ -85,7 +85,8 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
-			n.waitsSince[j], n.isExcused[j] = now, j.waitsBehindUnknownWork()
+			isOnTrial := j.request.wasCut && j.request.Prompts > 0 // After a death, a list may reach only one server.
+			n.waitsSince[j], n.isExcused[j] = now, isOnTrial || j.waitsBehindUnknownWork()
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.

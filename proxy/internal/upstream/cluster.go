@@ -295,11 +295,12 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
 
 	config := health.Config{
-		Name:        settings.Name,
-		Watch:       health.WatchSettings{Period: max(m.minWatchPeriod(), settings.Balancing.KeepAlive), Model: settings.Balancing.HealthCheck.Model},
-		Members:     make([]health.Member, len(c.servers)),
-		Outliers:    cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers),
-		Dispensable: role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone(),
+		Name:         settings.Name,
+		Watch:        health.WatchSettings{Period: max(m.minWatchPeriod(), settings.Balancing.KeepAlive), Model: settings.Balancing.HealthCheck.Model},
+		Members:      make([]health.Member, len(c.servers)),
+		Outliers:     cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers),
+		Dispensable:  role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone(),
+		NeedsPrefill: role == balancing.Decode && !settings.Balancing.PrefillDecode.DecodesAlone(),
 	}
 	for i := range c.servers {
 		config.Members[i] = c.servers[i].member()

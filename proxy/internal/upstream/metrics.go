@@ -50,7 +50,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		Name: "gangway_proxy_peers", Help: "Number of other data planes of the Gateway with which this one shares where prompts were sent.",
 	}, func() float64 { return float64(m.peers.Peers()) })
 	if registry != nil {
-		registry.MustRegister(checkCollector{m}, cacheCollector{m})
+		registry.MustRegister(checkCollector{m}, cacheCollector{m}, outageCollector{m})
 	}
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that were ejected and have not answered a request since, or that fail their health check.",

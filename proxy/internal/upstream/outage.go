@@ -1,6 +1,11 @@
 package upstream
 
-import "github.com/gangway-serving/gangway/proxy/internal/health"
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+)
 
 // IsDown is health.Group.IsDown. Frozen prefill servers show as the silence of decode.
 func (c *Cluster) IsDown() bool { return c.health.IsDown() }
@@ -11,4 +16,25 @@ func (c *Cluster) Admit() (_ health.Visit, isAdmitted bool) { return c.health.Ad
 // FailsEverywhere is health.Group.FailsEverywhere for either role. The Cluster can be nil.
 func (c *Cluster) FailsEverywhere() bool {
 	return c != nil && (c.health.FailsEverywhere() || c.prefill.FailsEverywhere())
+}
+
+var outages = prometheus.NewDesc("gangway_proxy_upstream_down",
+	"1 while all servers of a model are frozen or failing, so that its fallback or the other models of its alias get its requests.", []string{"backend"}, nil)
+
+// outageCollector reads the present backends, so a backend that is gone leaves no series.
+type outageCollector struct{ *Metrics }
+
+func (outageCollector) Describe(out chan<- *prometheus.Desc) { out <- outages }
+
+func (m outageCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *m.clusters.Load() {
+		if !c.Model() || c.role == balancing.Prefill {
+			continue
+		}
+		value := 0.0
+		if c.health.HasOutage() {
+			value = 1
+		}
+		out <- prometheus.MustNewConstMetric(outages, prometheus.GaugeValue, value, c.Name())
+	}
 }

@@ -59,6 +59,9 @@ var checkResults = map[string]string{
 }
 
 func describeCheck(c adminapi.Check) string {
+	if c.Result == adminapi.BackendIsDown {
+		return c.Backend + " is down: its servers are frozen or failing, so its fallback or the other models of its alias answer; read the logs of its Pods"
+	}
 	text := fmt.Sprintf("server %s of %s %s", c.Server, c.Backend, cmp.Or(checkResults[c.Result], "is "+c.Result))
 	if c.Code != "" {
 		text += " (status " + c.Code + ")"

@@ -61,10 +61,10 @@ func (r result) showsOutage(c *request.Config) bool {
 // wasSkipped reports whether the model was taken to be down, and so has not got the request.
 func (r result) wasSkipped() bool { return errors.Is(r.err, errDown) }
 
-// isBusy reports whether a backend is full or loading, and so may take the request when its client retries.
-func (r result) isBusy() bool {
+// isTransient reports whether a failure is of a backend that has servers, and so may take the request when its client retries.
+func (r result) isTransient() bool {
 	hasNoServer := errors.Is(r.err, upstream.ErrNoServer) && !errors.Is(r.err, upstream.ErrOverloaded) || r.wasSkipped()
-	return r.status() == http.StatusTooManyRequests || r.status() == http.StatusServiceUnavailable && !hasNoServer
+	return r.backendFailed() && !hasNoServer
 }
 
 // readRefusal returns the result that takes the place of r, with isTooLong set.

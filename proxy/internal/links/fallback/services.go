@@ -24,13 +24,11 @@ func ToServices(providers *provider.Clients) link.Func {
 			}
 			body.Of(r).Keep()
 			req.HasFallback, req.HasStandIn = true, true
-			first := send(next, req, attempt, r)
-			if !first.backendFailed() || !first.mayGoElsewhere(r) {
-				return first.unpack()
+			chosen := send(next, req, attempt, r)
+			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
+				chosen = fallBack(t, req, r, services, chosen)
 			}
-			chosen := fallBack(t, req, r, services, first)
-			if first.wasSkipped() && chosen.backendFailed() && !chosen.isBusy() && chosen.mayGoElsewhere(r) {
-				chosen.close()
+			if chosen.wasSkipped() && canRepeat(r) { // The services refuse the request, and the model may work after all.
 				req.HasStandIn, attempt.Call.HasStandIn = false, false
 				chosen = send(next, req, attempt, r)
 			}

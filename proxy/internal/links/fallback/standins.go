@@ -20,8 +20,8 @@ type search struct {
 	// final is what the client gets. It stays the first failure if no stand-in answers, because a client would not retry after
 	// the refusal of a fallback.
 	final result
-	// hasGivenUp says that the first failure is recorded, and metBusy that a stand-in has had no room for the request.
-	hasGivenUp, metBusy, isOver bool
+	// hasGivenUp says that the first failure is recorded, and retryMayHelp that a stand-in has failed in a way that can pass.
+	hasGivenUp, retryMayHelp, isOver bool
 }
 
 // afterFailure has the order of the stand-ins.
@@ -42,8 +42,9 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	if !s.isOver {
 		s.askPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}
-	// Without any other model, the request would have tried its own servers, which may work after all.
-	if !s.isOver && first.wasSkipped() && isFirstRoute && !s.metBusy {
+	// Without any other model, the request would have tried its own servers, which may work after all. They are
+	// probably frozen, so an error is better if a retry may help.
+	if !s.isOver && first.wasSkipped() && isFirstRoute && !s.retryMayHelp {
 		s.final, _ = s.sendTo(req.Route, m.restart)
 	}
 	if hasFallback {
@@ -104,6 +105,6 @@ func (s *search) conclude(next result, hasFailed bool, takeBack func()) {
 		return
 	}
 	takeBack()
-	s.metBusy = s.metBusy || next.isBusy()
+	s.retryMayHelp = s.retryMayHelp || next.isTransient()
 	s.isOver = s.first.isQuarantined(s.message) || !next.mayGoElsewhere(s.message)
 }
