@@ -49,6 +49,7 @@ func tokensOf(t spending.Totals) tokens { return tokens{t.Input, t.Cached, t.Out
 
 func (b *billedModel) checkMix(t *testing.T, mix []use) {
 	var done, unused tokens
+	var sharedInLists int64
 	for _, u := range mix {
 		c := b.run(t, u)
 		t.Logf("%s: charged %+v for %+v; estimated: %t", u.name, tokensOf(c.Totals), c.done, c.isEstimate())
@@ -57,6 +58,9 @@ func (b *billedModel) checkMix(t *testing.T, mix []use) {
 		done = done.plus(c.done)
 		if strings.Contains(u.call, background) && u.isCutShort() {
 			unused.output += backgroundLimit - c.done.output
+		}
+		if strings.Contains(u.call, `"prompt":[`) && c.isEstimate() && c.Cached == 0 {
+			sharedInLists += c.done.cached
 		}
 	}
 	bill := b.usage(t)
@@ -69,7 +73,10 @@ func (b *billedModel) checkMix(t *testing.T, mix []use) {
 	}
 	expectClose("tokens", bill.Tokens(), done.input+done.output)
 	// A background response that nobody fetches costs its limit on purpose, and its client can choose any limit.
-	expectClose("cost without the unused limit", bill.Cost.Picos-unused.picos(), done.picos())
+	// vLLM does not report what the prompts of a list find cached of each other. docs/usage.md states both exceptions.
+	lostDiscount := tokens{input: sharedInLists}.picos() - tokens{input: sharedInLists, cached: sharedInLists}.picos()
+	expectClose("cost without the exceptions", bill.Cost.Picos-unused.picos()-lostDiscount, done.picos())
+	t.Logf("the new prefixes of lists add %.1f%%", 100*float64(lostDiscount)/float64(done.picos()))
 	t.Logf("the unused limit adds %.1f%%", 100*float64(unused.picos())/float64(done.picos()))
 }
 
