@@ -35,8 +35,8 @@ func shareAlias(s *setup, random *rand.Rand) {
 
 // prepareForOutage lets either the first model or the canary go down. The other model answers for both.
 func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
-	// The canary of docs/guides/canary.md falls back to the first model.
-	canary.FallsBackTo = pick(random, modelName, modelName, canary.FallsBackTo)
+	// The canary of docs/guides/canary.md falls back to the first model. Others have no fallback, or the provider.
+	canary.FallsBackTo = pick(random, modelName, "", canary.FallsBackTo)
 	if oneIn(random, 3) {
 		s.Outage, canary.Outage, s.Engines = outage{}, s.Outage, enginesOfStandIn
 		return
@@ -47,14 +47,14 @@ func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
 // fallBackToOwnModel adds a spare model, and the two name each other. Most troubles let few requests fail. So some calls ask for a
 // retired model without replicas, which falls back to the name that the other calls ask for.
 func fallBackToOwnModel(s *setup, random *rand.Rand) {
-	for _, m := range s.models {
-		m.FallsBackTo = cmp.Or(m.FallsBackTo, spareName)
-	}
 	spare := s.addModel(spareName)
-	spare.FallsBackTo = modelName
+	s.FallsBackTo, spare.FallsBackTo = spareName, modelName
 	if s.noticed > 0 {
 		spare.Engines = enginesOfStandIn
 		return
+	}
+	for _, m := range s.models {
+		m.FallsBackTo = cmp.Or(m.FallsBackTo, spareName)
 	}
 
 	retired := s.addModel(retiredName)
