@@ -98,7 +98,6 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(rank.Link), For: link.Forwarded},
 		{Link: link.Func(prefill.Link), For: link.Forwarded},
 		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
-		{Link: link.Func(fallback.SkipAfterQueue), For: link.Balanced},
 		{Link: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
 		{Link: link.Func(retry.Link), For: link.Forwarded, Filter: filter.Retry},
 		// An AIService is last, so that no mirror gets its credential.

@@ -146,18 +146,7 @@ func TestFallbacksToModelsAreCounted(t *testing.T) {
 	b := newObserved(t, newHost(t).fallingBack("", "").served(nil, countingServer), func(o *Options) { o.Registry = registry })
 	b.expectAnswerer(t, "big", "200 small")
 	b.expectAnswerer(t, "small", "200")
-	families, err := registry.Gather()
-	if err != nil {
-		t.Fatal(err)
-	}
-	byModel := map[string]float64{}
-	for _, family := range families {
-		for _, m := range family.GetMetric() {
-			if family.GetName() == metric {
-				byModel[m.GetLabel()[1].GetValue()] = m.GetCounter().GetValue()
-			}
-		}
-	}
+	byModel := valuesByModel(t, registry, metric)
 	if byModel["ai/a"] != 0 || byModel["ai/b"] != 1 {
 		t.Errorf("the fallbacks are %v", byModel)
 	}
@@ -165,4 +154,44 @@ func TestFallbacksToModelsAreCounted(t *testing.T) {
 	if series, err := testutil.GatherAndCount(registry, metric); series != 1 {
 		t.Errorf("one model is left, and %d series: %v", series, err)
 	}
+}
+
+func TestTheQueueOfAModelThatGoesDownEmptiesIntoItsFallback(t *testing.T) {
+	registry := prometheus.NewRegistry()
+	isWaiting := func() bool { return valuesByModel(t, registry, "gangway_proxy_model_waiting_requests")["ai/a"] > 0 }
+	s := newHost(t).fallingBack("", "").served(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.Method == http.MethodPost:
+			countingServer(w, r)
+		case isWaiting():
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}, countingServer)
+	b := newObserved(t, queued(s, func(s *balancing.Settings) {
+		s.HealthCheck = balancing.HealthCheck{Path: "/health", Interval: 10 * time.Millisecond, Timeout: time.Minute, HealthyThreshold: 1, UnhealthyThreshold: 1}
+	}), func(o *Options) { o.Registry = registry })
+	b.bed.startChat(t, `{"model":"big","stream":true,"stall":true,"max_tokens":1}`)
+	b.expectAnswerer(t, "big", "200 small")
+	if line := b.logged(t, http.StatusOK, ""); !strings.Contains(line.Fallback, "frozen or failing") {
+		t.Errorf("the access log has %+v", line)
+	}
+}
+
+// valuesByModel returns the values of a counter or a gauge.
+func valuesByModel(t *testing.T, registry *prometheus.Registry, metric string) map[string]float64 {
+	families, err := registry.Gather()
+	if err != nil {
+		t.Error(err)
+	}
+	values := map[string]float64{}
+	for _, family := range families {
+		for _, m := range family.GetMetric() {
+			for _, label := range m.GetLabel() {
+				if family.GetName() == metric && label.GetName() == "model" {
+					values[label.GetValue()] += m.GetCounter().GetValue() + m.GetGauge().GetValue()
+				}
+			}
+		}
+	}
+	return values
 }

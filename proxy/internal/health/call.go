@@ -152,7 +152,7 @@ func (c *Call) Succeeded() {
 		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverDoubts{}, 0, false
 	}
 	if c.awaitsEngine {
-		s.lastSuccess, s.lastClient, s.keptWith = time.Now(), c.client, Healthy
+		s.lastSuccess, s.lastClient, s.keptWith, s.stalledAnswers = time.Now(), c.client, Healthy, 0
 		c.measureGaps()
 	}
 	c.judged, c.complete = true, true
@@ -198,10 +198,24 @@ func (c *Call) failOrDoubt() {
 
 // Stalled is for a timeout. With a timeout, the owner of the model has said what is too long, so the usual wait does not matter.
 func (c *Call) Stalled() {
-	if _, isSilent := c.silence(); isSilent {
+	keepsStalling := c.noteStall()
+	if _, isSilent := c.silence(); isSilent && !keepsStalling {
 		c.fail(Silent)
 	}
 	c.fail(Failing)
+}
+
+// noteStall reports whether several answers in a row have begun and then stalled. Such a server is Failing. If it were Silent,
+// the first token of each next answer would readmit it.
+func (c *Call) noteStall() (keepsStalling bool) {
+	if c.judged || c.waits.outputs == 0 {
+		return false
+	}
+	s := c.server
+	s.group.mu.Lock()
+	defer s.group.mu.Unlock()
+	s.stalledAnswers++
+	return s.stalledAnswers >= s.group.config.Outliers.Failures
 }
 
 // Aborted is for an answer that the engine has aborted. It reports whether a client may have asked for that.

@@ -21,9 +21,9 @@ func (g *Group) keep(s *Server, f Fault, now time.Time) {
 	if s.keptWith == Healthy {
 		s.keptSince = now
 	}
-	s.keptWith = f
+	s.keptWith = max(s.keptWith, f)
 	// The pause grows with the age of the fault and not with the failures, since many clients give up at once.
-	first, longest := g.ejectionTimes(f)
+	first, longest := g.ejectionTimes(s.keptWith)
 	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
 	if f == Silent && g.hasVisits && !g.config.NeedsPrefill && !s.isExamined {
 		s.isExamined = true

@@ -89,3 +89,24 @@ func TestAnImpatientClientTakesNoHealthyModelDown(t *testing.T) {
 		}
 	})
 }
+
+func TestAModelWhoseAnswersAllStallIsDown(t *testing.T) {
+	withModel(t, 1, func(m *model) {
+		for range m.config.Outliers.Failures {
+			c := ask(m, "0")
+			c.Worked()
+			time.Sleep(time.Second)
+			c.Stalled()
+			c.End()
+		}
+		next := ask(m, "0")
+		next.Worked()
+		if !m.IsDown() {
+			t.Error("a first token has ended the outage")
+		}
+		next.Succeeded()
+		if m.IsDown() {
+			t.Error("a whole answer has not ended the outage")
+		}
+	})
+}

@@ -135,6 +135,8 @@ type Server struct {
 	streak      int
 	doubts      serverDoubts
 	lastFailure time.Time
+	// stalledAnswers counts the answers that a timeout has ended after their first token, since the last whole answer.
+	stalledAnswers int
 	// lastSuccess is when the engine has last completed an answer, and lastClient is who has got that answer.
 	lastSuccess time.Time
 	lastClient  string

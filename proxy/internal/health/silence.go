@@ -111,7 +111,7 @@ func (s *Server) noteSignOfWork() {
 	s.watch.resume()
 	if s.ejectedFor == Silent || s.keptWith == Silent {
 		s.endEjection("its engine works")
-		s.streak, s.keptWith = 0, Healthy
+		s.streak, s.keptWith = s.stalledAnswers, Healthy
 	}
 }
 

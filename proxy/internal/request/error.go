@@ -91,6 +91,7 @@ var (
 	ErrNoRoute    = &Error{Status: http.StatusNotFound, Code: "route_not_found", Message: "no route matches the request"}
 	ErrClosed     = &Error{Status: http.StatusServiceUnavailable, Code: "policy_not_enforced", Message: "a policy of the route cannot be enforced"}
 	ErrNoServer   = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the backend has no server that accepts connections"}
+	ErrDown       = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "all servers of the model are frozen or failing"}
 	ErrNoResponse = &Error{Status: http.StatusBadGateway, Code: "no_response", Message: "the backend closed the connection without a response"}
 	ErrTimeout    = &Error{Status: http.StatusGatewayTimeout, Code: "timeout", Message: "the backend did not respond in time"}
 	ErrNoMemory   = Overloaded(LimitBodyBudget, "the gateway has no memory left for the body of the request; try again")

@@ -59,7 +59,7 @@ func (r result) showsOutage(c *request.Config) bool {
 }
 
 // wasSkipped reports whether the model was taken to be down, and so has not got the request.
-func (r result) wasSkipped() bool { return errors.Is(r.err, errDown) }
+func (r result) wasSkipped() bool { return errors.Is(r.err, request.ErrDown) }
 
 // isTransient reports whether a failure is of a backend that has servers, and so may take the request when its client retries.
 func (r result) isTransient() bool {

@@ -39,6 +39,8 @@ func forClient(r *queue.Refusal) error {
 		e = errHoldTimeout
 	case r.Reason == queue.Stopped:
 		return request.ErrStopping
+	case r.Reason == queue.Down:
+		return request.ErrDown
 	case r.Reason == queue.Full:
 		e = errFull
 	default:

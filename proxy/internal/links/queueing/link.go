@@ -53,6 +53,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
 			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
+			IsDown: c.Clusters[name].IsDown,
 		}
 	}
 	l.sleepers.Configure(sleeping)
@@ -106,6 +107,7 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
+		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasStandIn && !req.IsProbe,
 	}
 	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
 		wanted.TextSize = textSize(req, r)

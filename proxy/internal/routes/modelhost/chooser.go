@@ -90,18 +90,17 @@ func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool { return c.readiness(m) == bymodel.Serving })
 }
 
-// PeerWithoutServer returns the route of another model that shares the alias of a request, and that sleeps or has a fallback for
-// the request. It returns nil if there is none. A model with the weight 0 is woken only for an outage of the request's model.
+// PeerWithoutServer returns the route of another model that shares the alias of a request, and that sleeps, or is down and
+// has a fallback for the request. It returns nil if there is none. A model with the weight 0 is woken
+// only for an outage of the request's model.
 func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOutage bool) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool {
-		switch c.readiness(m) {
-		case bymodel.Asleep:
+		readiness := c.readiness(m)
+		if readiness == bymodel.Asleep {
 			return m.rules.Weight > 0 || isOutage
-		case bymodel.FallsBack:
-			return !req.Model.IsFallback && len(untried(req, c.fallbacksOf(req, r, m.Route))) > 0
-		default:
-			return false
 		}
+		isDown := readiness != bymodel.Serving || c.config.Clusters[m.backend()].FailsEverywhere()
+		return isDown && !req.Model.IsFallback && len(untried(req, c.fallbacksOf(req, r, m.Route))) > 0
 	})
 }
 

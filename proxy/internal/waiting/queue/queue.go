@@ -166,6 +166,7 @@ func (q *queue) add(t *Ticket) {
 // dispatch admits the requests that can begin. It must follow each change that can make room.
 func (q *queue) dispatch() {
 	if q.waiting > 0 && q.isOpen() {
+		q.releaseIfDown()
 		q.survey()
 		q.admitWithoutSlots(&q.slotless)
 		q.admitWithoutSlots(&q.main)

@@ -46,6 +46,8 @@ type Backend struct {
 	Load *load.Backend
 	// Owner is charged for its waiting requests.
 	Owner pool.Owner
+	// IsDown reports whether all servers are frozen or failing. Optional.
+	IsDown func() bool
 }
 
 func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }

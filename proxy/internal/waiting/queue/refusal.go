@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
@@ -14,6 +15,7 @@ const (
 	Full Reason = iota
 	TimedOut
 	Stopped
+	Down
 )
 
 // Refusal is the error for a request that is not admitted.
@@ -28,7 +30,10 @@ type Refusal struct {
 }
 
 func (r *Refusal) Error() string {
-	return [...]string{Full: "too many requests wait", TimedOut: "the request has waited for too long", Stopped: "the data plane stops"}[r.Reason]
+	return [...]string{
+		Full: "too many requests wait", TimedOut: "the request has waited for too long", Stopped: "the data plane stops",
+		Down: "the model is down",
+	}[r.Reason]
 }
 
 // refuse ends the wait of a request, with a Refusal unless it can begin after all.
@@ -45,6 +50,19 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 		Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, SlotTime: q.Load.SlotTime(),
 	}
 	q.drop(t)
+}
+
+// releaseIfDown refuses the requests that another model can take. A frozen engine frees no slot for as long as its clients wait.
+func (q *queue) releaseIfDown() {
+	if q.IsDown == nil || !q.IsDown() {
+		return
+	}
+	for _, t := range slices.Collect(q.clients.waiting) {
+		if t.LeavesIfDown {
+			t.refusal = &Refusal{Reason: Down}
+			q.drop(t)
+		}
+	}
 }
 
 // enforceLimits follows a request that has begun to wait.
