@@ -85,8 +85,8 @@ func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Cand
 		}
 		failures := s.Health.RecentFailures(now)
 		busy := s.Load.Sequences() + failures
-		if isDecode := p.config.Prefill != nil; isDecode { // Nothing but its load decides, so the load of the peers counts too.
-			busy += s.history.OfPeers()
+		if isDecode := p.config.Prefill != nil; isDecode { // Nothing but its load decides, so all that its engine has counts.
+			busy += s.history.OfPeers() + s.overflowOfSiblings(now)
 		}
 		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(busy), weight: weight, failing: failures > 0})
 	}

@@ -58,6 +58,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"the trial of a list ended while its parts waited in full engines", 2029, "a request that crashes engines", "queue,lists,limits,scale-to-zero,two-data-planes"},
 		{"the parts of a failed list went on at decode", 2002, "a request that crashes engines", "queue,lists,prefill-decode,limits,fallback,scale-to-zero,two-data-planes"},
 		{"a rank looked free beside a list", 14, "a flood", "responses,lists,ranks,limits,scale-to-zero,two-data-planes,idle-client,private"},
+		{"a rank of decode looked free beside a list", 6078, "a flood", "priorities,completions,responses,lists,ranks,prefill-decode,limits,two-data-planes,cached-price"},
 		{"a queue fed its requests to a frozen model", 120, "a frozen model", "queue,prefill-decode,keep-alives,fallback,scale-to-zero,streams,background,own-fallback,private"},
 		{"a full canary kept requests from the fallback of a failing model", 6006, "a model that fails each request", "queue,completions,responses,messages,streams,two-data-planes,shared-alias,own-fallback"},
 		{"failing prefill servers kept their share of an alias", 129, "a model that fails each request", "queue,prefill-decode,streams,shared-alias"},
