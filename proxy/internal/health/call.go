@@ -152,7 +152,8 @@ func (c *Call) Succeeded() {
 		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverDoubts{}, 0, false
 	}
 	if c.awaitsEngine {
-		s.lastSuccess, s.lastClient, s.keptWith, s.stalledAnswers = time.Now(), c.client, Healthy, 0
+		s.lastSuccess, s.lastClient = time.Now(), c.client
+		s.keptWith, s.failedClients, s.stalledAnswers = Healthy, nil, 0
 		c.measureGaps()
 	}
 	c.judged, c.complete = true, true

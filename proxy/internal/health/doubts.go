@@ -51,7 +51,7 @@ type Doubts []*Call
 
 // Add keeps a failed call until another server has had the request.
 func (all *Doubts) Add(c *Call) {
-	*all = append(*all, &Call{server: c.server, draining: c.draining, awaitsEngine: c.awaitsEngine, isProbe: c.isProbe})
+	*all = append(*all, &Call{server: c.server, client: c.client, draining: c.draining, awaitsEngine: c.awaitsEngine, isProbe: c.isProbe})
 }
 
 // BlameExcept is for a request that a server has answered. The other servers are to blame for their failures.

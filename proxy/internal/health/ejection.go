@@ -84,6 +84,7 @@ func (c *Call) countFailure(f Fault) {
 	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
 	if f.mayBeDueToRequests() {
 		s.streak, s.lastFailure = s.streak+1, now
+		s.noteFailedClient(c.client)
 	}
 	switch {
 	case f <= s.ejectedFor && !c.isProbe:

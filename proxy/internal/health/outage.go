@@ -2,6 +2,7 @@ package health
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -50,6 +51,22 @@ func (s *Server) hasFault() bool {
 	return s.ejectedFor != Healthy || s.keptWith != Healthy || s.failsCheck()
 }
 
+// maxFailedClients is the number of clients from which the failures of a server are taken to hit everybody.
+const maxFailedClients = 8
+
+func (s *Server) noteFailedClient(client string) {
+	if len(s.failedClients) < maxFailedClients && !slices.Contains(s.failedClients, client) {
+		s.failedClients = append(s.failedClients, client)
+	}
+}
+
+// failsEverybody is hasFault, except for a kept server that has failed only a few clients. Their requests can be to blame, as
+// with a broken adapter, so other clients still try the server. The caller holds the mutex.
+func (s *Server) failsEverybody() bool {
+	mayServeOthers := s.keptWith == Failing && len(s.failedClients) < maxFailedClients && !s.failsCheck()
+	return s.hasFault() && !mayServeOthers
+}
+
 // holdsForAll reports whether a condition holds for each server that stays. It is false without such servers, since
 // the endpoints then say whether the model sleeps or is gone. The caller holds the mutex.
 func (g *Group) holdsForAll(condition func(*Server) bool) bool {
@@ -82,11 +99,22 @@ func (g *Group) HasOutage() bool {
 	return g.hasVisits && g.holdsForAll((*Server).hasFault)
 }
 
-// IsDown reports whether each server has a fault, and no probe is due.
+// IsDown reports whether each server fails everybody, and no probe is due.
 func (g *Group) IsDown() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.holdsForAll((*Server).hasFault) && !g.isProbeDue(time.Now())
+	return g.holdsForAll((*Server).failsEverybody) && !g.isProbeDue(time.Now())
+}
+
+// IsSurelyDown is for a queue, which would give up all its requests at once. So each silent server first gets the time of an
+// examination to show that it works.
+func (g *Group) IsSurelyDown() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.holdsForAll(func(s *Server) bool {
+		awaitsResult := s.isExamined && !s.failsCheck() && time.Since(s.keptSince) <= g.config.Watch.Period+lifeCheckTimeout
+		return s.failsEverybody() && !awaitsResult
+	})
 }
 
 // FailsEverywhere reports whether each server has a fault, or has failed as many requests in a row as an ejection takes. Doubts

@@ -25,8 +25,8 @@ func TestAFrozenModelGetsOneProbeAtATime(t *testing.T) {
 				t.Fatalf("within %v, the model is down: %t, and %d servers are ejected", pause, m.IsDown(), m.Ejected())
 			}
 			time.Sleep(time.Millisecond)
-			probe, _ := m.Admit()
-			_, admitsSecond := m.Admit()
+			probe, _ := m.Admit("")
+			_, admitsSecond := m.Admit("")
 			if !probe.IsProbe || admitsSecond {
 				t.Fatalf("after %v, there is a probe: %t, and a second request: %t", pause, probe.IsProbe, admitsSecond)
 			}
@@ -66,7 +66,7 @@ func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 				ask(m, address)
 			}
 			for range tc.clients {
-				v, _ := m.Admit()
+				v, _ := m.Admit("")
 				leave(v, tc.patience)
 			}
 			if m.IsDown() != tc.isDown || m.HasOutage() != tc.isDown {
@@ -81,7 +81,7 @@ func TestAnImpatientClientTakesNoHealthyModelDown(t *testing.T) {
 		m.lineOf(m.members[0].Server).answer = func(*http.Request) (int, string) {
 			return http.StatusOK, `{"data":[{"id":"llm"}],"choices":[{"text":"a"}]}`
 		}
-		m.Admit()
+		m.Admit("")
 		giveUp(ask(m, "0"), time.Minute)
 		synctest.Wait()
 		if m.IsDown() {
@@ -90,7 +90,7 @@ func TestAnImpatientClientTakesNoHealthyModelDown(t *testing.T) {
 	})
 }
 
-func TestAModelWhoseAnswersAllStallIsDown(t *testing.T) {
+func TestAModelWhoseAnswersAllStallIsDownForTheirClient(t *testing.T) {
 	withModel(t, 1, func(m *model) {
 		for range m.config.Outliers.Failures {
 			c := ask(m, "0")
@@ -101,12 +101,27 @@ func TestAModelWhoseAnswersAllStallIsDown(t *testing.T) {
 		}
 		next := ask(m, "0")
 		next.Worked()
-		if !m.IsDown() {
-			t.Error("a first token has ended the outage")
+		_, admitsSameClient := m.Admit(next.client)
+		_, admitsOtherClient := m.Admit("other")
+		if admitsSameClient || !admitsOtherClient || m.IsDown() {
+			t.Errorf("after a first token, the model admits the same client: %t, and another: %t", admitsSameClient, admitsOtherClient)
 		}
 		next.Succeeded()
-		if m.IsDown() {
+		if m.HasOutage() {
 			t.Error("a whole answer has not ended the outage")
+		}
+	})
+}
+
+func TestAQueueWaitsForTheExaminationOfASilentModel(t *testing.T) {
+	withModel(t, 1, func(m *model) {
+		m.Admit("")
+		giveUp(ask(m, "0"), time.Minute)
+		time.Sleep(MinWatchPeriod - time.Second)
+		during := m.IsSurelyDown()
+		time.Sleep(2 * time.Second)
+		if after := m.IsSurelyDown(); during || !after {
+			t.Errorf("the model is surely down during the examination: %t, and after it: %t", during, after)
 		}
 	})
 }

@@ -149,6 +149,8 @@ type Server struct {
 	// keptWith is Healthy, or the fault for which the server would have been ejected at keptSince if it could be spared.
 	keptWith  Fault
 	keptSince time.Time
+	// failedClients have had a failure since the last whole answer.
+	failedClients []string
 	// isExamined says that examine runs.
 	isExamined bool
 	// inEngine says that requests which run the model have failed. Only such a request can show the recovery.

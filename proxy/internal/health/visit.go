@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"time"
 )
 
@@ -17,12 +18,15 @@ type Visit struct {
 	IsProbe bool
 }
 
-// Admit begins a Visit, unless the model is down. While a probe is open, the model stays down for all other requests.
-func (g *Group) Admit() (v Visit, isAdmitted bool) {
+// Admit begins a Visit, unless the model is down for the client. While a probe is open, the model stays down for all other requests.
+func (g *Group) Admit(client string) (v Visit, isAdmitted bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.hasVisits = true
-	v = Visit{group: g, IsProbe: g.holdsForAll((*Server).hasFault)}
+	failsClient := func(s *Server) bool {
+		return s.failsEverybody() || s.hasFault() && slices.Contains(s.failedClients, client)
+	}
+	v = Visit{group: g, IsProbe: g.holdsForAll(failsClient)}
 	if len(g.config.Members) > 0 {
 		v.began = time.Now()
 	}

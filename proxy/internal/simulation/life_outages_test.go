@@ -61,7 +61,8 @@ func (c *call) hasNoStandIn() bool {
 func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 	for try := range r.requests {
 		isBystander := slices.ContainsFunc(bystanders, func(c *client) bool { return c.Name == try.Name && c.BudgetTokens == 0 })
-		if isBystander && try.sent >= r.noticed && try.result.outcome != answered && !try.hasNoStandIn() {
+		isAfterwards := try.Way != way{}
+		if isBystander && !isAfterwards && try.sent >= r.noticed && try.result.outcome != answered && !try.hasNoStandIn() {
 			lost = append(lost, try)
 		}
 	}

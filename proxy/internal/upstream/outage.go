@@ -10,8 +10,13 @@ import (
 // IsDown is health.Group.IsDown. Frozen prefill servers show as the silence of decode.
 func (c *Cluster) IsDown() bool { return c.health.IsDown() }
 
+// IsSurelyDown is health.Group.IsSurelyDown.
+func (c *Cluster) IsSurelyDown() bool { return c.health.IsSurelyDown() }
+
 // Admit is health.Group.Admit.
-func (c *Cluster) Admit() (_ health.Visit, isAdmitted bool) { return c.health.Admit() }
+func (c *Cluster) Admit(client string) (_ health.Visit, isAdmitted bool) {
+	return c.health.Admit(client)
+}
 
 // FailsEverywhere is health.Group.FailsEverywhere for either role. The Cluster can be nil.
 func (c *Cluster) FailsEverywhere() bool {

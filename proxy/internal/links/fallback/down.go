@@ -19,7 +19,7 @@ func SkipIfDown(t link.Target, next link.Handler) link.Handler {
 			return next(req, attempt, r)
 		}
 		attempt.UseLatestServers(req.Config)
-		visit, isAdmitted := attempt.Cluster.Admit()
+		visit, isAdmitted := attempt.Cluster.Admit(attempt.Call.Client)
 		if !isAdmitted {
 			// A request in quarantine gets its own status, so that its client does not retry.
 			return nil, cmp.Or[error](attempt.Call.Quarantine.Check(r.Context()), request.ErrDown)

@@ -53,7 +53,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
 			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
-			IsDown: c.Clusters[name].IsDown,
+			IsDown: c.Clusters[name].IsSurelyDown,
 		}
 	}
 	l.sleepers.Configure(sleeping)
