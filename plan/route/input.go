@@ -102,7 +102,7 @@ type Input struct {
 	//
 	// Deprecated: The planners find these names themselves.
 	StillAliases []string
-	// aliases are those of the spec, and nextAliases those that the HTTPRoute gets. They differ during a rename.
+	// aliases come from the spec, and nextAliases go to the HTTPRoute. They differ during a rename.
 	aliases, nextAliases reach.Aliases
 	// lineup has the revisions of the model. The planners set it through served.LineupIn.
 	lineup

@@ -285,7 +285,7 @@ type Traffic struct {
 	Aliases []SharedAlias `json:"aliases,omitempty"`
 	// Clients are those of TokenPolicies that have used tokens, sorted by name, policy and model.
 	Clients []Client `json:"clients,omitempty"`
-	// Checks are those of healthCheck.generate that fail for some data plane, and one for each model that is down.
+	// Checks has each failing healthCheck.generate and each model that is down, as any data plane sees them.
 	Checks []Check `json:"checks,omitempty"`
 	Drains []Drain `json:"drains,omitempty"`
 	// Ranks are sorted by model, Pod and number.

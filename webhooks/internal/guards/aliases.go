@@ -22,7 +22,7 @@ var warnAliasGuards = validating.Rule{
 // Aliases has the models of one namespace that can share an alias, as they are stored before an object is applied.
 type Aliases struct {
 	Models []*sharers.Model
-	// Policies are those of that namespace, and those on the Gateways of the Models.
+	// Policies has each policy in that namespace or on a Gateway of the Models.
 	Policies []gangwayv1alpha1.TokenPolicy
 }
 

@@ -24,7 +24,7 @@ type Surroundings struct {
 	// Gateways and ListenerSets are those above the policy's targets that the requester may know of.
 	Gateways     []*gatewayv1.Gateway
 	ListenerSets []*gatewayv1.ListenerSet
-	// Policies are those of the namespaces of the policy, the Gateways and the ListenerSets.
+	// Policies come from the namespaces of the policy, the Gateways and the ListenerSets.
 	Policies []gangwayv1alpha1.TokenPolicy
 	// Objects are models and HTTPRoutes. A model stands for its own HTTPRoute, which may still have to be created.
 	Objects []client.Object

@@ -21,7 +21,7 @@ func Count(registry prometheus.Registerer) link.Link {
 
 type counter struct {
 	metric *prometheus.CounterVec
-	// series are those of the latest configuration. They begin at 0, so that an alert sees the first fallback.
+	// series has a counter for each model of the latest configuration. They begin at 0, so that an alert sees the first fallback.
 	series map[labels]prometheus.Counter
 }
 
