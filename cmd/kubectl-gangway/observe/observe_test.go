@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -34,10 +35,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -230,7 +229,8 @@ func gatherers(t *testing.T) (*gather.ModelServings, *gather.VLLMServices) {
 var equivalent = gocmp.Options{
 	cmpopts.IgnoreTypes(metav1.TypeMeta{}, []metav1.ManagedFieldsEntry{}),
 	cmpopts.EquateEmpty(),
-	gocmp.AllowUnexported(route.Input{}, route.Claim{}, sharedalias.Carrier{}, vllm.Snapshot{}),
+	// The planner also reads the fields that are not exported, some of whose types this package cannot import.
+	gocmp.Exporter(func(reflect.Type) bool { return true }),
 	byName[*corev1.Pod](), byName[*corev1.Service](), byName[*schedulingv1beta1.PodGroup](), byName[*appsv1.ControllerRevision](),
 	gocmp.Comparer(func(a, b *corev1.Node) bool { return a.Name == b.Name }),
 	gocmp.Comparer(func(a, b *corev1.PersistentVolumeClaim) bool {
