@@ -125,7 +125,7 @@ func (c releasedCluster) awaitPhase(t *testing.T, model string, want turn.Phase)
 	gangwaytesting.Eventually(t, "the turn of "+model, func(ctx context.Context) error {
 		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
 		err := c.Client.Get(ctx, client.ObjectKeyFromObject(route), route)
-		return errors.Join(err, gangwaytesting.Equal(want, turn.PhaseOf(route)))
+		return errors.Join(err, gangwaytesting.Equal(want, turn.Of(route).Phase))
 	})
 }
 

@@ -3,6 +3,7 @@
 package turn
 
 import (
+	"cmp"
 	"encoding/json"
 	"time"
 
@@ -14,9 +15,16 @@ import (
 // ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the Turn as JSON.
 const ConditionType = "gangway.dev/Turn"
 
-// ReasonCannotGiveWay is the reason of the condition Asleep of a model with yieldSeconds that the manager would not let
-// sleep now, as during a rollout.
-const ReasonCannotGiveWay = "CannotGiveWay"
+// With these reasons of the condition Asleep, the manager tells the control plane about an awake model with yieldSeconds.
+const (
+	// ReasonCannotGiveWay says that the manager would not let the model sleep now, as during a rollout.
+	ReasonCannotGiveWay = "CannotGiveWay"
+	// ReasonNoRoom says that no replica has nodes, because the scheduler, a queue or a quota refuses the Pods.
+	ReasonNoRoom = "NoRoom"
+	// ReasonFailedToStart says that no replica serves, and that the model has failed to start twice or has missed its deadline
+	// for progress. The message is the cause.
+	ReasonFailedToStart = "FailedToStart"
+)
 
 // ReasonSpare is the reason of a route's condition gangway.dev/Idle, which is then False, while the model is awake and has had no
 // request for yieldSeconds. It decides nothing, and lets kubectl gangway gpus show the model as idle.
@@ -27,7 +35,7 @@ type Phase string
 
 // The phases.
 const (
-	// None: the model is awake, or sleeps after idleSeconds. It has no condition.
+	// None: the model is awake, or sleeps after idleSeconds.
 	None Phase = ""
 	// Asked: the model is awake, and its data planes are asked to hold new requests so that it can give way.
 	Asked Phase = "Asked"
@@ -50,22 +58,28 @@ func (p Phase) HoldsRequests() bool { return p == Asked || p == GaveWay || p == 
 type Turn struct {
 	Phase Phase `json:"-"`
 	// Began is when the Phase began.
-	Began time.Time `json:"began"`
+	Began time.Time `json:"began,omitzero"`
 	// WaitsSince is the model's place in the line. It is zero while no request waits.
 	WaitsSince time.Time `json:"waitsSince,omitzero"`
 	// Helped is when other models gave way for it during this wait.
 	Helped time.Time `json:"helped,omitzero"`
 	// For is the WaitsSince of the model for which it gave way. That model is not named, since it can be of another namespace.
 	For time.Time `json:"for,omitzero"`
+	// Withholds tells the manager to withhold the further replicas that have no nodes, so that they do not take the room of
+	// another model's first replica.
+	Withholds bool `json:"withholds,omitzero"`
 }
 
-// Condition returns nil in the phase None.
+// reasonNone stands for the phase None, because a condition must have a reason.
+const reasonNone = "None"
+
+// Condition returns nil if there is nothing to store.
 func (t Turn) Condition() *metav1.Condition {
-	if t.Phase == None {
+	if t == (Turn{}) {
 		return nil
 	}
 	message, _ := json.Marshal(t) // It has only times that were read from a clock or from the same format.
-	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: string(t.Phase), Message: string(message)}
+	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: cmp.Or(string(t.Phase), reasonNone), Message: string(message)}
 }
 
 // Read returns the Turn in the conditions of a route's parent.
@@ -75,16 +89,18 @@ func Read(conditions []metav1.Condition) Turn {
 	if c == nil || json.Unmarshal([]byte(c.Message), &t) != nil {
 		return Turn{}
 	}
-	t.Phase = Phase(c.Reason)
+	if c.Reason != reasonNone {
+		t.Phase = Phase(c.Reason)
+	}
 	return t
 }
 
-// PhaseOf returns the phase of the model whose own route this is. Such a route has one parent.
-func PhaseOf(route *gatewayv1.HTTPRoute) Phase {
+// Of returns the Turn of the model whose own route this is. Such a route has one parent.
+func Of(route *gatewayv1.HTTPRoute) Turn {
 	for _, parent := range route.Status.Parents {
-		if c := meta.FindStatusCondition(parent.Conditions, ConditionType); c != nil {
-			return Phase(c.Reason)
+		if t := Read(parent.Conditions); t != (Turn{}) {
+			return t
 		}
 	}
-	return None
+	return Turn{}
 }

@@ -90,7 +90,7 @@ func (b *Backends) withTurn(s demand.Settings) demand.Settings {
 		return s
 	}
 	if own, exists := b.cluster.Routes.Get(cluster.Ref{Kind: cluster.HTTPRoute, NamespacedName: models.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
-		phase := turn.PhaseOf(own)
+		phase := turn.Of(own).Phase
 		s.HoldsRequests, s.WaitsForTurn = phase.HoldsRequests(), phase == turn.Waiting
 	}
 	return s
