@@ -8,7 +8,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -17,6 +16,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 )
@@ -32,8 +32,8 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		return withoutKind(s, kind).WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
 	ofDataPlane := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
-	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.routesOf))
-	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.turnsOfPlane))
+	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.RoutesOfPlane))
+	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.TurnsOfPlane))
 	errs := []error{
 		newController(scope.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
 			WatchesRawSource(source.Kind(w.dataPlanes, &corev1.ConfigMap{}, handler.TypedEnqueueRequestsFromMapFunc(w.classesWith))).
@@ -44,23 +44,23 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Service{}, ofDataPlane)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofDataPlane)).
 			Complete(reconcile.Func(w.reconcileGateway)),
-		newController(scope.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.sleepers).
+		newController(scope.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.modelRoutes).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
 			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
 			Complete(reconcile.Func(w.reconcileModel)),
-		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(&w.turns).
-			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.turnsOfRoute)))).
+		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(w.sleep).
+			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.TurnsOfRoute)))).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofTurns, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofTurns)).
-			Complete(reconcile.Func(w.reconcileTurns)),
+			Complete(w.sleep),
 	}
 	for _, kind := range w.shared {
 		s := scope.PolicyStatus
 		if strings.HasSuffix(kind.name, "Route") {
 			s = scope.RouteStatus
 		}
-		builder := newController(s, kind.name, kind.example).WatchesRawSource(&kind.trigger)
+		builder := newController(s, kind.name, kind.example).WatchesRawSource(&kind.Trigger)
 		if kind.name == gangwayv1alpha1.TokenPolicyKind {
 			ofStore := handler.EnqueueRequestsFromMapFunc(w.policiesOfLease)
 			builder = builder.WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofStore, beyondLoad))
@@ -72,5 +72,5 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 
 // gatewayOf returns the Gateway of an object that belongs to its data planes.
 func gatewayOf(_ context.Context, o client.Object) []reconcile.Request {
-	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[gatewayv1.GatewayNameLabelKey]}}}
+	return []reconcile.Request{{NamespacedName: fleet.GatewayOf(o)}}
 }

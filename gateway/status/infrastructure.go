@@ -25,7 +25,7 @@ func (w *Writer) SetInfrastructure(g *gatewayv1.Gateway, problem string, invalid
 	w.infrastructure[name] = next
 	w.mu.Unlock()
 	if changed {
-		w.gateways.add(name)
+		w.gateways.Add(name)
 	}
 }
 

@@ -24,6 +24,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/sleep"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -68,10 +69,10 @@ var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 }}
 
 func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) (result reconcile.Result, err error) {
-	all, route := w.sleepers.byModel.Load(), &gatewayv1.HTTPRoute{}
-	if all == nil {
+	if !w.sleep.HasTranslation() {
 		return reconcile.Result{RequeueAfter: time.Second}, nil
 	}
+	route := &gatewayv1.HTTPRoute{}
 	if err := w.client.Get(ctx, request.NamespacedName, route); err != nil {
 		return result, client.IgnoreNotFound(err)
 	}
@@ -79,18 +80,12 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if entry == nil {
 		return result, nil
 	}
-	m := (*all)[model]
-	sleeps := slices.Contains(m.gateways, own)
-	takesTurns := sleeps && m.yield > 0 // Then reconcileTurns says whether it sleeps.
-	var idle, pods *metav1.Condition
-	if sleeps && !takesTurns {
-		c, err := w.judge(ctx, model, m, meta.IsStatusConditionTrue(entry.Conditions, names.ConditionIdle))
-		if idle = &c; err != nil {
-			return result, err
-		}
-		if left := w.loads.Doubts() + time.Second; left > 0 {
-			result.RequeueAfter = left
-		}
+	idle, takesTurns, err := w.sleep.Idle(ctx, model, own, entry.Conditions)
+	if err != nil {
+		return result, err
+	}
+	if idle != nil {
+		result.RequeueAfter = w.sleep.Recheck()
 	}
 	report, isWatched, err := w.loads.Servers(ctx, model, own, servers.Read(route, metav1.GetControllerOfNoCopy(route).UID))
 	if err != nil {
@@ -103,6 +98,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 		// A policy that forbids the patch must not keep a model from waking or draining.
 		ctrl.LoggerFrom(ctx).Error(err, "The report on the servers of a model is only in the condition of its route")
 	}
+	var pods *metav1.Condition
 	if report != nil {
 		pods = new(report.Condition())
 	}
@@ -122,23 +118,32 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	return result, nil
 }
 
-// modelOf returns the demand.Key of the object that controls a route, or nothing.
-func modelOf(route client.Object) string {
-	if owner := metav1.GetControllerOfNoCopy(route); owner != nil {
-		return demand.Key(owner.Kind, route.GetNamespace(), owner.Name)
-	}
-	return ""
-}
-
 // ownEntry returns the model of a route, our entry in its status, and the Gateway of that entry. All are empty if one is missing.
 func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName) {
 	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
-	if i < 0 || modelOf(route) == "" {
+	if i < 0 || models.OfRoute(route) == "" {
 		return "", nil, gateway
 	}
 	entry = &route.Status.Parents[i]
 	gateway = types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
-	return modelOf(route), entry, gateway
+	return models.OfRoute(route), entry, gateway
+}
+
+// ownRoutes implements sleep.Routes.
+type ownRoutes struct{ w *Writer }
+
+func (r ownRoutes) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RouteParentStatus, types.NamespacedName) {
+	return r.w.ownEntry(route)
+}
+
+func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v sleep.Verdict) (isStored bool, err error) {
+	_, entry, _ := r.w.ownEntry(route)
+	idleChanged := setCondition(entry, names.ConditionIdle, &v.Idle, route.Generation)
+	turnChanged := setCondition(entry, turn.ConditionType, v.Turn.Condition(), route.Generation)
+	if !idleChanged && !turnChanged {
+		return true, nil
+	}
+	return r.w.update(ctx, route)
 }
 
 // annotate stores a report in the annotation of a route, and updates the metadata of route from the result.

@@ -1,7 +1,8 @@
 // Package status writes the status of GatewayClasses, Gateways, routes and policies.
 //
 // The conditions come from gateway/translate. This package adds what depends on the cluster: the addresses of a Gateway,
-// whether data planes have its configuration, and the time of each transition. Only the leader writes.
+// whether data planes have its configuration, and the time of each transition. It also stores what
+// gateway/internal/sleep decides, so that the status of a route has one writer. Only the leader writes.
 package status
 
 import (
@@ -19,17 +20,17 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/lru"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/scope"
+	"github.com/gangway-serving/gangway/gateway/internal/sleep"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -56,10 +57,11 @@ type Writer struct {
 	live    client.Reader
 	// dataPlanes has the Leases, Pods and Services of data planes, and the parameters of GatewayClasses.
 	dataPlanes cache.Cache
-	gateways   trigger
-	sleepers   sleepers
-	turns      turns
-	shared     []*shared
+	gateways   scope.Trigger
+	// modelRoutes starts reconcileModel.
+	modelRoutes scope.Trigger
+	sleep       *sleep.Loop
+	shared      []*shared
 	// checked has the results of checkRemovedFields.
 	checked *lru.Cache
 
@@ -70,29 +72,6 @@ type Writer struct {
 	counting       map[types.NamespacedName]*counting
 	infrastructure map[types.NamespacedName]infrastructure
 	lags           map[types.NamespacedName]lag
-}
-
-// trigger adds objects to the queue of a controller. Before the controller runs, it does nothing: the controller starts
-// with all objects.
-type trigger struct {
-	mu    sync.Mutex
-	queue workqueue.TypedRateLimitingInterface[reconcile.Request]
-}
-
-// Start implements source.Source.
-func (t *trigger) Start(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.queue = queue
-	return nil
-}
-
-func (t *trigger) add(name types.NamespacedName) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.queue != nil {
-		t.queue.Add(reconcile.Request{NamespacedName: name})
-	}
 }
 
 // SetupWithManager adds a Writer to the manager. Each kind has a queue of its own, so that they do not wait for each
@@ -128,8 +107,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if o.ReplicasArePods {
 		replicas = w.live
 	}
-	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.sleepers.add(models.RouteOf(model)) })
-	w.sleepers.planes = &w.loads.Planes
+	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.modelRoutes.Add(models.RouteOf(model)) })
+	w.sleep = sleep.New(w.loads, w.client, w.live, ownRoutes{w})
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}
@@ -148,8 +127,8 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 	w.history.add(last, result, versions)
 	w.mu.Unlock()
 
-	if sharingChanged := w.sleepers.publish(result); sharingChanged || w.turns.awaitsPods.Load() {
-		w.turns.add(allTurns)
+	for _, model := range w.sleep.Publish(result) {
+		w.modelRoutes.Add(models.RouteOf(model))
 	}
 	w.triggerGateways(result)
 	if last != nil {
@@ -159,7 +138,7 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 
 func (w *Writer) triggerGateways(result *translate.Result) {
 	for name := range result.Gateways {
-		w.gateways.add(name)
+		w.gateways.Add(name)
 	}
 }
 
@@ -174,22 +153,22 @@ func (w *Writer) triggerShared(last, result *translate.Result) {
 		for _, name := range changed(last.Routes, result.Routes, func(a, b gatewayv1.RouteParentStatus) bool {
 			return a.ParentRef == b.ParentRef && slices.Equal(a.Conditions, b.Conditions)
 		}) {
-			byKind[name.Kind].add(name.NamespacedName)
+			byKind[name.Kind].Add(name.NamespacedName)
 		}
 	}
 	sameAncestor := func(a, b gatewayv1.PolicyAncestorStatus) bool {
 		return slices.Equal(a.Conditions, b.Conditions) && (a.AncestorRef == b.AncestorRef || reflect.DeepEqual(a.AncestorRef, b.AncestorRef))
 	}
 	for _, name := range changed(last.Policies, result.Policies, sameAncestor) {
-		byKind[name.Kind].add(name.NamespacedName)
+		byKind[name.Kind].Add(name.NamespacedName)
 	}
 	for _, name := range changed(last.BackendTLSPolicies, result.BackendTLSPolicies, sameAncestor) {
-		byKind[policies.BackendTLSPolicy].add(name)
+		byKind[policies.BackendTLSPolicy].Add(name)
 	}
 	for _, name := range changed(last.InferencePools, result.InferencePools, func(a, b gatewayv1.RouteParentStatus) bool {
 		return a.ParentRef == b.ParentRef && slices.Equal(a.Conditions, b.Conditions)
 	}) {
-		byKind[kindPool].add(name)
+		byKind[kindPool].Add(name)
 	}
 }
 

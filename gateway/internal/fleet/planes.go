@@ -54,6 +54,11 @@ type Plane struct {
 	pod *corev1.Pod
 }
 
+// GatewayOf returns the Gateway of an object that belongs to its data planes.
+func GatewayOf(o client.Object) types.NamespacedName {
+	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[gatewayv1.GatewayNameLabelKey]}
+}
+
 // IsReady reports whether the Service of the Gateway sends it new requests.
 func (p Plane) IsReady() bool { return isReady(p.pod) }
 

@@ -8,8 +8,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -21,6 +24,14 @@ import (
 func RouteOf(key string) types.NamespacedName {
 	model := NameOf(key)
 	return types.NamespacedName{Namespace: model.Namespace, Name: names.HTTPRoute(model.Name)}
+}
+
+// OfRoute returns the demand.Key of the object that controls a route, or nothing.
+func OfRoute(route metav1.Object) string {
+	if owner := metav1.GetControllerOfNoCopy(route); owner != nil {
+		return demand.Key(owner.Kind, route.GetNamespace(), owner.Name)
+	}
+	return ""
 }
 
 // NameOf returns the model of a demand.Key.
@@ -36,6 +47,14 @@ func OwnerOf(key string) capacity.Owner {
 		kind = capacity.KindModelServing
 	}
 	return capacity.Owner{Namespace: model.Namespace, Kind: kind, Name: model.Name}
+}
+
+// Empty returns an object of the kind that a demand.Key names.
+func Empty(key string) client.Object {
+	if OwnerOf(key).Kind == capacity.KindModelServing {
+		return &workloadv1alpha1.ModelServing{}
+	}
+	return &aiinfrav1alpha1.VLLMService{}
 }
 
 // ScaleToZero returns the settings of a ModelServing or VLLMService with their defaults, or zero if it never sleeps.

@@ -52,7 +52,7 @@ func TestDemand(t *testing.T) {
 		all.staysFor(t, demand.Active, 11*idle)
 		all.setReady(false)
 		all.request(holdTime)
-		all.staysFor(t, demand.Active, loadTime)
+		all.staysFor(t, demand.Active, demand.LoadTime)
 	})
 }
 

@@ -8,9 +8,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// loadTime is how long a model without servers stays awake without further requests. Its idle time begins when it serves.
-const loadTime = 30 * time.Minute
-
 // Backend is a cluster of a model.
 type Backend struct {
 	demand.Settings
@@ -30,17 +27,12 @@ type Models struct {
 type model struct {
 	// Backend is Ready if one of the model's is.
 	Backend
-	state string
-	open  int
-	// since is when the idle time began, or without hasServed the loadTime.
-	since     time.Time
-	hasServed bool
-	timer     *time.Timer
+	tracker *demand.Tracker
+	// reported is the status of which Changed has told.
+	reported demand.Status
+	timer    *time.Timer
 	// trusted is when its servers are known to stay.
 	trusted time.Time
-	// use is empty without yieldSeconds.
-	use      demand.Use
-	useSince time.Time
 }
 
 // New returns Models without backends.
@@ -55,9 +47,9 @@ func (all *Models) Demand() map[string]string {
 	defer all.mu.Unlock()
 	states := make(map[string]string, len(all.models))
 	for name, m := range all.models {
-		states[name] = m.state
-		if m.use != "" {
-			states[demand.UseKey(name)] = m.use.Since(m.useSince)
+		states[name] = m.reported.State
+		if m.reported.Use != "" {
+			states[demand.UseKey(name)] = m.reported.Use.Since(m.reported.Since)
 		}
 	}
 	return states
@@ -72,68 +64,43 @@ func (all *Models) Configure(backends map[string]Backend) {
 		b.Ready = b.Ready || merged[b.Model].Ready
 		merged[b.Model] = b
 	}
-	models := make(map[string]*model, len(merged))
+	models, now := make(map[string]*model, len(merged)), time.Now()
 	for name, b := range merged {
 		m := all.models[name]
 		if m == nil {
-			m = &model{state: demand.Unknown, since: time.Now()}
+			m = &model{tracker: demand.NewTracker(now), reported: demand.Status{State: demand.Unknown}}
 			m.timer = time.AfterFunc(0, func() { all.expire(m) })
 		}
 		if m.Ready != b.Ready {
 			m.trusted = time.Time{}
 		}
-		if b.Ready && !m.hasServed {
-			m.since, m.hasServed = time.Now(), true
-		}
 		models[name] = m
 		if m.Backend != b {
 			m.Backend = b
-			all.reviewUse(m)
-			m.setTimer()
+			m.tracker.Configure(b.Settings, b.Ready, now)
+			all.follow(m, now)
 		}
 	}
 	all.backends, all.models = backends, models
 }
 
-// timeLeft returns when the model will have been idle for some time.
-func (m *model) timeLeft(idle time.Duration) time.Duration {
-	if m.hasServed {
-		return idle - time.Since(m.since)
-	}
-	return max(idle, loadTime) - time.Since(m.since)
-}
-
-// setTimer waits for the end of yieldSeconds, and then for the end of idleSeconds.
-func (m *model) setTimer() {
-	left := m.timeLeft(m.Idle)
-	if m.Yield > 0 && m.use != demand.Spare && m.use != demand.Released {
-		left = min(left, m.timeLeft(m.Yield))
-	}
-	m.timer.Reset(left)
-}
-
 func (all *Models) expire(m *model) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	all.reviewUse(m)
-	switch {
-	case m.open > 0:
-	case m.timeLeft(m.Idle) <= 0:
-		all.set(m, demand.Idle)
-	default:
-		m.setTimer()
-	}
+	now := time.Now()
+	m.tracker.Review(now)
+	all.follow(m, now)
 }
 
-func (all *Models) set(m *model, state string) {
-	if m.state == state {
+// follow must come after each call that changes the tracker of a model.
+func (all *Models) follow(m *model, now time.Time) {
+	if wait := m.tracker.NextReview(now); wait > 0 {
+		m.timer.Reset(wait)
+	}
+	if m.reported == m.tracker.Status() {
 		return
 	}
-	m.state = state
-	all.notify()
-}
-
-func (all *Models) notify() {
+	m.reported = m.tracker.Status()
 	select {
 	case all.changed <- struct{}{}:
 	default:

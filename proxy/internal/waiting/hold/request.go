@@ -27,14 +27,13 @@ func (all *Models) Begin(cluster string) *Request {
 	if !ok {
 		return nil
 	}
-	m := all.models[b.Model]
-	m.open++
+	m, now := all.models[b.Model], time.Now()
 	// The queue learns a moment after this package that it has to hold the requests of a Released model.
-	if m.state == demand.Idle || m.use == demand.Released {
-		m.trusted = time.Now().Add(settleTime)
+	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
+		m.trusted = now.Add(settleTime)
 	}
-	all.set(m, demand.Active)
-	all.reviewUse(m)
+	m.tracker.Begin(now)
+	all.follow(m, now)
 	return &Request{m.trusted, all, m}
 }
 
@@ -45,11 +44,7 @@ func (r *Request) End() {
 	}
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
-	m := r.model
-	m.open--
-	if m.open == 0 {
-		m.since, m.hasServed = time.Now(), m.Ready
-		r.all.reviewUse(m)
-		m.setTimer()
-	}
+	now := time.Now()
+	r.model.tracker.End(now)
+	r.all.follow(r.model, now)
 }

@@ -1,4 +1,4 @@
-package status
+package sleep
 
 import (
 	"cmp"
@@ -15,7 +15,7 @@ import (
 )
 
 // sumOfUses returns what all data planes together say of a model with yieldSeconds.
-func sumOfUses(planes []witness, idle time.Duration) sharing.Reports {
+func sumOfUses(planes []Witness, idle time.Duration) sharing.Reports {
 	sum := sharing.Reports{
 		Use: demand.Released, AreMissing: len(planes) == 0, IsIdle: idleCondition(planes, false, idle).Status == metav1.ConditionTrue,
 	}
@@ -23,10 +23,10 @@ func sumOfUses(planes []witness, idle time.Duration) sharing.Reports {
 	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Busy: 4, demand.Wanted: 5}
 	var firstWanted, lastUsed time.Time
 	for _, p := range planes {
-		use, since := demand.ParseUse(p.use)
-		sum.AreMissing = sum.AreMissing || p.replica == "" || rank[use] == 0
+		use, since := demand.ParseUse(p.Use)
+		sum.AreMissing = sum.AreMissing || p.Replica == "" || rank[use] == 0
 		// A data plane of an earlier release may be holding requests, or cannot even tell of them.
-		if use == "" && (p.state == demand.Active || p.state == "" && p.configured) {
+		if use == "" && (p.State == demand.Active || p.State == "" && p.Configured) {
 			use = demand.Wanted
 		}
 		if rank[use] > rank[sum.Use] {
@@ -52,7 +52,7 @@ func sumOfUses(planes []witness, idle time.Duration) sharing.Reports {
 }
 
 // turnCondition returns names.ConditionIdle for a model with yieldSeconds.
-func turnCondition(d sharing.Decision, planes []witness, idle time.Duration) metav1.Condition {
+func turnCondition(d sharing.Decision, planes []Witness, idle time.Duration) metav1.Condition {
 	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
 	switch d.Turn.Phase {
 	case turn.GaveWay:

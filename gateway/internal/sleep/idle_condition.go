@@ -1,4 +1,4 @@
-package status
+package sleep
 
 import (
 	"cmp"
@@ -18,22 +18,22 @@ const (
 	reasonReportMissing = "ReportMissing"
 )
 
-// witness is a running Pod of a Gateway that routes to a model.
-type witness struct {
-	name string
-	// state is what it has last reported for the model, or empty.
-	state string
-	// use is its demand.Use with a time. It is empty without yieldSeconds.
-	use string
-	// replica is that of the control plane to which it is connected, or empty.
-	replica string
-	// configured says that it has reported with a complete configuration.
-	configured bool
+// Witness is a running Pod of a Gateway that routes to a model.
+type Witness struct {
+	Name string
+	// State is what it has last reported for the model, or empty.
+	State string
+	// Use is its demand.Use with a time. It is empty without yieldSeconds.
+	Use string
+	// Replica is the replica of the control plane to which it is connected, or empty.
+	Replica string
+	// Configured says that it has reported with a complete configuration.
+	Configured bool
 }
 
 // idleCondition returns the condition of a model. Only a request wakes it, and only all data planes together let it sleep, so
 // restarts change nothing.
-func idleCondition(planes []witness, asleep bool, idle time.Duration) metav1.Condition {
+func idleCondition(planes []Witness, asleep bool, idle time.Duration) metav1.Condition {
 	awake := func(reason, message string) metav1.Condition {
 		return metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: reason, Message: message}
 	}
@@ -43,15 +43,15 @@ func idleCondition(planes []witness, asleep bool, idle time.Duration) metav1.Con
 	}
 	for _, p := range planes {
 		switch {
-		case p.state == demand.Active:
+		case p.State == demand.Active:
 			return awake(reasonActive, fmt.Sprintf("it has had requests, and sleeps after %s without one", idle))
-		case p.replica == "":
-			missing = cmp.Or(missing, fmt.Sprintf("data plane %s is not connected to the control plane", p.name))
-		case p.state == "" && p.configured:
+		case p.Replica == "":
+			missing = cmp.Or(missing, fmt.Sprintf("data plane %s is not connected to the control plane", p.Name))
+		case p.State == "" && p.Configured:
 			// Its requests could not wake the model.
-			return awake(reasonReportMissing, fmt.Sprintf("data plane %s does not report requests for it; if this lasts, update its image", p.name))
-		case p.state != demand.Idle:
-			missing = cmp.Or(missing, fmt.Sprintf("data plane %s has not yet seen it serve for %s without a request", p.name, idle))
+			return awake(reasonReportMissing, fmt.Sprintf("data plane %s does not report requests for it; if this lasts, update its image", p.Name))
+		case p.State != demand.Idle:
+			missing = cmp.Or(missing, fmt.Sprintf("data plane %s has not yet seen it serve for %s without a request", p.Name, idle))
 		}
 	}
 	if missing != "" && !asleep {

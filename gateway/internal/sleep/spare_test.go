@@ -1,4 +1,4 @@
-package status
+package sleep
 
 import (
 	"testing"
@@ -13,9 +13,9 @@ import (
 
 func TestAModelIsSpareOnlyIfAllDataPlanesSaySo(t *testing.T) {
 	for other, want := range map[demand.Use]bool{demand.Spare: true, demand.Released: true, demand.Busy: false, demand.Quiet: false, "": false} {
-		planes := []witness{
-			{name: "a", state: demand.Active, use: demand.Spare.Since(time.Now()), replica: "leader", configured: true},
-			{name: "b", state: demand.Active, use: string(other), replica: "leader", configured: true},
+		planes := []Witness{
+			{Name: "a", State: demand.Active, Use: demand.Spare.Since(time.Now()), Replica: "leader", Configured: true},
+			{Name: "b", State: demand.Active, Use: string(other), Replica: "leader", Configured: true},
 		}
 		if c := turnCondition(sharing.Decision{}, planes, time.Hour); c.Status != metav1.ConditionFalse || want != (c.Reason == turn.ReasonSpare) {
 			t.Errorf("beside a data plane that says %q: %+v", other, c)

@@ -1,0 +1,144 @@
+package sleep
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/sharing"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// +kubebuilder:rbac:groups="",resources=nodes;pods,verbs=list
+// +kubebuilder:rbac:groups=scheduling.k8s.io,resources=priorityclasses,verbs=list
+
+// Sharer is a model with yieldSeconds, as the caches of the control plane have it.
+type Sharer struct {
+	// Settings are from the last translation.
+	demand.Settings
+	// Object is the ModelServing or VLLMService.
+	Object client.Object
+	// Pool is equal for the models that give way to each other.
+	Pool string
+	// Conditions are from Gangway's entry in the status of the model's route.
+	Conditions []metav1.Condition
+	// Planes are the data planes of all Gateways that route to the model.
+	Planes []Witness
+}
+
+// Verdict is what to store in the route of a Sharer.
+type Verdict struct {
+	// Model is a demand.Key.
+	Model string
+	Idle  metav1.Condition
+	Turn  turn.Turn
+}
+
+// Pass has all models with yieldSeconds, so that no two of them count on the same GPUs.
+type Pass []Sharer
+
+// NeedsCluster reports whether Decide will list nodes, Pods and whole models. It does so only while a model waits.
+func (p Pass) NeedsCluster() bool {
+	return slices.ContainsFunc(p.models(), func(m sharing.Model) bool { return m.NeedsCluster() })
+}
+
+// Decide returns a Verdict for each model, in the order in which to store them.
+func (p Pass) Decide(ctx context.Context, live client.Reader, now time.Time) (verdicts []Verdict, err error) {
+	all := p.models()
+	var cluster *sharing.Cluster
+	if p.NeedsCluster() {
+		cluster, err = readCluster(ctx, live, all)
+		if err != nil {
+			return nil, err
+		}
+	}
+	for i, d := range sharing.Decide(all, cluster, now) {
+		verdicts = append(verdicts, Verdict{Model: p[i].Model, Idle: turnCondition(d, p[i].Planes, p[i].Idle), Turn: d.Turn})
+	}
+	// The models that give way come first, and the models that wake last. So if a write fails, no model counts on room that is
+	// not freed.
+	rank := map[turn.Phase]int{turn.GaveWay: -1, turn.Next: 1, turn.Woken: 1}
+	slices.SortStableFunc(verdicts, func(a, b Verdict) int { return cmp.Compare(rank[a.Turn.Phase], rank[b.Turn.Phase]) })
+	return verdicts, nil
+}
+
+func (p Pass) models() []sharing.Model {
+	all := make([]sharing.Model, len(p))
+	for i, s := range p {
+		all[i] = sharing.Model{
+			Owner: models.OwnerOf(s.Model), Pool: s.Pool, Yield: s.Yield, Hold: s.Hold,
+			Turn: turn.Read(s.Conditions), IsAsleep: meta.IsStatusConditionTrue(s.Conditions, names.ConditionIdle),
+			Reports: sumOfUses(s.Planes, s.Idle), IsUnschedulable: s.Unschedulable,
+		}
+	}
+	return all
+}
+
+// readCluster also sets the Workload of each model. It returns nil if the control plane may not list all nodes and Pods.
+func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (*sharing.Cluster, error) {
+	var classes schedulingv1.PriorityClassList
+	switch err := live.List(ctx, &classes); {
+	case apierrors.IsForbidden(err):
+		logRefusal(ctx, err.Error())
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("list PriorityClasses: %w", err)
+	}
+	byOwner, kinds := map[capacity.Owner]*sharing.Model{}, sets.New[capacity.Owner]()
+	for i := range all {
+		byOwner[all[i].Owner] = &all[i]
+		kinds.Insert(capacity.Owner{Namespace: all[i].Namespace, Kind: all[i].Kind})
+	}
+	for kind := range kinds {
+		var servings workloadv1alpha1.ModelServingList
+		var services aiinfrav1alpha1.VLLMServiceList
+		list := map[string]client.ObjectList{capacity.KindModelServing: &servings, capacity.KindVLLMService: &services}[kind.Kind]
+		if err := live.List(ctx, list, client.InNamespace(kind.Namespace)); err != nil {
+			return nil, fmt.Errorf("list the models of namespace %q: %w", kind.Namespace, err)
+		}
+		named := func(name string) *sharing.Model {
+			return byOwner[capacity.Owner{Namespace: kind.Namespace, Kind: kind.Kind, Name: name}]
+		}
+		for i := range servings.Items {
+			if m := named(servings.Items[i].Name); m != nil {
+				m.Workload = sharing.OfModelServing(&servings.Items[i], classes.Items)
+			}
+		}
+		for i := range services.Items {
+			if m := named(services.Items[i].Name); m != nil {
+				m.Workload = sharing.OfVLLMService(&services.Items[i], classes.Items)
+			}
+		}
+	}
+	found, err := inventory.Read(ctx, live, "")
+	if err != nil {
+		return nil, err
+	}
+	if len(found.Missing) > 0 {
+		logRefusal(ctx, found.Missing[0])
+		return nil, nil
+	}
+	return &sharing.Cluster{Cluster: found.Cluster, Pods: found.Pods}, nil
+}
+
+// logRefusal logs a missing permission. It is no error of the pass, because requests must still wake their models.
+func logRefusal(ctx context.Context, refusal string) {
+	ctrl.LoggerFrom(ctx).Info("No model gives way until the ClusterRole gangway-gateway is that of this release", "reason", refusal)
+}
