@@ -151,9 +151,9 @@ func (w *world) hasAllPods() bool { return len(w.pods()) >= len(w.workload().Rep
 
 func (w *world) workload() sharing.Workload {
 	if ms := w.modelServing(); ms != nil {
-		return sharing.OfModelServing(ms, nil)
+		return sharing.OfModelServing(ms, w.pods(), nil)
 	}
-	return sharing.OfVLLMService(w.vllmService(), nil)
+	return sharing.OfVLLMService(w.vllmService(), w.pods(), nil)
 }
 
 // awaitTurn lets the leader decide after each round, until something has happened.

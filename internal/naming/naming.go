@@ -13,12 +13,13 @@ import (
 
 // The labels that place an object in its ModelServing.
 const (
-	LabelPrefix       = "modelserving.volcano.sh/"
-	LabelModelServing = LabelPrefix + "name"
-	LabelGroup        = LabelPrefix + "group-name"
-	LabelRole         = LabelPrefix + "role"
-	LabelRoleID       = LabelPrefix + "role-id"
-	LabelRevision     = LabelPrefix + "revision"
+	LabelPrefix           = "modelserving.volcano.sh/"
+	LabelModelServing     = LabelPrefix + "name"
+	LabelGroup            = LabelPrefix + "group-name"
+	LabelRole             = LabelPrefix + "role"
+	LabelRoleID           = LabelPrefix + "role-id"
+	LabelRevision         = LabelPrefix + "revision"
+	LabelRoleTemplateHash = LabelPrefix + "role-template-hash"
 )
 
 // LabelVLLMService holds the name of a VLLMService on its Pods.
@@ -47,6 +48,9 @@ const (
 func Group(modelServing string, ordinal int) string {
 	return modelServing + "-" + strconv.Itoa(ordinal)
 }
+
+// RoleReplica returns the ID of a role replica.
+func RoleReplica(role string, ordinal int) string { return role + "-" + strconv.Itoa(ordinal) }
 
 // ReplicaGang returns the name of a gang that has only one role replica.
 func ReplicaGang(group, roleID string) string { return group + "-" + roleID }

@@ -18,7 +18,7 @@ const (
 	// LabelRevision holds the hash of the ControllerRevision that the Pod was created from.
 	LabelRevision = naming.LabelRevision
 	// LabelRoleTemplateHash holds the hash of the role's templates and workerReplicas.
-	LabelRoleTemplateHash = labelPrefix + "role-template-hash"
+	LabelRoleTemplateHash = naming.LabelRoleTemplateHash
 	// LabelEntry is "true" on entry Pods and absent on workers.
 	LabelEntry = labelPrefix + "entry"
 	// LabelModelInfer holds the name of the ServingGroup on PodGroups. Volcano's dashboards select by it.

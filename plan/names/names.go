@@ -16,7 +16,7 @@ func Group(modelServing string, g int) string {
 
 // RoleReplica returns the id of the role replica with ordinal r. It is unique in its ServingGroup.
 func RoleReplica(role string, r int) string {
-	return role + "-" + strconv.Itoa(r)
+	return naming.RoleReplica(role, r)
 }
 
 // Pod returns the name of a Pod of a role replica. n is 0 for the entry Pod, and 1 or more for workers.

@@ -266,7 +266,7 @@ func TestReplicasWithWhichAModelWakes(t *testing.T) {
 		if err := errors.Join(yaml.UnmarshalStrict([]byte(model), ms), yaml.UnmarshalStrict([]byte(model), v)); err != nil {
 			t.Fatal(err)
 		}
-		if got := []int{OfModelServing(ms, nil).Replicas, OfVLLMService(v, nil).Replicas}; !slices.Equal(got, []int{want, want}) {
+		if got := []int{OfModelServing(ms, nil, nil).Replicas, OfVLLMService(v, nil, nil).Replicas}; !slices.Equal(got, []int{want, want}) {
 			t.Errorf("both kinds of %s wake with %v replicas, want %d", model, got, want)
 		}
 	}
@@ -288,7 +288,7 @@ spec:
 		t.Fatal(err)
 	}
 	classes := []schedulingv1.PriorityClass{{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 9}, {Value: 5, GlobalDefault: true}}
-	w := OfModelServing(ms, classes)
+	w := OfModelServing(ms, nil, classes)
 	if got, want := capacity.Need(w.Replica), "4 Pods with 4 nvidia.com/gpu each"; got != want || w.Priority != 5 || w.Replicas != 3 {
 		t.Errorf("got %d times %s with priority %d, want 3 times %s with 5", w.Replicas, got, w.Priority, want)
 	}

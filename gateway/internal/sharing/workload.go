@@ -1,6 +1,7 @@
 package sharing
 
 import (
+	"encoding/json"
 	"math"
 	"slices"
 
@@ -12,14 +13,15 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/unplaced"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Workload is what the spec and the status of a model say.
+// Workload is what the spec, the status and the Pods of a model say.
 type Workload struct {
 	// Replica has the required Pods of one replica, and Replicas is the number of replicas with which it wakes.
 	Replica  []*corev1.Pod
@@ -28,33 +30,109 @@ type Workload struct {
 	Priority int32
 	// HasSlept says that the manager has put the model to sleep, and CannotSleep that it would not.
 	HasSlept, CannotSleep bool
-	// Serves says that a ServingGroup answers requests. It can do so while some of its required Pods have no node.
+	// Serves says that a replica answers requests. A ServingGroup can do so while some of its required Pods have no node.
 	Serves bool
+	// Urgent has the units without nodes that an awake model never withholds: its first replica, stand-ins, surges and
+	// replacements. Further has the units that it withholds when told to or, if it sleeps, that it creates beside Replica.
+	// A Pod that exists has the pointer that the caller gave.
+	Urgent, Further [][]*corev1.Pod
+	// Template changes when the Pods of the model are edited, and not when the model is scaled.
+	Template string
 }
 
-// OfModelServing returns the Workload of a ModelServing, with what its plugins add to the Pods.
-func OfModelServing(ms *workloadv1alpha1.ModelServing, classes []schedulingv1.PriorityClass) Workload {
+// maxFurther bounds the memory that a mistyped number of replicas takes.
+const maxFurther = 1000
+
+// OfModelServing returns the Workload of a ModelServing, with what its plugins add to the Pods. pods are its unfinished Pods.
+func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) Workload {
 	template := revision.TemplateOf(ms)
-	var pods []*corev1.Pod
-	for _, role := range template.Roles {
-		for replica := range gang.Required(ms, role.Name, int(*role.Replicas)) {
-			for index := range 1 + int(role.WorkerReplicas) {
-				pods = append(pods, children.Pod(ms, template, "", children.PodID{Role: role.Name, Replica: replica, Index: index}))
-			}
+	model := unplaced.Model{ModelServing: ms, Roles: template.Roles, RoleHashes: template.RoleHashes}
+	var replica []*corev1.Pod
+	if units := unitsFromZero(model, 1); len(units) > 0 {
+		replica = podsOfUnit(ms, template, units[0])
+	}
+	w := newWorkload(replica, ms.Status.Conditions, classes)
+	w.Replicas, w.Serves = replicasOnWaking(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
+	w.Template = hashOfTemplate(template.RoleHashes)
+
+	var units []unplaced.Unit
+	if w.HasSlept {
+		units = unitsFromZero(model, w.Replicas)
+	} else if w.Replicas > 0 {
+		units = model.Units(pods)
+	}
+	for _, unit := range units {
+		switch {
+		case unit.IsFurther && (len(w.Further) < maxFurther || len(unit.Pending) > 0):
+			w.Further = append(w.Further, podsOfUnit(ms, template, unit))
+		case !unit.IsFurther && !w.HasSlept:
+			w.Urgent = append(w.Urgent, podsOfUnit(ms, template, unit))
 		}
 	}
-	w := newWorkload(pods, ms.Status.Conditions, classes)
-	w.Replicas, w.Serves = replicasOnWaking(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
 	return w
 }
 
-// OfVLLMService returns the Workload of a VLLMService.
-func OfVLLMService(v *aiinfrav1alpha1.VLLMService, classes []schedulingv1.PriorityClass) Workload {
+// unitsFromZero returns the units of a model that starts with some ServingGroups, and has neither Pods nor a past.
+func unitsFromZero(model unplaced.Model, groups int) []unplaced.Unit {
+	model.ModelServing = &workloadv1alpha1.ModelServing{ObjectMeta: model.ObjectMeta, Spec: model.Spec}
+	model.Spec.Replicas = new(int32(groups))
+	return model.Units(nil)
+}
+
+func podsOfUnit(ms *workloadv1alpha1.ModelServing, template revision.Template, unit unplaced.Unit) []*corev1.Pod {
+	pods := unit.Pending
+	for _, id := range unit.Missing {
+		pod := children.Pod(ms, template, "", children.PodID(id))
+		// The queue is a field of the PodGroup, so an annotation in the template has no effect.
+		delete(pod.Annotations, names.AnnotationQueue)
+		if queue := ms.Annotations[names.AnnotationQueue]; queue != "" && pod.Spec.SchedulerName == names.SchedulerVolcano {
+			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationQueue, queue)
+		}
+		pods = append(pods, pod)
+	}
+	return pods
+}
+
+// OfVLLMService returns the Workload of a VLLMService. pods are its unfinished Pods.
+func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) Workload {
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
-	w := newWorkload([]*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}}, v.Status.Conditions, classes)
-	w.Replicas = replicasOnWaking(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights)
+	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}} }
+	w := newWorkload(newReplica(), v.Status.Conditions, classes)
+	w.Replicas, w.Serves = replicasOnWaking(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0
+	w.Template = hashOfTemplate([]any{template, v.Spec.Weights})
+	if w.Replicas == 0 {
+		return w
+	}
+	if w.HasSlept {
+		for range min(w.Replicas-1, maxFurther) {
+			w.Further = append(w.Further, newReplica())
+		}
+		return w
+	}
+
+	active := slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil })
+	pending := slices.DeleteFunc(slices.Clone(active), func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" })
+	// A ReplicaSet that shrinks keeps its older Pods.
+	slices.SortStableFunc(pending, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	placed, kept := len(active)-len(pending), 1
+	for i := range min(max(w.Replicas, kept)-placed, len(pending)+maxFurther) {
+		unit := newReplica()
+		if i < len(pending) {
+			unit[0] = pending[i]
+		}
+		if placed+i < kept {
+			w.Urgent = append(w.Urgent, unit)
+		} else {
+			w.Further = append(w.Further, unit)
+		}
+	}
 	return w
+}
+
+func hashOfTemplate(template any) string {
+	data, _ := json.Marshal(template) // All of it was decoded from JSON.
+	return revision.Hash(data, nil)
 }
 
 // replicasOnWaking is 0 for a model that is being deleted, or whose first download has not ended. During a later download, a

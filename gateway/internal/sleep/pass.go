@@ -118,12 +118,12 @@ func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (
 		}
 		for i := range servings.Items {
 			if m := named(servings.Items[i].Name); m != nil {
-				m.Workload = sharing.OfModelServing(&servings.Items[i], classes.Items)
+				m.Workload = sharing.OfModelServing(&servings.Items[i], nil, classes.Items)
 			}
 		}
 		for i := range services.Items {
 			if m := named(services.Items[i].Name); m != nil {
-				m.Workload = sharing.OfVLLMService(&services.Items[i], classes.Items)
+				m.Workload = sharing.OfVLLMService(&services.Items[i], nil, classes.Items)
 			}
 		}
 	}
