@@ -60,11 +60,40 @@ func (s *Server) noteFailedClient(client string) {
 	}
 }
 
-// failsEverybody is hasFault, except for a kept server that has failed only a few clients. Their requests can be to blame, as
-// with a broken adapter, so other clients still try the server. The caller holds the mutex.
-func (s *Server) failsEverybody() bool {
-	mayServeOthers := s.keptWith == Failing && len(s.failedClients) < maxFailedClients && !s.failsCheck()
-	return s.hasFault() && !mayServeOthers
+// Outage says how sure it is that a server cannot answer. Each degree includes the lower degrees. The more requests a decision
+// takes from a model, the higher the degree that all its servers must have.
+type Outage int
+
+const (
+	noOutage Outage = iota
+	// Suspected is for as many failures in a row as an ejection takes, doubts included. One client's bad requests can cause
+	// these failures, so this degree decides only about a request that has failed itself.
+	Suspected
+	// ForSomeClients is for a fault that has hit only a few clients. Their requests can be to blame, as with a broken adapter,
+	// so other clients still try the server.
+	ForSomeClients
+	// ForAllClients keeps new requests away, although the examination of a silent server can still show that it works.
+	ForAllClients
+	// Confirmed lets a queue give up all its requests at once.
+	Confirmed
+)
+
+// outage returns the degree of the server. The caller holds the mutex.
+func (s *Server) outage() Outage {
+	config := &s.group.config
+	switch {
+	case !s.hasFault() && s.streak+s.doubts.count < config.Outliers.Failures:
+		return noOutage
+	case !s.hasFault():
+		return Suspected
+	case s.failsCheck():
+		return Confirmed
+	case s.keptWith == Failing && len(s.failedClients) < maxFailedClients:
+		return ForSomeClients
+	case s.isExamined && time.Since(s.keptSince) <= config.Watch.Period+lifeCheckTimeout:
+		return ForAllClients
+	}
+	return Confirmed
 }
 
 // holdsForAll reports whether a condition holds for each server that stays. It is false without such servers, since
@@ -91,36 +120,20 @@ func (g *Group) isProbeDue(now time.Time) bool {
 	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.holdsForAll(isAvoided)
 }
 
-// HasOutage reports whether each server has a fault, also while a probe is due. It is false for a model whose requests have never
-// had another model to go to, since nothing is decided from it there.
-func (g *Group) HasOutage() bool {
+// HasOutage reports whether each server has at least some degree, also while a probe is due.
+func (g *Group) HasOutage(degree Outage) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.hasVisits && g.holdsForAll((*Server).hasFault)
+	return g.hasOutage(degree)
 }
 
-// IsDown reports whether each server fails everybody, and no probe is due.
+func (g *Group) hasOutage(degree Outage) bool {
+	return g.holdsForAll(func(s *Server) bool { return s.outage() >= degree })
+}
+
+// IsDown reports whether Admit would refuse every client now.
 func (g *Group) IsDown() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.holdsForAll((*Server).failsEverybody) && !g.isProbeDue(time.Now())
-}
-
-// IsSurelyDown is for a queue, which would give up all its requests at once. So each silent server first gets the time of an
-// examination to show that it works.
-func (g *Group) IsSurelyDown() bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.holdsForAll(func(s *Server) bool {
-		awaitsResult := s.isExamined && !s.failsCheck() && time.Since(s.keptSince) <= g.config.Watch.Period+lifeCheckTimeout
-		return s.failsEverybody() && !awaitsResult
-	})
-}
-
-// FailsEverywhere reports whether each server has a fault, or has failed as many requests in a row as an ejection takes. Doubts
-// count too. One client's bad requests can cause these, so the result must decide only about a request that has failed itself.
-func (g *Group) FailsEverywhere() bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.holdsForAll(func(s *Server) bool { return s.hasFault() || s.streak+s.doubts.count >= g.config.Outliers.Failures })
+	return g.hasOutage(ForAllClients) && !g.isProbeDue(time.Now())
 }

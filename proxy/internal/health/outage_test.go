@@ -69,7 +69,7 @@ func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 				v, _ := m.Admit("")
 				leave(v, tc.patience)
 			}
-			if m.IsDown() != tc.isDown || m.HasOutage() != tc.isDown {
+			if m.IsDown() != tc.isDown || m.HasOutage(ForSomeClients) != tc.isDown {
 				t.Errorf("%s: the model is down: %t", name, m.IsDown())
 			}
 		})
@@ -107,7 +107,7 @@ func TestAModelWhoseAnswersAllStallIsDownForTheirClient(t *testing.T) {
 			t.Errorf("after a first token, the model admits the same client: %t, and another: %t", admitsSameClient, admitsOtherClient)
 		}
 		next.Succeeded()
-		if m.HasOutage() {
+		if m.HasOutage(ForSomeClients) {
 			t.Error("a whole answer has not ended the outage")
 		}
 	})
@@ -118,9 +118,9 @@ func TestAQueueWaitsForTheExaminationOfASilentModel(t *testing.T) {
 		m.Admit("")
 		giveUp(ask(m, "0"), time.Minute)
 		time.Sleep(MinWatchPeriod - time.Second)
-		during := m.IsSurelyDown()
+		during := m.HasOutage(Confirmed)
 		time.Sleep(2 * time.Second)
-		if after := m.IsSurelyDown(); during || !after {
+		if after := m.HasOutage(Confirmed); during || !after {
 			t.Errorf("the model is surely down during the examination: %t, and after it: %t", during, after)
 		}
 	})

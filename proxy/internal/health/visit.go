@@ -24,7 +24,8 @@ func (g *Group) Admit(client string) (v Visit, isAdmitted bool) {
 	defer g.mu.Unlock()
 	g.hasVisits = true
 	failsClient := func(s *Server) bool {
-		return s.failsEverybody() || s.hasFault() && slices.Contains(s.failedClients, client)
+		degree := s.outage()
+		return degree >= ForAllClients || degree == ForSomeClients && slices.Contains(s.failedClients, client)
 	}
 	v = Visit{group: g, IsProbe: g.holdsForAll(failsClient)}
 	if len(g.config.Members) > 0 {
@@ -37,6 +38,13 @@ func (g *Group) Admit(client string) (v Visit, isAdmitted bool) {
 		g.probeBegan = v.began
 	}
 	return v, true
+}
+
+// HasVisits reports whether any request for the model has had another model to go to.
+func (g *Group) HasVisits() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.hasVisits
 }
 
 // EndProbe lets the next request be a probe, if one is due.

@@ -10,17 +10,17 @@ import (
 // IsDown is health.Group.IsDown. Frozen prefill servers show as the silence of decode.
 func (c *Cluster) IsDown() bool { return c.health.IsDown() }
 
-// IsSurelyDown is health.Group.IsSurelyDown.
-func (c *Cluster) IsSurelyDown() bool { return c.health.IsSurelyDown() }
+// IsSurelyDown reports whether the outage of the model is health.Confirmed.
+func (c *Cluster) IsSurelyDown() bool { return c.health.HasOutage(health.Confirmed) }
 
 // Admit is health.Group.Admit.
 func (c *Cluster) Admit(client string) (_ health.Visit, isAdmitted bool) {
 	return c.health.Admit(client)
 }
 
-// FailsEverywhere is health.Group.FailsEverywhere for either role. The Cluster can be nil.
+// FailsEverywhere reports whether an outage of either role is at least health.Suspected. The Cluster can be nil.
 func (c *Cluster) FailsEverywhere() bool {
-	return c != nil && (c.health.FailsEverywhere() || c.prefill.FailsEverywhere())
+	return c != nil && (c.health.HasOutage(health.Suspected) || c.prefill.FailsEverywhere())
 }
 
 var outages = prometheus.NewDesc("gangway_proxy_upstream_down",
@@ -37,7 +37,8 @@ func (m outageCollector) Collect(out chan<- prometheus.Metric) {
 			continue
 		}
 		value := 0.0
-		if c.health.HasOutage() {
+		// Without visits, no other model gets the requests, and no examination clears a silent server.
+		if c.health.HasVisits() && c.health.HasOutage(health.ForSomeClients) {
 			value = 1
 		}
 		out <- prometheus.MustNewConstMetric(outages, prometheus.GaugeValue, value, c.Name())
