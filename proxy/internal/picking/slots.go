@@ -74,8 +74,9 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
 		return given
 	}
-	if others := p.withRoom(candidates, given.own, now); len(others) < len(candidates) {
-		return p.choose(b, r.Affinity, others)
+	if others := p.withRoom(candidates, 1, now); len(others) < len(candidates) {
+		// If no engine has room for all sequences of the request, one free slot at least lets its answer begin.
+		return p.choose(b, r.Affinity, p.withRoom(others, given.own, now))
 	}
 	return given
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -121,4 +122,31 @@ func TestAListOfShortPromptsKeepsPeersFromItsEngine(t *testing.T) {
 			t.Errorf("after the list, the peer picks %v", got)
 		}
 	})
+}
+
+func TestARequestLeavesAnEngineThatPeersHaveFilled(t *testing.T) {
+	for name, tc := range map[string]struct {
+		ofPeer []int
+		want   int
+	}{
+		"an engine has room for both sequences": {[]int{4, 3, 2}, 2},
+		"an engine has room for one sequence":   {[]int{4, 3, 4}, 1},
+		"all engines are full":                  {[]int{5, 4, 4}, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			all := newPlanes(t, 2, len(tc.ofPeer), balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 4}})
+			p := all[0]
+			for i, sequences := range tc.ofPeer {
+				p.Hear(peers.Notice{Server: p.config.Servers[i].ID, ID: 1, Occupies: true, Further: sequences - 1})
+			}
+			time.Sleep(time.Second)
+			p.memory.mu.Lock()
+			defer p.memory.mu.Unlock()
+			given, work := p.config.Servers[0], new(p.memory.load.NewWork(load.Weight{Sequences: 2}))
+			work.BeginCall(given.Load)
+			if got := p.Pick(&Request{Affinity: &Affinity{}, Work: work, First: given.ID, SlotsAt: given.ID}, time.Now()); got != tc.want {
+				t.Errorf("%s: the request goes to server %d, want %d", name, got, tc.want)
+			}
+		})
+	}
 }

@@ -106,7 +106,8 @@ func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
 // beginPrompt notes that the server has to compute the request's prompt. The caller holds the mutex.
 func (l *lease) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
-		if d.request.Weight.Sequences > 1 {
+		// One short prompt is not worth a notice. But the parts of a list come together, and can fill an engine.
+		if d.request.Weight.Sequences > 1 || d.standing().IsPart {
 			l.prompt.Occupy(l.target())
 		}
 		return
