@@ -22,17 +22,21 @@ const maxAmount = 1 << 50
 func amountsOf(list corev1.ResourceList) Amounts {
 	amounts := make(Amounts, len(list)+1)
 	for name, quantity := range list {
-		switch {
-		case quantity.Sign() <= 0:
-		case quantity.CmpInt64(maxAmount) > 0:
-			amounts[name] = maxAmount
-		case name == corev1.ResourceCPU:
-			amounts[name] = min(quantity.MilliValue(), maxAmount)
-		default:
-			amounts[name] = quantity.Value()
+		if quantity.Sign() > 0 {
+			amounts[name] = amountOf(name, quantity)
 		}
 	}
 	return amounts
+}
+
+func amountOf(name corev1.ResourceName, quantity resource.Quantity) int64 {
+	switch {
+	case quantity.CmpInt64(maxAmount) > 0:
+		return maxAmount
+	case name == corev1.ResourceCPU:
+		return min(quantity.MilliValue(), maxAmount)
+	}
+	return quantity.Value()
 }
 
 func (a Amounts) add(other Amounts, times int) {

@@ -1,5 +1,5 @@
-// Package capacity estimates whether a set of Pods has room on the nodes of a cluster. If not, it says what is lacking,
-// and who holds it.
+// Package capacity estimates whether a set of Pods has room on the nodes of a cluster, in their ResourceQuotas and in
+// their queues of Volcano. If not, it says what is lacking, and who holds it.
 //
 // It counts the requests of every resource, node selectors, required node affinity, taints, and nodes that are cordoned
 // or not Ready. It is no scheduler, and errs in one direction only: whatever it leaves out can take room away, but adds
@@ -15,7 +15,8 @@ import (
 
 // Cluster is the nodes, with the Pods that run on them.
 type Cluster struct {
-	Nodes []Node
+	Nodes  []Node
+	Limits Limits
 	// IsPartial is set if the nodes can have further Pods, which the reader may not see. Less may be free than is known.
 	IsPartial bool
 	// fromClaims are the extended resources that some Pod gets from a DRA driver, whose devices no node lists.
@@ -55,15 +56,17 @@ func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 }
 
 // IsHolding reports whether a Pod holds resources of a node.
-func IsHolding(pod *corev1.Pod) bool {
-	return pod.Spec.NodeName != "" && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+func IsHolding(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" && !isFinished(pod) }
+
+func isFinished(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
 func isTerminating(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil }
 
 // Without returns the cluster as it would be if some Pods had gone.
 func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
-	after := &Cluster{Nodes: slices.Clone(c.Nodes), IsPartial: c.IsPartial, fromClaims: c.fromClaims}
+	after := &Cluster{Nodes: slices.Clone(c.Nodes), Limits: c.Limits.Without(gone), IsPartial: c.IsPartial, fromClaims: c.fromClaims}
 	for i := range after.Nodes {
 		node := &after.Nodes[i]
 		if !slices.ContainsFunc(node.Pods, gone) {

@@ -29,12 +29,23 @@ type Estimate struct {
 	Verdict Verdict
 	// Shortages say why the Pods do not fit into what is free. There is one for each set of Pods that need the same nodes.
 	Shortages []Shortage
+	// Exceeded are the quotas and queues that have too little left.
+	Exceeded []Excess
 	// NotCounted names what the scheduler also considers for these Pods, such as "affinity between Pods".
 	NotCounted []string
 }
 
 // Estimate says whether Pods, which are not on the cluster's nodes yet, have room together.
 func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
+	e := c.estimateNodes(pods)
+	e.Exceeded, e.NotCounted = c.Limits.Exceeded(pods), append(e.NotCounted, c.Limits.notCounted(pods)...)
+	if len(e.Exceeded) > 0 {
+		e.Verdict = DoesNotFit
+	}
+	return e
+}
+
+func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 	q := c.question(pods)
 	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods)}
 	if e.Verdict != DoesNotFit {
@@ -63,12 +74,17 @@ func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 }
 
 // HasRoom reports whether the verdict is Fits. It costs less than Estimate, because it explains nothing.
-func (c *Cluster) HasRoom(pods []*corev1.Pod) bool { return c.verdict(c.question(pods)) == Fits }
+func (c *Cluster) HasRoom(pods []*corev1.Pod) bool {
+	return c.WithinLimits(pods) && c.verdict(c.question(pods)) == Fits
+}
 
 // MayHaveRoom is HasRoom, but also true if the estimate cannot tell.
 func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
-	return c.verdict(c.question(pods)) != DoesNotFit
+	return c.WithinLimits(pods) && c.verdict(c.question(pods)) != DoesNotFit
 }
+
+// WithinLimits reports whether the quotas and queues have room for the Pods, whatever the nodes have.
+func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return len(c.Limits.Exceeded(pods)) == 0 }
 
 func (c *Cluster) verdict(q question) Verdict {
 	if len(q.shapes) == 0 {

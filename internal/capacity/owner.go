@@ -72,6 +72,10 @@ func Holders(pods []*corev1.Pod, resource corev1.ResourceName) []Holder {
 			amounts[OwnerOf(pod)] += amount
 		}
 	}
+	return largestFirst(amounts)
+}
+
+func largestFirst(amounts map[Owner]int64) []Holder {
 	holders := make([]Holder, 0, len(amounts))
 	for owner, amount := range amounts {
 		holders = append(holders, Holder{owner, amount})

@@ -10,6 +10,8 @@ import (
 type View struct {
 	// Cluster is nil if the user may not list nodes.
 	Cluster *Cluster
+	// Limits are also in the Cluster. A user who may not list nodes can often read the quotas.
+	Limits Limits
 	// Pods are those of all namespaces, or of the user's namespace.
 	Pods []corev1.Pod
 }
@@ -31,7 +33,7 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
 		return Account{Why: append(v.holders(pods), "you may not list nodes, so it is not known what is free")}
 	}
-	namespace, e := pods[0].Namespace, v.Cluster.Estimate(pods)
+	namespace, e := pods[0].Namespace, v.Cluster.estimateNodes(pods)
 	a := Account{HasRoom: e.Verdict == Fits}
 	for i, s := range e.Shortages {
 		a.Why = append(a.Why, s.Why(namespace)...)

@@ -26,7 +26,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// +kubebuilder:rbac:groups="",resources=nodes;pods,verbs=list
+// +kubebuilder:rbac:groups="",resources=nodes;pods;namespaces;resourcequotas;limitranges,verbs=list
+// +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues;podgroups,verbs=list
 // +kubebuilder:rbac:groups=scheduling.k8s.io,resources=priorityclasses,verbs=list
 
 // Sharer is a model with yieldSeconds, as the caches of the control plane have it.

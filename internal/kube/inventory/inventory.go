@@ -1,4 +1,4 @@
-// Package inventory reads the nodes of a cluster and their Pods, for the estimate of package capacity.
+// Package inventory reads the nodes, Pods, quotas and queues of a cluster, for the estimate of package capacity.
 package inventory
 
 import (
@@ -22,7 +22,7 @@ type Inventory struct {
 	AllPods bool
 	// Namespace is that one. It is empty with AllPods, and if the reader may list no Pods at all.
 	Namespace string
-	// Missing is what the reader may not list, in the words of the API server.
+	// Missing says which nodes and Pods the reader may not list, in the words of the API server.
 	Missing []string
 }
 
@@ -31,7 +31,7 @@ type Sharer interface {
 	Inventory(ctx context.Context, namespace string) (Inventory, error)
 }
 
-// Read lists all nodes and Pods. If the reader may not list the Pods of all namespaces, it lists those of one.
+// Read lists all nodes, Pods and limits. If the reader may not list the Pods of all namespaces, it lists those of one.
 func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
 	if sharer, is := c.(Sharer); is {
 		return sharer.Inventory(ctx, namespace)
@@ -53,12 +53,15 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 	if err != nil {
 		return in, fmt.Errorf("list Pods: %w", err)
 	}
+	rules := readRules(ctx, c, namespace)
+	rules.UnreadPods = capacity.Unread{Any: !in.AllPods, Except: in.Namespace}
+	in.Limits = capacity.NewLimits(rules, in.Pods)
 	if hasNodes {
 		for i := range nodes.Items {
 			nodes.Items[i].ManagedFields, nodes.Items[i].Status.Images = nil, nil
 		}
 		in.Cluster = capacity.New(nodes.Items, in.Pods)
-		in.Cluster.IsPartial = !in.AllPods
+		in.Cluster.IsPartial, in.Cluster.Limits = !in.AllPods, in.Limits
 	}
 	return in, nil
 }

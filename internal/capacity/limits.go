@@ -1,0 +1,191 @@
+package capacity
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// Rules are the objects that limit Pods even if the nodes have room.
+type Rules struct {
+	Quotas []corev1.ResourceQuota
+	Queues []Queue
+	Gangs  []Gang
+
+	// LimitRanges, DefaultPriorityClass and QueueOfNamespace say what admission will add to a Pod that is not created yet.
+	LimitRanges          []corev1.LimitRange
+	DefaultPriorityClass string
+	QueueOfNamespace     map[string]string
+
+	// A reader may lack the permission for some kinds. The zero values say that everything was read.
+	UnreadPods, UnreadQuotas, UnreadGangs Unread
+	HasUnreadQueues                       bool
+
+	Now time.Time
+}
+
+// Unread says in which namespaces the objects of a kind could not be read.
+type Unread struct {
+	Any bool
+	// Except is the one namespace that was read all the same, or is empty.
+	Except string
+}
+
+func (u Unread) has(namespace string) bool { return u.Any && (u.Except == "" || namespace != u.Except) }
+
+// Limits are the quotas and queues of a cluster, with what Pods take of them. The zero value limits nothing.
+type Limits struct {
+	rules *Rules
+	all   []limit
+	pods  []corev1.Pod
+	// gone are the Pods that Without has removed.
+	gone sets.Set[*corev1.Pod]
+}
+
+// The kinds of a Limit.
+const (
+	KindQuota = "quota"
+	KindQueue = "queue"
+)
+
+// Limit is the most that a quota or a queue allows of one resource.
+type Limit struct {
+	// Namespace is empty for a queue.
+	Kind, Namespace, Name string
+	// Key is the name that the Resource has in the object, such as "limits.cpu" for "cpu".
+	Key, Resource corev1.ResourceName
+	Most          int64
+}
+
+// limit is a Limit with its way to count.
+type limit struct {
+	Limit
+	// takes returns 0 for a Pod that the limit does not concern.
+	takes func(*corev1.Pod) int64
+	// passesReservations reports whether a Pod can take room that is only reserved. It is nil for a quota.
+	passesReservations func(*corev1.Pod) bool
+	// uses is computed at its first call, because a question concerns few of the quotas of a large cluster.
+	uses func() []use
+}
+
+// use is a part of a limit that is taken.
+type use struct {
+	// pod is nil if the Pods that take the amount are not known.
+	pod    *corev1.Pod
+	amount int64
+	// isReserved says that a queue keeps the amount for a gang without nodes.
+	isReserved bool
+}
+
+// withUnknownPods adds what an object's status reports beyond the known uses.
+func withUnknownPods(uses []use, reported int64) []use {
+	for _, u := range uses {
+		if !u.isReserved {
+			reported -= u.amount
+		}
+	}
+	return append(uses, use{amount: max(0, reported)})
+}
+
+// NewLimits keeps pointers into pods.
+func NewLimits(rules Rules, pods []corev1.Pod) Limits {
+	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods))}
+	if len(l.all) > 0 {
+		l.pods = pods
+	}
+	return l
+}
+
+// Without returns the limits as they would be if some Pods had gone.
+func (l Limits) Without(gone func(*corev1.Pod) bool) Limits {
+	l.gone = l.gone.Clone()
+	for i := range l.pods {
+		if pod := &l.pods[i]; !l.gone.Has(pod) && gone(pod) {
+			l.gone.Insert(pod)
+		}
+	}
+	return l
+}
+
+// Excess is a Limit that has too little left for some Pods.
+type Excess struct {
+	Limit
+	Used, Needed int64
+	// Holders are the known owners of what is Used.
+	Holders []Holder
+}
+
+// Left returns how much of the limit is not used.
+func (e Excess) Left() int64 { return max(0, e.Most-e.Used) }
+
+// Exceeded returns the limits that have no room for some Pods together, the quotas first.
+func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
+	for _, one := range l.all {
+		if e := one.count(pods, l.gone); e.Needed > e.Left() {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// count returns what some Pods need of the limit beyond what they hold already, and what is used beside that need.
+func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod]) Excess {
+	e := Excess{Limit: l.Limit}
+	asked, heedsReservations := map[identity]int64{}, false
+	for _, pod := range pods {
+		if amount := l.takes(pod); amount > 0 {
+			asked[identityOf(pod)] = amount
+			e.Needed = min(e.Needed+amount, maxAmount)
+			heedsReservations = heedsReservations || l.passesReservations != nil && !l.passesReservations(pod)
+		}
+	}
+	if e.Needed == 0 {
+		return e
+	}
+	held := map[Owner]int64{}
+	for _, u := range l.uses() {
+		ownNeed := asked[identityOf(u.pod)]
+		if gone.Has(u.pod) || u.isReserved && (ownNeed > 0 || !heedsReservations) {
+			continue
+		}
+		e.Used, e.Needed = e.Used+u.amount, e.Needed-ownNeed
+		if u.pod != nil && u.amount > 0 {
+			held[OwnerOf(u.pod)] += u.amount
+		}
+	}
+	e.Holders = largestFirst(held)
+	return e
+}
+
+// identity is the same for two copies of a Pod that exists. A Pod that is not created yet is only equal to itself.
+type identity struct {
+	name types.NamespacedName
+	pod  *corev1.Pod
+}
+
+func identityOf(pod *corev1.Pod) identity {
+	if pod == nil || !isCreated(pod) {
+		return identity{pod: pod}
+	}
+	return identity{name: types.NamespacedName{Namespace: pod.Namespace, Name: pod.Name}}
+}
+
+// notCounted names the limits that could concern some Pods, and could not be read.
+func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
+	rules := cmp.Or(l.rules, &Rules{})
+	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !isCreated(pod) && rules.UnreadQuotas.has(pod.Namespace) }) {
+		names = append(names, "ResourceQuotas (cannot be read)")
+	}
+	switch {
+	case !slices.ContainsFunc(pods, usesVolcano):
+	case rules.HasUnreadQueues:
+		names = append(names, "Volcano's queues (cannot be read)")
+	case rules.UnreadGangs.Any:
+		names = append(names, "what Volcano reserves for other PodGroups (cannot be read)")
+	}
+	return names
+}

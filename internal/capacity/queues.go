@@ -1,0 +1,111 @@
+package capacity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// This file counts queues as Volcano's plugins proportion and capacity do. A queue counts the Pods that have nodes and are
+// not terminating. Before it admits a further gang, it also counts the minimum of each admitted gang that has no nodes yet.
+
+// defaultQueue takes the Pods that name no queue.
+const defaultQueue = "default"
+
+// Queue is a queue of Volcano that has a capability.
+type Queue struct {
+	Name string
+	// Descendants are the queues below this queue, whose Pods count too.
+	Descendants           []string
+	Capability, Allocated corev1.ResourceList
+}
+
+func (q *Queue) covers(name string) bool {
+	return name == q.Name || slices.Contains(q.Descendants, name)
+}
+
+// Gang is a PodGroup of Volcano.
+type Gang struct {
+	types.NamespacedName
+	Queue      string
+	IsAdmitted bool
+	// Reserved is what the queue keeps for the gang until the gang runs.
+	Reserved corev1.ResourceList
+	// FollowsPods says that the PodGroup is created and deleted with its Pods. Only the Pods that exist then count as reserved.
+	// Otherwise a model that has just woken would find its room taken by its own PodGroup.
+	FollowsPods bool
+}
+
+func usesVolcano(pod *corev1.Pod) bool { return pod.Spec.SchedulerName == naming.SchedulerVolcano }
+
+func gangName(pod *corev1.Pod) types.NamespacedName {
+	return types.NamespacedName{Namespace: pod.Namespace, Name: pod.Annotations[naming.AnnotationGroupName]}
+}
+
+func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
+	gangs := make(map[types.NamespacedName]Gang, len(r.Gangs))
+	for _, g := range r.Gangs {
+		gangs[g.NamespacedName] = g
+	}
+	queueOf := func(pod *corev1.Pod) string {
+		return cmp.Or(gangs[gangName(pod)].Queue, pod.Annotations[naming.AnnotationQueue], r.QueueOfNamespace[pod.Namespace], defaultQueue)
+	}
+	for i := range r.Queues {
+		queue := &r.Queues[i]
+		for _, resource := range slices.Sorted(maps.Keys(queue.Capability)) {
+			l := limit{Limit: Limit{KindQueue, "", queue.Name, resource, resource, amountOf(resource, queue.Capability[resource])}}
+			if l.Most == 0 && (resource == corev1.ResourceCPU || resource == corev1.ResourceMemory) {
+				continue // For these two resources, Volcano takes 0 for no limit.
+			}
+			l.takes = func(pod *corev1.Pod) int64 {
+				if !usesVolcano(pod) || !queue.covers(queueOf(pod)) {
+					return 0
+				}
+				return Requests(r.afterAdmission(pod))[resource]
+			}
+			l.passesReservations = func(pod *corev1.Pod) bool { return gangs[gangName(pod)].IsAdmitted }
+			l.uses = sync.OnceValue(func() []use { return r.usesOfQueue(l, queue, pods) })
+			limits = append(limits, l)
+		}
+	}
+	return limits
+}
+
+func (r *Rules) usesOfQueue(l limit, queue *Queue, pods []corev1.Pod) (uses []use) {
+	allocated, waiting := map[types.NamespacedName]int64{}, map[types.NamespacedName][]use{}
+	for i := range pods {
+		pod := &pods[i]
+		switch u := (use{pod: pod, amount: l.takes(pod)}); {
+		case u.amount == 0, isTerminating(pod), isFinished(pod):
+		case r.UnreadGangs.has(pod.Namespace): // Only its PodGroup tells the queue of a Pod that exists.
+		case IsHolding(pod):
+			uses = append(uses, u)
+			allocated[gangName(pod)] += u.amount
+		default:
+			waiting[gangName(pod)] = append(waiting[gangName(pod)], u)
+		}
+	}
+	for _, g := range r.Gangs {
+		if !queue.covers(g.Queue) {
+			continue
+		}
+		reserved := max(0, amountOf(l.Resource, g.Reserved[l.Resource])-allocated[g.NamespacedName])
+		for _, u := range waiting[g.NamespacedName] {
+			u.amount, u.isReserved = min(u.amount, reserved), true
+			uses, reserved = append(uses, u), reserved-u.amount
+		}
+		if !g.FollowsPods || r.UnreadPods.has(g.Namespace) {
+			uses = append(uses, use{amount: reserved, isReserved: true})
+		}
+	}
+	if r.UnreadPods.Any || r.UnreadGangs.Any {
+		return withUnknownPods(uses, amountOf(l.Resource, queue.Allocated[l.Resource]))
+	}
+	return uses
+}

@@ -1,0 +1,171 @@
+package capacity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcehelper "k8s.io/component-helpers/resource"
+	"k8s.io/utils/ptr"
+)
+
+// This file counts ResourceQuotas as pkg/quota/v1/evaluator/core/pods.go of Kubernetes does.
+
+// keyOfAllPods also counts the Pods that have finished.
+const keyOfAllPods = "count/pods"
+
+func (r *Rules) quotaLimits(pods []corev1.Pod) (limits []limit) {
+	for i := range r.Quotas {
+		quota := &r.Quotas[i]
+		hard := quota.Status.Hard
+		if len(hard) == 0 { // The quota is so new that its controller has not seen it.
+			hard = quota.Spec.Hard
+		}
+		for _, key := range slices.Sorted(maps.Keys(hard)) {
+			resource, measure := parseQuotaKey(key)
+			if measure == nil {
+				continue
+			}
+			l := limit{Limit: Limit{KindQuota, quota.Namespace, quota.Name, key, resource, amountOf(resource, hard[key])}}
+			l.takes = func(pod *corev1.Pod) int64 {
+				if pod.Namespace != quota.Namespace {
+					return 0
+				}
+				pod = r.afterAdmission(pod)
+				if !isInScopes(pod, &quota.Spec) {
+					return 0
+				}
+				return measure(pod)[resource]
+			}
+			l.uses = sync.OnceValue(func() []use { return r.usesOfQuota(l, quota, pods) })
+			limits = append(limits, l)
+		}
+	}
+	return limits
+}
+
+// usesOfQuota adds up the Pods if they are all known. The quota's status still counts a Pod for a moment after the Pod has
+// gone, and in that moment a second model would give way in vain.
+func (r *Rules) usesOfQuota(l limit, quota *corev1.ResourceQuota, pods []corev1.Pod) (uses []use) {
+	for i := range pods {
+		if pod := &pods[i]; pod.Namespace == quota.Namespace && !isFinished(pod) && !r.isStuck(pod) {
+			uses = append(uses, use{pod: pod, amount: l.takes(pod)})
+		}
+	}
+	if r.UnreadPods.has(quota.Namespace) || l.Key == keyOfAllPods {
+		return withUnknownPods(uses, amountOf(l.Resource, quota.Status.Used[l.Key]))
+	}
+	return uses
+}
+
+// isStuck reports whether a Pod has been terminating for so long, as on a lost node, that quotas no longer count it.
+func (r *Rules) isStuck(pod *corev1.Pod) bool {
+	grace := pod.DeletionGracePeriodSeconds
+	return isTerminating(pod) && grace != nil && r.Now.After(pod.DeletionTimestamp.Add(time.Duration(*grace)*time.Second))
+}
+
+// parseQuotaKey returns a nil measure for a key that limits no Pods, such as "services" or "limits.nvidia.com/gpu".
+func parseQuotaKey(key corev1.ResourceName) (_ corev1.ResourceName, measure func(*corev1.Pod) Amounts) {
+	if key == corev1.ResourcePods || key == keyOfAllPods {
+		return corev1.ResourcePods, Requests
+	}
+	name, isRequest := strings.CutPrefix(string(key), corev1.DefaultResourceRequestsPrefix)
+	name, isLimit := strings.CutPrefix(name, "limits.")
+	resource := corev1.ResourceName(name)
+	isBasic := resource == corev1.ResourceCPU || resource == corev1.ResourceMemory || resource == corev1.ResourceEphemeralStorage
+	switch {
+	case isLimit && isBasic:
+		return resource, resourceLimits
+	case isLimit:
+	case isBasic, strings.HasPrefix(name, corev1.ResourceHugePagesPrefix), isRequest && isDevice(resource):
+		return resource, Requests
+	}
+	return "", nil
+}
+
+func resourceLimits(pod *corev1.Pod) Amounts {
+	return amountsOf(resourcehelper.PodLimits(pod, resourcehelper.PodResourcesOptions{UseStatusResources: true}))
+}
+
+func isInScopes(pod *corev1.Pod, quota *corev1.ResourceQuotaSpec) bool {
+	scopes := slices.Clone(ptr.Deref(quota.ScopeSelector, corev1.ScopeSelector{}).MatchExpressions)
+	for _, name := range quota.Scopes {
+		scopes = append(scopes, corev1.ScopedResourceSelectorRequirement{ScopeName: name, Operator: corev1.ScopeSelectorOpExists})
+	}
+	return !slices.ContainsFunc(scopes, func(scope corev1.ScopedResourceSelectorRequirement) bool { return !isInScope(pod, scope) })
+}
+
+func isInScope(pod *corev1.Pod, scope corev1.ScopedResourceSelectorRequirement) bool {
+	switch scope.ScopeName {
+	case corev1.ResourceQuotaScopeTerminating:
+		return pod.Spec.ActiveDeadlineSeconds != nil
+	case corev1.ResourceQuotaScopeNotTerminating:
+		return pod.Spec.ActiveDeadlineSeconds == nil
+	case corev1.ResourceQuotaScopeBestEffort:
+		return isBestEffort(pod)
+	case corev1.ResourceQuotaScopeNotBestEffort:
+		return !isBestEffort(pod)
+	case corev1.ResourceQuotaScopeCrossNamespacePodAffinity:
+		return hasAffinityToOtherNamespaces(pod)
+	case corev1.ResourceQuotaScopePriorityClass:
+		class := pod.Spec.PriorityClassName
+		isNamed := class != "" && (len(scope.Values) == 0 || slices.Contains(scope.Values, class))
+		return isNamed == (scope.Operator == corev1.ScopeSelectorOpIn || scope.Operator == corev1.ScopeSelectorOpExists)
+	}
+	return false
+}
+
+func isBestEffort(pod *corev1.Pod) bool {
+	if pod.Status.QOSClass != "" {
+		return pod.Status.QOSClass == corev1.PodQOSBestEffort
+	}
+	all := Requests(pod)
+	all.add(resourceLimits(pod), 1)
+	return all[corev1.ResourceCPU] == 0 && all[corev1.ResourceMemory] == 0
+}
+
+func hasAffinityToOtherNamespaces(pod *corev1.Pod) bool {
+	affinity := ptr.Deref(pod.Spec.Affinity, corev1.Affinity{})
+	near, far := ptr.Deref(affinity.PodAffinity, corev1.PodAffinity{}), ptr.Deref(affinity.PodAntiAffinity, corev1.PodAntiAffinity{})
+	terms := slices.Concat(near.RequiredDuringSchedulingIgnoredDuringExecution, far.RequiredDuringSchedulingIgnoredDuringExecution)
+	for _, weighted := range slices.Concat(near.PreferredDuringSchedulingIgnoredDuringExecution, far.PreferredDuringSchedulingIgnoredDuringExecution) {
+		terms = append(terms, weighted.PodAffinityTerm)
+	}
+	return slices.ContainsFunc(terms, func(t corev1.PodAffinityTerm) bool { return len(t.Namespaces) > 0 || t.NamespaceSelector != nil })
+}
+
+// afterAdmission returns a Pod with its default PriorityClass and the defaults of the LimitRanges. It leaves init containers
+// as they are, because Gangway's own init containers decline a default that a quota has no room for.
+func (r *Rules) afterAdmission(pod *corev1.Pod) *corev1.Pod {
+	if isCreated(pod) {
+		return pod
+	}
+	pod = &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec}
+	pod.Spec.PriorityClassName = cmp.Or(pod.Spec.PriorityClassName, r.DefaultPriorityClass)
+	pod.Spec.Containers = withDefaultRequests(pod.Spec.Containers)
+	for i := range r.LimitRanges {
+		for _, item := range r.LimitRanges[i].Spec.Limits {
+			if r.LimitRanges[i].Namespace == pod.Namespace && item.Type == corev1.LimitTypeContainer {
+				addDefaults(pod.Spec.Containers, item)
+			}
+		}
+	}
+	return pod
+}
+
+func addDefaults(containers []corev1.Container, item corev1.LimitRangeItem) {
+	withDefaults := func(own, defaults corev1.ResourceList) corev1.ResourceList {
+		all := corev1.ResourceList{}
+		maps.Copy(all, defaults)
+		maps.Copy(all, own)
+		return all
+	}
+	for i := range containers {
+		own := &containers[i].Resources
+		own.Requests, own.Limits = withDefaults(own.Requests, item.DefaultRequest), withDefaults(own.Limits, item.Default)
+	}
+}
