@@ -132,3 +132,24 @@ func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestOnlyARequestThatGoesElsewhereLeavesAWish(t *testing.T) {
+	s := sleepingModel(time.Millisecond)
+	z := &s.Backends[0].ScaleToZero
+	z.Yield, z.HoldsRequests, z.WaitsForTurn, z.FailsToStart = time.Second, true, true, true
+	awaitUse := func(b *bed, want demand.Use) {
+		gangwaytesting.Eventually(t, "the request has ended", func(context.Context) error {
+			got, _ := demand.ParseUse(b.Demand()[demand.UseKey("llm")])
+			return gangwaytesting.Equal(want, got)
+		})
+	}
+	alone := newBed(t, s)
+	if _, got := alone.expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "has failed to start") {
+		t.Errorf("got %s", got)
+	}
+	awaitUse(alone, demand.Quiet)
+
+	withFallback := newProviderBed(t, addProvider(t, s, echo))
+	wantAnswer(t, withFallback.startChat(t, providerQuestion), "theirs")
+	awaitUse(withFallback, demand.Wished)
+}

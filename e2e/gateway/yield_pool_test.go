@@ -131,7 +131,8 @@ func (p *pool) add(t testing.TB, name string, s shape) *pooledModel {
 	return p.addWith(t, name, s, takesTurns)
 }
 
-func (p *pool) addWith(t testing.TB, name string, s shape, scaleToZero string) *pooledModel {
+// addWith reads each patch, which is YAML, over the manifest.
+func (p *pool) addWith(t testing.TB, name string, s shape, scaleToZero string, patches ...string) *pooledModel {
 	t.Helper()
 	object, kind, label := (&model{ModelServing: &workloadv1alpha1.ModelServing{}}).service(), "ms/", names.LabelModelServing
 	if s.manifest == oneVLLMService {
@@ -139,8 +140,10 @@ func (p *pool) addWith(t testing.TB, name string, s shape, scaleToZero string) *
 	}
 	values := strings.NewReplacer("GATEWAY", gatewayName, "HOST", p.host(), "NAME", name, "SLEEP", scaleToZero,
 		"SCHEDULER", s.scheduler, "GPUS", fmt.Sprint(gpusPerNode/s.pods))
-	if err := yaml.UnmarshalStrict([]byte(values.Replace(s.manifest)), object.Object); err != nil {
-		t.Fatal(err)
+	for _, text := range append([]string{values.Replace(s.manifest)}, patches...) {
+		if err := yaml.UnmarshalStrict([]byte(text), object.Object); err != nil {
+			t.Fatal(err)
+		}
 	}
 	object.SetNamespace(p.namespace)
 	object.SetName(name)

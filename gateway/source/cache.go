@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -44,25 +45,28 @@ func strip(o any) (any, error) {
 		object.Status = workloadv1alpha1.ModelServingStatus{
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
-			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: surveyQuestion(object.Status.Conditions),
+			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions),
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		kept := models.ForNames(&object.Spec)
 		kept.Port, kept.Replicas, kept.GatewayRef = object.Spec.Port, object.Spec.Replicas, object.Spec.GatewayRef
 		object.Spec = kept
-		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Host: object.Status.Host, Conditions: surveyQuestion(object.Status.Conditions)}
+		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions)}
 	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}
 	return o, nil
 }
 
-// surveyQuestion returns the one condition of a model that the control plane reads, or nil.
-func surveyQuestion(all []metav1.Condition) []metav1.Condition {
+// modelConditions returns the conditions of a model that the control plane reads. A model at rest has none of them.
+func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 	if c := meta.FindStatusCondition(all, servers.ConditionScaleDownPending); c != nil {
-		return []metav1.Condition{*c}
+		kept = append(kept, *c)
 	}
-	return nil
+	if c := turn.Trouble(all); c.Reason != "" {
+		kept = append(kept, metav1.Condition{Type: c.Type, Reason: c.Reason})
+	}
+	return kept
 }
 
 // only returns one entry of a map, or nil.

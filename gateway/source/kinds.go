@@ -107,7 +107,7 @@ func specChanged[T client.Object](before, now T) bool {
 func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
 	return specChanged(before, now) || slices.ContainsFunc(reach.Annotations, differs) ||
-		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.Of(before).Phase != turn.Of(now).Phase
+		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.Of(before) != turn.Of(now)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {

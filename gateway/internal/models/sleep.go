@@ -10,9 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -47,14 +45,6 @@ func OwnerOf(key string) capacity.Owner {
 		kind = capacity.KindModelServing
 	}
 	return capacity.Owner{Namespace: model.Namespace, Kind: kind, Name: model.Name}
-}
-
-// Empty returns an object of the kind that a demand.Key names.
-func Empty(key string) client.Object {
-	if OwnerOf(key).Kind == capacity.KindModelServing {
-		return &workloadv1alpha1.ModelServing{}
-	}
-	return &aiinfrav1alpha1.VLLMService{}
 }
 
 // ScaleToZero returns the settings of a ModelServing or VLLMService with their defaults, or zero if it never sleeps.

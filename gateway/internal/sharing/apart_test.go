@@ -54,6 +54,8 @@ func record(t *testing.T, seed uint64, zone string) (moments []moment) {
 		for _, m := range j.models {
 			moved := m.Model
 			moved.Name, moved.Replica = zone+m.Name, slices.Repeat([]*corev1.Pod{move(m.Replica[0])}, m.size)
+			moved.Urgent = slices.Repeat([][]*corev1.Pod{moved.Replica}, len(m.Urgent))
+			moved.Further = slices.Repeat([][]*corev1.Pod{moved.Replica}, len(m.Further))
 			next.models = append(next.models, moved)
 		}
 		moments = append(moments, next)
@@ -82,21 +84,21 @@ func TestAGangThatAwaitsItsOldPodsDelaysNoOtherTurn(t *testing.T) {
 	j.start(gang, idle)
 	gang.isAlwaysBusy, j.staying(gang)[0].goneAt = true, j.now.Add(2*time.Minute) // A rollout replaces it.
 	j.run(2)
-	if gang.Turn.Phase != turn.Woken {
-		j.fail("the gang is %q, and so claims no room", gang.Turn.Phase)
-	}
 	j.request(waiter)
 	j.run(12)
 	j.expect(waiter)
+	j.run(110)
+	j.expect(waiter, gang)
 }
 
-// A model that counts as helped gets no help for ten minutes.
+// A model that counts as helped has failed its turn when it falls asleep.
 func TestAModelWithoutRequestsDoesNotCountAsHelped(t *testing.T) {
 	w := newWorld(1, 1)
 	gave, unneeded, holder := w.add("gave", 1, 1), w.add("unneeded", 1, 1), w.add("holder", 1, 1)
 	gave.Turn, gave.Use = turn.Turn{Phase: turn.GaveWay, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
 	unneeded.IsAsleep, unneeded.HasSlept, holder.IsAsleep, holder.HasSlept = false, false, false, false
 	w.replicas = []*replica{{of: unneeded, name: "pending"}, {of: holder, name: "placed", nodes: []int{0}}}
+	w.observe(unneeded)
 	got := Decide([]Model{gave.Model, unneeded.Model, holder.Model}, w.cluster(), w.now)[1].Turn
 	if diff := cmp.Diff(turn.Turn{Phase: turn.Unneeded, Began: w.now}, got); diff != "" {
 		t.Errorf("the turn (-want +got):\n%s", diff)

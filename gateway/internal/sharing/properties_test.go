@@ -45,6 +45,12 @@ func (j *judged) check(decisions []Decision) {
 		if d.IsAsleep && !m.IsAsleep && len(m.running) > 0 {
 			j.fail("%s falls asleep with an open request", m.Name)
 		}
+		isUnderWay := func(other Decision) bool {
+			return other.Turn.Phase == turn.Asked || other.Turn.Phase == turn.Next || other.Turn.Phase == turn.Woken
+		}
+		if d.Turn.Withholds && !slices.ContainsFunc(decisions, isUnderWay) {
+			j.fail("%s withholds replicas although no turn is under way", m.Name)
+		}
 		for _, other := range j.models {
 			if other.Namespace != m.Namespace && strings.Contains(d.Why, other.Name) {
 				j.fail("%s names a model of another namespace: %s", m.Name, d.Why)
@@ -73,7 +79,7 @@ func (j *judged) checkConsent(m *simulated, others []*simulated) {
 		switch {
 		case other.Pool != m.Pool, other.Priority > m.Priority:
 			j.fail("%s gives way to %s, which has another pool or a lower priority", other.Name, m.Name)
-		case !other.holds, len(other.held)+len(other.running) > 0, j.now.Sub(other.lastUse) < other.Yield:
+		case !other.holds, !other.isBroken && (len(other.held)+len(other.running) > 0 || j.now.Sub(other.lastUse) < other.Yield):
 			j.fail("%s gives way although it is not idle, or can still get a request", other.Name)
 		case other.AreMissing, m.AreMissing:
 			j.fail("%s gives way to %s while a report is missing", other.Name, m.Name)
@@ -98,8 +104,8 @@ func (j *judged) checkNeed(m *simulated, others []*simulated, isOnlyTurn bool) {
 	case !makeRoom(others):
 		j.fail("%s has no room although models give way for it", m.Name)
 	}
-	// Beside other turns and pending replicas, more than the fewest GPUs can be needed.
-	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool { return o != m && len(o.held) > 0 }) &&
+	// Beside other turns, failed models and pending replicas, more than the fewest GPUs can be needed.
+	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool { return o != m && (len(o.held) > 0 || o.isBroken || o.Turn.Phase == turn.Next) }) &&
 		!slices.ContainsFunc(j.replicas, func(r *replica) bool { return r.nodes == nil })
 	if !isOnlyTurn || !isAlone {
 		return
@@ -184,7 +190,8 @@ func drawWorld(seed uint64) *world {
 }
 
 // TestProperties runs drawn clusters. In those with even seeds all models are equal partners, so each request must be answered.
-// The others also have priorities, a second pool, several replicas, rollouts, models that are always busy, and clients that leave.
+// The others also have priorities, a second pool, several replicas, rollouts, clients that leave, and models that are always busy
+// or never start.
 func TestProperties(t *testing.T) {
 	count, turns, compared := *seeds, 0, 0
 	if testing.Short() {
@@ -223,6 +230,7 @@ func (j *judged) withTroubles() {
 	oneIn := func(n int) bool { return j.random.IntN(n) == 0 }
 	for _, m := range j.models {
 		m.Replicas, m.Priority, m.isAlwaysBusy = 1+j.random.IntN(4)/3, int32(j.random.IntN(4)/3), oneIn(8)
+		m.isBroken = oneIn(8)
 		if m.Namespace == "b" && j.nodes[0] == 1 {
 			m.Pool = "b"
 		}

@@ -5,15 +5,18 @@
 // that none is open. It sleeps only when all models that are needed have confirmed, so no request is cut, and no model
 // sleeps for a turn that does not come about.
 //
-// A model for which requests wait passes through Waiting, Next and Woken. It has no Pods before Woken, so it cannot take
-// GPUs that were freed for another model. Models that compete for nodes stand in one line. Each pass walks a line from the
-// longest wait to the shortest, and each model that gets room claims it before the next one is looked at:
+// A model that is asked for passes through Waiting, Next and Woken. It has no Pods before Woken, so it cannot take GPUs that
+// were freed for another model. Each pass walks the line from the longest wait to the shortest (line.go), and each model that
+// gets room claims it before the next model is looked at. Room is what package capacity finds on nodes, in quotas and in queues.
 //
-//  1. If one replica has room once the Pods that are leaving have stopped, the model is Next. It is Woken as soon as that room
-//     is free, which can be in the same pass.
-//  2. If it had no room even without all the models that share with it, turns cannot help. It is Woken, so that the scheduler
-//     can say why, and a node autoscaler can add nodes.
-//  3. Otherwise it is Waiting. If idle models can make room, they are Asked.
+//  1. If a model had no room even without all the models that share with it, turns cannot help. It is Woken, so that the
+//     scheduler can say why, and a node autoscaler can add nodes.
+//  2. If one replica has room once the Pods that are leaving have stopped, the model is Next. It is Woken as soon as that room
+//     is free, which can be in the same pass (wake.go).
+//  3. Otherwise it is Waiting. If idle or failed models can make room, they are Asked (ask.go), unless the waiting model's own
+//     last turn has failed (failure.go).
+//
+// From then until its Pods have nodes, the other models withhold their further replicas (withhold.go).
 //
 // With two GPUs, on which a is busy and b is idle, requests come for c and then for d. b is Asked, confirms and sleeps, and c
 // is Next. A request for b arrives at once, and b waits behind d. c is Woken when the Pod of b has gone. d gets the GPU of a or
@@ -22,7 +25,6 @@ package sharing
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -30,16 +32,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-const (
-	// managerTime is how long the manager has to put a model to sleep that gives way. Then its held requests go to its servers.
-	managerTime = 15 * time.Second
-	// schedulerTime is how long a Woken model claims its room, and stays awake without requests.
-	schedulerTime = 15 * time.Second
-	// helpTime is how long nobody else gives way for a model that has not got the GPUs that were freed for it.
-	helpTime = 10 * time.Minute
-	// reserveTime is how long an idle model is kept for a waiting model that also needs the GPUs of a busy one.
-	reserveTime = 20 * time.Second
-)
+// managerTime is how long the manager has to put a model to sleep that gives way. Then its held requests go to its servers.
+const managerTime = 15 * time.Second
 
 // Model is a model with yieldSeconds.
 type Model struct {
@@ -52,15 +46,20 @@ type Model struct {
 	Turn     turn.Turn
 	IsAsleep bool
 	Reports
-	// IsUnschedulable says that the scheduler has refused all of its replicas.
+	// IsUnschedulable says that the scheduler or a quota has refused all of its replicas.
 	IsUnschedulable bool
-	// Workload is only needed with a Cluster.
+
+	// The rest is set by Observe, and only needed with a Cluster.
 	Workload
+	Names Names
+	// LacksRoom is the manager's turn.ReasonNoRoom, and StartFailure is the message of its turn.ReasonFailedToStart.
+	LacksRoom    bool
+	StartFailure string
 }
 
 // Reports is the sum of what the data planes say of a model.
 type Reports struct {
-	// Use is Wanted or Busy if one data plane says so, and Spare or Released only if all do.
+	// Use is Wanted, Wished or Busy if one data plane says so, and Spare or Released only if all do.
 	Use demand.Use
 	// Since is when requests began to wait, or when the last one ended.
 	Since time.Time
@@ -76,9 +75,11 @@ type Decision struct {
 	IsAsleep bool
 	// Why says what a model that is Waiting waits for. It names no model of another namespace.
 	Why string
+	// IsDiverted says that other models answer the requests of a model that waits.
+	IsDiverted bool
 }
 
-func (m *Model) hasRequests() bool { return m.Use == demand.Wanted || m.Use == demand.Busy }
+func (m *Model) hasRequests() bool { return m.Use.AsksForTurn() || m.Use == demand.Busy }
 
 // NeedsCluster reports whether the decision for a model depends on the nodes and their Pods.
 func (m *Model) NeedsCluster() bool {
@@ -99,6 +100,7 @@ func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
 	}
 	var line []*member
 	for _, m := range p.members {
+		p.forgetFailure(m)
 		if p.needsRoom(m) {
 			p.join(m)
 			line = append(line, m)
@@ -106,18 +108,14 @@ func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
 			p.rest(m)
 		}
 	}
-	// A model without requests has no place, and comes last.
-	place := func(m *member) time.Time { return cmp.Or(m.next.Turn.WaitsSince, now.Add(time.Hour)) }
-	slices.SortStableFunc(line, func(a, b *member) int { return place(a).Compare(place(b)) })
 	if len(line) > 0 {
-		present := p.present()
-		for _, competitors := range p.split(line) {
-			p.serve(competitors, present)
-		}
+		p.serve(line)
 	}
 
 	decisions := make([]Decision, len(models))
 	for i, m := range p.members {
+		p.noteFailedStart(m)
+		m.next.Turn.Failure, m.next.Turn.Withholds = m.failure, m.withholds
 		decisions[i] = m.next
 	}
 	return decisions
@@ -142,7 +140,7 @@ func (p *pass) followManager(m *member) {
 	}
 	m.next = Decision{}
 	for _, other := range p.members {
-		if other.Turn.WaitsSince.Equal(m.Turn.For) {
+		if other.Turn.Helped.Equal(m.Turn.Began) {
 			other.next.Turn.Helped = time.Time{}
 		}
 	}
@@ -155,13 +153,14 @@ func (p *pass) needsRoom(m *member) bool {
 		return false
 	case m.next.Turn.Phase == turn.GaveWay && !m.HasSlept:
 		return false // Its requests are held until the manager has put it to sleep.
-	case m.next.Turn.Phase == turn.Waiting || m.next.Turn.Phase == turn.Next:
+	case m.next.Turn.Phase == turn.Next:
+		return true // It loads even if its requests have ended, or others would have given way in vain.
+	case m.next.Turn.Phase == turn.Waiting:
 		return m.hasRequests() || m.AreMissing
 	case m.next.IsAsleep:
 		return m.hasRequests()
 	default:
-		// A model that has no Pods for another reason, such as a quota, has no use for GPUs yet.
-		return m.next.Turn.Phase == turn.Woken || len(m.pending()) > 0
+		return m.LacksRoom || m.next.Turn.Phase == turn.Woken && !m.hasFailed()
 	}
 }
 
@@ -182,14 +181,14 @@ func (p *pass) rest(m *member) {
 // join gives a model its place in the line, or keeps the one that it has.
 func (p *pass) join(m *member) {
 	t := &m.next.Turn
-	m.isInLine, t.For = true, time.Time{}
+	m.isInLine, m.next.IsDiverted, t.For = true, m.isDiverted(), time.Time{}
 	switch {
 	case !m.hasRequests() && !m.AreMissing:
-		t.WaitsSince, t.Helped = time.Time{}, time.Time{}
+		t.WaitsSince = time.Time{}
 	case t.WaitsSince.IsZero() && m.hasRequests():
 		t.WaitsSince = cmp.Or(m.Since, p.now)
 	}
-	// The routes of the others are written first, and the leader may have changed before that of this model was.
+	// The routes of the others are written first, and the leader may have changed before the route of this model was written.
 	for _, other := range p.members {
 		gave := other.Turn // Its next turn has lost For if the other model has joined the line too.
 		if other.next.Turn.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {

@@ -1,7 +1,6 @@
 package sharing
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,13 +8,9 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	schedulingv1 "k8s.io/api/scheduling/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
-	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -125,7 +120,7 @@ func TestNobodyElseGivesWayForAModelThatIsNotScheduled(t *testing.T) {
 	j.request(other)
 	j.run(200)
 	j.expect(b, c, other)
-	j.expectWhy(refused, "no further model gives way")
+	j.expectWhy(refused, "unless its Pods are edited")
 }
 
 func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
@@ -177,7 +172,10 @@ func TestPendingReplicaDoesNotTakeTheTurn(t *testing.T) {
 	j.expect(b, c, d, twice)
 	j.request(last)
 	j.run(60)
-	j.expect(d, twice, last)
+	j.expect(c, d, twice, last)
+	if len(j.staying(twice)) != 2 {
+		j.fail("the second replica is still withheld")
+	}
 }
 
 func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
@@ -230,7 +228,7 @@ func TestModelThatServesWithAPartOfItsPodsStaysAwake(t *testing.T) {
 
 func TestRolloutWithoutASurgeKeepsItsGPUs(t *testing.T) {
 	// A Deployment creates the new Pod at once, and the manager when the old Pod has gone.
-	for createsAtOnce, why := range map[bool]string{false: "as during a rollout: ms/rolling", true: "come first"} {
+	for _, createsAtOnce := range []bool{false, true} {
 		j := judge(t, newWorld(1, 1))
 		rolling, waiter := j.add("rolling", 1, 1), j.add("waiter", 1, 1)
 		j.start(rolling)
@@ -243,8 +241,9 @@ func TestRolloutWithoutASurgeKeepsItsGPUs(t *testing.T) {
 		}
 		for range 2 {
 			j.runLeader()
-			j.expectWhy(waiter, why)
+			j.expectWhy(waiter, "as during a rollout: ms/rolling")
 			j.replicas = j.staying(rolling)
+			j.schedule()
 		}
 		j.run(20)
 		j.expect(rolling)
@@ -254,45 +253,43 @@ func TestRolloutWithoutASurgeKeepsItsGPUs(t *testing.T) {
 	}
 }
 
-func TestReplicasWithWhichAModelWakes(t *testing.T) {
-	for model, want := range map[string]int{
-		`{spec: {replicas: 0}}`:                                                     0,
-		`{metadata: {deletionTimestamp: "2026-01-01T00:00:00Z"}}`:                   0,
-		`{spec: {weights: {model: a/b}}, status: {weights: [{model: a/b}]}}`:        0,
-		`{spec: {weights: {model: a/b}}, status: {weights: [{commit: c}]}}`:         1,
-		`{spec: {weights: {model: a/b}}, status: {weights: [{}, {commit: other}]}}`: 1,
-	} {
-		ms, v := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}
-		if err := errors.Join(yaml.UnmarshalStrict([]byte(model), ms), yaml.UnmarshalStrict([]byte(model), v)); err != nil {
-			t.Fatal(err)
-		}
-		if got := []int{OfModelServing(ms, nil, nil).Replicas, OfVLLMService(v, nil, nil).Replicas}; !slices.Equal(got, []int{want, want}) {
-			t.Errorf("both kinds of %s wake with %v replicas, want %d", model, got, want)
-		}
-	}
+func TestAModelLoadsOnceAnotherHasGivenWayForIt(t *testing.T) {
+	j := judge(t, newWorld(1, 1))
+	holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
+	j.start(holder)
+	j.request(waiter)
+	j.run(2)
+	waiter.held = nil
+	j.run(20)
+	j.expect(waiter)
 }
 
-func TestWorkloadHasTheRequiredPodsOfOneReplica(t *testing.T) {
-	ms := &workloadv1alpha1.ModelServing{}
-	if err := yaml.UnmarshalStrict([]byte(`
-spec:
-  replicas: 3
-  plugins: [{name: vllm}]
-  template:
-    gangPolicy: {minRoleReplicas: {server: 2}}
-    roles:
-    - name: server
-      replicas: 5
-      workerReplicas: 1
-      entryTemplate: {spec: {containers: [{name: vllm, image: vllm/vllm-openai, args: [Org/a], resources: {limits: {nvidia.com/gpu: 4}}}]}}`), ms); err != nil {
-		t.Fatal(err)
-	}
-	classes := []schedulingv1.PriorityClass{{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 9}, {Value: 5, GlobalDefault: true}}
-	w := OfModelServing(ms, nil, classes)
-	if got, want := capacity.Need(w.Replica), "4 Pods with 4 nvidia.com/gpu each"; got != want || w.Priority != 5 || w.Replicas != 3 {
-		t.Errorf("got %d times %s with priority %d, want 3 times %s with 5", w.Replicas, got, w.Priority, want)
-	}
-	if got := priorityOf(&corev1.Pod{Spec: corev1.PodSpec{PriorityClassName: "high"}}, classes); got != 9 {
-		t.Errorf("the class high has priority %d", got)
+func TestTheModelThatAnswersInItsPlaceKeepsItsGPUs(t *testing.T) {
+	alias := Names{Offer: sharedalias.Offer{Aliases: []string{"chat"}, HasWeight: true}}
+	small, fallsBack := Names{Offer: sharedalias.Offer{Models: []string{"small"}}}, Names{Fallback: "small"}
+	for name, test := range map[string]struct {
+		holder, waiter    Names
+		hold              time.Duration
+		isDiverted, waits bool
+	}{
+		"a share of an alias":                {alias, alias, time.Hour, true, true},
+		"a request for its own name":         {alias, alias, time.Second, false, false},
+		"a third model has the GPU":          {Names{}, alias, time.Hour, true, false},
+		"a request that soon falls back":     {small, fallsBack, time.Second, false, true},
+		"a request that can wait for a turn": {small, fallsBack, time.Minute, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j := judge(t, newWorld(1, 1))
+			holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
+			j.start(holder)
+			holder.Names, waiter.Names, waiter.Hold, waiter.isDiverted = test.holder, test.waiter, test.hold, test.isDiverted
+			j.request(waiter)
+			j.run(20)
+			if test.waits {
+				j.expectWhy(waiter, "answers in its place: ms/holder")
+			} else {
+				j.expect(waiter)
+			}
+		})
 	}
 }

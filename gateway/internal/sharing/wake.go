@@ -13,13 +13,13 @@ import (
 
 // wake wakes the models that are Next and have room now. The claims fit together, but the scheduler knows nothing of them: it
 // could put a Pod with one GPU on the node that is being emptied for a Pod with eight. So the largest Pods are placed first.
-func (p *pass) wake(present *capacity.Cluster) {
-	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), func(m *member) bool { return m.crowdsOut && m.next.Turn.Phase == turn.Next })
+func (p *pass) wake() {
+	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
 	slices.SortStableFunc(largestFirst, func(a, b *member) int { return cmp.Compare(b.largestPod(), a.largestPod()) })
 	var starting []*corev1.Pod
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.Replica)
-		if !present.HasRoom(with) {
+		if !p.present.HasRoom(with) {
 			continue // Even if it is Woken, it takes no room yet.
 		}
 		if m.next.Turn.Phase == turn.Next && !p.couldDisplace(m, largestFirst[:i]) {
@@ -29,6 +29,15 @@ func (p *pass) wake(present *capacity.Cluster) {
 			starting = with
 		}
 	}
+}
+
+// wouldTakeEarlierClaim reports whether a model has to sleep on, because it does not withhold its further replicas for a model
+// whose turn came first, and there is no room for both.
+func (p *pass) wouldTakeEarlierClaim(m *member) bool {
+	upToIt := p.claimants[:slices.Index(p.claimants, m)+1]
+	isAtRisk := func(other *member) bool { return other != m && !m.withholdsFor(other) && overlap(m.nodes, other.nodes) }
+	return m.next.Turn.Phase == turn.Next && slices.ContainsFunc(upToIt, isAtRisk) &&
+		!p.soon(m, nil).HasRoom(append(firstReplicas(upToIt), slices.Concat(m.Further...)...))
 }
 
 // couldDisplace reports whether some other models need a node on which the scheduler could put a Pod of a model. That
@@ -43,9 +52,9 @@ func (p *pass) couldDisplace(m *member, others []*member) bool {
 	if len(claims) == 0 {
 		return false
 	}
-	soon := p.soon(nil)
-	reach := m.reach(soon)
-	outOfReach := capacity.Cluster{Nodes: slices.DeleteFunc(soon.Nodes, func(node capacity.Node) bool { return reach.Has(node.Name) })}
+	soon := p.soon(m, nil)
+	nodes := reach(m.Replica, soon)
+	outOfReach := capacity.Cluster{Nodes: slices.DeleteFunc(soon.Nodes, func(node capacity.Node) bool { return nodes.Has(node.Name) })}
 	return !outOfReach.HasRoom(claims)
 }
 

@@ -35,7 +35,9 @@ type simulated struct {
 	// holds is what the data planes know of the phase. They learn it a second late.
 	holds        bool
 	isAlwaysBusy bool
-	why          string
+	// isBroken says that its Pods never become Ready, and isDiverted that another model answers its requests.
+	isBroken, isDiverted bool
+	why                  string
 	// helps counts how often others have given way since it last had a replica.
 	helps int
 }
@@ -105,7 +107,11 @@ func (w *world) isScheduled(m *simulated) bool {
 }
 
 func (w *world) serves(m *simulated) bool {
-	return !m.holds && slices.ContainsFunc(w.staying(m), func(r *replica) bool { return r.nodes != nil && !r.readyAt.After(w.now) })
+	return !m.holds && w.isReady(m)
+}
+
+func (w *world) isReady(m *simulated) bool {
+	return !m.isBroken && slices.ContainsFunc(w.staying(m), func(r *replica) bool { return r.nodes != nil && !r.readyAt.After(w.now) })
 }
 
 // place returns nodes for a replica, as if some replicas had gone, or nil.
@@ -168,6 +174,8 @@ func (w *world) runDataPlanes(m *simulated) {
 	m.running = slices.DeleteFunc(m.running, func(end time.Time) bool { return !end.After(w.now) })
 	isSpare := w.now.Sub(m.lastUse) >= m.Yield && !m.AreMissing
 	switch {
+	case len(m.held) > 0 && m.isDiverted:
+		m.Use, m.Since = demand.Wished, m.held[0]
 	case len(m.held) > 0:
 		m.Use, m.Since = demand.Wanted, m.held[0]
 	case isSpare && m.holds:
@@ -185,7 +193,7 @@ func (w *world) runDataPlanes(m *simulated) {
 func (w *world) runLeader() {
 	var all []Model
 	for _, m := range w.models {
-		m.IsUnschedulable = len(w.staying(m)) > 0 && !w.isScheduled(m)
+		w.observe(m)
 		all = append(all, m.Model)
 	}
 	var cluster *Cluster
@@ -207,6 +215,21 @@ func (w *world) runLeader() {
 		m := w.models[i]
 		m.Turn, m.IsAsleep, m.why = turn.Read(stored), d.IsAsleep, d.Why
 	}
+}
+
+// observe stands in for Observe, and for the status that the manager writes.
+func (w *world) observe(m *simulated) {
+	placed := slices.DeleteFunc(w.staying(m), func(r *replica) bool { return r.nodes == nil })
+	holdsNodes := slices.ContainsFunc(w.replicas, func(r *replica) bool { return r.of == m && r.nodes != nil })
+	m.IsUnschedulable = len(w.staying(m)) > 0 && len(placed) == 0
+	m.LacksRoom, m.Serves, m.StartFailure, m.Urgent = m.IsUnschedulable && !holdsNodes, w.isReady(m), "", nil
+	if m.isBroken && len(placed) > 0 && w.now.Sub(placed[0].readyAt) > loadTime {
+		m.StartFailure = "it crashes"
+	}
+	if len(placed) == 0 && !m.HasSlept && m.Replicas > 0 {
+		m.Urgent = [][]*corev1.Pod{m.Replica}
+	}
+	m.Further = slices.Repeat([][]*corev1.Pod{m.Replica}, max(0, m.Replicas-max(1, len(placed))))
 }
 
 func (w *world) cluster() *Cluster {
@@ -237,7 +260,16 @@ func (w *world) cluster() *Cluster {
 func (w *world) runManager(m *simulated) {
 	m.HasSlept = m.IsAsleep && (m.HasSlept || !m.CannotSleep)
 	if !m.HasSlept {
-		for range m.Replicas - len(w.staying(m)) {
+		wanted := m.Replicas
+		if m.Turn.Withholds {
+			wanted = min(wanted, 1)
+			for _, r := range slices.Backward(w.staying(m)) {
+				if r.nodes == nil && len(w.staying(m)) > 1 {
+					r.goneAt = w.now
+				}
+			}
+		}
+		for range wanted - len(w.staying(m)) {
 			w.created++
 			w.replicas = append(w.replicas, &replica{of: m, name: fmt.Sprint(w.created), createdAt: w.now})
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -34,8 +35,6 @@ import (
 type Sharer struct {
 	// Settings are from the last translation.
 	demand.Settings
-	// Object is the ModelServing or VLLMService.
-	Object client.Object
 	// Pool is equal for the models that give way to each other.
 	Pool string
 	// Conditions are from Gangway's entry in the status of the model's route.
@@ -92,7 +91,7 @@ func (p Pass) models() []sharing.Model {
 	return all
 }
 
-// readCluster also sets the Workload of each model. It returns nil if the control plane may not list all nodes and Pods.
+// readCluster also lets each model Observe its object. It returns nil if the control plane may not list all nodes and Pods.
 func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (*sharing.Cluster, error) {
 	var classes schedulingv1.PriorityClassList
 	switch err := live.List(ctx, &classes); {
@@ -102,32 +101,6 @@ func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (
 	case err != nil:
 		return nil, fmt.Errorf("list PriorityClasses: %w", err)
 	}
-	byOwner, kinds := map[capacity.Owner]*sharing.Model{}, sets.New[capacity.Owner]()
-	for i := range all {
-		byOwner[all[i].Owner] = &all[i]
-		kinds.Insert(capacity.Owner{Namespace: all[i].Namespace, Kind: all[i].Kind})
-	}
-	for kind := range kinds {
-		var servings workloadv1alpha1.ModelServingList
-		var services aiinfrav1alpha1.VLLMServiceList
-		list := map[string]client.ObjectList{capacity.KindModelServing: &servings, capacity.KindVLLMService: &services}[kind.Kind]
-		if err := live.List(ctx, list, client.InNamespace(kind.Namespace)); err != nil {
-			return nil, fmt.Errorf("list the models of namespace %q: %w", kind.Namespace, err)
-		}
-		named := func(name string) *sharing.Model {
-			return byOwner[capacity.Owner{Namespace: kind.Namespace, Kind: kind.Kind, Name: name}]
-		}
-		for i := range servings.Items {
-			if m := named(servings.Items[i].Name); m != nil {
-				m.Workload = sharing.OfModelServing(&servings.Items[i], nil, classes.Items)
-			}
-		}
-		for i := range services.Items {
-			if m := named(services.Items[i].Name); m != nil {
-				m.Workload = sharing.OfVLLMService(&services.Items[i], nil, classes.Items)
-			}
-		}
-	}
 	found, err := inventory.Read(ctx, live, "")
 	if err != nil {
 		return nil, err
@@ -136,7 +109,50 @@ func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (
 		logRefusal(ctx, found.Missing[0])
 		return nil, nil
 	}
+	// The models are read last, so that their status has the recovery or the rollout for which a Pod was deleted.
+	objects, err := listModels(ctx, live, all)
+	if err != nil {
+		return nil, err
+	}
+	pods := map[capacity.Owner][]*corev1.Pod{}
+	for i := range found.Pods {
+		if owner := capacity.OwnerOf(&found.Pods[i]); objects[owner] != nil {
+			pods[owner] = append(pods[owner], &found.Pods[i])
+		}
+	}
+	for i := range all {
+		if m := &all[i]; objects[m.Owner] != nil {
+			m.Observe(objects[m.Owner], pods[m.Owner], classes.Items)
+		}
+	}
 	return &sharing.Cluster{Cluster: found.Cluster, Pods: found.Pods}, nil
+}
+
+// listModels makes one call for each namespace and kind that some models have.
+func listModels(ctx context.Context, live client.Reader, all []sharing.Model) (map[capacity.Owner]metav1.Object, error) {
+	kinds := sets.New[capacity.Owner]()
+	for i := range all {
+		kinds.Insert(capacity.Owner{Namespace: all[i].Namespace, Kind: all[i].Kind})
+	}
+	objects := map[capacity.Owner]metav1.Object{}
+	for kind := range kinds {
+		var servings workloadv1alpha1.ModelServingList
+		var services aiinfrav1alpha1.VLLMServiceList
+		list := map[string]client.ObjectList{capacity.KindModelServing: &servings, capacity.KindVLLMService: &services}[kind.Kind]
+		if err := live.List(ctx, list, client.InNamespace(kind.Namespace)); err != nil {
+			return nil, fmt.Errorf("list the models of namespace %q: %w", kind.Namespace, err)
+		}
+		add := func(o metav1.Object) {
+			objects[capacity.Owner{Namespace: kind.Namespace, Kind: kind.Kind, Name: o.GetName()}] = o
+		}
+		for i := range servings.Items {
+			add(&servings.Items[i])
+		}
+		for i := range services.Items {
+			add(&services.Items[i])
+		}
+	}
+	return objects, nil
 }
 
 // logRefusal logs a missing permission. It is no error of the pass, because requests must still wake their models.

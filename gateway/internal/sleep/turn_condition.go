@@ -20,7 +20,7 @@ func sumOfUses(planes []Witness, idle time.Duration) sharing.Reports {
 		Use: demand.Released, AreMissing: len(planes) == 0, IsIdle: idleCondition(planes, false, idle).Status == metav1.ConditionTrue,
 	}
 	// The Use with the highest rank stands for all data planes.
-	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Busy: 4, demand.Wanted: 5}
+	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Wished: 4, demand.Busy: 5, demand.Wanted: 6}
 	var firstWanted, lastUsed time.Time
 	for _, p := range planes {
 		use, since := demand.ParseUse(p.Use)
@@ -33,14 +33,14 @@ func sumOfUses(planes []Witness, idle time.Duration) sharing.Reports {
 			sum.Use = use
 		}
 		switch {
-		case use != demand.Wanted && since.After(lastUsed):
+		case !use.AsksForTurn() && since.After(lastUsed):
 			lastUsed = since
-		case use == demand.Wanted && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
+		case use.AsksForTurn() && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
 			firstWanted = since
 		}
 	}
 	switch {
-	case sum.Use == demand.Wanted:
+	case sum.Use.AsksForTurn():
 		sum.Since = firstWanted
 	case sum.Use == demand.Busy:
 	case sum.Use == demand.Quiet || sum.AreMissing:
@@ -53,6 +53,17 @@ func sumOfUses(planes []Witness, idle time.Duration) sharing.Reports {
 
 // turnCondition returns names.ConditionIdle for a model with yieldSeconds.
 func turnCondition(d sharing.Decision, planes []Witness, idle time.Duration) metav1.Condition {
+	c := phaseCondition(d, planes, idle)
+	if d.IsDiverted {
+		c.Message += "; meanwhile its share of the requests goes to its fallback, or to the other models of its alias"
+	}
+	if d.IsAsleep && d.Turn.Failure.Cause != "" {
+		c.Message += "; its last turn failed: " + d.Turn.Failure.Cause
+	}
+	return c
+}
+
+func phaseCondition(d sharing.Decision, planes []Witness, idle time.Duration) metav1.Condition {
 	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
 	switch d.Turn.Phase {
 	case turn.GaveWay:

@@ -26,6 +26,8 @@ func TestSumOfUses(t *testing.T) {
 		"one has not confirmed":      {[]Witness{released, says(demand.Spare, early)}, sharing.Reports{Use: demand.Spare, Since: early}},
 		"one is busy":                {[]Witness{released, says(demand.Busy, never)}, sharing.Reports{Use: demand.Busy}},
 		"the first request counts":   {[]Witness{says(demand.Wanted, early), says(demand.Wanted, late), released}, sharing.Reports{Use: demand.Wanted, Since: early}},
+		"a wish keeps its place":     {[]Witness{says(demand.Wished, early), says(demand.Wanted, late)}, sharing.Reports{Use: demand.Wanted, Since: early}},
+		"one has a wish":             {[]Witness{says(demand.Wished, early), released}, sharing.Reports{Use: demand.Wished, Since: early}},
 		"no data plane":              {nil, sharing.Reports{Use: demand.Quiet, AreMissing: true}},
 		"one is not connected":       {[]Witness{released, disconnected}, sharing.Reports{Use: demand.Quiet, AreMissing: true}},
 		"an old one is idle":         {[]Witness{released, old(demand.Idle)}, sharing.Reports{Use: demand.Quiet, AreMissing: true}},

@@ -80,11 +80,8 @@ func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gate
 	sleepers := maps.Clone(l.sleepers())
 	maps.DeleteFunc(sleepers, func(_ string, s sleeper) bool { return !s.takesTurns() })
 	for _, key := range slices.Sorted(maps.Keys(sleepers)) {
-		s, route, object := sleepers[key], &gatewayv1.HTTPRoute{}, models.Empty(key)
+		s, route := sleepers[key], &gatewayv1.HTTPRoute{}
 		if err := l.cache.Get(ctx, models.RouteOf(key), route); client.IgnoreNotFound(err) != nil {
-			return nil, nil, err
-		}
-		if err := l.cache.Get(ctx, models.NameOf(key), object); client.IgnoreNotFound(err) != nil {
 			return nil, nil, err
 		}
 		model, entry, gateway := l.routes.Entry(route)
@@ -100,7 +97,7 @@ func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gate
 		}
 		routes[key] = route
 		pass = append(pass, Sharer{
-			Settings: s.Settings, Object: object, Pool: l.fleet.PoolOf(route.Namespace), Conditions: entry.Conditions, Planes: witnesses(planes, key),
+			Settings: s.Settings, Pool: l.fleet.PoolOf(route.Namespace), Conditions: entry.Conditions, Planes: witnesses(planes, key),
 		})
 	}
 	return pass, routes, nil

@@ -21,7 +21,7 @@ type Settings struct {
 	Idle    time.Duration `json:"idle"`
 	Hold    time.Duration `json:"hold"`
 	MaxHeld int           `json:"maxHeld"`
-	// Unschedulable says that the model has no server, and that the scheduler has found no room for one.
+	// Unschedulable says that the model has no server, and that the cluster has no room for one.
 	Unschedulable bool `json:"unschedulable,omitzero"`
 	// Yield is zero unless the model takes turns on GPUs.
 	Yield time.Duration `json:"yield,omitzero"`
@@ -29,6 +29,8 @@ type Settings struct {
 	HoldsRequests bool `json:"holdsRequests,omitzero"`
 	// WaitsForTurn says that the model cannot wake, because others keep the GPUs.
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
+	// FailsToStart says that the turn of the model has failed.
+	FailsToStart bool `json:"failsToStart,omitzero"`
 }
 
 // The states that a data plane reports for a model. They are stored in Leases.

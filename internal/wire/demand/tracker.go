@@ -5,6 +5,9 @@ import "time"
 // LoadTime is how long a model without servers stays awake without further requests. Its idle time begins when it serves.
 const LoadTime = 30 * time.Minute
 
+// WishTime is how long a request that another model has answered goes on asking for a turn, unless holdSeconds is more.
+const WishTime = time.Minute
+
 // Tracker finds what one data plane reports of a model that can sleep. It has no clock and no lock.
 type Tracker struct {
 	settings Settings
@@ -14,7 +17,9 @@ type Tracker struct {
 	// since is when the idle time began, or without hasServed the LoadTime.
 	since     time.Time
 	hasServed bool
-	status    Status
+	// wishEnds is when the last diverted request stops asking for a turn.
+	wishEnds time.Time
+	status   Status
 }
 
 // Status is what a data plane reports of a model that can sleep.
@@ -40,6 +45,9 @@ func (t *Tracker) Configure(s Settings, isReady bool, now time.Time) {
 		t.since, t.hasServed = now, true
 	}
 	t.settings, t.isReady = s, isReady
+	if t.serves() {
+		t.wishEnds = time.Time{}
+	}
 	t.Review(now)
 }
 
@@ -62,6 +70,9 @@ func (t *Tracker) End(now time.Time) {
 // Divert is End for a request that goes to the model's fallback, or to another model of its alias. A request that is answered
 // there at once still needs Begin.
 func (t *Tracker) Divert(now time.Time) {
+	if !t.serves() {
+		t.wishEnds = now.Add(max(WishTime, t.settings.Hold))
+	}
 	t.End(now)
 }
 
@@ -71,7 +82,7 @@ func (t *Tracker) Review(now time.Time) {
 		t.status.State = Idle
 	}
 	use, since := t.use(now)
-	keepsWaiting := use == Wanted && t.status.Use == Wanted
+	keepsWaiting := use.AsksForTurn() && t.status.Use.AsksForTurn()
 	if !keepsWaiting {
 		t.status.Since = since
 	}
@@ -83,7 +94,7 @@ func (t *Tracker) NextReview(now time.Time) (wait time.Duration) {
 	if t.open > 0 {
 		return 0
 	}
-	for _, at := range [...]time.Time{t.idleAt(t.settings.Idle), t.idleAt(t.settings.Yield)} {
+	for _, at := range [...]time.Time{t.idleAt(t.settings.Idle), t.idleAt(t.settings.Yield), t.wishEnds} {
 		if left := at.Sub(now); left > 0 && (wait == 0 || left < wait) {
 			wait = left
 		}
@@ -106,6 +117,8 @@ func (t *Tracker) use(now time.Time) (use Use, since time.Time) {
 	switch {
 	case t.settings.Yield == 0:
 		return "", time.Time{}
+	case t.open == 0 && now.Before(t.wishEnds):
+		return Wished, now
 	case isSpare && t.settings.HoldsRequests:
 		return Released, t.since
 	case isSpare:

@@ -13,6 +13,8 @@ type Use string
 const (
 	// Wanted: requests are open, and the model has no server for them.
 	Wanted Use = "Wanted"
+	// Wished: no request is open, but the model's fallback or a model of its alias has lately answered in its place.
+	Wished Use = "Wished"
 	// Busy: the model has servers, and has had a request within yieldSeconds.
 	Busy Use = "Busy"
 	// Quiet: the model has neither requests nor servers, and may be loading.
@@ -22,6 +24,9 @@ const (
 	// Released: the model is Spare, and the data plane holds its new requests. So its servers can stop without cutting one.
 	Released Use = "Released"
 )
+
+// AsksForTurn reports whether the model lacks a server for its requests.
+func (u Use) AsksForTurn() bool { return u == Wanted || u == Wished }
 
 // UseKey returns the key of a model's Use among the states that a data plane reports.
 func UseKey(model string) string { return "use:" + model }

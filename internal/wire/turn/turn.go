@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
 // ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the Turn as JSON.
@@ -25,6 +27,16 @@ const (
 	// for progress. The message is the cause.
 	ReasonFailedToStart = "FailedToStart"
 )
+
+// Trouble returns the condition Asleep of a model if it has ReasonNoRoom or ReasonFailedToStart, or else an empty condition.
+func Trouble(conditions []metav1.Condition) metav1.Condition {
+	for _, c := range conditions {
+		if c.Type == workloadv1alpha1.ConditionAsleep && (c.Reason == ReasonNoRoom || c.Reason == ReasonFailedToStart) {
+			return c
+		}
+	}
+	return metav1.Condition{}
+}
 
 // ReasonSpare is the reason of a route's condition gangway.dev/Idle, which is then False, while the model is awake and has had no
 // request for yieldSeconds. It decides nothing, and lets kubectl gangway gpus show the model as idle.
@@ -68,6 +80,23 @@ type Turn struct {
 	// Withholds tells the manager to withhold the further replicas that have no nodes, so that they do not take the room of
 	// another model's first replica.
 	Withholds bool `json:"withholds,omitzero"`
+	// Failure stays until the model has served, or its Pods are edited.
+	Failure Failure `json:"failure,omitzero"`
+}
+
+// Failure is a turn in which a model did not start.
+type Failure struct {
+	Cause string `json:"cause"`
+	// Template identifies the spec of the Pods that have failed.
+	Template string `json:"template"`
+	// Pause is how long nobody gives way for the model. Until is the end of that time, and is removed by the next request after it.
+	Pause time.Duration `json:"pause"`
+	Until time.Time     `json:"until,omitzero"`
+}
+
+// SitsOut reports whether requests wait for a model because its last turn has failed.
+func (t Turn) SitsOut() bool {
+	return (t.Phase == GaveWay || t.Phase == Waiting) && !t.Failure.Until.IsZero()
 }
 
 // reasonNone stands for the phase None, because a condition must have a reason.
@@ -78,7 +107,7 @@ func (t Turn) Condition() *metav1.Condition {
 	if t == (Turn{}) {
 		return nil
 	}
-	message, _ := json.Marshal(t) // It has only times that were read from a clock or from the same format.
+	message, _ := json.Marshal(t) // Only a time can fail, and these times were read from a clock or from the same format.
 	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: cmp.Or(string(t.Phase), reasonNone), Message: string(message)}
 }
 

@@ -18,7 +18,7 @@ import (
 func (in Input) backend(use attachment.Use) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
-	plain.ScaleToZero.Unschedulable = found.CannotWake
+	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotWake
 	if use.Encrypted {
 		plain.Name = b.NameWithTLS()
 	}

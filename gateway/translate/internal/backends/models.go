@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
@@ -76,22 +77,25 @@ func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort
 func (b *Backends) scaleToZero(model cluster.Ref) demand.Settings {
 	if model.Kind == cluster.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
-			return b.withTurn(models.ScaleToZero(ms))
+			return b.withTurn(models.ScaleToZero(ms), ms.Status.Conditions)
 		}
 	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
-		return b.withTurn(models.ScaleToZero(v))
+		return b.withTurn(models.ScaleToZero(v), v.Status.Conditions)
 	}
 	return demand.Settings{}
 }
 
-// withTurn adds what the leader has decided for a model with yieldSeconds.
-func (b *Backends) withTurn(s demand.Settings) demand.Settings {
+// withTurn adds what the leader has decided for a model with yieldSeconds, and what the manager says of its start.
+func (b *Backends) withTurn(s demand.Settings, conditions []metav1.Condition) demand.Settings {
 	if s.Yield == 0 {
 		return s
 	}
+	var t turn.Turn
 	if own, exists := b.cluster.Routes.Get(cluster.Ref{Kind: cluster.HTTPRoute, NamespacedName: models.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
-		phase := turn.Of(own).Phase
-		s.HoldsRequests, s.WaitsForTurn = phase.HoldsRequests(), phase == turn.Waiting
+		t = turn.Of(own)
 	}
+	trouble := turn.Trouble(conditions).Reason
+	s.HoldsRequests, s.WaitsForTurn = t.Phase.HoldsRequests(), t.Phase == turn.Waiting
+	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut()
 	return s
 }

@@ -14,6 +14,7 @@ var (
 	errHoldFull      = asleep("model_loading", "the model is waking up, and too many requests wait for it; try again")
 	errHoldTimeout   = asleep("model_loading", "the model is waking up, and is not ready yet; try again")
 	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
+	errFailsToStart  = asleep("model_failed", "the model has failed to start in its last turn on the GPUs; its status has the cause")
 	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because a busy model keeps the GPUs that it needs, or others come first; try again later")
 )
 
@@ -29,6 +30,8 @@ func asleep(code, message string) *request.Error {
 func forClient(r *queue.Refusal) error {
 	var e *request.Error
 	switch {
+	case r.Asleep && r.FailsToStart:
+		e = errFailsToStart
 	case r.Asleep && r.WaitsForTurn:
 		e = errGPUsBusy
 	case r.Asleep && r.Unschedulable:

@@ -87,6 +87,9 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 			req.AtEnd(admitted.end) // A WebSocket keeps its model awake for as long as it is open.
 		}
 		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
+			if req.HasStandIn && r.Context().Err() == nil {
+				awake.Divert()
+			}
 			return nil, err
 		}
 		if err := l.followPort(cluster, admitted, req, attempt, r); err != nil {

@@ -17,7 +17,7 @@ func WakeSleeper(sleepers *hold.Models) link.Func {
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			if req.Model.Sleeper != "" {
-				sleepers.Begin(req.Model.Sleeper).End()
+				sleepers.Wish(req.Model.Sleeper)
 			}
 			return next(req, attempt, r)
 		}

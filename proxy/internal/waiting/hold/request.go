@@ -15,8 +15,9 @@ type Request struct {
 	// Trusted is when the servers of the model are known to stay.
 	Trusted time.Time
 
-	all   *Models
-	model *model
+	all        *Models
+	model      *model
+	isDiverted bool
 }
 
 // Begin wakes the model of a cluster. It returns nil for other clusters.
@@ -28,13 +29,38 @@ func (all *Models) Begin(cluster string) *Request {
 		return nil
 	}
 	m, now := all.models[b.Model], time.Now()
+	m.begin(now)
+	all.follow(m, now)
+	return &Request{Trusted: m.trusted, all: all, model: m}
+}
+
+// Wish wakes the model of a cluster for a request that another model answers at once. That request is never reported as open.
+func (all *Models) Wish(cluster string) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	b, ok := all.backends[cluster]
+	if !ok {
+		return
+	}
+	m, now := all.models[b.Model], time.Now()
+	m.begin(now)
+	m.tracker.Divert(now)
+	all.follow(m, now)
+}
+
+func (m *model) begin(now time.Time) {
 	// The queue learns a moment after this package that it has to hold the requests of a Released model.
 	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
 		m.trusted = now.Add(settleTime)
 	}
 	m.tracker.Begin(now)
-	all.follow(m, now)
-	return &Request{m.trusted, all, m}
+}
+
+// Divert notes that another model gets the request, which therefore goes on asking for a turn after End. The Request can be nil.
+func (r *Request) Divert() {
+	if r != nil {
+		r.isDiverted = true
+	}
 }
 
 // End begins the idle time, unless other requests are open. The Request can be nil.
@@ -45,6 +71,10 @@ func (r *Request) End() {
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
 	now := time.Now()
-	r.model.tracker.End(now)
+	if r.isDiverted {
+		r.model.tracker.Divert(now)
+	} else {
+		r.model.tracker.End(now)
+	}
 	r.all.follow(r.model, now)
 }

@@ -56,3 +56,36 @@ func TestUse(t *testing.T) {
 		expect(0, demand.Quiet, never)
 	})
 }
+
+func TestARequestThatAnotherModelAnswersGoesOnAsking(t *testing.T) {
+	for hold, lasts := range map[time.Duration]time.Duration{time.Second: time.Minute, time.Hour: time.Hour} {
+		synctest.Test(t, func(t *testing.T) {
+			all, settings := New(), demand.Settings{Model: "llm", Idle: idle, Yield: time.Second, Hold: hold}
+			all.Configure(map[string]Backend{"cluster": {Settings: settings}})
+			asksAfter := func(wait time.Duration) bool {
+				time.Sleep(wait)
+				synctest.Wait()
+				use, _ := demand.ParseUse(all.Demand()[demand.UseKey("llm")])
+				return use.AsksForTurn()
+			}
+			request, want := all.Begin("cluster"), demand.Wished.Since(time.Now())
+			time.Sleep(hold)
+			request.Divert()
+			request.End()
+			if got := all.Demand()[demand.UseKey("llm")]; got != want {
+				t.Errorf("got %q, want %q, which keeps the place in the line", got, want)
+			}
+			if !asksAfter(lasts-time.Millisecond) || asksAfter(time.Millisecond) {
+				t.Errorf("with a hold of %s, the wish does not last for %s", hold, lasts)
+			}
+			all.Wish("cluster")
+			if !asksAfter(0) {
+				t.Error("a request for an alias leaves no wish")
+			}
+			all.Configure(map[string]Backend{"cluster": {Settings: settings, Ready: true}})
+			if asksAfter(0) {
+				t.Error("the wish outlasts the start of the model")
+			}
+		})
+	}
+}

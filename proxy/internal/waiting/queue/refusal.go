@@ -23,8 +23,8 @@ type Refusal struct {
 	Reason Reason
 	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
 	Asleep, Unschedulable bool
-	// WaitsForTurn says that other models keep the GPUs that it needs.
-	WaitsForTurn bool
+	// WaitsForTurn says that other models keep the GPUs that it needs, and FailsToStart that its last turn has failed.
+	WaitsForTurn, FailsToStart bool
 	// SlotTime is how long requests have recently held a slot.
 	SlotTime time.Duration
 }
@@ -47,7 +47,8 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 		}
 	}
 	t.refusal = &Refusal{
-		Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, SlotTime: q.Load.SlotTime(),
+		Reason: reason, Asleep: q.isAsleepFor(t), SlotTime: q.Load.SlotTime(),
+		Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, FailsToStart: q.Sleep.FailsToStart,
 	}
 	q.drop(t)
 }

@@ -1,0 +1,89 @@
+package sharing
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// reserveTime is how long an idle model is kept for a waiting model that also needs the GPUs of a busy model.
+const reserveTime = 20 * time.Second
+
+// askOrWait asks idle and failed models to give way, if they can make room for a waiting model.
+func (p *pass) askOrWait(m *member, ahead []unit) {
+	switch {
+	case p.sitsOut(m):
+		m.next.Why = "no model gives way for it before " + m.failure.Until.Format(time.RFC3339) + ", unless its Pods are edited"
+		return
+	case m.AreMissing:
+		m.next.Why = whyMissing
+		return
+	}
+	holders := slices.DeleteFunc(p.poolOf(m), func(other *member) bool { return !other.isHolder() })
+	equals := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority })
+	isImpatient := p.now.Sub(m.next.Turn.WaitsSince) >= m.Hold/2
+	willing := slices.DeleteFunc(slices.Clone(equals), func(other *member) bool {
+		isTaken := other.next.Turn.Phase == turn.Asked
+		return !other.canGiveWay() || isTaken || m.isAnsweredBy(other) || other.isReserved && !isImpatient
+	})
+	if chosen := p.choose(m, ahead, willing); chosen != nil {
+		p.ask(m, chosen)
+		return
+	}
+	needed := p.choose(m, ahead, equals)
+	p.reserve(m, needed)
+	m.next.Why = whyWaiting(m, needed, needed == nil && p.hasRoomSoon(m, ahead, holders))
+}
+
+// canGiveWay is false for a model that loads, however long ago its last request was.
+func (m *member) canGiveWay() bool {
+	isIdle := m.Serves && (m.Use == demand.Spare || m.Use == demand.Released)
+	return (isIdle || m.hasFailed()) && !m.AreMissing && !m.CannotSleep && !m.next.IsAsleep
+}
+
+// hasConfirmed reports whether no request can be at the servers of a model. A failed model has had no server since before its
+// data planes were told to hold its requests.
+func (m *member) hasConfirmed() bool {
+	return m.Turn.Phase == turn.Asked && (m.Use == demand.Released || m.hasFailed())
+}
+
+// ask lets some models give way for a model, in two steps.
+func (p *pass) ask(m *member, chosen []*member) {
+	m.helpers = chosen
+	phase := turn.GaveWay
+	hasNotConfirmed := func(other *member) bool { return !other.hasConfirmed() }
+	// Where the scheduler puts a model that has just woken decides who is needed.
+	isBeingPlaced := func(other *member) bool {
+		return other.next.Turn.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !areAlike(other, m)
+	}
+	if slices.ContainsFunc(chosen, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingPlaced) {
+		phase = turn.Asked
+	}
+	for _, other := range chosen {
+		p.enter(other, phase)
+	}
+	if phase == turn.Asked {
+		m.next.Why = "other models are asked to give way"
+		return
+	}
+	for _, other := range chosen {
+		other.next.Turn.For = m.next.Turn.WaitsSince
+	}
+	m.next.Turn.Helped = p.now
+	p.claim(m)
+}
+
+// reserve keeps the idle ones of the models that a waiting model needs from those behind it in the line. Otherwise a model
+// that needs several others to be idle at once would wait for ever beside small ones. One model that is always busy must not
+// stop all turns, so the reservation expires, but not while a model that is needed still loads for its own requests.
+func (p *pass) reserve(m *member, needed []*member) {
+	isLoading := slices.ContainsFunc(needed, func(other *member) bool { return other.Use == demand.Wanted && !other.hasFailed() })
+	for _, other := range needed {
+		keptFor := min(p.now.Sub(m.next.Turn.WaitsSince), p.now.Sub(other.Since.Add(other.Yield)))
+		if isLoading || keptFor < reserveTime {
+			other.isReserved = true
+		}
+	}
+}

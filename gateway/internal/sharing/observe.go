@@ -1,0 +1,33 @@
+package sharing
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// Observe fills in what the whole ModelServing or VLLMService says. pods are its unfinished Pods.
+func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) {
+	in, _ := route.For(object)
+	if in.Ref == nil {
+		return // The next translation takes the model out of the turns.
+	}
+	var trouble metav1.Condition
+	switch o := object.(type) {
+	case *workloadv1alpha1.ModelServing:
+		m.Workload, m.Names.Fallback, trouble = OfModelServing(o, pods, classes), o.Spec.GatewayRef.Fallback, turn.Trouble(o.Status.Conditions)
+	case *aiinfrav1alpha1.VLLMService:
+		m.Workload, m.Names.Fallback, trouble = OfVLLMService(o, pods, classes), o.Spec.GatewayRef.Fallback, turn.Trouble(o.Status.Conditions)
+	}
+	m.Names.Offer, m.LacksRoom = sharedalias.Of(in.Claim()), trouble.Reason == turn.ReasonNoRoom
+	// The failure of the earlier Pods must not count against an edit that the manager has not seen yet.
+	if trouble.Reason == turn.ReasonFailedToStart && trouble.ObservedGeneration == object.GetGeneration() {
+		m.StartFailure = trouble.Message
+	}
+}

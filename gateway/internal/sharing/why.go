@@ -1,0 +1,42 @@
+package sharing
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// whyMissing does not name the data plane, which can be of another namespace.
+const whyMissing = "no model gives way while the report of a data plane is missing, or comes from an earlier release"
+
+// whyWaiting says why the models that a model needs do not give way.
+func whyWaiting(m *member, needed []*member, isOutranked bool) string {
+	const kept = "the GPUs that it needs are kept by "
+	if isOutranked {
+		return kept + "a model of a higher priority"
+	}
+	for _, cause := range []struct {
+		words   string
+		applies func(*member) bool
+	}{
+		{kept + "the model that answers in its place", m.isAnsweredBy},
+		{kept + "a model that cannot sleep now, as during a rollout", func(o *member) bool { return o.CannotSleep }},
+		{kept + "a busy model", func(o *member) bool { return o.hasRequests() && o.Serves }},
+		{whyMissing, func(o *member) bool { return o.AreMissing }},
+		{kept + "a model that is loading", func(o *member) bool { return !o.hasFailed() && (!o.Serves || o.Use == demand.Quiet) }},
+	} {
+		if !slices.ContainsFunc(needed, cause.applies) {
+			continue
+		}
+		var names []string
+		for _, other := range needed {
+			if cause.applies(other) && other.Namespace == m.Namespace && cause.words != whyMissing {
+				names = append(names, other.Kind+"/"+other.Name)
+			}
+		}
+		slices.Sort(names)
+		return strings.TrimSuffix(cause.words+": "+strings.Join(names, ", "), ": ")
+	}
+	return "models that have waited longer come first"
+}
