@@ -167,7 +167,7 @@ var causes = []struct {
 			w.apply(1, w.spec("gpu=8"))
 		},
 		status: "requested: requests.GPU=8", why: []string{"exceeded quota: gpus, requested: requests.GPU=8", "limited: requests.GPU=4"},
-		ways: []string{"raise the quota"}, rest: ", or lower replicas",
+		ways: []string{"raise the quota"},
 	},
 }
 

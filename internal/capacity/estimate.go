@@ -38,7 +38,7 @@ type Estimate struct {
 // Estimate says whether Pods, which are not on the cluster's nodes yet, have room together.
 func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 	e := c.estimateNodes(pods)
-	e.Exceeded, e.NotCounted = c.Limits.Exceeded(pods), append(e.NotCounted, c.Limits.notCounted(pods)...)
+	e.Exceeded = c.Limits.Exceeded(pods)
 	if len(e.Exceeded) > 0 {
 		e.Verdict = DoesNotFit
 	}

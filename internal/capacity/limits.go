@@ -111,6 +111,11 @@ func (l Limits) Without(gone func(*corev1.Pod) bool) Limits {
 	return l
 }
 
+// HasQuota reports whether a quota limits the Pods of a namespace.
+func (l Limits) HasQuota(namespace string) bool {
+	return slices.ContainsFunc(l.all, func(one limit) bool { return one.Kind == KindQuota && one.Namespace == namespace })
+}
+
 // Excess is a Limit that has too little left for some Pods.
 type Excess struct {
 	Limit

@@ -135,16 +135,22 @@ const maxRemovals = 16
 func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, matching []int, self Owner) []Owner {
 	c, matching = c.Without(isTerminating), slices.Clone(matching)
 	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
-	var owners []Owner
+	var holders []Holder
 	for _, node := range matching {
-		for _, h := range Holders(slices.DeleteFunc(slices.Clone(c.Nodes[node].Pods), belongsToNode), resource) {
-			if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {
-				owners = append(owners, h.Owner)
-			}
+		holders = append(holders, Holders(slices.DeleteFunc(slices.Clone(c.Nodes[node].Pods), belongsToNode), resource)...)
+	}
+	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).answer() == Fits })
+}
+
+// fewestOwners returns holders without which there is room, and prefers the first holders. It returns nil if all are too few.
+func fewestOwners(holders []Holder, self Owner, hasRoomWithout func(gone func(*corev1.Pod) bool) bool) (owners []Owner) {
+	for _, h := range holders {
+		if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {
+			owners = append(owners, h.Owner)
 		}
 	}
 	suffice := func(owners []Owner) bool {
-		return q.on(c.Without(func(pod *corev1.Pod) bool { return slices.Contains(owners, OwnerOf(pod)) })).answer() == Fits
+		return hasRoomWithout(func(pod *corev1.Pod) bool { return slices.Contains(owners, OwnerOf(pod)) })
 	}
 	if !suffice(owners) {
 		return nil

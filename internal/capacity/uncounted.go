@@ -49,7 +49,7 @@ func (c *Cluster) notCounted(pods []*corev1.Pod) []string {
 			names = append(names, string(name))
 		}
 	}
-	return names
+	return append(names, c.Limits.notCounted(pods)...)
 }
 
 // partOfGPU matches the resources with which Volcano and HAMi divide the memory and the cores of a shared GPU.

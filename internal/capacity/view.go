@@ -1,6 +1,8 @@
 package capacity
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,14 +16,33 @@ type View struct {
 	Limits Limits
 	// Pods are those of all namespaces, or of the user's namespace.
 	Pods []corev1.Pod
+	// Scalers overrule the spec of the model that the user asks about: by role, and under "" for the whole model.
+	Scalers map[string]Scaler
+}
+
+// Without returns the view with the room that there would be if some Pods had gone.
+func (v View) Without(gone func(*corev1.Pod) bool) View {
+	if v.Cluster != nil {
+		v.Cluster = v.Cluster.Without(gone)
+	}
+	v.Limits = v.Limits.Without(gone)
+	return v
+}
+
+// MayHaveRoom reports whether nothing that the user can read stands in the way of some Pods.
+func (v View) MayHaveRoom(pods []*corev1.Pod) bool {
+	return len(v.Limits.Exceeded(pods)) == 0 && (v.Cluster == nil || v.Cluster.MayHaveRoom(pods))
 }
 
 // Account is an estimate in words, for a user in the namespace of the Pods.
 type Account struct {
 	// HasRoom is true if the verdict is Fits.
 	HasRoom bool
-	// Lack names what the Pods wait for, such as "GPUs". It is empty unless the estimate has found a shortage.
+	// Lack names what the Pods wait for, such as "GPUs" or "its quota". It is empty unless the estimate has found a shortage.
 	Lack string
+	// LacksNodes says that the nodes have a shortage. Exceeded are the quotas and queues that have too little left.
+	LacksNodes bool
+	Exceeded   []Excess
 	// Why has a sentence for each finding.
 	Why []string
 	// Ways are what the user can do. Each one alone makes room.
@@ -30,11 +51,35 @@ type Account struct {
 
 // Explain says whether some Pods, at least one, have room.
 func (v View) Explain(pods []*corev1.Pod) Account {
+	a, limits := v.explainNodes(pods), v.Limits.Explain(pods)
+	if limits.Lack == "" {
+		return a
+	}
+	a.HasRoom, a.Lack, a.Exceeded = false, cmp.Or(a.Lack, limits.Lack), limits.Exceeded
+	a.Why, a.Ways = slices.Concat(limits.Why, a.Why), waysPastBoth(a.Ways, limits.Ways)
+	return a
+}
+
+// waysPastBoth adds the first way past the limits to each way that only makes room on the nodes.
+func waysPastBoth(nodes, limits []string) (both []string) {
+	if len(nodes) == 0 || len(limits) == 0 {
+		return slices.Concat(nodes, limits)
+	}
+	for _, way := range nodes {
+		if !slices.Contains(limits, way) {
+			way += " and " + limits[0]
+		}
+		both = append(both, way)
+	}
+	return both
+}
+
+func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
 		return Account{Why: append(v.holders(pods), "you may not list nodes, so it is not known what is free")}
 	}
 	namespace, e := pods[0].Namespace, v.Cluster.estimateNodes(pods)
-	a := Account{HasRoom: e.Verdict == Fits}
+	a := Account{HasRoom: e.Verdict == Fits, LacksNodes: len(e.Shortages) > 0}
 	for i, s := range e.Shortages {
 		a.Why = append(a.Why, s.Why(namespace)...)
 		switch ways := s.Ways(namespace); {

@@ -96,10 +96,7 @@ func (s Shortage) cause() string {
 	if len(s.matching) == 1 {
 		matching = "the only node that matches has"
 	}
-	needed := amount(s.Needed) + " are needed"
-	if amount(s.Needed) == "1" {
-		needed = "1 is needed"
-	}
+	needed := areNeeded(amount(s.Needed))
 	switch {
 	case s.Cause == NoNodes:
 		return "the cluster has no nodes"
@@ -122,6 +119,13 @@ func (s Shortage) cause() string {
 		return fmt.Sprintf("%s %s %s free, but scattered: too few nodes have %s free beside the rest that a Pod needs", matching, free, s.Resource, amount(s.NeededByOne))
 	}
 	return fmt.Sprintf("%s %s of %s %s free, and %s", matching, free, amount(s.Offered), s.Resource, needed)
+}
+
+func areNeeded(amount string) string {
+	if amount == "1" {
+		return "1 is needed"
+	}
+	return amount + " are needed"
 }
 
 // DescribeHolders returns such as "ms/llama holds 24, and job/train in namespace research holds 4".

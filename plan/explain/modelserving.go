@@ -90,7 +90,7 @@ func (x *explanation) groups() []Finding {
 			others = append(others, *f)
 		}
 	}
-	return slices.Concat(x.explainWaiters(waiters, int(x.plan.Status.AvailableReplicas)), troubled, others)
+	return slices.Concat(x.explainWaiters(waiters, x.fewerGroups()), troubled, others)
 }
 
 // deleting explains an object that is being deleted: the garbage collector deletes its objects.
@@ -163,15 +163,15 @@ func (x *explanation) failedWrites() []Finding {
 	if !isWriteFailure(c) || len(x.plan.Sequences) == 0 {
 		return nil
 	}
-	reason := c.Reason
-	if p := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionProgressing); p != nil && p.Reason == workloadv1alpha1.ReasonQuotaExceeded {
-		reason = p.Reason
-	}
-	return []Finding{{
+	f := Finding{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "the API server rejects its objects", Why: []string{c.Message},
 		Next:   []Step{{Action: "tries again with a back-off, at least once a minute"}},
-		Advice: problems[reason].advice,
-	}}
+		Advice: problems[c.Reason].advice,
+	}
+	if p := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionProgressing); p != nil && p.Reason == workloadv1alpha1.ReasonQuotaExceeded {
+		x.addQuotaOfGroups(&f)
+	}
+	return []Finding{f}
 }
 
 // leaderTimeout is how old the Lease of a leader that runs can be.
@@ -227,7 +227,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		}
 		f.Why = append(f.Why, x.problem(g))
 		f.Why = append(f.Why, x.recoveries(g)...)
-	case slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == arbiter.WaitEviction && w.RoleID == "" }):
+	case drainedNode(g, "") != "":
 		f.State = "added for a drain"
 		f.Why = append(f.Why, "an eviction was refused for the minimum, and the model has a maxSurge")
 	case g.Outdated && g.RevisionName == x.plan.Status.UpdateRevision:
@@ -257,6 +257,16 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		f.Advice = advice(g.Problem.Reason, g.Problem.Message)
 	}
 	return f
+}
+
+// drainedNode returns the node for whose drain a role replica or, for "", the whole group is a stand-in; "" if it is no stand-in.
+func drainedNode(g *plan.GroupState, roleID string) string {
+	for _, w := range g.Waits {
+		if w.Reason == arbiter.WaitEviction && w.RoleID == roleID {
+			return w.For[0]
+		}
+	}
+	return ""
 }
 
 // isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.

@@ -327,7 +327,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing ms: the API server rejects its objects
 				  why: Pod "ms-1-a-0-0": exceeded quota: pods
 				  next: | tries again with a back-off, at least once a minute
-				  advice: raise the quota, or lower replicas
+				  advice: raise the quota, or lower replicas to 1
 				ServingGroup ms-1: not available
 				  why: some of its Pods do not exist yet
 				  next: | creates 1 Pod, because the spec requires it

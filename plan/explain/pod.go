@@ -222,7 +222,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		f.Advice = advice(reason, message)
 		a.Summary = fmt.Sprintf("Pod %q is %s, created %s ago", p.pod, f.State, age(pod.CreationTimestamp.Time))
 		if w, waits := x.groupWaiter(g, f); waits && pod.Spec.NodeName == "" {
-			f = x.explainWaiters([]waiter{w}, 0)[0]
+			f = x.explainWaiters([]waiter{w}, x.fewerGroups())[0]
 		}
 	}
 	a.Findings = []Finding{f}

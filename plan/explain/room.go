@@ -36,8 +36,8 @@ type waiter struct {
 	replaced []*corev1.Pod
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
-	// isInRollout is true while the model has replicas of several revisions.
-	isInRollout bool
+	// drainedNode is set for a stand-in.
+	drainedNode string
 }
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
@@ -47,7 +47,6 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
-	w.isInRollout = slices.ContainsFunc(x.plan.Groups, func(g plan.GroupState) bool { return g.Outdated })
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
 		scheduler := installed.Named(schedulers.APIOf(main).SchedulerName())
@@ -66,7 +65,10 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	case g.Problem == nil: // The group is available without the further replica of a role.
 		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
 	}
-	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
+	w.drainedNode = cmp.Or(drainedNode(g, ""), drainedNode(g, w.pods[0].Labels[names.LabelRoleID]))
+	if w.drainedNode == "" {
+		w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
+	}
 	return w, true
 }
 
@@ -126,7 +128,6 @@ func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
 		if !capacity.IsHolding(old) || old.DeletionTimestamp != nil || old.Labels[hash] == pod.Labels[hash] {
 			continue
 		}
-		w.isInRollout = true
 		if hasSurge {
 			w.replaced = []*corev1.Pod{old}
 		}
@@ -136,7 +137,7 @@ func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
 
 // explainWaiters returns a finding for each set of replicas that wait for the same. They get one estimate together,
 // because advice that makes room for one of them would leave the others waiting.
-func (x *explanation) explainWaiters(waiters []waiter, available int) (findings []Finding) {
+func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings []Finding) {
 	var sets [][]waiter
 	index := map[string]int{}
 	for _, w := range waiters {
@@ -145,24 +146,26 @@ func (x *explanation) explainWaiters(waiters []waiter, available int) (findings 
 			continue
 		}
 		labels := w.pods[0].Labels
-		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil)
+		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.drainedNode)
 		if _, exists := index[key]; !exists {
 			index[key], sets = len(sets), append(sets, nil)
 		}
 		sets[index[key]] = append(sets[index[key]], w)
 	}
 	for _, set := range sets {
-		findings = append(findings, x.explainSet(set, available)...)
+		findings = append(findings, x.explainSet(set, fewer)...)
 	}
 	return findings
 }
 
-// explainSet explains replicas that wait for the same. available is the number of the model's replicas that run.
-func (x *explanation) explainSet(set []waiter, available int) []Finding {
+// explainSet explains replicas that wait for the same. fewer is the way to ask only for the replicas that have nodes.
+func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
-	if account.Lack == "" {
-		return afterTheScheduler(set, account)
+	ownWays := x.smallerWays(w, fewer)
+	statusBlamesQueue := volcano.Advice(w.finding.Why[0]) != ""
+	if account.Lack == "" || statusBlamesQueue && !account.LacksNodes {
+		return afterTheScheduler(set, account, ownWays)
 	}
 	f, pods, subject := w.finding, w.pods, "it needs"
 	for _, other := range set[1:] {
@@ -174,6 +177,8 @@ func (x *explanation) explainSet(set []waiter, available int) []Finding {
 	f.State = "waits for " + cmp.Or(account.Lack, "nodes")
 	need := subject + " " + capacity.Need(pods)
 	switch {
+	case w.drainedNode != "":
+		need = "the drain of node " + w.drainedNode + " waits for a stand-in, and " + need
 	case w.replaced != nil:
 		need = "the rollout adds a replica before it removes one (maxSurge), and " + need
 	case w.isServing:
@@ -181,20 +186,22 @@ func (x *explanation) explainSet(set []waiter, available int) []Finding {
 	}
 	obstacles := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
 	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles)
-	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, x.smallerWays(w, available)))
-	if forQueue := volcano.Advice(strings.Join(obstacles, "; ")); forQueue != "" {
+	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, ownWays))
+	if forQueue := volcano.Advice(strings.Join(obstacles, "; ")); forQueue != "" && len(account.Exceeded) == 0 {
 		f.Advice = strings.TrimSuffix(forQueue+"; and also "+f.Advice, "; and also ")
 	}
 	return []Finding{f}
 }
 
-// afterTheScheduler explains replicas for which the estimate finds no shortage. The scheduler knows more than the
-// estimate, so its reason stands first.
-func afterTheScheduler(set []waiter, account capacity.Account) (findings []Finding) {
+// afterTheScheduler explains replicas for which the estimate finds no shortage of nodes. The scheduler knows more
+// than the estimate, so its reason stands first.
+func afterTheScheduler(set []waiter, account capacity.Account, ownWays []string) (findings []Finding) {
 	for _, w := range set {
 		f := w.finding
 		f.Why = slices.Concat(f.Why, account.Why)
 		switch {
+		case len(account.Exceeded) > 0:
+			f.Advice = capacity.Advice(append([]string{f.Advice}, ownWays...))
 		case !account.HasRoom, volcano.Advice(f.Why[0]) != "": // The usual advice holds.
 		case slices.ContainsFunc(w.obstacles, volcano.IsTopology):
 			f.Advice = "raise highestTierAllowed, use the mode soft, or free nodes that are close to each other"
@@ -211,26 +218,25 @@ func (x *explanation) surgeWays(w waiter) []string {
 	isReplaced := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
 	}
-	if w.replaced == nil || !x.Capacity.Cluster.Without(isReplaced).MayHaveRoom(w.pods) {
+	if w.replaced == nil || !x.Capacity.Without(isReplaced).MayHaveRoom(w.pods) {
 		return nil
 	}
 	return []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"}
 }
 
-// smallerWays advises a smaller model, if that has room.
-func (x *explanation) smallerWays(w waiter, available int) (ways []string) {
-	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.Cluster.MayHaveRoom(w.fewest) {
+// smallerWays advises a smaller model, if that has room. A drain needs its stand-in at any size.
+func (x *explanation) smallerWays(w waiter, fewer []string) (ways []string) {
+	if w.drainedNode != "" {
+		return []string{"end the drain with kubectl uncordon " + w.drainedNode}
+	}
+	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.MayHaveRoom(w.fewest) {
 		var roles []string
 		for _, pod := range w.fewest {
 			roles = append(roles, pod.Labels[names.LabelRole]+": 1")
 		}
 		ways = append(ways, "start with fewer role replicas: set gangPolicy.minRoleReplicas to {"+strings.Join(slices.Compact(roles), ", ")+"}")
 	}
-	// With fewer replicas, a rollout would stop one of those that run, and its successor could wait in the same way.
-	if available > 0 && !w.isInRollout && !w.isServing {
-		ways = append(ways, fmt.Sprintf("lower replicas to %d", available))
-	}
-	return ways
+	return append(ways, fewer...)
 }
 
 // nodeAutoscaler returns what the Cluster Autoscaler or Karpenter has last said of some Pods.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -13,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -65,36 +65,31 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 			continue
 		}
 		seen[c.Message] = true
-		a.Findings = append(a.Findings, Finding{
+		f := Finding{
 			Subject: "VLLMService", Names: []string{v.Name}, State: c.Type + " is False", Why: []string{c.Message},
-			Next: describeSequence(p.Sequences, sequenceOf[c.Type]), Advice: quotaAdvice(c.Message),
-		})
+			Next: describeSequence(p.Sequences, sequenceOf[c.Type]),
+		}
+		// The condition of a Deployment has the same reason for any Pod that the API server refuses.
+		if capacity.IsQuotaRefusal(c.Message) {
+			x.addQuotaOfPods(&f, s)
+		}
+		a.Findings = append(a.Findings, f)
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
 	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
 }
 
-// quotaAdvice is for a Deployment, whose condition has the same reason for any Pod that the API server refuses.
-func quotaAdvice(message string) string {
-	if !strings.Contains(message, "exceeded quota") {
-		return ""
-	}
-	return problems[workloadv1alpha1.ReasonQuotaExceeded].advice
-}
-
 // deploymentPods explains the Pods of a VLLMService that are not Ready. cleanup is what happens to those that have ended.
 func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings []Finding) {
 	var finished []*corev1.Pod
 	var waiters []waiter
-	ready := 0
 	for _, pod := range sorted(s.Pods) {
 		f, isReady := x.podFinding(pod)
 		switch w, waits := podWaiter(s, pod, f); {
 		case (&state.Pod{Pod: pod}).IsFinished():
 			finished = append(finished, pod)
 		case isReady:
-			ready++
 		case waits:
 			waiters = append(waiters, w)
 		default:
@@ -104,7 +99,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	if len(finished) > 0 {
 		findings = append(findings, finishedPodsFinding(finished, cleanup))
 	}
-	return append(x.explainWaiters(waiters, ready), findings...)
+	return append(x.explainWaiters(waiters, x.fewerPods(s)), findings...)
 }
 
 // finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
@@ -134,7 +129,7 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 			continue
 		}
 		if w, waits := podWaiter(s, pod, answer.Findings[0]); waits {
-			answer.Findings = x.explainWaiters([]waiter{w}, 0)
+			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
 		}
 	}
 	if !exists {

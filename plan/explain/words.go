@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -85,7 +86,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonNameConflict:         {advice: "delete or rename one of the two objects"},
 	workloadv1alpha1.ReasonCreateFailed:         {advice: "correct what the message of the API server names"},
 	workloadv1alpha1.ReasonOverwritten:          {advice: "exclude the objects of Gangway from the admission webhook or policy that changes the field"},
-	workloadv1alpha1.ReasonQuotaExceeded:        {advice: "raise the quota, or lower replicas"},
+	workloadv1alpha1.ReasonQuotaExceeded:        {advice: capacity.RaiseQuota},
 	workloadv1alpha1.ReasonWeightsPending:       {"the download of the weights", ""},
 	workloadv1alpha1.ReasonWeightsFailed:        {"a download of the weights that succeeds", ""},
 	workloadv1alpha1.ReasonQueueNotFound:        {"the queue to be created", "list the queues: kubectl get queues.scheduling.volcano.sh"},

@@ -55,6 +55,15 @@ func Read(ctx context.Context, from client.Reader, namespace string, pending ...
 	return Set{slices.DeleteFunc(all.Items, isDeleted), adapters}, nil
 }
 
+// readWithAdapters is Read with the adapters also where there is no ModelAutoscaler, since an HPA can scale an adapter too.
+func readWithAdapters(ctx context.Context, from client.Reader, namespace string, pending ...gangwayv1alpha1.ModelAutoscaler) (Set, error) {
+	all, err := Read(ctx, from, namespace, pending...)
+	if err == nil && len(all.Items) == 0 {
+		all.adapters, err = readAdapters(ctx, from, namespace)
+	}
+	return all, err
+}
+
 func readAdapters(ctx context.Context, from client.Reader, namespace string) ([]gangwayv1alpha1.RoleScalingAdapter, error) {
 	var adapters gangwayv1alpha1.RoleScalingAdapterList
 	if err := from.List(ctx, &adapters, client.InNamespace(namespace)); err != nil && !IsAbsent(err) {
@@ -92,11 +101,15 @@ func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warn
 	for i := range s.Items {
 		a, ref := &s.Items[i], s.Items[i].Spec.ScaleTargetRef
 		isTarget := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind) == old.GroupVersionKind() && ref.Name == old.GetName()
-		// One without conditions is a manifest, for which kubectl gangway plan assumes that it works.
-		if isActive := a.Status.DesiredReplicas > 0 || len(a.Status.Conditions) == 0; isTarget && isActive {
+		if isTarget && isActive(a) {
 			return kept, fmt.Sprintf("spec.replicas: stays %d, because ModelAutoscaler %q sets it; "+
 				"change minReplicas or maxReplicas of the autoscaler, delete it, or use kubectl scale", kept, a.Name)
 		}
 	}
 	return 0, ""
+}
+
+// isActive reports whether an autoscaler sets replicas. An autoscaler without conditions is new or a manifest, and is assumed to work.
+func isActive(a *gangwayv1alpha1.ModelAutoscaler) bool {
+	return a.Status.DesiredReplicas > 0 || len(a.Status.Conditions) == 0
 }

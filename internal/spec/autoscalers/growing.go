@@ -12,11 +12,7 @@ import (
 // FindGrowing names an autoscaler that can give a model, or one of its roles, more than one replica. It returns "" if there
 // is none. pending is as for Read.
 func FindGrowing(ctx context.Context, from client.Reader, model Subject, pending ...gangwayv1alpha1.ModelAutoscaler) (string, error) {
-	all, err := Read(ctx, from, model.Namespace, pending...)
-	if err == nil && len(all.Items) == 0 {
-		// Read has skipped the adapters, but an HPA can scale one, too.
-		all.adapters, err = readAdapters(ctx, from, model.Namespace)
-	}
+	all, err := readWithAdapters(ctx, from, model.Namespace, pending...)
 	if err != nil {
 		return "", err
 	}

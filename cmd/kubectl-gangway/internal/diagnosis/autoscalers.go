@@ -3,9 +3,11 @@ package diagnosis
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -19,16 +21,12 @@ import (
 // addAutoscalers explains why a model and its roles have their numbers of replicas. Only the control plane has the load, so
 // this repeats the status of the ModelAutoscalers.
 func (a *Answer) addAutoscalers(ctx context.Context, c client.Reader, m evidence.Model) error {
-	var model autoscalers.Subject
-	if s := m.ModelServing; s != nil {
-		model = autoscalers.Subject{Namespace: s.ModelServing.Namespace, Kind: workloadv1alpha1.ModelServingKind, Name: s.ModelServing.Name}
-	} else {
-		service := m.VLLMService.VLLMService
-		model = autoscalers.Subject{Namespace: service.Namespace, Kind: aiinfrav1alpha1.VLLMServiceKind, Name: service.Name}
-	}
+	model, _ := subjectOf(&m)
 	all, err := autoscalers.Read(ctx, c, model.Namespace)
 	if apierrors.IsForbidden(err) {
-		a.Missing = append(a.Missing, err.Error())
+		if !slices.Contains(a.Missing, err.Error()) {
+			a.Missing = append(a.Missing, err.Error())
+		}
 		return nil
 	}
 	for i := range all.Items {
@@ -37,6 +35,16 @@ func (a *Answer) addAutoscalers(ctx context.Context, c client.Reader, m evidence
 		}
 	}
 	return err
+}
+
+// subjectOf returns the identity and the conditions of a model of either kind.
+func subjectOf(m *evidence.Model) (autoscalers.Subject, []metav1.Condition) {
+	if m.ModelServing != nil {
+		ms := m.ModelServing.ModelServing
+		return autoscalers.Subject{Namespace: ms.Namespace, Kind: workloadv1alpha1.ModelServingKind, Name: ms.Name}, ms.Status.Conditions
+	}
+	v := m.VLLMService.VLLMService
+	return autoscalers.Subject{Namespace: v.Namespace, Kind: aiinfrav1alpha1.VLLMServiceKind, Name: v.Name}, v.Status.Conditions
 }
 
 // lacksTarget reports whether an autoscaler scales nothing. With a mistyped name, it may be meant for any model.

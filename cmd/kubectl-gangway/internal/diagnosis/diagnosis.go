@@ -7,10 +7,14 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -23,7 +27,7 @@ type Answer struct {
 
 // Of returns the diagnosis of a model. CompleteExits comes first.
 func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) {
-	if err := readNodes(ctx, c, &m); err != nil {
+	if err := readRoom(ctx, c, &m); err != nil {
 		return Answer{}, err
 	}
 	a := Answer{Missing: slices.Clip(m.Missing)}
@@ -45,7 +49,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 
 // OfPod returns the diagnosis of a Pod of a model. known is false if nothing is known of such a Pod.
 func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Answer, known bool, err error) {
-	if err := readNodes(ctx, c, &m); err != nil {
+	if err := readRoom(ctx, c, &m); err != nil {
 		return a, false, err
 	}
 	a.Missing = m.Missing
@@ -57,13 +61,26 @@ func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (
 	return a, known, nil
 }
 
-// readNodes reads the nodes and their Pods only for a model that waits for nodes, because a large cluster has many.
-func readNodes(ctx context.Context, c client.Reader, m *evidence.Model) error {
-	pods := evidence.Pods(m)
-	if !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" }) {
+// readRoom reads the nodes and their Pods only for a model that waits for nodes or a quota, because a large cluster has many.
+func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
+	model, conditions := subjectOf(m)
+	lacksNodes := slices.ContainsFunc(evidence.Pods(m), func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" })
+	lacksQuota := slices.ContainsFunc(conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })
+	if !lacksNodes && !lacksQuota {
 		return nil
 	}
-	found, err := inventory.Read(ctx, c, pods[0].Namespace)
-	m.Capacity, m.Missing = &found.View, slices.Concat(m.Missing, found.Missing)
+	found, err := inventory.Read(ctx, c, model.Namespace)
+	if err != nil {
+		return err
+	}
+	m.Capacity = &found.View
+	if lacksNodes {
+		m.Missing = slices.Concat(m.Missing, found.Missing)
+	}
+	m.Capacity.Scalers, err = autoscalers.ReadScalers(ctx, c, model)
+	if apierrors.IsForbidden(err) {
+		m.Missing = append(slices.Clip(m.Missing), err.Error())
+		return nil
+	}
 	return err
 }

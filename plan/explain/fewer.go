@@ -1,0 +1,117 @@
+package explain
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// This file advises to ask only for the replicas that have nodes. It advises nothing during a rollout: with fewer replicas,
+// the rollout would stop a replica that runs, and the successor could wait in the same way.
+
+// fewerGroups returns at most one way, which has all the edits that a ModelServing needs.
+func (x *explanation) fewerGroups() []string {
+	groups, inEachGroup := x.placedSize()
+	if groups == 0 || slices.ContainsFunc(x.plan.Groups, func(g plan.GroupState) bool { return g.Outdated }) {
+		return nil
+	}
+	edits := x.lowerReplicas(x.ms.Spec.Replicas, groups)
+	hasFewerGroups := len(edits) > 0
+	required := ptr.Deref(x.ms.Spec.Template.GangPolicy, workloadv1alpha1.GangPolicy{}).MinRoleReplicas
+	for _, role := range x.ms.Spec.Template.Roles {
+		placed, wanted := inEachGroup[role.Name], ptr.Deref(role.Replicas, 1)
+		isShort := placed < int(wanted)
+		switch scaler, isScaled := x.scalers()[role.Name]; {
+		case isShort && placed < max(1, int(required[role.Name])):
+			return nil
+		case !isScaled:
+			edits = append(edits, capacity.FixedScaler("role/"+role.Name, wanted).Lower(placed)...)
+		case isShort || hasFewerGroups: // An adapter counts all groups together, and would move its replicas to the groups that stay.
+			edits = append(edits, scaler.Lower(groups*placed)...)
+		}
+	}
+	return asOneWay(edits)
+}
+
+// placedSize returns how many ServingGroups serve or have all their nodes, and how many replicas of each role have nodes in
+// every such group. Stand-ins do not count.
+func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
+	inEachGroup = map[string]int{}
+	for i := range x.plan.Groups {
+		g := &x.plan.Groups[i]
+		if !g.Wanted || g.Surge || drainedNode(g, "") != "" {
+			continue
+		}
+		placed, total := map[string]int{}, 0
+		for _, r := range g.Replicas {
+			if r.Complete && len(unscheduled.OfReplica(r)) == 0 && drainedNode(g, r.ID) == "" {
+				placed[r.Role]++
+				total++
+			}
+		}
+		if !g.Serving && total < max(1, len(g.WantedReplicas)) {
+			continue
+		}
+		for _, role := range x.ms.Spec.Template.Roles {
+			if groups == 0 || placed[role.Name] < inEachGroup[role.Name] {
+				inEachGroup[role.Name] = placed[role.Name]
+			}
+		}
+		groups++
+	}
+	return groups, inEachGroup
+}
+
+// fewerPods is fewerGroups for a VLLMService.
+func (x *explanation) fewerPods(s vllm.Snapshot) []string {
+	placed, templates := 0, sets.New[string]()
+	for _, pod := range activePods(s) {
+		templates.Insert(pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
+		if capacity.IsHolding(pod) {
+			placed++
+		}
+	}
+	// Only the Deployment tells of a rollout whose new Pods a quota refuses.
+	hasOldPods := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
+	if placed == 0 || templates.Len() > 1 || hasOldPods {
+		return nil
+	}
+	return asOneWay(x.lowerReplicas(s.VLLMService.Spec.Replicas, placed))
+}
+
+func activePods(s vllm.Snapshot) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool {
+		return pod.DeletionTimestamp != nil || (&state.Pod{Pod: pod}).IsFinished()
+	})
+}
+
+// lowerReplicas returns the edits that bring a model's spec.replicas down to a number.
+func (x *explanation) lowerReplicas(replicas *int32, to int) []string {
+	edits := capacity.FixedScaler("", ptr.Deref(replicas, 1)).Lower(to)
+	if scaler, isScaled := x.scalers()[""]; isScaled && len(edits) > 0 {
+		return scaler.Lower(to)
+	}
+	return edits
+}
+
+func (x *explanation) scalers() map[string]capacity.Scaler {
+	return ptr.Deref(x.Capacity, capacity.View{}).Scalers
+}
+
+func asOneWay(edits []string) []string {
+	if len(edits) == 0 {
+		return nil
+	}
+	return []string{strings.Join(edits, " and ")}
+}

@@ -1,0 +1,58 @@
+package explain
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// This file explains Pods that a quota refuses. They do not exist, so no scheduler has anything to say of them.
+
+// addQuotaOfGroups adds who holds the quota, and the advice, to a finding about a ModelServing.
+func (x *explanation) addQuotaOfGroups(f *Finding) {
+	var refused []*corev1.Pod
+	for _, sequence := range x.plan.Sequences {
+		for _, write := range slices.Concat(sequence.Stages...) {
+			if pod, isPod := write.Object.(*corev1.Pod); isPod && write.Verb == action.Create {
+				refused = append(refused, pod)
+			}
+		}
+	}
+	account := x.quotaAccount(refused)
+	isHeldBack := func(g plan.GroupState) bool {
+		return slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == action.WaitQuota })
+	}
+	if slices.ContainsFunc(x.plan.Groups, isHeldBack) {
+		account.Ways = []string{capacity.RaiseQuota} // Another way might free only enough for the next Pods.
+	}
+	f.Why, f.Advice = append(f.Why, account.Why...), capacity.Advice(slices.Concat(account.Ways, x.fewerGroups()))
+}
+
+// addQuotaOfPods is addQuotaOfGroups for a VLLMService.
+func (x *explanation) addQuotaOfPods(f *Finding, s vllm.Snapshot) {
+	var refused []*corev1.Pod
+	if d := s.Deployment; d != nil {
+		pod := &corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec}
+		pod.Namespace = d.Namespace
+		missing := int(ptr.Deref(d.Spec.Replicas, 1)) - len(activePods(s))
+		refused = slices.Repeat([]*corev1.Pod{pod}, min(max(1, missing), names.MaxPods))
+	}
+	account := x.quotaAccount(refused)
+	f.Why, f.Advice = append(f.Why, account.Why...), capacity.Advice(slices.Concat(account.Ways, x.fewerPods(s)))
+}
+
+// quotaAccount has a way also if the user may not read the quota, or if the quota refuses another kind than Pods.
+func (x *explanation) quotaAccount(refused []*corev1.Pod) capacity.Account {
+	account := ptr.Deref(x.Capacity, capacity.View{}).Limits.Explain(refused)
+	if len(account.Exceeded) == 0 || account.Exceeded[0].Kind != capacity.KindQuota {
+		return capacity.Account{Ways: []string{capacity.RaiseQuota}}
+	}
+	return account
+}
