@@ -72,6 +72,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status
 	in.Base.Host, in.Base.NameSplit = writes.Route.Host, writes.NameSplit
+	report.AddTurn(outcome, &in)
 	reported := status.Report(in)
 	report.AddUnservedName(outcome, writes.UnservedName, &reported)
 	report.AddRouteStatus(outcome, &reported)

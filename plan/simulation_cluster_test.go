@@ -28,6 +28,9 @@ import (
 
 // simulation is the state of the cluster, and what the invariants need to know about its history.
 type simulation struct {
+	// turn is the argument of the last step "turn".
+	turn string
+
 	now    time.Time
 	stores map[kind]*store
 	nodes  map[string]*corev1.Node

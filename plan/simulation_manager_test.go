@@ -143,6 +143,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		s.Route.HTTPRoute = gangwaytesting.ReportedRoute(ms, report)
 	}
 	m.sim.observeGateway(&s)
+	m.sim.observeTurn(&s)
 	if s.Gang.PodGroups {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}

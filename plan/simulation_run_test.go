@@ -20,6 +20,9 @@ const (
 
 // converge repairs the cluster, runs it until nothing changes any more and checks the result.
 func (sim *simulation) converge() {
+	if sim.turn != "" {
+		sim.step("turn awake")
+	}
 	sim.runUnderQuota()
 	if sim.gpus > 0 {
 		sim.run(sim.repair, sim.checkProgress)

@@ -65,6 +65,8 @@ import (
 //	listen CONTROLLER           the cluster gets a Gateway
 //	download, download-fails    the Jobs that run end
 //	slow-fetch, fetch, fetch-fails  the downloads of Pods last until they are ended
+//	turn awake|withhold|sleep   the model has yieldSeconds, and the control plane says this
+//	check-withheld              "run", and compare what is withheld with what the control plane counts on
 //	lose-status                 another client empties the status
 //	freeze POD                  after "gateway": its engine hangs, and the data planes report that
 //	drain, uncordon, stick, end: see standInStep
@@ -116,6 +118,11 @@ func (sim *simulation) step(line string) {
 		updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) { ms.Status = workloadv1alpha1.ModelServingStatus{} })
 	case "listen":
 		sim.listen(f[1])
+	case "turn":
+		sim.turn = f[1]
+		sim.manager.trigger()
+	case "check-withheld":
+		sim.run(func() {}, sim.checkWithheld)
 	case "heal":
 		clear(sim.sickPods)
 	case "check-proofs":

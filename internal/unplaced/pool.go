@@ -21,7 +21,7 @@ type member struct {
 	// pods include the terminating Pods, and active does not. placed is the number of active Pods with nodes.
 	pods, active []*corev1.Pod
 	placed       int
-	// isExtra is true for a stand-in that waits to take over, and so comes on top of the wanted number.
+	// isExtra is true for a surge, and for a stand-in that waits to take over. Both come on top of the replicas of the spec.
 	isExtra  bool
 	isUrgent bool
 }
@@ -116,7 +116,7 @@ func (p pool) wanted(replicas, surge int) []*member {
 	all = all[:replicas+surge]
 	slices.SortFunc(all, byPosition)
 	for _, unit := range all[replicas:] {
-		unit.isUrgent = true
+		unit.isExtra, unit.isUrgent = true, true
 	}
 	return append(all, extras...)
 }

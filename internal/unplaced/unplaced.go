@@ -49,7 +49,8 @@ func (m Model) Units(pods []*corev1.Pod) (units []Unit) {
 		recovers := slices.ContainsFunc(m.Status.Recoveries, func(r workloadv1alpha1.RecoveryStatus) bool { return r.Group == g.name })
 		record := m.recordOf(g)
 		isReplaced := record.Replacement != nil && len(record.Replacement.ScheduledReplicas) > 0
-		g.isUrgent = g.isUrgent || recovers || isReplaced || len(record.SurgeReplicas) > 0
+		hasStandIn := slices.ContainsFunc(m.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.name })
+		g.isUrgent = g.isUrgent || hasStandIn || recovers || isReplaced || len(record.SurgeReplicas) > 0
 	}
 	hasFirst := slices.ContainsFunc(groups, func(g *member) bool { return g.isUrgent || g.placed > 0 })
 	if !hasFirst && len(groups) > 0 {
@@ -68,7 +69,7 @@ func (m Model) unitsOf(g *member) []Unit {
 	for i := range m.Roles {
 		role := &m.Roles[i]
 		for rank, r := range m.replicas(g, role) {
-			r.isUrgent = r.isUrgent || slices.ContainsFunc(m.Status.Recoveries, func(record workloadv1alpha1.RecoveryStatus) bool {
+			r.isUrgent = r.isUrgent || g.isExtra || slices.ContainsFunc(m.Status.Recoveries, func(record workloadv1alpha1.RecoveryStatus) bool {
 				return record.Group == g.name && record.RoleID == r.name
 			})
 			pending, missing := slices.DeleteFunc(slices.Clone(r.active), hasNode), m.missingPods(g, role, r)

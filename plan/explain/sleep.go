@@ -5,14 +5,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
 // whyAwake returns the end of the summary of a model that could sleep. For one that does, Ready says so.
 func whyAwake(conditions []metav1.Condition) string {
-	if c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); c != nil && c.Status == metav1.ConditionFalse {
+	switch c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); {
+	case c == nil || c.Status != metav1.ConditionFalse:
+		return ""
+	case c.Reason == turn.ReasonFailedToStart:
+		return "; the model gives way to others, because its turn has failed: " + c.Message
+	default:
 		return "; " + c.Message
 	}
-	return ""
 }
 
 // whyAsleep is empty for a ModelServing that is awake.

@@ -127,7 +127,7 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 	for _, list := range [...][]corev1.ContainerStatus{p.Status.ContainerStatuses, p.Status.InitContainerStatuses} {
 		for i := range list {
 			c := &list[i]
-			restartsUnplanned := isRestarting(p, c) && countsRestarts(p, c.Name) && !p.IsPlannedRestart(c)
+			restartsUnplanned := isRestarting(p, c) && ended.CountsRestarts(p, c.Name) && !p.IsPlannedRestart(c)
 			if !restartsUnplanned || !isRestartFailure(p, lastTermination(c), unit, grace, now) {
 				continue
 			}
@@ -139,18 +139,6 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 		}
 	}
 	return nil
-}
-
-// countsRestarts reports whether the restart of a container can be a failure of its Pod. That of a sidecar, such as a log
-// shipper, is no reason to load the model again. Annotations make exceptions in both directions.
-func countsRestarts(p *state.Pod, container string) bool {
-	if slices.Contains(names.Containers(p.Annotations[names.AnnotationIgnoreRestarts]), container) {
-		return false
-	}
-	isSidecar := slices.ContainsFunc(p.Spec.InitContainers, func(c corev1.Container) bool {
-		return c.Name == container && c.RestartPolicy != nil && *c.RestartPolicy == corev1.ContainerRestartPolicyAlways
-	})
-	return !isSidecar || slices.Contains(names.Containers(p.Annotations[names.AnnotationCountRestarts]), container)
 }
 
 // isRestartFailure reports whether the restart of a container that terminated at end is a failure.

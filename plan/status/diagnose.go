@@ -63,6 +63,7 @@ var checks = []check{
 	eachPod(downloading),
 	eachPod(notReady),
 	(*diagnoser).noPair,
+	(*diagnoser).withheld,
 }
 
 // diagnose returns the first problem of the groups that are desired and not available.
@@ -102,6 +103,18 @@ func (d *diagnoser) noPair(g *Group) *problem {
 		"ServingGroup %q has no pair: its replicas of %s and of %s have the weights of different revisions", g.Name, roles.PrefillRole, roles.DecodeRole)}
 }
 
+// withheld explains a group that lacks Pods only because another model takes its turn.
+func (d *diagnoser) withheld(g *Group) *problem {
+	isOfGroup := func(unit string) bool { return unit == g.Name || strings.HasPrefix(unit, g.Name+"/") }
+	if d.Base.Turn == nil || !slices.ContainsFunc(d.Base.Turn.Withheld, isOfGroup) {
+		return nil
+	}
+	return &problem{
+		reason: workloadv1alpha1.ReasonWithheld, transient: true,
+		message: fmt.Sprintf("ServingGroup %q gets its missing Pods when the model whose turn it is has nodes", g.Name),
+	}
+}
+
 // eachPod checks those Pods of a group that are neither Ready nor being deleted.
 func eachPod(checkPod func(*state.Pod) *problem) check {
 	return func(_ *diagnoser, g *Group) *problem {
@@ -119,21 +132,14 @@ func eachPod(checkPod func(*state.Pod) *problem) check {
 	}
 }
 
-// Reasons that the kubelet reports for a waiting container (k8s.io/kubernetes, pkg/kubelet/images and
-// pkg/kubelet/kuberuntime).
-var (
-	pullReasons   = []string{"ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed"}
-	configReasons = []string{"CreateContainerConfigError", "CreateContainerError", "RunContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError"}
-)
-
 const crashLoopBackOff = "CrashLoopBackOff"
 
 func imagePull(p *state.Pod) *problem {
-	return waitingFor(p, pullReasons, workloadv1alpha1.ReasonImagePullFailed)
+	return waitingFor(p, ended.PullReasons, workloadv1alpha1.ReasonImagePullFailed)
 }
 
 func configError(p *state.Pod) *problem {
-	return waitingFor(p, configReasons, workloadv1alpha1.ReasonContainerConfigError)
+	return waitingFor(p, ended.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
 }
 
 func waitingFor(p *state.Pod, reasons []string, reason string) *problem {

@@ -1,11 +1,13 @@
 package status
 
 import (
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -24,12 +26,15 @@ func (r *report) setAsleep() {
 	}
 }
 
-// sleepEvents reports that the model falls asleep, wakes, or begins to wait for its turn.
+// sleepEvents reports that the model falls asleep, wakes, fails to start, or begins to wait for its turn.
 func sleepEvents(in *Input) []action.Event {
 	if in.Asleep == nil {
 		return nil
 	}
 	before := ptr.Deref(meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionAsleep), metav1.Condition{})
+	if in.Asleep.Reason == turn.ReasonFailedToStart && before.Reason != in.Asleep.Reason {
+		return []action.Event{{Type: corev1.EventTypeWarning, Reason: in.Asleep.Reason, Message: in.Asleep.Message}}
+	}
 	beginsToWait := in.Asleep.Reason == workloadv1alpha1.ReasonWaitingForTurn && before.Reason != in.Asleep.Reason
 	if !beginsToWait && (before.Status == metav1.ConditionTrue) == (in.Asleep.Status == metav1.ConditionTrue) {
 		return nil

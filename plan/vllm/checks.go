@@ -116,11 +116,14 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 	}
 	_, changed := deploymentUpdate(s)
 	needsUpdate := changed && !isOverwritten(faults, "Deployment")
-	isStatusStale := d.Status.ObservedGeneration < d.Generation
-	if needsUpdate || isStatusStale {
-		return pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Deployment %q is being updated", name))
+	r := pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Deployment %q is being updated", name))
+	if !needsUpdate && !isStatusStale(d) {
+		r = checkRollout(d, s.replicas())
 	}
-	return checkRollout(d, s.replicas())
+	if s.withheld > 0 && r.reason == v1alpha1.ReasonDeploymentProgressing {
+		return pending(workloadv1alpha1.ReasonWithheld, "further replicas get their Pods when the model whose turn it is has nodes")
+	}
+	return r
 }
 
 func isRolledOut(d *appsv1.Deployment, desired int32) bool {

@@ -29,7 +29,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 		p.addSequence("adopt", adoptions)
 		return p
 	}
-	s = withLineup(withSleep(withWeights(s, nil, now)))
+	s = withLineup(withTurn(withSleep(withWeights(s, nil, now))))
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
 	if down := findScaleDown(s, now); down.survey.Wait > 0 {
@@ -48,6 +48,8 @@ func Compute(s Snapshot, now time.Time) Plan {
 	lost, recheck := forceDeleteLostPods(s, now)
 	p.addSequence("cleanup", append(deleteFinishedPods(s), lost...))
 	p.requeueWithin(recheck)
+	_, nextVerdict := judgeStart(s, nil, now)
+	p.requeueWithin(nextVerdict)
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)
 	if slices.ContainsFunc(p.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonNameConflict }) {
@@ -78,7 +80,7 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	if len(faults) == 0 || s.VLLMService.DeletionTimestamp != nil {
 		return p.Status, p.Events
 	}
-	s = withLineup(withSleep(withWeights(s, faults, now)))
+	s = withLineup(withTurn(withSleep(withWeights(s, faults, now))))
 	st := newStatus(s, route.Decide(s.Route).WithFaults(faults), faults, now)
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }
@@ -104,6 +106,7 @@ func deploymentActions(s Snapshot) []action.Action {
 		return nil
 	case current == nil:
 		d := newDeployment(s.VLLMService, newestDefaults(s))
+		*d.Spec.Replicas -= s.withheld
 		recordWeights(d, s)
 		return []action.Action{{Verb: action.Create, Object: d, Reason: reasonCreate}}
 	case !s.Route.Owner.Owns(current) || current.DeletionTimestamp != nil:

@@ -60,6 +60,7 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		recordWeights(updated, s)
 		carryLeftDownload(updated, s)
 	}
+	*updated.Spec.Replicas -= s.withheld
 	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
 }
 

@@ -9,6 +9,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gatewayconditions "github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -50,7 +51,7 @@ func isRoutine(c metav1.Condition) bool {
 
 // eventType returns Warning for conditions that need an action by a user.
 func eventType(c metav1.Condition) string {
-	if c.Type == gatewayconditions.ModelGuardsDiffer {
+	if c.Type == gatewayconditions.ModelGuardsDiffer || c.Reason == turn.ReasonFailedToStart {
 		return corev1.EventTypeWarning
 	}
 	if c.Status == metav1.ConditionTrue || c.Type == workloadv1alpha1.ConditionAsleep {
@@ -59,7 +60,7 @@ func eventType(c metav1.Condition) string {
 	switch c.Reason {
 	case v1alpha1.ReasonDeploymentProgressing, v1alpha1.ReasonReplicasNotReady, v1alpha1.ReasonTerminating,
 		v1alpha1.ReasonPVCNotBound, workloadv1alpha1.ReasonWaitingForGatewayController,
-		workloadv1alpha1.ReasonWeightsPending, weights.ReasonDownloading:
+		workloadv1alpha1.ReasonWeightsPending, weights.ReasonDownloading, workloadv1alpha1.ReasonWithheld:
 		return corev1.EventTypeNormal
 	}
 	return corev1.EventTypeWarning

@@ -3,11 +3,15 @@ package vllm
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // sleepCondition returns the condition Asleep, or nil.
 func sleepCondition(s Snapshot) *metav1.Condition {
+	if observed := s.VLLMService.Status.Conditions; start.IsHopeless(observed...) && !serves(s) {
+		return route.Asleep(s.Route, observed, false)
+	}
 	rollingOut := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
 	// During a download, a Deployment with other weights wakes with those.
 	cannotWake := s.awaitsWeights() && (s.Deployment == nil || deployedCommit(s) != "")

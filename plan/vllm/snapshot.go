@@ -20,6 +20,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -57,6 +58,9 @@ type Snapshot struct {
 
 	// download is what withWeights has decided.
 	download weights.Output
+	// turn and withheld are what withTurn has decided. The Deployment lacks the withheld replicas.
+	turn     *workloadv1alpha1.TurnStatus
+	withheld int32
 }
 
 // ownsDeployment reports whether the Deployment exists and the VLLMService controls it.

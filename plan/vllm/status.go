@@ -26,6 +26,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		Address:            routed.Address,
 		Host:               (*v1alpha1.HostStatus)(routed.Host),
 		Weights:            s.download.Records,
+		Turn:               s.turn.DeepCopy(),
 	}
 	if s.ownsDeployment() {
 		st.Replicas, st.ReadyReplicas = s.Deployment.Status.Replicas, s.Deployment.Status.ReadyReplicas
@@ -56,6 +57,11 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	c := conditions{observed: v.Status.Conditions, generation: v.Generation, now: metav1.NewTime(now)}
 	if sleep := sleepCondition(s); sleep != nil {
+		verdict, _ := judgeStart(s, faults, now)
+		*sleep = verdict.Describe(*sleep)
+		if st.Turn != nil {
+			st.Turn.Start = verdict.Record
+		}
 		c.set(sleep.Type, result{status: sleep.Status, reason: sleep.Reason, message: sleep.Message})
 		if available.reason == v1alpha1.ReasonScaledToZero {
 			available.message = sleep.Message

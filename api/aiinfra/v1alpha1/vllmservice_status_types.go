@@ -83,6 +83,11 @@ type VLLMServiceStatus struct {
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
+	// Turn is set only while a model with yieldSeconds is awake.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Turn *workloadv1alpha1.TurnStatus `json:"turn,omitempty"`
+
 	// Conditions: Ready, Available, DeploymentReady, StorageReady, RouteReady, MonitoringReady, WeightsReady.
 	// +optional
 	// +listType=map

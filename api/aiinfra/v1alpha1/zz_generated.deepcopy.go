@@ -574,6 +574,11 @@ func (in *VLLMServiceStatus) DeepCopyInto(out *VLLMServiceStatus) {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
+	if in.Turn != nil {
+		in, out := &in.Turn, &out.Turn
+		*out = new(workloadv1alpha1.TurnStatus)
+		(*in).DeepCopyInto(*out)
+	}
 	if in.Conditions != nil {
 		in, out := &in.Conditions, &out.Conditions
 		*out = make([]v1.Condition, len(*in))

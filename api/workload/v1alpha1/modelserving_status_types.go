@@ -172,6 +172,11 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Weights []WeightsStatus `json:"weights,omitempty"`
 
+	// Turn is set only while a model with yieldSeconds is awake.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Turn *TurnStatus `json:"turn,omitempty"`
+
 	// Conditions: Ready, Available, Progressing, UpdateInProgress, GangSchedulingReady, RouteReady,
 	// CoordinatedRoleRolloutBlocked, WeightsReady.
 	// +optional

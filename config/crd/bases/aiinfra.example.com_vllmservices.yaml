@@ -5377,6 +5377,65 @@ spec:
               serviceName:
                 description: ServiceName is the name of the Service, once it exists.
                 type: string
+              turn:
+                description: 'Turn is set only while a model with yieldSeconds is
+                  awake. Since: Gangway 0.7.0.'
+                properties:
+                  placedReplicas:
+                    description: PlacedReplicas is the highest number of a VLLMService's
+                      replicas that have had nodes at the same time.
+                    format: int32
+                    type: integer
+                  start:
+                    description: Start is set while no replica serves.
+                    properties:
+                      failure:
+                        description: Failure is the cause, once a second attempt has
+                          failed or the deadline has passed.
+                        type: string
+                      firstFailureTime:
+                        description: FirstFailureTime is when the first attempt failed.
+                        format: date-time
+                        type: string
+                      freesRoom:
+                        description: FreesRoom is true while Pods of the model terminate
+                          on their nodes.
+                        type: boolean
+                      loadingSince:
+                        description: LoadingSince is when a replica got its nodes.
+                          The deadline for progress starts here.
+                        format: date-time
+                        type: string
+                      roomFreedTime:
+                        description: RoomFreedTime is when the last of these Pods
+                          was gone.
+                        format: date-time
+                        type: string
+                      templateHash:
+                        description: TemplateHash changes when the Pods are edited.
+                        type: string
+                      time:
+                        description: Time is when the model last woke, served, or
+                          had its Pods edited. Earlier attempts do not count.
+                        format: date-time
+                        type: string
+                    required:
+                    - templateHash
+                    - time
+                    type: object
+                  urgentReplicas:
+                    description: UrgentReplicas is how many Pods a VLLMService asks
+                      for even while another model takes its turn.
+                    format: int32
+                    type: integer
+                  withheld:
+                    description: Withheld lists the ServingGroups and role replicas
+                      that get no Pods while another model takes its turn.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               weights:
                 description: 'Weights has the download of spec.weights first, and
                   then up to 10 earlier ones, for rollbacks. Since: Gangway 0.4.0.'

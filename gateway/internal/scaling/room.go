@@ -26,6 +26,7 @@ const (
 // refusals are the reasons of a model's conditions that say that its Pods are not created or not admitted, as with a quota.
 var refusals = []string{
 	workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, aiinfrav1alpha1.ReasonReplicaFailure,
+	workloadv1alpha1.ReasonWithheld,
 }
 
 // findNoRoom returns a state if some replicas of a target cannot start, unless they are canaries.
@@ -53,6 +54,10 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 		if isRefused && !onTrial.exist {
 			causes = append(causes, c.Message)
 		}
+	}
+	// The conditions of a ModelServing name only its first problem, which can be a replica that loads.
+	if ms := t.modelServing; ms != nil && ms.Status.Turn != nil && len(ms.Status.Turn.Withheld) > 0 {
+		causes = append(causes, "further replicas are withheld while another model takes its turn")
 	}
 	if len(causes) == 0 {
 		return nil, unscheduledCanaries, nil

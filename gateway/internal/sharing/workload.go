@@ -115,13 +115,14 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	pending := slices.DeleteFunc(slices.Clone(active), func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" })
 	// A ReplicaSet that shrinks keeps its older Pods.
 	slices.SortStableFunc(pending, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	placed, kept := len(active)-len(pending), 1
-	for i := range min(max(w.Replicas, kept)-placed, len(pending)+maxFurther) {
+	placed := len(active) - len(pending)
+	urgent := max(1, int(ptr.Deref(v.Status.Turn, workloadv1alpha1.TurnStatus{}).UrgentReplicas))
+	for i := range min(max(w.Replicas, urgent)-placed, len(pending)+maxFurther) {
 		unit := newReplica()
 		if i < len(pending) {
 			unit[0] = pending[i]
 		}
-		if placed+i < kept {
+		if placed+i < urgent {
 			w.Urgent = append(w.Urgent, unit)
 		} else {
 			w.Further = append(w.Further, unit)

@@ -43,6 +43,7 @@ const (
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = "Rollout"
 	ReasonMakeRoom   = "MakeRoom"
+	ReasonWithheld   = workloadv1alpha1.ReasonWithheld
 	ReasonRegroup    = "Regroup"
 	ReasonQuota      = "Quota"
 	ReasonUnwanted   = "Unwanted"
@@ -121,7 +122,7 @@ func (o *Outcome) accept(p *Proposal) {
 	case Replace:
 		o.replace(p)
 	case Withhold:
-		g.withhold(p)
+		o.withhold(p)
 	case DeletePod:
 		o.pods[g] = append(o.pods[g], *p)
 	}

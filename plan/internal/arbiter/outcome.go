@@ -27,6 +27,8 @@ type Outcome struct {
 	Trial target.Trial
 	// MakesRoom: Pods that wait for nodes are deleted, so the rollout must free no nodes before the next plan.
 	MakesRoom bool
+	// Withheld is the new status.turn.withheld.
+	Withheld []string
 	// Events report replacements that cannot happen in place.
 	Events []action.Event
 
@@ -184,7 +186,7 @@ func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
 
 func (g *Group) isWithheld(r *target.Replica) bool {
 	wait := g.WaitOf(&r.Unit)
-	yieldsToOthers := wait == action.WaitCapacity || wait == action.WaitQuota
+	yieldsToOthers := wait == action.WaitCapacity || wait == action.WaitQuota || wait == WaitTurn || g.WaitsForTurn()
 	isBlocked := g.isBlocked() || g.Recovery.Blocked[r.ID]
 	return yieldsToOthers || isBlocked || r.AwaitsDependency
 }

@@ -28,6 +28,9 @@ const WaitWeights action.WaitReason = "Weights"
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 
+// WaitTurn holds back a further replica while another model takes its turn on the GPUs.
+const WaitTurn action.WaitReason = "Turn"
+
 // Drain is what open requests delay in a group.
 type Drain struct {
 	// Deletions are the Pods for whose requests deletions wait.
@@ -59,13 +62,23 @@ func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
 	g.hold(u, action.Wait{Reason: reason})
 }
 
-func (g *Group) withhold(p *Proposal) {
+func (o *Outcome) withhold(p *Proposal) {
 	wait := action.Wait{Reason: action.WaitCapacity, For: p.For}
-	if p.Reason == ReasonQuota {
+	switch p.Reason {
+	case ReasonQuota:
 		wait.Reason = action.WaitQuota
+	case ReasonWithheld:
+		name := p.Group.Name
+		if p.Replica != nil {
+			name += "/" + p.Replica.ID
+		}
+		wait.Reason, o.Withheld = WaitTurn, append(o.Withheld, name)
 	}
-	g.hold(p.unit(), wait)
+	p.Group.hold(p.unit(), wait)
 }
+
+// WaitsForTurn reports whether the whole group is withheld. It then gets no gang either, which would reserve room in its queue.
+func (g *Group) WaitsForTurn() bool { return g.WaitOf(&g.Unit) == WaitTurn }
 
 // WaitOf returns what holds back the replacement of a unit or its missing Pods; "" for nothing.
 func (g *Group) WaitOf(u *target.Unit) action.WaitReason { return g.waits[u].Reason }

@@ -1,5 +1,5 @@
 // Package ended finds containers that the kubelet will not start again. Their Pod never becomes Ready, although it stays
-// in phase Running as long as another container runs.
+// in phase Running as long as another container runs. It also says which waits and restarts of containers are failures.
 package ended
 
 import (

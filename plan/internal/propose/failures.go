@@ -79,7 +79,7 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 	var units []recovery.Incomplete
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing {
+		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) {
 			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, recovery.Incomplete{

@@ -13,6 +13,7 @@
 //	                  scaleDown   its role was removed
 //	                  oldGangs    its group starts anew with another revision
 //	MakeRoom          room        it waits for nodes that another group needs more
+//	Withheld          further     it waits for nodes that the first replica of another model needs
 //	Regroup           regroup     it waits for nodes in a gang to which its role replica no longer belongs
 //	Quota             quota       it holds quota, and its gang or replica cannot be completed
 //	Unwanted          strays      no unit has a Pod of its name
@@ -30,6 +31,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -40,7 +42,7 @@ var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs}
 	// Chosen are the choices of Gangway.
-	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, regroup, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, further, regroup, quota, strays, stuck}
 )
 
 type (
@@ -210,6 +212,27 @@ func room(o *outcome) (all []proposal) {
 			all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, For: res.groups})
 		case waiting >= 0:
 			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, Pod: r.Pods[waiting].Pod})
+		}
+	}
+	return all
+}
+
+// further keeps the further replicas from the room that is being freed for another model. They stay wanted, so every budget
+// counts them as missing.
+func further(o *outcome) (all []proposal) {
+	if !facts.MustWithhold(&o.View.Route) {
+		return nil
+	}
+	isFurther := findFurther(o)
+	for _, g := range o.Groups {
+		if g.Wanted && isFurther[facts.UnitName{Group: g.Name}] {
+			all = append(all, withhold(g, nil)...)
+			continue
+		}
+		for r := range g.WantedReplicas() {
+			if r.Priority == target.Optional && isFurther[facts.UnitName{Group: g.Name, RoleID: r.ID}] {
+				all = append(all, withhold(g, r)...)
+			}
 		}
 	}
 	return all

@@ -19,6 +19,8 @@ type coldStart struct {
 	// held units get current because of a pause or the partition, and the others get newest.
 	current, newest *state.Revision
 	held, others    int
+	// trial is how many units may get a revision that is unproven.
+	trial int
 }
 
 // newColdStart is for the replicas of a role if those are rolled out one by one, and otherwise for the groups. It takes a pool
@@ -37,7 +39,10 @@ func newColdStart(f *facts.Model, strategy Strategy, role string, current func(p
 	if f.Paused {
 		held = wanted
 	}
-	return coldStart{current: cmp.Or(current(pool), f.Update), newest: cmp.Or(f.Interim, f.Update), held: held, others: wanted - held}
+	return coldStart{
+		current: cmp.Or(current(pool), f.Update), newest: cmp.Or(f.Interim, f.Update),
+		held: held, others: wanted - held, trial: limits.MaxUnavailable,
+	}
 }
 
 // revisions has that of each unit.
@@ -50,6 +55,16 @@ func (m *Model) RevisionsFromZero(role string) []*state.Revision {
 	c := newColdStart(m.Model, m.Strategy, role, m.NextCurrent)
 	c.held, c.others = min(c.held, 1), min(c.others, 1)
 	return slices.Compact(c.revisions())
+}
+
+// FallbackFromZero returns the revision that some replicas of a role get in place of an unproven one if the model starts without
+// Pods, or nil. Only a model with yieldSeconds falls asleep during such a trial.
+func (m *Model) FallbackFromZero(role string) *state.Revision {
+	c := newColdStart(m.Model, m.Strategy, role, m.NextCurrent)
+	if !facts.TakesTurns(&m.View.Route) || c.others <= c.trial {
+		return nil
+	}
+	return cmp.Or(m.Trial.byRole[""], m.Trial.byRole[role])
 }
 
 // wakesWithSameRevisions is false if the groups have their revisions from a past that the spec no longer shows. For example, a

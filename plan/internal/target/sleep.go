@@ -9,6 +9,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -22,6 +23,9 @@ func sleepCondition(f *facts.Model, strategy Strategy, groups []*Group) *metav1.
 		return nil
 	}
 	observed := f.Status.Conditions
+	if start.IsHopeless(observed...) && !slices.ContainsFunc(groups, func(g *Group) bool { return g.Serving }) {
+		return route.Asleep(f.View.Route, observed, false)
+	}
 	rollingOut := meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionUpdateInProgress) || strategy.hasCanary(f)
 	// A download can fail for days. Meanwhile the model may sleep, because it wakes with the revision that it has.
 	c := route.Asleep(f.View.Route, observed, rollingOut && !f.AwaitsWeights())

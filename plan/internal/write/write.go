@@ -190,7 +190,7 @@ func (w *writer) completeGroup() {
 		}
 	}
 	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
-	if w.g.Target() == nil {
+	if w.g.Target() == nil || w.g.WaitsForTurn() {
 		return
 	}
 	w.reconcileGang()

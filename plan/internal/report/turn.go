@@ -1,0 +1,103 @@
+package report
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// refusalsOfRoom are the problems of a group whose Pods the scheduler does not place.
+var refusalsOfRoom = []string{
+	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable,
+	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen,
+}
+
+// schedulerCheck is when to look again at a group that the scheduler has not judged yet. The status asks for another plan only
+// on behalf of the first group with a problem.
+const schedulerCheck = 3 * time.Second
+
+// AddTurn adds status.turn for an awake model with yieldSeconds, and lets its condition Asleep say why it does not start.
+func AddTurn(o *arbiter.Outcome, in *status.Input) {
+	if !facts.TakesTurns(&o.View.Route) || o.Pool.Wanted == 0 {
+		return
+	}
+	var verdict start.Verdict
+	if !slices.ContainsFunc(o.Groups, o.Serves) {
+		last := ptr.Deref(o.Status.Turn, workloadv1alpha1.TurnStatus{})
+		verdict = start.Judge(last.Start, observeStart(o, in), o.Clock)
+	}
+	if verdict.Record != nil || len(o.Withheld) > 0 {
+		in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld}
+	}
+	in.Asleep = new(verdict.Describe(*in.Asleep))
+	if start.IsHopeless(*in.Asleep) != start.IsHopeless(o.Status.Conditions...) {
+		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may sleep depends on the stored reason.
+	}
+}
+
+func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
+	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline}
+	problems := status.Problems(*in)
+	var anyComplete, anyRefused, anyUndecided bool
+	for _, g := range o.Groups {
+		for r, p := range g.AllPods() {
+			seen.FreesRoom = seen.FreesRoom || facts.HasNode(p) && (p.IsTerminating() || g.Gone(r))
+		}
+		for r := range g.WantedReplicas() {
+			for _, p := range r.Pods {
+				if !p.IsTerminating() && !g.Due && !r.Due {
+					seen.Pods = append(seen.Pods, p)
+				}
+			}
+		}
+		isComplete, isPlaced := requiredPods(g)
+		anyComplete = anyComplete || isComplete
+		switch {
+		case isPlaced:
+			seen.IsPlaced = true
+		case slices.Contains(refusalsOfRoom, problems[g.Name].Reason), !isComplete && o.QuotaExceeded:
+			anyRefused = true
+		case isComplete:
+			anyUndecided = true
+		}
+	}
+	seen.LacksRoom = anyRefused && !anyUndecided
+	if anyRefused && anyUndecided {
+		o.Clock.RequeueAt(o.Clock.Now.Add(schedulerCheck))
+	}
+	if !anyComplete {
+		seen.Rejection = lastRejection(o)
+	}
+	return seen
+}
+
+// requiredPods reports whether the Pods without which a group cannot serve all exist, and whether they all have nodes.
+func requiredPods(g *arbiter.Group) (exist, haveNodes bool) {
+	exist = g.IsKept() && g.ActivePods > 0
+	haveNodes = exist && g.HoldsNodes()
+	for r := range g.WantedReplicas() {
+		if r.Priority != target.Optional {
+			exist, haveNodes = exist && r.Complete, haveNodes && facts.IsScheduled(r.Replica)
+		}
+	}
+	return exist, haveNodes
+}
+
+// lastRejection returns why the last plan could not create an object, unless a quota was the cause or the spec has changed since.
+func lastRejection(o *arbiter.Outcome) string {
+	c := meta.FindStatusCondition(o.Status.Conditions, workloadv1alpha1.ConditionProgressing)
+	isRejection := c != nil && (c.Reason == workloadv1alpha1.ReasonCreateFailed || c.Reason == workloadv1alpha1.ReasonNameConflict)
+	if !isRejection || c.ObservedGeneration != o.Generation {
+		return ""
+	}
+	return c.Message
+}

@@ -1,0 +1,138 @@
+// Package start judges an awake model with yieldSeconds of which no replica serves: it loads, has no room, or has failed to
+// start. The control plane lets a model keep its GPUs only while it loads.
+//
+// A model has failed twice if an attempt fails that began after the first failure. So three replicas that crash together have
+// failed once, and the crash of an engine that has served is no failed start at all.
+package start
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+const (
+	// retryTime is how long an obstacle must last to count as a second failure. Nobody reports how often an image was pulled
+	// or a Pod refused, and the kubelet tries again after 10 s.
+	retryTime = 20 * time.Second
+	// noticeTime is how long a refusal can be out of date after room was freed. It is the longest back-off of kube-scheduler.
+	noticeTime = 10 * time.Second
+)
+
+// Observed describes a model of either kind.
+type Observed struct {
+	TemplateHash string
+	// Pods do not terminate, and no rollout is about to replace them.
+	Pods []*state.Pod
+	// IsPlaced says that a replica has its required Pods on nodes.
+	IsPlaced bool
+	// LacksRoom says that the scheduler, a queue or a quota refuses each replica.
+	LacksRoom bool
+	// FreesRoom says that Pods of the model terminate on their nodes.
+	FreesRoom bool
+	// Rejection is the API server's message if no replica gets its Pods, for another cause than a quota.
+	Rejection string
+	Deadline  time.Duration
+}
+
+// Verdict is the result of Judge. The zero value is for a model that serves or sleeps.
+type Verdict struct {
+	Record    *workloadv1alpha1.StartStatus
+	hasNoRoom bool
+}
+
+// Judge continues the record of the last plan, which may be nil.
+func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Verdict {
+	now := metav1.NewTime(clock.Now.Truncate(time.Second))
+	record := last.DeepCopy()
+	if record == nil || record.TemplateHash != o.TemplateHash {
+		record = &workloadv1alpha1.StartStatus{Time: now, TemplateHash: o.TemplateHash}
+	}
+	if record.Failure != "" {
+		return Verdict{Record: record}
+	}
+	if record.FreesRoom && !o.FreesRoom {
+		record.RoomFreedTime = &now
+	}
+	record.FreesRoom = o.FreesRoom
+
+	isRefused := o.LacksRoom && !o.IsPlaced
+	if isRefused {
+		record.LoadingSince = nil
+	} else if o.IsPlaced {
+		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
+	}
+	record.Failure = cmp.Or(countAttempts(record, o.Pods), countObstacle(record, o, clock), missedDeadline(record, o, clock))
+	if !isRefused || o.FreesRoom {
+		return Verdict{Record: record}
+	}
+	mayBeOutdated := record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
+	return Verdict{Record: record, hasNoRoom: !mayBeOutdated}
+}
+
+// countAttempts records the first failed attempt, and returns the cause of a second.
+func countAttempts(record *workloadv1alpha1.StartStatus, pods []*state.Pod) string {
+	for _, a := range failedAttempts(pods, record.Time.Time) {
+		record.FirstFailureTime = cmp.Or(record.FirstFailureTime, &metav1.Time{Time: a.ended})
+		first := record.FirstFailureTime.Time
+		if a.isRepeated || !a.began.Before(first) && a.ended.After(first) {
+			return a.cause
+		}
+	}
+	return ""
+}
+
+// countObstacle is countAttempts for what keeps a container from running at all.
+func countObstacle(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) string {
+	cause := findObstacle(o)
+	if cause == "" {
+		return ""
+	}
+	record.FirstFailureTime = cmp.Or(record.FirstFailureTime, &metav1.Time{Time: clock.Now.Truncate(time.Second)})
+	if clock.IsBefore(record.FirstFailureTime.Add(retryTime)) {
+		return ""
+	}
+	return cause
+}
+
+func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) string {
+	if !o.IsPlaced {
+		return ""
+	}
+	since := record.LoadingSince.Time
+	for _, p := range o.Pods {
+		since = weightsfetch.AfterDownload(p.Pod, since, clock.Now)
+	}
+	if clock.IsBefore(since.Add(o.Deadline)) {
+		return ""
+	}
+	return fmt.Sprintf("it did not become Ready within %.0f s", o.Deadline.Seconds())
+}
+
+// Describe returns the condition Asleep with the verdict as its reason, unless the model only loads.
+func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
+	switch {
+	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
+	case v.Record.Failure != "":
+		asleep.Reason, asleep.Message = turn.ReasonFailedToStart, v.Record.Failure
+	case v.hasNoRoom:
+		asleep.Reason, asleep.Message = turn.ReasonNoRoom, "the model is awake, but there is no room for its first replica"
+	}
+	return asleep
+}
+
+// IsHopeless reports whether the conditions of a model say that it has no room or has failed to start. Such a model has no Pods
+// that work, and so loses nothing by its sleep.
+func IsHopeless(conditions ...metav1.Condition) bool {
+	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
+	return c != nil && (c.Reason == turn.ReasonNoRoom || c.Reason == turn.ReasonFailedToStart)
+}

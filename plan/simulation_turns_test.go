@@ -1,0 +1,94 @@
+package plan_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/unplaced"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// observeTurn gives the model yieldSeconds, and its route what the control plane says after the step "turn".
+func (sim *simulation) observeTurn(s *state.Snapshot) {
+	if sim.turn == "" || s.ModelServing.Spec.GatewayRef == nil {
+		return
+	}
+	if service := s.Route.Service; service != nil && !s.Route.Owner.Owns(service) {
+		return // A model has no route while another owner has the name of its Service.
+	}
+	s.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
+	said := []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
+	switch sim.turn {
+	case "sleep":
+		said[0].Status = metav1.ConditionTrue
+	case "withhold":
+		said = append(said, *turn.Turn{Withholds: true}.Condition())
+	}
+	r := s.Route.HTTPRoute.DeepCopy()
+	if r == nil {
+		r = route.HTTPRoute(s.Route)
+	}
+	r.Status.Parents = append(r.Status.Parents, gatewayv1.RouteParentStatus{ParentRef: r.Spec.ParentRefs[0], Conditions: said})
+	s.Route.HTTPRoute = r
+}
+
+// checkWithheld checks, for a model at rest, that the manager withholds exactly what the control plane counts on.
+func (sim *simulation) checkWithheld() {
+	if sim.turn != "withhold" {
+		return
+	}
+	ms := sim.modelServing()
+	withheld, template := ptr.Deref(ms.Status.Turn, workloadv1alpha1.TurnStatus{}).Withheld, revision.TemplateOf(ms)
+	isWithheld := func(group, roleID string) bool {
+		return slices.Contains(withheld, group) || slices.Contains(withheld, group+"/"+roleID)
+	}
+	pods := slices.DeleteFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	model := unplaced.Model{ModelServing: ms, Roles: template.Roles, RoleHashes: template.RoleHashes}
+	for _, unit := range model.Units(pods) {
+		if unit.IsFurther && len(unit.Pending) > 0 {
+			sim.violate("the further Pod %s is not withheld", unit.Pending[0].Name)
+		}
+		if !unit.IsFurther && isWithheld(unit.Group, unit.RoleID) {
+			sim.violate("the urgent unit %s/%s is withheld", unit.Group, unit.RoleID)
+		}
+	}
+	for _, name := range withheld {
+		if sim.stores[podGroups].objects[name] != nil {
+			sim.violate("the withheld group %s has a PodGroup", name)
+		}
+	}
+}
+
+// TestWithholding lets the clusters of TestSimulation withhold their further replicas now and then. All invariants must hold.
+func TestWithholding(t *testing.T) {
+	for seed := range uint64(*seeds / 10) {
+		header, next, length := clusterOf(seed)
+		r := rand.New(rand.NewPCG(seed, 91))
+		script, err := runSteps(header+" route=30", func(sim *simulation) string {
+			switch n := r.IntN(100); {
+			case n < 5:
+				return "turn withhold"
+			case n < 8:
+				return "turn awake"
+			case n < 10 && sim.turn == "withhold" && sim.quota == 0:
+				return "check-withheld"
+			default:
+				return next(sim)
+			}
+		}, length)
+		if err != nil {
+			reportViolation(t, seed, script, err)
+		}
+	}
+}

@@ -1,0 +1,85 @@
+package vllm
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// The rules for a start are in package start. This file only describes a VLLMService to it.
+
+// quotaMessage is part of the error with which a ResourceQuota refuses a Pod.
+const quotaMessage = "exceeded quota"
+
+func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
+
+// judgeStart also returns when to judge again; 0 for never.
+func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict, time.Duration) {
+	if s.turn == nil || serves(s) {
+		return start.Verdict{}, 0
+	}
+	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
+	active := activePods(s)
+	seen := start.Observed{
+		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
+		IsPlaced:  slices.ContainsFunc(active, hasNode),
+		FreesRoom: slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && hasNode(pod) }),
+	}
+	seen.Pods = startingPods(s, seen.TemplateHash)
+	switch rejection := findRejection(s, faults); {
+	case len(active) > 0:
+		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool { return !facts.IsUnschedulable(&state.Pod{Pod: pod}) })
+	case strings.Contains(rejection, quotaMessage):
+		seen.LacksRoom = true
+	default:
+		seen.Rejection = rejection
+	}
+	clock := &facts.Clock{Now: now}
+	verdict := start.Judge(s.lastTurn().Start, seen, clock)
+	return verdict, clock.RequeueAfter
+}
+
+// startingPods leaves out the Pods from before an edit, whose failures say nothing about the new template.
+func startingPods(s Snapshot, templateHash string) (pods []*state.Pod) {
+	if !s.ownsDeployment() {
+		return nil
+	}
+	last, mayHaveOldPods := s.lastTurn().Start, isRollingOut(s) || isStatusStale(s.Deployment)
+	for _, pod := range s.Pods {
+		isNew := last != nil && last.TemplateHash == templateHash && !pod.CreationTimestamp.Before(&last.Time)
+		if s.ownsPod(pod) && pod.DeletionTimestamp == nil && (isNew || !mayHaveOldPods) {
+			pods = append(pods, &state.Pod{Pod: pod})
+		}
+	}
+	return pods
+}
+
+// findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".
+func findRejection(s Snapshot, faults []action.Fault) string {
+	if fault, found := checkFaults(faults, "Deployment", s.Deployment != nil); found {
+		return fault.message
+	}
+	if !s.ownsDeployment() || isStatusStale(s.Deployment) {
+		return ""
+	}
+	// A Deployment that this plan wakes or edits still has the refusal of its earlier Pods.
+	if _, changed := deploymentUpdate(s); changed && !isOverwritten(faults, "Deployment") {
+		return ""
+	}
+	for _, c := range s.Deployment.Status.Conditions {
+		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
+			return c.Message
+		}
+	}
+	return ""
+}

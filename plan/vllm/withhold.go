@@ -1,0 +1,74 @@
+package vllm
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+)
+
+// A VLLMService withholds its further replicas by lowering the replicas of its Deployment. A ReplicaSet that shrinks deletes the
+// Pods without nodes first. The control plane does not read Deployments, so status.turn tells it how many Pods stay.
+
+// withTurn counts the urgent replicas of an awake model with yieldSeconds, and withholds the others if the route says so.
+func withTurn(s Snapshot) Snapshot {
+	if !facts.TakesTurns(&s.Route) || s.replicas() == 0 {
+		return s
+	}
+	last, active := s.lastTurn(), activePods(s)
+	// A Pod does not show that it replaces another, so each replica that has had a node stays urgent.
+	placed := min(max(last.PlacedReplicas, int32(facts.Count(active, hasNode))), s.replicas())
+	urgent, floor := max(1, placed), int32(0)
+	switch {
+	case len(active) == 0:
+	case isRollingOut(s):
+		// maxUnavailable is subtracted from the replicas, so with fewer replicas the rollout would stop more Pods that serve.
+		urgent = s.replicas() + surgeOf(s)
+	case isStatusStale(s.Deployment):
+		// A rollout may have begun that the Deployment does not show yet.
+		urgent, floor = max(urgent, last.UrgentReplicas), ptr.Deref(s.Deployment.Spec.Replicas, 1)
+	}
+	s.turn = &workloadv1alpha1.TurnStatus{PlacedReplicas: placed, UrgentReplicas: urgent}
+	if facts.MustWithhold(&s.Route) {
+		s.withheld = max(0, s.replicas()-max(urgent, floor))
+	}
+	return s
+}
+
+func (s Snapshot) lastTurn() workloadv1alpha1.TurnStatus {
+	return ptr.Deref(s.VLLMService.Status.Turn, workloadv1alpha1.TurnStatus{})
+}
+
+func hasNode(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" }
+
+func isStatusStale(d *appsv1.Deployment) bool { return d.Status.ObservedGeneration < d.Generation }
+
+// isRollingOut reports whether the Deployment, which must exist, has Pods of an earlier template or gets a new template now.
+func isRollingOut(s Snapshot) bool {
+	d, active := s.Deployment, activePods(s)
+	differsFromFirst := func(pod *corev1.Pod) bool {
+		return pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != active[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey]
+	}
+	if d.Status.UpdatedReplicas < d.Status.Replicas || slices.ContainsFunc(active, differsFromFirst) {
+		return true
+	}
+	updated, changed := deploymentUpdate(s)
+	return changed && !equality.Semantic.DeepEqual(d.Spec.Template, updated.Spec.Template)
+}
+
+// surgeOf returns how many Pods a rollout asks for beyond the replicas. It adds at most one Pod for each old Pod.
+func surgeOf(s Snapshot) int32 {
+	d := s.Deployment
+	if d.Spec.Strategy.RollingUpdate == nil || d.Spec.Paused {
+		return 0
+	}
+	// The API server has validated the value.
+	surge, _ := intstr.GetScaledValueFromIntOrPercent(d.Spec.Strategy.RollingUpdate.MaxSurge, int(s.replicas()), true)
+	return max(0, min(int32(surge), d.Status.Replicas-d.Status.UpdatedReplicas))
+}
