@@ -93,6 +93,9 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 func askForSurvey(targets *target.Model) Plan {
 	unchanged := arbiter.Decide(targets, nil, nil)
 	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.Survey.Wait}
+	if p.Status.LabelSelector == "" { // This is the first status, and an autoscaler fails without a selector.
+		p.Status.LabelSelector = facts.ScaleSelector(targets.Name, status.CountedRole(targets.ModelServing))
+	}
 	meta.SetStatusCondition(&p.Status.Conditions, targets.Survey.Question(targets.Generation))
 	return p
 }

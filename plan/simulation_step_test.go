@@ -122,7 +122,7 @@ func (sim *simulation) step(line string) {
 		sim.turn = f[1]
 		sim.manager.trigger()
 	case "check-withheld":
-		sim.run(func() {}, sim.checkWithheld)
+		sim.run(sim.collectGarbage, sim.checkWithheld)
 	case "heal":
 		clear(sim.sickPods)
 	case "check-proofs":

@@ -72,7 +72,11 @@ func (sim *simulation) checkWithheld() {
 
 // TestWithholding lets the clusters of TestSimulation withhold their further replicas now and then. All invariants must hold.
 func TestWithholding(t *testing.T) {
-	for seed := range uint64(*seeds / 10) {
+	n := uint64(*seeds / 10)
+	if testing.Short() {
+		n /= 10
+	}
+	for seed := range n {
 		header, next, length := clusterOf(seed)
 		r := rand.New(rand.NewPCG(seed, 91))
 		script, err := runSteps(header+" route=30", func(sim *simulation) string {
@@ -89,6 +93,7 @@ func TestWithholding(t *testing.T) {
 		}, length)
 		if err != nil {
 			reportViolation(t, seed, script, err)
+			return
 		}
 	}
 }

@@ -121,7 +121,8 @@ func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) 
 // checkRestarted detects containers that restarted after all Pods of the unit had been Ready. The grace
 // period starts when the Pod stopped being Ready. A Pod that is Ready again within it has not failed.
 func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now time.Time) *failure {
-	if !unit.wasReady || grace < 0 {
+	// A group that was Ready can have an added role replica that is still at its first start.
+	if !unit.wasReady || !p.HasBeenReady() || grace < 0 {
 		return nil
 	}
 	for _, list := range [...][]corev1.ContainerStatus{p.Status.ContainerStatuses, p.Status.InitContainerStatuses} {

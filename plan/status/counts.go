@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -112,9 +113,5 @@ func CountedRole(ms *workloadv1alpha1.ModelServing) string {
 
 // scaleSelector selects one Pod of each group, so that the number of Pods is the number of groups.
 func scaleSelector(ms *workloadv1alpha1.ModelServing) string {
-	return labels.Set{
-		names.LabelModelServing: ms.Name,
-		names.LabelRoleID:       names.RoleReplica(CountedRole(ms), 0),
-		names.LabelEntry:        names.EntryValue,
-	}.String()
+	return facts.ScaleSelector(ms.Name, CountedRole(ms))
 }

@@ -49,6 +49,8 @@ const (
 	ReasonQueueNotOpen = "QueueNotOpen"
 	// ReasonUnschedulable: the scheduler cannot place a Pod. The message is the scheduler's.
 	ReasonUnschedulable = "Unschedulable"
+	// ReasonWithheld: further replicas get no Pods until the first replica of another model has its nodes.
+	ReasonWithheld = "Withheld"
 	// ReasonImagePullFailed: the kubelet cannot pull an image.
 	ReasonImagePullFailed = "ImagePullFailed"
 	// ReasonCrashLooping: a container crashes repeatedly.

@@ -2,9 +2,6 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ReasonWithheld says that further replicas get no Pods until the first replica of another model has its nodes.
-const ReasonWithheld = "Withheld"
-
 // TurnStatus is what Gangway remembers of a model with yieldSeconds while the model is awake.
 type TurnStatus struct {
 	// Start is set while no replica serves.

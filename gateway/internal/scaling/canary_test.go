@@ -68,6 +68,15 @@ func TestGrowsBesideACanaryThatAQuotaRefuses(t *testing.T) {
 	b.expect("a", 10, 4, "ReplicasLoading")
 }
 
+func TestAddsNothingWhileReplicasAreWithheld(t *testing.T) {
+	b := newBed(t)
+	b.patch(modelServing, "spec: {replicas: 2}")
+	b.patch(modelServing, "status: {turn: {withheld: [qwen-1]}}")
+	b.autoscale("a", modelServing)
+	b.load(40, 0, "")
+	b.expect("a", 10, 2, "withheld")
+}
+
 // addVLLMService adds one that has some open requests.
 func (b *bed) addVLLMService(replicas, ready, open int) (deployment string) {
 	b.Helper()

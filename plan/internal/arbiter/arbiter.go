@@ -43,7 +43,7 @@ const (
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = "Rollout"
 	ReasonMakeRoom   = "MakeRoom"
-	ReasonWithheld   = workloadv1alpha1.ReasonWithheld
+	ReasonWithheld   = "Withheld"
 	ReasonRegroup    = "Regroup"
 	ReasonQuota      = "Quota"
 	ReasonUnwanted   = "Unwanted"

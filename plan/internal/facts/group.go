@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -175,4 +176,13 @@ func DescribeUnit(group, roleID string) string {
 		return "ServingGroup " + group
 	}
 	return "role replica " + group + "/" + roleID
+}
+
+// ScaleSelector selects the entry Pod of the first replica of a role in each group.
+func ScaleSelector(modelServing, role string) string {
+	return labels.Set{
+		names.LabelModelServing: modelServing,
+		names.LabelRoleID:       names.RoleReplica(role, 0),
+		names.LabelEntry:        names.EntryValue,
+	}.String()
 }
