@@ -39,7 +39,11 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	if r == nil {
 		r = route.HTTPRoute(s.Route)
 	}
-	r.Status.Parents = append(r.Status.Parents, gatewayv1.RouteParentStatus{ParentRef: r.Spec.ParentRefs[0], Conditions: said})
+	// An update of the route stores what an earlier step has said.
+	r.Status.Parents = slices.DeleteFunc(r.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.Conditions[0].Type == names.ConditionIdle })
+	r.Status.Parents = append(r.Status.Parents, gatewayv1.RouteParentStatus{
+		ParentRef: r.Spec.ParentRefs[0], ControllerName: sim.controller, Conditions: said,
+	})
 	s.Route.HTTPRoute = r
 }
 
@@ -95,5 +99,25 @@ func TestWithholding(t *testing.T) {
 			reportViolation(t, seed, script, err)
 			return
 		}
+	}
+}
+
+// The second group wakes on the revision that last served, which knows only the old name.
+func TestModelThatSleepsAfterAFailedEditKeepsItsPast(t *testing.T) {
+	sim := newSimulation(makeModelServing("cluster volcano=new type=group replicas=2 maxUnavailable=1 history=0 route=5 roles=a:1:0"))
+	for _, step := range []string{
+		"listen " + string(names.GatewayController), "set model m", "set name old", "sync modelservings", "turn awake", "run",
+		"set name new", "set image a broken", "sync modelservings", "run",
+		"overload", "rounds 2", "tick 21s", "round", "expect condition 1 Asleep CannotGiveWay",
+		"run", "expect condition 1 Asleep FailedToStart",
+		"turn sleep", "run", "expect pods 0", "heal", "turn awake", "run", "expect ready 1 llm:1",
+	} {
+		sim.step(step)
+		if sim.violation != nil {
+			t.Fatalf("%s: %v\n%s", step, sim.violation, sim.lastPlan())
+		}
+	}
+	if !sim.isRouted("old") {
+		t.Error("the route has lost the name that the serving group knows")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
@@ -49,16 +50,7 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 	problems := status.Problems(*in)
 	var anyComplete, anyRefused, anyUndecided bool
 	for _, g := range o.Groups {
-		for r, p := range g.AllPods() {
-			seen.FreesRoom = seen.FreesRoom || facts.HasNode(p) && (p.IsTerminating() || g.Gone(r))
-		}
-		for r := range g.WantedReplicas() {
-			for _, p := range r.Pods {
-				if !p.IsTerminating() && !g.Due && !r.Due {
-					seen.Pods = append(seen.Pods, p)
-				}
-			}
-		}
+		seen.Pods, seen.FreesRoom = append(seen.Pods, startingPods(g)...), seen.FreesRoom || freesRoom(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
 		switch {
@@ -78,6 +70,25 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		seen.Rejection = lastRejection(o)
 	}
 	return seen
+}
+
+// startingPods includes the Pods that this plan deletes for a recovery, because no later plan sees their failure.
+func startingPods(g *arbiter.Group) (pods []*state.Pod) {
+	for r := range g.WantedReplicas() {
+		if !g.Due && !r.Due {
+			pods = append(pods, r.Pods...)
+		}
+	}
+	return slices.DeleteFunc(pods, (*state.Pod).IsTerminating)
+}
+
+func freesRoom(g *arbiter.Group) bool {
+	for r, p := range g.AllPods() {
+		if facts.HasNode(p) && (p.IsTerminating() || g.Gone(r)) {
+			return true
+		}
+	}
+	return false
 }
 
 // requiredPods reports whether the Pods without which a group cannot serve all exist, and whether they all have nodes.

@@ -22,6 +22,17 @@ type attempt struct {
 	isRepeated bool
 }
 
+// lagTime is how much older than the record a Pod must be to belong to an earlier start. The record can be written late.
+const lagTime = time.Minute
+
+// withoutLaggards leaves out the Pods that already did not start while the model served. A broken canary
+// must not fail a model whose good replica loads again after one crash.
+func withoutLaggards(pods []*state.Pod, since time.Time) []*state.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(p *state.Pod) bool {
+		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(since)
+	})
+}
+
 // failedAttempts returns the attempts that the Pods still show and that began since some time, in the order of their ends.
 func failedAttempts(pods []*state.Pod, since time.Time) (all []attempt) {
 	for _, p := range pods {

@@ -71,7 +71,9 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 	} else if o.IsPlaced {
 		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
 	}
-	record.Failure = cmp.Or(countAttempts(record, o.Pods), countObstacle(record, o, clock), missedDeadline(record, o, clock))
+	overdue := missedDeadline(record, o, clock)
+	o.Pods = withoutLaggards(o.Pods, record.Time.Time)
+	record.Failure = cmp.Or(countAttempts(record, o.Pods), countObstacle(record, o, clock), overdue)
 	if !isRefused || o.FreesRoom {
 		return Verdict{Record: record}
 	}

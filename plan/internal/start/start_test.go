@@ -44,6 +44,11 @@ func TestJudge(t *testing.T) {
 		p.Status.InitContainerStatuses = []corev1.ContainerStatus{c}
 		return placed(p)
 	}
+	served := func(c corev1.ContainerStatus) Observed {
+		p := podWith(-900, c)
+		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodInitialized, Status: corev1.ConditionTrue}, {Type: corev1.PodReady, LastTransitionTime: at(0)}}
+		return placed(p)
+	}
 	download := corev1.ContainerStatus{Name: weightsfetch.Container, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}
 	once, twice, ignored := placed(podWith(0, restarted(1, 1, 5))), placed(podWith(0, restarted(2, 6, 9))), podWith(0, restarted(5, 6, 9))
 	ignored.Annotations = map[string]string{names.AnnotationIgnoreRestarts: "vllm"}
@@ -67,13 +72,14 @@ func TestJudge(t *testing.T) {
 		"rejected Pods":           {{1, Observed{Rejection: "no"}, ""}, {21, Observed{Rejection: "no"}, "its Pods cannot be created: no"}},
 		"a long download":         {{1, initializing(download), ""}, {900, initializing(download), ""}},
 		"its own Pod frees room":  {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
+		"a canary that never ran": {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},
 		"time without room": {
 			{1, placed(), ""}, {2, refused, noRoom}, {900, placed(), ""}, {999, placed(), ""}, {1000, placed(), "it did not become Ready within 100 s"},
 		},
 		"an engine that has served": {
-			{1, placed(podWith(-900, restarted(7, -500, 0))), ""},
-			{5, placed(podWith(-900, restarted(8, 1, 5))), ""},
-			{9, placed(podWith(-900, restarted(9, 6, 9))), crashes},
+			{1, served(restarted(7, -500, 0)), ""},
+			{5, served(restarted(8, 1, 5)), ""},
+			{9, served(restarted(9, 6, 9)), crashes},
 		},
 	} {
 		verdict := Judge(nil, Observed{}, &facts.Clock{Now: at(0).Time})
