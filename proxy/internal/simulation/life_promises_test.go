@@ -235,7 +235,12 @@ func (j *judge) idleClientChangesNothing() {
 		if wait <= waitMargin || len(j.waits(j.loadedSince(), c)) < leastCalls {
 			continue
 		}
-		if usual := twin().medianWait(j.loadedSince(), c); wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds() {
+		usual := twin().medianWait(j.loadedSince(), c)
+		isLonger := wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds()
+		// With the race detector, the twin also differs in the order of its events. In a flood, that order alone moves the median
+		// of a few calls by more than the margin, within the range of their waits.
+		isChance := hasRaceDetector && slices.ContainsFunc(twin().waits(j.loadedSince(), c), func(w time.Duration) bool { return w >= wait })
+		if isLonger && !isChance {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)
 			j.violate(violation{kind: "others wait longer", detail: detail}, nil)
 		}
