@@ -155,23 +155,12 @@ func (a *applier) isAllowed(ctx context.Context, obj *unstructured.Unstructured,
 	return a.cluster.Create(ctx, review) != nil || review.Status.Allowed
 }
 
+const strict = client.FieldValidation(metav1.FieldValidationStrict)
+
 // dryRun sends the request of kubectl apply as a dry run, and returns the object that would be stored.
 func (a *applier) dryRun(ctx context.Context, local, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	const strict = client.FieldValidation(metav1.FieldValidationStrict)
 	if a.serverSide {
-		data, err := local.MarshalJSON()
-		if err != nil {
-			return nil, err
-		}
-		after := local.DeepCopy()
-		options := &client.PatchOptions{Force: &a.forceConflicts, FieldManager: a.fieldManager}
-		if err := a.cluster.Patch(ctx, after, client.RawPatch(types.ApplyPatchType, data), client.DryRunAll, strict, options); err != nil {
-			return nil, err
-		}
-		if live != nil {
-			err = a.migrate(after)
-		}
-		return after, err
+		return a.dryRunServerSide(ctx, local, live)
 	}
 	if live == nil {
 		after := local.DeepCopy()

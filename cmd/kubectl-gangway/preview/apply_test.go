@@ -141,6 +141,23 @@ func TestConflictWithFieldManager(t *testing.T) {
 	}
 }
 
+func TestDefaultsInAListAreNoConflict(t *testing.T) {
+	c := sharedCluster(t)
+	const manifest = firstManifest + "  plugins: [{name: headless-service}]\n"
+	for _, create := range [][]string{{"apply"}, {"apply", "--server-side", "--field-manager=argocd-controller"}} {
+		namespace, file := c.namespace(t), writeFile(t, manifest)
+		c.kubectl(t, namespace, append(create, "-f", file)...)
+		got := c.plan(t, namespace, "--server-side", "-f", file)
+		if got.code != 0 || !strings.Contains(got.stdout, "spec.plugins: stays as it is, but kubectl apply --server-side needs --force-conflicts") {
+			t.Errorf("the same manifest after %v:\n%v", create, got)
+		}
+		got = c.plan(t, namespace, "--server-side", "-f", writeFile(t, strings.Replace(manifest, "headless-service", "lws-standard-labels", 1)))
+		if got.code != 1 || !strings.Contains(got.stdout, "spec.plugins: conflict with") {
+			t.Errorf("another plugin after %v:\n%v", create, got)
+		}
+	}
+}
+
 // A reviewer may not apply the object, so it is checked without the API server.
 func TestReviewerWithoutWritePermission(t *testing.T) {
 	c := sharedCluster(t)

@@ -258,10 +258,14 @@ type warnings struct {
 func (w *warnings) HandleWarningHeader(code int, _, text string) {
 	const miscellaneous = 299 // the only code that the API server uses
 	if code == miscellaneous && text != "" {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		w.texts = append(w.texts, text)
+		w.add(text)
 	}
+}
+
+func (w *warnings) add(text string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.texts = append(w.texts, text)
 }
 
 // take returns the warnings since the last call.
