@@ -27,11 +27,18 @@ func (p *printer) census(c census.Census) {
 	if c.WithoutGPUs != "" {
 		fmt.Fprintln(p, c.WithoutGPUs)
 	}
+	var unused string
+	if !p.isWide {
+		c, unused = c.WithoutUnusedShares()
+	}
 	p.types(c)
 	p.holders(c.Pools)
 	p.waiters(c.Waiting)
 	if p.isWide {
 		p.nodes(c.Pools)
+	}
+	if unused != "" {
+		fmt.Fprintf(p, "\n%s\n", unused)
 	}
 }
 

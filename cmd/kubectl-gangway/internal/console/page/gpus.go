@@ -40,6 +40,7 @@ type gpusValues struct {
 	Headline, WithoutGPUs string
 	Gaps                  []string
 	Pools                 []poolCard
+	UnusedShares          string
 	Waiters               []waiterRow
 	MoreWaiters           int
 	IsPartial             bool
@@ -103,6 +104,9 @@ func (v GPUs) View(frame Frame) View {
 		out.Selection = "Only the nodes of " + v.Holder + " are shown."
 	} else if v.ShowsAll {
 		out.Selection = "Everything is listed."
+	}
+	if !v.ShowsAll {
+		c, out.UnusedShares = c.WithoutUnusedShares()
 	}
 	marks := marksOf(c, frame)
 	for _, pool := range c.Pools {

@@ -16,7 +16,7 @@ import (
 
 const (
 	// colours is the number of classes hue-N in gpus.css.
-	colours = 8
+	colours = 6
 	// maxCells is the most GPUs that are drawn one by one. A node can offer hundreds of shares.
 	maxCells = 16
 )

@@ -17,6 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // Input is what the user may read.
@@ -43,6 +44,26 @@ type Census struct {
 	Gaps []string `json:"-"`
 	// WithoutGPUs is what to say if there are no Pools.
 	WithoutGPUs string `json:"-"`
+}
+
+// WithoutUnusedShares takes out the kinds of shares and slices that nobody holds or waits for, and names them in a sentence.
+// They stay if the cluster has nothing else, or if the user cannot see all holders.
+func (c Census) WithoutUnusedShares() (_ Census, sentence string) {
+	var kept []Pool
+	var unused []string
+	for _, p := range c.Pools {
+		isWanted := p.Held > 0 || slices.ContainsFunc(c.Waiting, func(w Waiter) bool { return w.GPUs[p.Resource] > 0 })
+		if p.Part == "" || isWanted || p.Free == nil {
+			kept = append(kept, p)
+		} else {
+			unused = append(unused, fmt.Sprintf("%d free of %s", *p.Free, p.Type))
+		}
+	}
+	if len(kept) == 0 || len(unused) == 0 {
+		return c, ""
+	}
+	c.Pools = kept
+	return c, "Not in use: " + words.Join(unused) + "."
 }
 
 // Pool has all GPUs of one Type.

@@ -10,9 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -128,4 +130,49 @@ func TestWorkersWithoutATemplateCount(t *testing.T) {
 	if got := census.GPUsOfReplica(ms); got != 24 {
 		t.Errorf("got %d GPUs, want 24", got)
 	}
+}
+
+func TestWaitersForAQuotaOrAQueue(t *testing.T) {
+	c := &gpustest.Cluster{}
+	c.Pod("team/ms/a", "node", nvidia, 2)
+	c.Pod("team/ms/b", "", nvidia, 2).Spec.SchedulerName = "volcano"
+	refused := metav1.Condition{Type: workloadv1alpha1.ConditionReady, Message: `pods "a" is forbidden: exceeded quota: gpus`}
+	role := gangwaytesting.MakeRole("server").Limit(nvidia, "2").Obj()
+	c.Models = append(c.Models, *gangwaytesting.MakeModelServing("a").Namespace("team").Replicas(3).Role(role).Condition(refused).Obj())
+	in := c.Input()
+	in.VLLMServices = make([]aiinfrav1alpha1.VLLMService, 1)
+	v := &in.VLLMServices[0]
+	v.Name, v.Spec.Replicas, v.Spec.Resources, v.Status.Conditions = "c", new(int32(2)), role.EntryTemplate.Spec.Containers[0].Resources, []metav1.Condition{refused}
+	in.Limits = capacity.NewLimits(capacity.Rules{Queues: []capacity.Queue{{Name: "default", Capability: corev1.ResourceList{nvidia: resource.MustParse("1")}}}}, c.Pods)
+	var got []string
+	for _, w := range census.Of(in).Waiting {
+		got = append(got, fmt.Sprintf("%s %s: %s = %d", w.Owner, w.State(), w.Needs(), w.GPUs[nvidia]))
+	}
+	slices.Sort(got)
+	if err := gangwaytesting.Equal([]string{
+		"ms/a waits for its quota: 2 gangs of 1 Pod with 2 nvidia.com/gpu = 4",
+		"ms/b waits for queue default: 1 Pod with 2 nvidia.com/gpu = 2",
+		"vllm/c waits for its quota: 2 Pods with 2 nvidia.com/gpu each = 4",
+	}, got); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestUnusedShares(t *testing.T) {
+	const share = "volcano.sh/vgpu-number"
+	c := &gpustest.Cluster{}
+	expect := func(pools int, want string) {
+		t.Helper()
+		if rest, got := census.Of(c.Input()).WithoutUnusedShares(); len(rest.Pools) != pools || got != want {
+			t.Errorf("got %d types and %q, want %d and %q", len(rest.Pools), got, pools, want)
+		}
+	}
+	c.Node("a", share, 80)
+	expect(1, "")
+	c.Node("b", nvidia, 8)
+	expect(1, "Not in use: 80 free of volcano.sh/vgpu-number (share).")
+	pod := c.Pod("team/ms/a", "", share, 1)
+	expect(2, "")
+	pod.Spec.NodeName = "a"
+	expect(2, "")
 }

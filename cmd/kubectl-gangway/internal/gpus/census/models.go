@@ -2,6 +2,7 @@ package census
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -43,26 +44,57 @@ func idleModels(in Input) map[Owner]bool {
 	return idle
 }
 
-// sleepers returns the models that have no Pods while they wait for their turn.
-func sleepers(in Input) []Waiter {
+// waitersWithoutPods returns the models that wait for their turn, or for a quota.
+func waitersWithoutPods(in Input) []Waiter {
 	waiters, reported := []Waiter{}, reports(in.Routes)
-	add := func(kind string, model client.Object, conditions []metav1.Condition) {
+	add := func(kind string, model client.Object, replicas *int32, conditions []metav1.Condition) {
 		asleep := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
-		if asleep == nil || asleep.Reason != workloadv1alpha1.ReasonWaitingForTurn {
+		awaitsTurn := asleep != nil && asleep.Reason == workloadv1alpha1.ReasonWaitingForTurn
+		refusal := slices.IndexFunc(conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })
+		if !awaitsTurn && refusal < 0 {
 			return
 		}
-		if pods := podsWithGPUs(model); len(pods) > 0 {
-			owner := Owner{model.GetNamespace(), kind, model.GetName()}
+		switch owner, pods := (Owner{model.GetNamespace(), kind, model.GetName()}), podsWithGPUs(model); {
+		case len(pods) == 0:
+		case awaitsTurn:
 			waiters = append(waiters, newWaiter(owner, WaitingForTurn, pods, turn.Read(reported[owner]).WaitsSince))
+		default:
+			// A model with all its replicas lacks the further replica of a rollout or a drain.
+			missing := max(1, int(ptr.Deref(replicas, 1))-countPodsWithGPUs(in.Pods, owner)/len(pods))
+			waiters = append(waiters, refusedWaiter(owner, pods, missing, conditions[refusal].LastTransitionTime.Time))
 		}
 	}
 	for i := range in.ModelServings {
-		add(capacity.KindModelServing, &in.ModelServings[i], in.ModelServings[i].Status.Conditions)
+		ms := &in.ModelServings[i]
+		add(capacity.KindModelServing, ms, ms.Spec.Replicas, ms.Status.Conditions)
 	}
 	for i := range in.VLLMServices {
-		add(capacity.KindVLLMService, &in.VLLMServices[i], in.VLLMServices[i].Status.Conditions)
+		v := &in.VLLMServices[i]
+		add(capacity.KindVLLMService, v, v.Spec.Replicas, v.Status.Conditions)
 	}
 	return waiters
+}
+
+// refusedWaiter takes the Pods of one replica, and the number of replicas that a quota refuses.
+func refusedWaiter(owner Owner, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
+	if owner.Kind == capacity.KindVLLMService {
+		return newWaiter(owner, QuotaExceeded, slices.Repeat(pods, min(replicas, names.MaxPods)), since)
+	}
+	w := newWaiter(owner, QuotaExceeded, pods, since)
+	w.Gangs = replicas
+	for resource := range w.GPUs {
+		w.GPUs[resource] *= int64(replicas)
+	}
+	return w
+}
+
+func countPodsWithGPUs(pods []corev1.Pod, owner Owner) (count int) {
+	for i := range pods {
+		if pod := &pods[i]; pod.DeletionTimestamp == nil && ownerOf(pod) == owner && capacity.Requests(pod).GPUs() > 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // podsWithGPUs returns those of one replica of a model.

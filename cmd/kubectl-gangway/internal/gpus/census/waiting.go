@@ -23,12 +23,16 @@ const (
 	NotScheduled = "NotScheduled"
 	// WaitingForTurn: the model stays asleep, with its requests held, until it has room.
 	WaitingForTurn = "WaitingForTurn"
+	// QuotaExceeded: a ResourceQuota refuses Pods of the model, so they do not exist.
+	QuotaExceeded = "QuotaExceeded"
 )
 
 // Waiter is an Owner that lacks GPUs. One whose gangs have different needs is a Waiter for each need.
 type Waiter struct {
 	Owner
 	Reason string `json:"reason"`
+	// FullQueue is the queue of Volcano that has no room for Pods that are NotScheduled, or is empty.
+	FullQueue string `json:"fullQueue,omitempty"`
 	// Gangs is the number of ServingGroups that each have the Need. It is 1 for other kinds.
 	Gangs int `json:"gangs"`
 	// Need is, for example, "3 Pods with 8 nvidia.com/gpu each".
@@ -45,8 +49,13 @@ type Waiter struct {
 
 // State returns the Reason in words.
 func (w Waiter) State() string {
-	if w.Reason == WaitingForTurn {
+	switch {
+	case w.Reason == WaitingForTurn:
 		return "asleep until its turn"
+	case w.Reason == QuotaExceeded:
+		return "waits for its quota"
+	case w.FullQueue != "":
+		return "waits for queue " + w.FullQueue
 	}
 	return "not scheduled"
 }
@@ -80,12 +89,15 @@ func waiters(in Input) []Waiter {
 	for _, pods := range pendingGangs(in.Pods) {
 		oldest := slices.MinFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 		w := newWaiter(ownerOf(oldest), NotScheduled, pods, oldest.CreationTimestamp.Time)
-		key := need{w.Owner, w.Needs()}
+		if exceeded := in.Limits.Exceeded(pods); len(exceeded) > 0 { // The quotas have admitted Pods that exist.
+			w.FullQueue = exceeded[0].Name
+		}
+		key := need{w.Owner, w.Needs() + w.FullQueue}
 		byNeed[key] = w.plus(byNeed[key])
 	}
-	all := slices.AppendSeq(sleepers(in), maps.Values(byNeed))
+	all := slices.AppendSeq(waitersWithoutPods(in), maps.Values(byNeed))
 	slices.SortFunc(all, func(a, b Waiter) int {
-		return cmp.Or(a.Since.Compare(b.Since.Time), a.Compare(b.Owner), cmp.Compare(a.Needs(), b.Needs()))
+		return cmp.Or(a.Since.Compare(b.Since.Time), a.Compare(b.Owner), cmp.Compare(a.Needs(), b.Needs()), cmp.Compare(a.State(), b.State()))
 	})
 	return all
 }
