@@ -93,6 +93,11 @@ func TestLimits(t *testing.T) {
 		{"a queue without a limit on CPU", now, func(l *limited) { l.queue("gpu=2 cpu=0") }},
 		{"a child of the queue", withoutOld, func(l *limited) { l.queue("gpu=1").Queue = "child" }},
 		{"another queue", now, func(l *limited) { l.queue("gpu=1").Queue = "other" }},
+		{"unread PodGroups", now, func(l *limited) { l.queue("gpu=0"); l.UnreadGangs.Any = true }},
+		{"unread PodGroups of other namespaces", withoutOld, func(l *limited) {
+			l.queue("gpu=2")
+			l.Queues[0].Allocated, l.UnreadGangs = resources("gpu=2"), capacity.Unread{Any: true, Except: "team"}
+		}},
 		{"another scheduler", now, func(l *limited) { l.queue("gpu=1"); l.asked.Spec.SchedulerName = "" }},
 		{"the default queue", never, func(l *limited) { l.queue("gpu=0"); l.Queues[0].Name, l.asked.Annotations = "default", nil }},
 		{"the namespace's queue", withoutOld, func(l *limited) {
@@ -123,5 +128,15 @@ func TestLimits(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestLimitsThatCannotBeRead(t *testing.T) {
+	l := newLimited()
+	l.UnreadQuotas.Any, l.HasUnreadQueues, l.asked.Spec.SchedulerName = true, true, "volcano"
+	c := l.cluster()
+	a := capacity.View{Cluster: c, Limits: c.Limits}.Explain([]*corev1.Pod{l.asked})
+	if want := "not counted: ResourceQuotas (cannot be read), Volcano's queues (cannot be read)"; !a.HasRoom || a.Why[len(a.Why)-1] != want {
+		t.Errorf("got %+v, want room and %q", a, want)
 	}
 }

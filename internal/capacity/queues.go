@@ -64,7 +64,8 @@ func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
 				continue // For these two resources, Volcano takes 0 for no limit.
 			}
 			l.takes = func(pod *corev1.Pod) int64 {
-				if !usesVolcano(pod) || !queue.covers(queueOf(pod)) {
+				// Without the PodGroups, it is not known which queue the old Pods of a rollout would leave.
+				if !usesVolcano(pod) || r.UnreadGangs.has(pod.Namespace) || !queue.covers(queueOf(pod)) {
 					return 0
 				}
 				return Requests(r.afterAdmission(pod))[resource]
@@ -83,7 +84,6 @@ func (r *Rules) usesOfQueue(l limit, queue *Queue, pods []corev1.Pod) (uses []us
 		pod := &pods[i]
 		switch u := (use{pod: pod, amount: l.takes(pod)}); {
 		case u.amount == 0, isTerminating(pod), isFinished(pod):
-		case r.UnreadGangs.has(pod.Namespace): // Only its PodGroup tells the queue of a Pod that exists.
 		case IsHolding(pod):
 			uses = append(uses, u)
 			allocated[gangName(pod)] += u.amount

@@ -76,7 +76,8 @@ func waysPastBoth(nodes, limits []string) (both []string) {
 
 func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
-		return Account{Why: append(v.holders(pods), "you may not list nodes, so it is not known what is free")}
+		why := append(v.holders(pods), "you may not list nodes, so it is not known what is free")
+		return Account{Why: append(why, describeUncounted(v.Limits.notCounted(pods))...)}
 	}
 	namespace, e := pods[0].Namespace, v.Cluster.estimateNodes(pods)
 	a := Account{HasRoom: e.Verdict == Fits, LacksNodes: len(e.Shortages) > 0}
@@ -102,10 +103,17 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	case len(e.Shortages) == 0:
 		a.Why = append(a.Why, "the Pods differ too much to tell whether the nodes have room")
 	}
-	if e.Verdict != DoesNotFit && len(e.NotCounted) > 0 {
-		a.Why = append(a.Why, "not counted: "+strings.Join(e.NotCounted, ", "))
+	if e.Verdict != DoesNotFit {
+		a.Why = append(a.Why, describeUncounted(e.NotCounted)...)
 	}
 	return a
+}
+
+func describeUncounted(names []string) []string {
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"not counted: " + strings.Join(names, ", ")}
 }
 
 // holders names those that the user can see of the scarcest resource that the Pods need.

@@ -24,6 +24,7 @@ func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out room
 	if d.after.Paused && len(existing) > 0 { // A paused Deployment adds Pods like those that it has.
 		pod[0] = room.NewPod(namespace, existing[0].Labels, existing[0].Spec)
 	}
+	pod[0].Annotations = d.after.Template.Annotations // They can name a queue.
 	out.AtEnd.Pods = slices.Repeat(pod, d.Created+d.Recreated)
 	if d.Recreated == 0 {
 		out.AtEnd.Pods = append(out.AtEnd.Pods, room.Waiting(existing, nil)...)
@@ -52,9 +53,6 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 		return err
 	case found.Cluster == nil:
 		o.note("you may not list nodes, so the plan does not say whether the new Pods have room")
-		return nil
-	case room.IsUnreported(found.Cluster):
-		return nil
 	}
 	var earlier room.Demand
 	for i := range objects {
@@ -96,6 +94,9 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 			}
 			return noRoom("none now for the first step of the rollout: "+capacity.Need(d.AtFirst.Pods), first), true
 		}
+	}
+	if !room.KnowsNodes(view) {
+		return nil, true
 	}
 	return []string{strings.Join(alone.Why, "; ")}, true
 }

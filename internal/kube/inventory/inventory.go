@@ -31,8 +31,18 @@ type Sharer interface {
 	Inventory(ctx context.Context, namespace string) (Inventory, error)
 }
 
+type reusedKey struct{}
+
+// Reuse returns a context in which Read returns an Inventory that is read already. It is for a command that runs another command.
+func Reuse(ctx context.Context, in Inventory) context.Context {
+	return context.WithValue(ctx, reusedKey{}, in)
+}
+
 // Read lists all nodes, Pods and limits. If the reader may not list the Pods of all namespaces, it lists those of one.
 func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
+	if in, is := ctx.Value(reusedKey{}).(Inventory); is {
+		return in, nil
+	}
 	if sharer, is := c.(Sharer); is {
 		return sharer.Inventory(ctx, namespace)
 	}

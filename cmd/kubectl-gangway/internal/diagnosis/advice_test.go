@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -22,6 +23,9 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -82,6 +86,11 @@ func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
 		f.ModelServing.Status.Drains = []workloadv1alpha1.DrainStatus{{Node: "old", Refused: []string{"ms-0-a-0-0"}, Time: metav1.NewTime(f.Now)}}
 		f.Converge()
 		unschedule("ms-2-a-0-0", "ms-2-a-1-0")(f)
+		// A model that takes turns also says whether it could give way.
+		f.Route.Ref = &route.Ref{Namespace: f.ModelServing.Namespace, Name: "gateway"}
+		f.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
+		f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{})
+		f.Route.HTTPRoute.Status.Parents[0].Conditions = []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
 	}
 	quota := func(f *fixture.Fixture) {
 		f.ChangeSpec(func(spec *workloadv1alpha1.ModelServingSpec) { spec.Replicas = new(int32(3)) })
@@ -111,7 +120,7 @@ func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
 		"an adapter":                {change: replica, objects: objects{adapter}, want: "lower replicas of rolescalingadapter/x to 2"},
 		"an adapter's autoscaler":   {change: replica, objects: objects{adapter, autoscaler(role, 1, 8)}, want: "lower maxReplicas of modelautoscaler/x to 2"},
 		"a group beside an adapter": {change: group, objects: objects{adapter}, want: "lower replicas to 1 and lower replicas of rolescalingadapter/x to 2"},
-		"a drain":                   {change: drain, why: "the drain of node old waits", want: "end the drain with kubectl uncordon old"},
+		"a drain":                   {change: drain, why: "the model is awake.*the drain of node old waits", want: "end the drain with kubectl uncordon old"},
 		"a quota":                   {change: quota, objects: objects{hpa}, why: "it allows 1, of which ms/ms holds 4", want: "lower maxReplicas of hpa/x to 2"},
 		"a VLLMService":             {change: replica, isService: true, objects: objects{autoscaler(service, 1, 4)}, want: "lower maxReplicas of modelautoscaler/x to 3"},
 	} {
@@ -133,7 +142,7 @@ func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
 				_, furtherWays, _ := strings.Cut(finding.Advice, ", or ")
 				got += furtherWays
 			}
-			if text := fmt.Sprint(a); err != nil || got != tt.want || !strings.Contains(text, tt.why) || strings.Contains(text, "rollout") {
+			if text := fmt.Sprint(a); err != nil || got != tt.want || !regexp.MustCompile(tt.why).MatchString(text) || strings.Contains(text, "rollout") {
 				t.Errorf("got %q and %v, want %q: %s", got, err, tt.want, text)
 			}
 		})

@@ -2,6 +2,7 @@
 package room
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -9,10 +10,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/size"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -36,10 +39,13 @@ func (d Demand) Plus(other Demand) Demand {
 	return Demand{slices.Concat(d.Pods, other.Pods), slices.Concat(d.Gone, other.Gone)}
 }
 
-// Explain says whether the Pods have room. The view must have a Cluster.
+// Explain says whether the Pods have room. If the nodes are not known, it only says what quotas and queues lack.
 func (d Demand) Explain(v capacity.View) capacity.Account {
 	gone := sets.New(d.Gone...)
-	v.Cluster = v.Cluster.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
+	v = v.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
+	if !KnowsNodes(v) {
+		return v.Limits.Explain(d.Pods)
+	}
 	return v.Explain(d.Pods)
 }
 
@@ -47,6 +53,22 @@ func (d Demand) Explain(v capacity.View) capacity.Account {
 func NewPod(namespace string, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
 	spec.NodeName = ""
 	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}, Spec: spec}
+}
+
+// NewPodOf is NewPod with the scheduler and the queue of a ModelServing.
+func NewPodOf(ms *workloadv1alpha1.ModelServing, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
+	pod := NewPod(ms.Namespace, labels, spec)
+	pod.Spec.SchedulerName = cmp.Or(ms.Spec.SchedulerName, spec.SchedulerName)
+	pod.Annotations = map[string]string{names.AnnotationQueue: ms.Annotations[names.AnnotationQueue]}
+	return pod
+}
+
+// mostPods is more than any cluster has room for. It bounds the memory for a mistyped number of replicas.
+const mostPods = 100_000
+
+// CountPods returns for how many Pods a ModelServing needs room.
+func CountPods(ms *workloadv1alpha1.ModelServing) int {
+	return int(min(size.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)), mostPods))
 }
 
 // OfModelServing returns what a change asks of the nodes. f is the forecast for its input.
@@ -93,7 +115,7 @@ func ofForecast(f *forecast.Forecast) (d Demands) {
 	isNew := sets.New(slices.Concat(f.Created, f.Recreated)...)
 	for _, simulated := range f.End.Pods {
 		if isNew.Has(simulated.Name) {
-			pod := NewPod(ms.Namespace, simulated.Labels, simulated.Spec)
+			pod := NewPodOf(ms, simulated.Labels, simulated.Spec)
 			d.AtEnd.Pods, byKind[kindOf(simulated.Name)] = append(d.AtEnd.Pods, pod), pod
 		}
 	}
@@ -131,7 +153,8 @@ func Waiting(pods []*corev1.Pod, isNew sets.Set[string]) []*corev1.Pod {
 	})
 }
 
-// IsUnreported reports whether there are nodes, and no kubelet has said what its node offers. Nothing is then known of room.
-func IsUnreported(c *capacity.Cluster) bool {
-	return len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, func(node capacity.Node) bool { return len(node.Allocatable) > 0 })
+// KnowsNodes is false if the user may not list nodes, or if there are nodes and no kubelet has said what its node offers.
+func KnowsNodes(v capacity.View) bool {
+	isReported := func(node capacity.Node) bool { return len(node.Allocatable) > 0 }
+	return v.Cluster != nil && (len(v.Cluster.Nodes) == 0 || slices.ContainsFunc(v.Cluster.Nodes, isReported))
 }

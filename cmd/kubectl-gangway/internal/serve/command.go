@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -139,6 +140,7 @@ type decision struct {
 	object *workloadv1alpha1.ModelServing
 	// neighbours are the models of its namespace.
 	neighbours []route.Input
+	inventory  inventory.Inventory
 	quotas     tenancy.Quotas
 }
 
@@ -163,6 +165,10 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 		return decision{}, err
 	}
 	d.Notes = append(d.Notes, credentialNotes(r.wish.EngineArgs)...)
+	d.inventory, err = inventory.Read(ctx, r.client, d.Namespace)
+	if err != nil {
+		return decision{}, err
+	}
 	d.quotas, err = r.readQuotas(ctx, d)
 	if err != nil {
 		return decision{}, err

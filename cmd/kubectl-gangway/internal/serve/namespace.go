@@ -15,7 +15,7 @@ func (r *runner) readQuotas(ctx context.Context, d decision) (tenancy.Quotas, er
 	if err != nil {
 		return tenancy.Quotas{}, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	return tenancy.ReadQuotas(ctx, config, r.client, d.object, int64(d.Model.FileBytes))
+	return tenancy.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
 }
 
 // checkNamespace returns an error if the model would get no Pods, and a note if that stays unknown. before is nil for a new model.

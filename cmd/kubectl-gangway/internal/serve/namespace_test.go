@@ -104,6 +104,11 @@ spec: {limits: [{type: Container, default: {memory: 1Gi}, max: {memory: 4Gi}}, {
 
 func TestQuota(t *testing.T) {
 	w := newWorld(t)
+	w.create(`
+apiVersion: v1
+kind: Pod
+metadata: {name: notebook}
+spec: {containers: [{name: main, image: notebook, resources: {limits: {nvidia.com/gpu: 1}}}]}`)
 	w.setQuota("{limits.cpu: 64, requests.nvidia.com/gpu: 4}", "{limits.cpu: 0, requests.nvidia.com/gpu: 1}")
 	w.awaitNote("must specify limits.cpu")
 	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false", "--limits=cpu=8")...) }
@@ -130,7 +135,7 @@ func TestQuota(t *testing.T) {
 	serve("--gpus=2").succeeds("unchanged")
 	serve("--gpus=4", "--overwrite").fails("has 3 of requests.nvidia.com/gpu left")
 	serve("--gpus=2", "--name=second", "--served-name=second").fails("has 1 of requests.nvidia.com/gpu left")
-	serve("--gpus=2", "--name=second", "--served-name=second", "--share-gpus").succeeds("created")
+	serve("--gpus=2", "--name=second", "--served-name=second", "--share-gpus").succeeds("created", "must wait for its quota", "scale down ms/qwen3-8b")
 	serve("--gpus=1", "--dry-run").succeeds().reads("/modelservings/"+ms.Name, 1).reads("/resourcequotas", 1)
 	serve("--gpus=1", "--overwrite").succeeds("configured").reads("/resourcequotas", 1)
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/waiting"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
@@ -32,11 +31,7 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 		return nil, err
 	}
 	change.QuotaForSurge = d.quotas.LackBeside(len(change.Surge()))
-	found, err := inventory.Read(ctx, r.client, after.Namespace)
-	if err != nil {
-		return nil, ifAllowed("the nodes and their Pods", err)
-	}
-	return waiting.Judge(change, found.View)
+	return waiting.Judge(change, d.inventory.View)
 }
 
 // forecastDemands runs the planner, which alone knows which Pods a change replaces, and in which order.

@@ -3,8 +3,6 @@ package tenancy
 import (
 	"context"
 	"fmt"
-	"maps"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,12 +11,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// countedPod returns a Pod of the model with the resources that a quota counts: those of the template, the room for the weights,
-// and what the LimitRanges make of both.
+// countedPod returns a Pod of the model with the resources that a quota counts: the template's resources, and as much room
+// for the weights as the LimitRanges allow.
 func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) (corev1.Pod, error) {
 	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"}, Spec: *podOf(ms).DeepCopy()}
 	if ms.Spec.Weights != nil {
@@ -40,13 +39,6 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 		}
 		concede(ctx, dryRun, &pod)
 	}
-	// A dry run would add the defaults too, but returns no Pod while the model's old Pods fill the quota.
-	for _, limitRange := range ranges.Items {
-		for _, item := range limitRange.Spec.Limits {
-			addDefaults(pod.Spec.InitContainers, item)
-			addDefaults(pod.Spec.Containers, item)
-		}
-	}
 	return pod, nil
 }
 
@@ -54,27 +46,7 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 // at quotas last. After any other error, as for a user who may not create Pods, the room for the weights is unknown and left out.
 func concede(ctx context.Context, dryRun client.Client, pod *corev1.Pod) {
 	err := weightsfetch.UntilAdmitted(pod, func(pod *corev1.Pod) error { return dryRun.Create(ctx, pod.DeepCopy()) })
-	if err != nil && !strings.Contains(err.Error(), exceededQuota) {
+	if err != nil && !capacity.IsQuotaRefusal(err.Error()) {
 		weightsfetch.RemoveConcessions(&pod.Spec)
 	}
-}
-
-// addDefaults leaves out Gangway's own init containers, which decline a default that a quota has no room for.
-func addDefaults(containers []corev1.Container, item corev1.LimitRangeItem) {
-	for i := range containers {
-		if own := &containers[i].Resources; item.Type == corev1.LimitTypeContainer && !weightsfetch.IsAdded(containers[i]) {
-			// A container's own limit is the first default of its request.
-			own.Requests = overlay(item.DefaultRequest, own.Limits, own.Requests)
-			own.Limits = overlay(item.Default, own.Limits)
-		}
-	}
-}
-
-// overlay returns the resources of all lists, each with its amount in the last list that has it.
-func overlay(lists ...corev1.ResourceList) corev1.ResourceList {
-	all := corev1.ResourceList{}
-	for _, list := range lists {
-		maps.Copy(all, list)
-	}
-	return all
 }

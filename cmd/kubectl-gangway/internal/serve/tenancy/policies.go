@@ -9,6 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -50,7 +51,7 @@ func tryModel(ctx context.Context, c client.Client, change Change) error {
 // mayPass reports whether the cause can be a quota that other Pods are about to release. Quotas.check judges those.
 func mayPass(why string, change Change) bool {
 	isHidden := strings.Contains(why, "not allowed to create Pods")
-	return (change.Exists || TakesTurns(change.Model)) && (strings.HasPrefix(why, exceededQuota) || isHidden)
+	return (change.Exists || TakesTurns(change.Model)) && (capacity.IsQuotaRefusal(why) || isHidden)
 }
 
 // wayPast returns advice for the words of the API server.

@@ -36,7 +36,7 @@ func (r *Refusal) Error() string {
 // Check returns a Refusal, or another error if the cluster cannot be asked. If admission could not try a Pod, unchecked says
 // why. c must be a client for config.
 func Check(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
-	if err := change.Quotas.check(ctx, c, change); err != nil {
+	if err := change.Quotas.check(change); err != nil {
 		return "", err
 	}
 	return checkPolicies(ctx, config, c, change)

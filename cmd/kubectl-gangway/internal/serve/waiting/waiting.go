@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -42,14 +41,10 @@ type Refusal string
 
 func (r Refusal) Error() string { return string(r) }
 
-// mostPods is more than any cluster has room for. It bounds the memory for a mistyped --replicas.
-const mostPods = 100_000
-
 // OfNewModel returns the demands of a model that does not exist yet. serve writes one role, whose workers are like its entry.
 func OfNewModel(ms *workloadv1alpha1.ModelServing) room.Demands {
-	pod := room.NewPod(ms.Namespace, map[string]string{naming.LabelModelServing: ms.Name}, ms.Spec.Template.Roles[0].EntryTemplate.Spec)
-	count := min(size.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)), mostPods)
-	return room.Demands{AtEnd: room.Demand{Pods: slices.Repeat([]*corev1.Pod{pod}, int(count))}}
+	pod := room.NewPodOf(ms, map[string]string{naming.LabelModelServing: ms.Name}, ms.Spec.Template.Roles[0].EntryTemplate.Spec)
+	return room.Demands{AtEnd: room.Demand{Pods: slices.Repeat([]*corev1.Pod{pod}, room.CountPods(ms))}}
 }
 
 // Surge returns the Pods that the rollout starts before it stops any.
@@ -75,14 +70,14 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	switch {
 	case end.Lack != "" && mayRefuse:
 		return nil, c.refuse(describe(end, atEnd, "it needs"), "to stop the old Pods all the same", end.Ways)
-	case end.Lack != "" && c.IsNoted:
+	case end.Lack != "" && c.IsNoted && len(end.Exceeded) == 0:
 		return nil, nil
 	case end.Lack != "":
-		return note(describe(end, atEnd, "it needs"), end.Ways), nil
+		return note(describe(end, atEnd, "it needs"), end), nil
 	case first.Lack != "" && mayRefuse:
 		return nil, c.refuse(describe(first, atFirst, "beside the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
 	case first.Lack != "":
-		return note(describe(first, atFirst, "its rollout first needs"), first.Ways), nil
+		return note(describe(first, atFirst, "its rollout first needs"), first), nil
 	}
 	return c.judgeSurge(first.HasRoom)
 }
@@ -103,17 +98,9 @@ func (c Change) judgeSurge(hasRoom bool) (notes []string, refusal error) {
 // explainer returns the estimate for a demand, which is empty if nothing is known. It leaves out the Pods that go by
 // themselves. It also leaves out the nodes that serve has not selected, or it would advise GPUs that are too small.
 func (c Change) explainer(view capacity.View) func(room.Demand) capacity.Account {
-	if view.Cluster == nil || room.IsUnreported(view.Cluster) {
-		return func(room.Demand) capacity.Account { return capacity.Account{} }
-	}
-	view.Cluster = view.Cluster.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.givesWay(pod) })
-	affinity := nodeaffinity.GetRequiredNodeAffinity(c.Demands.AtEnd.Pods[0])
-	selected := slices.DeleteFunc(slices.Clone(view.Cluster.Nodes), func(node capacity.Node) bool {
-		matches, _ := affinity.Match(node.Node) // Admission has checked the terms.
-		return !matches
-	})
-	if len(selected) > 0 {
-		view.Cluster.Nodes = selected
+	view = view.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.givesWay(pod) })
+	if room.KnowsNodes(view) {
+		view.Cluster.Nodes = c.selected(view.Cluster.Nodes)
 	}
 	return func(d room.Demand) capacity.Account {
 		if len(d.Pods) == 0 {
@@ -121,6 +108,19 @@ func (c Change) explainer(view capacity.View) func(room.Demand) capacity.Account
 		}
 		return d.Explain(view)
 	}
+}
+
+// selected returns the nodes that the model's Pods select, or all nodes if the Pods select none.
+func (c Change) selected(nodes []capacity.Node) []capacity.Node {
+	affinity := nodeaffinity.GetRequiredNodeAffinity(c.Demands.AtEnd.Pods[0])
+	selected := slices.DeleteFunc(slices.Clone(nodes), func(node capacity.Node) bool {
+		matches, _ := affinity.Match(node.Node) // Admission has checked the terms.
+		return !matches
+	})
+	if len(selected) == 0 {
+		return nodes
+	}
+	return selected
 }
 
 // givesWay reports whether a Pod belongs to a model that takes turns with this model.
@@ -148,8 +148,11 @@ func describe(a capacity.Account, d room.Demand, needs string) string {
 	return fmt.Sprintf("for %s: %s %s; %s", a.Lack, needs, capacity.Need(d.Pods), strings.Join(a.Why, "; "))
 }
 
-func note(cause string, ways []string) []string {
-	return []string{"the model must wait " + cause + "; you can " + capacity.Advice(append(ways, "choose other nodes with --node-selector"))}
+func note(cause string, a capacity.Account) []string {
+	if len(a.Exceeded) == 0 {
+		a.Ways = append(a.Ways, "choose other nodes with --node-selector")
+	}
+	return []string{"the model must wait " + cause + "; you can " + capacity.Advice(a.Ways)}
 }
 
 func (c Change) refuse(cause, effect string, ways []string) error {

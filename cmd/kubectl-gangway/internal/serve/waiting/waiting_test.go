@@ -10,9 +10,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/naming"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/route"
 )
 
 const gpu = "nvidia.com/gpu"
@@ -75,5 +77,30 @@ func TestChangeOfARunningModel(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestNewModelBesideAModelThatFillsALimit(t *testing.T) {
+	ms := gangwaytesting.MakeModelServing("new").SchedulerName("volcano").Replicas(1).Role(gangwaytesting.MakeRole("a").Request(gpu, "1").Obj()).Obj()
+	turns := &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
+	ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{ScaleToZero: turns}
+	old := room.NewPodOf(ms, map[string]string{naming.LabelModelServing: "old"}, ms.Spec.Template.Roles[0].EntryTemplate.Spec)
+	old.Spec.NodeName = "node"
+	onePod := corev1.ResourceList{corev1.ResourcePods: resource.MustParse("1")}
+	for kind, rules := range map[string]capacity.Rules{
+		"quota": {Quotas: []corev1.ResourceQuota{{ObjectMeta: ms.ObjectMeta, Spec: corev1.ResourceQuotaSpec{Hard: onePod}}}},
+		"queue": {Queues: []capacity.Queue{{Name: "default", Capability: onePod}}},
+	} {
+		view := capacity.View{Limits: capacity.NewLimits(rules, []corev1.Pod{*old})}
+		change := Change{Model: ms, Demands: OfNewModel(ms)}
+		notes, err := Judge(change, view)
+		if text := strings.Join(notes, ""); err != nil || !strings.Contains(text, "must wait for its "+kind) || !strings.HasSuffix(text, ", or scale down ms/old") {
+			t.Errorf("beside a model that keeps the %s: %q, %v", kind, notes, err)
+		}
+		change.Neighbours = []route.Input{{Owner: route.Owner{Kind: workloadv1alpha1.ModelServingKind, Name: "old"}, ScaleToZero: turns}}
+		notes, err = Judge(change, view)
+		if err != nil || len(notes) > 0 {
+			t.Errorf("beside a model that shares the %s: %q, %v", kind, notes, err)
+		}
 	}
 }
