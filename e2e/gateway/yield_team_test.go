@@ -22,17 +22,15 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 	t.Parallel()
 	forTwo := *resource.NewQuantity(2*gpusPerNode, resource.DecimalSI)
 	takeTurns := func(t *testing.T, p *pool, ofBusy shape, patch string) {
-		idle := p.addWith(t, "idle", volcanoGang, takesTurns, patch)
+		idle := p.addWith(t, "idle", volcanoPod, takesTurns, patch)
 		idle.waitAwake(t)
 		busy := p.addWith(t, "busy", ofBusy, takesTurns, patch, "spec: {replicas: 3}")
-		gangwaytesting.Eventually(t, "the busy model has a route", func(ctx context.Context) error {
-			return busy.condition(ctx, workloadv1alpha1.ConditionAsleep, metav1.ConditionFalse, workloadv1alpha1.ReasonAwake)
+		gangwaytesting.Eventually(t, "the busy model answers", func(ctx context.Context) error {
+			return busy.chat.stream(ctx, strings.Repeat("word ", minTokens+1), minTokens, func(string) {})
 		})
-		third := p.addWith(t, "third", volcanoPod, takesTurns, patch, "spec: {replicas: 0}")
-		waitForDataPlanes(t, p.gateway)
-		stop := busy.keepBusy(t)
-		edit(t, third.Object.(*workloadv1alpha1.ModelServing), func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(1)) })
+		third := p.addWith(t, "third", volcanoPod, takesTurns, patch)
 		third.waitAsleep(t)
+		stop := busy.keepBusy(t)
 		third.wantAnswer(t)
 		idle.waitSleepsFor(t, workloadv1alpha1.ReasonGaveWay)
 		idle.wantAnswer(t)
@@ -110,7 +108,7 @@ func TestRequestsThatAFallbackAnswersAskForATurn(t *testing.T) {
 		t.Fatalf("got %v, want an answer of the fallback", err)
 	}
 	large.waitSleepsFor(t, workloadv1alpha1.ReasonWaitingForTurn)
-	large.wantWhy(t, "meanwhile its share")
+	large.wantWhy(t, "kept by a busy model: "+holder.object, "meanwhile its share")
 	stop()
 	large.waitAwake(t)
 	holder.waitSleepsFor(t, workloadv1alpha1.ReasonGaveWay)

@@ -32,6 +32,7 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	active := activePods(s)
 	seen := start.Observed{
 		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
+		WasDown:   s.VLLMService.Status.ReadyReplicas == 0,
 		IsPlaced:  slices.ContainsFunc(active, hasNode),
 		FreesRoom: slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && hasNode(pod) }),
 	}

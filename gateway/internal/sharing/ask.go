@@ -23,17 +23,21 @@ func (p *pass) askOrWait(m *member, ahead []unit) {
 	}
 	holders := slices.DeleteFunc(p.poolOf(m), func(other *member) bool { return !other.isHolder() })
 	equals := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority })
+	eligible := slices.DeleteFunc(slices.Clone(equals), m.isAnsweredBy)
 	isImpatient := p.now.Sub(m.next.Turn.WaitsSince) >= m.Hold/2
-	willing := slices.DeleteFunc(slices.Clone(equals), func(other *member) bool {
+	willing := slices.DeleteFunc(slices.Clone(eligible), func(other *member) bool {
 		isTaken := other.next.Turn.Phase == turn.Asked
-		return !other.canGiveWay() || isTaken || m.isAnsweredBy(other) || other.isReserved && !isImpatient
+		return !other.canGiveWay() || isTaken || other.isReserved && !isImpatient
 	})
 	if chosen := p.choose(m, ahead, willing); chosen != nil {
 		p.ask(m, chosen)
 		return
 	}
-	needed := p.choose(m, ahead, equals)
+	needed := p.choose(m, ahead, eligible)
 	p.reserve(m, needed)
+	if needed == nil {
+		needed = p.choose(m, ahead, equals)
+	}
 	m.next.Why = whyWaiting(m, needed, needed == nil && p.hasRoomSoon(m, ahead, holders))
 }
 

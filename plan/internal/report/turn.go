@@ -46,7 +46,7 @@ func AddTurn(o *arbiter.Outcome, in *status.Input) {
 }
 
 func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
-	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline}
+	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
 	problems := status.Problems(*in)
 	var anyComplete, anyRefused, anyUndecided bool
 	for _, g := range o.Groups {

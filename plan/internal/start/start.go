@@ -33,6 +33,8 @@ type Observed struct {
 	TemplateHash string
 	// Pods do not terminate, and no rollout is about to replace them.
 	Pods []*state.Pod
+	// WasDown says that no replica served in the last status either.
+	WasDown bool
 	// IsPlaced says that a replica has its required Pods on nodes.
 	IsPlaced bool
 	// LacksRoom says that the scheduler, a queue or a quota refuses each replica.
@@ -56,6 +58,14 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 	record := last.DeepCopy()
 	if record == nil || record.TemplateHash != o.TemplateHash {
 		record = &workloadv1alpha1.StartStatus{Time: now, TemplateHash: o.TemplateHash}
+	}
+	if last == nil && o.WasDown {
+		// The start began before the model had yieldSeconds, or before an upgrade of Gangway.
+		for _, p := range o.Pods {
+			if !p.HasBeenReady() && p.CreationTimestamp.Before(&record.Time) {
+				record.Time = p.CreationTimestamp
+			}
+		}
 	}
 	if record.Failure != "" {
 		return Verdict{Record: record}
@@ -126,6 +136,8 @@ func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
 	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
 	case v.Record.Failure != "":
 		asleep.Reason, asleep.Message = turn.ReasonFailedToStart, v.Record.Failure
+	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
+		asleep.Reason = turn.ReasonNoRoom // The message is from the Gateway, and says who answers meanwhile.
 	case v.hasNoRoom:
 		asleep.Reason, asleep.Message = turn.ReasonNoRoom, "the model is awake, but there is no room for its first replica"
 	}

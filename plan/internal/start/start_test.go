@@ -92,3 +92,13 @@ func TestJudge(t *testing.T) {
 		}
 	}
 }
+
+func TestAStartThatBeganBeforeItsRecord(t *testing.T) {
+	for _, wasDown := range []bool{true, false} {
+		seen := placed(podWith(-900, restarted(8, -50, -40)))
+		seen.WasDown, seen.Deadline = wasDown, time.Hour
+		if got := Judge(nil, seen, &facts.Clock{Now: at(0).Time}).Record.Failure; (got != "") != wasDown {
+			t.Errorf("the model was down before: %t, and its failure is %q", wasDown, got)
+		}
+	}
+}

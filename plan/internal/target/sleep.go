@@ -59,7 +59,7 @@ func wakeObstacle(f *facts.Model, strategy Strategy, groups []*Group) string {
 	// A new group has the full minimum. One that has reached it shows that it fits.
 	lowered := facts.Count(f.Status.Groups, func(g workloadv1alpha1.GroupStatus) bool { return len(g.MinRoleReplicas) > 0 })
 	if lowered > 0 && lowered >= int(f.Status.ServingReplicas) {
-		return "its gangs would require role replicas that have found no nodes; lower their number, or gangPolicy.minRoleReplicas"
+		return "its gangs would require role replicas that have found no nodes; lower gangPolicy.minRoleReplicas, or the replicas of the role or its RoleScalingAdapter"
 	}
 	if !wakesWithSameRevisions(f, strategy, groups) {
 		return "its ServingGroups would not get the revisions that they have now; finish the rollout, or undo it"
