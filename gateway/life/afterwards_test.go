@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -28,7 +27,7 @@ func (w *world) checkNoDrainIsLeft() {
 			w.violate("drain left: Pod %s has the annotations %v", p.Name, p.Annotations)
 		}
 	}
-	if w.holdsRequests() {
+	if w.sleepSettings().HoldsRequests {
 		w.violate("requests held: the model takes no turn")
 	}
 }
@@ -78,7 +77,7 @@ func (w *world) finishNodeDrains() {
 // mend lets a model start, and lets its rollout end.
 func (m manifest) mend() {
 	for _, c := range m.containers {
-		*c.image = strings.TrimSuffix(*c.image, brokenTag)
+		*c.image = failingTags.ReplaceAllString(*c.image, "")
 	}
 	if m.lacksWeights() {
 		m.setWeights("Org/a")

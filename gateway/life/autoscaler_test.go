@@ -61,7 +61,7 @@ func (w *world) autoscale(what string) {
 
 // scaleTarget returns a copy of the object that the autoscaler scales, and its field for the replicas.
 func (w *world) scaleTarget() (target client.Object, replicas **int32) {
-	if adapter := first[*gangwayv1alpha1.RoleScalingAdapter](w.store); adapter != nil {
+	if adapter := named[*gangwayv1alpha1.RoleScalingAdapter](w.store, w.name); adapter != nil {
 		adapter = clone(adapter)
 		return adapter, &adapter.Spec.Replicas
 	}
@@ -71,7 +71,7 @@ func (w *world) scaleTarget() (target client.Object, replicas **int32) {
 
 // runRoleScaling writes what the manager decides for a RoleScalingAdapter, if there is one.
 func (w *world) runRoleScaling() {
-	stored := first[*gangwayv1alpha1.RoleScalingAdapter](w.store)
+	stored := named[*gangwayv1alpha1.RoleScalingAdapter](w.store, w.name)
 	if stored == nil {
 		return
 	}
@@ -123,6 +123,10 @@ func (a *autoscaler) total() (total demand.Total) {
 
 func (a *autoscaler) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
 	return a.world.Get(ctx, key, into)
+}
+
+func (a *autoscaler) object() *gangwayv1alpha1.ModelAutoscaler {
+	return named[*gangwayv1alpha1.ModelAutoscaler](a.world.store, a.world.name)
 }
 
 func (a *autoscaler) Status() client.SubResourceWriter { return subresources{world: a.world} }

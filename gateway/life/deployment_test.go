@@ -23,6 +23,8 @@ type deployment struct {
 	// generation and replicas are those of the Deployment in the last round.
 	generation int64
 	replicas   int
+	// refusal is the error for a Pod that could not be created in the last round.
+	refusal error
 }
 
 type replicaSet struct {
@@ -35,7 +37,7 @@ type replicaSet struct {
 }
 
 func (w *world) runDeployment() {
-	d, c := first[*appsv1.Deployment](w.store), &w.deployment
+	d, c := named[*appsv1.Deployment](w.store, w.name), &w.deployment
 	if d == nil {
 		return
 	}
@@ -50,9 +52,10 @@ func (w *world) runDeployment() {
 	} else {
 		c.roll(d.Spec.Strategy.RollingUpdate)
 	}
+	c.refusal = nil
 	for _, set := range c.sets {
 		for range set.replicas - len(set.pods) {
-			w.put(set.newPod(d, w.version))
+			c.refusal = cmp.Or(c.refusal, w.createPod(set.newPod(d, w.version)))
 		}
 		for _, p := range set.pods[:max(0, len(set.pods)-set.replicas)] {
 			w.delete(p)
@@ -63,7 +66,7 @@ func (w *world) runDeployment() {
 
 // reportDeployment writes the status, which Kubernetes does as soon as a Pod changes.
 func (w *world) reportDeployment() {
-	d, c := first[*appsv1.Deployment](w.store), &w.deployment
+	d, c := named[*appsv1.Deployment](w.store, w.name), &w.deployment
 	if d == nil || d.Generation != c.generation {
 		return
 	}
@@ -101,6 +104,9 @@ func (c *deployment) scale(replicas int) {
 func (c *deployment) count(pods []*corev1.Pod) {
 	rank := func(p *corev1.Pod) int {
 		cost, _ := strconv.Atoi(p.Annotations[corev1.PodDeletionCost])
+		if p.Spec.NodeName == "" {
+			return -1 << 41
+		}
 		if !isReady(p) {
 			return -1 << 40
 		}
@@ -179,5 +185,10 @@ func (c *deployment) status(d *appsv1.Deployment) appsv1.DeploymentStatus {
 		status.ReadyReplicas += int32(set.ready)
 	}
 	status.AvailableReplicas = status.ReadyReplicas
+	if c.refusal != nil {
+		status.Conditions = []appsv1.DeploymentCondition{
+			{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: c.refusal.Error()},
+		}
+	}
 	return status
 }

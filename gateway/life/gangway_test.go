@@ -60,14 +60,20 @@ func (w *world) admit(model client.Object) error {
 // runManager makes one pass, if an object has changed or the last plan has asked for it.
 func (w *world) runManager() (hasPlanned bool) {
 	isDue := !w.requeueAt.IsZero() && !w.now.Before(w.requeueAt)
-	if w.planned == w.version && !isDue {
+	if !isDue && !slices.ContainsFunc(w.writes[w.planned:], w.isWatched) {
 		return false
 	}
-	w.planned, w.requeueAt = w.version, time.Time{}
+	w.planned, w.requeueAt, w.faults = w.version, time.Time{}, nil
 	var requeueAfter time.Duration
 	if ms := w.modelServing(); ms != nil {
-		p := plan.Compute(must(w.observer.ModelServing(context.Background(), ms)), w.now)
-		w.carryOut(slices.Concat(p.Before, actionsOf(p.Sequences), p.After))
+		snapshot := must(w.observer.ModelServing(context.Background(), ms))
+		p := plan.Compute(snapshot, w.now)
+		w.carryOut(p.Before)
+		w.carryOutSequences(p.Sequences)
+		if len(w.faults) == 0 {
+			w.carryOut(p.After)
+		}
+		p.Status, _ = p.StatusAfter(snapshot, w.faults, w.now)
 		if !equality.Semantic.DeepEqual(ms.Status, p.Status) {
 			w.put(&workloadv1alpha1.ModelServing{TypeMeta: ms.TypeMeta, ObjectMeta: ms.ObjectMeta, Spec: ms.Spec, Status: p.Status})
 		}
@@ -75,7 +81,7 @@ func (w *world) runManager() (hasPlanned bool) {
 	} else {
 		v := w.vllmService()
 		p := vllm.Compute(must(w.observer.VLLMService(context.Background(), v)), w.now)
-		w.carryOut(actionsOf(p.Sequences))
+		w.carryOutSequences(p.Sequences)
 		if !equality.Semantic.DeepEqual(v.Status, p.Status) {
 			w.put(&aiinfrav1alpha1.VLLMService{TypeMeta: v.TypeMeta, ObjectMeta: v.ObjectMeta, Spec: v.Spec, Status: p.Status})
 		}
@@ -87,14 +93,49 @@ func (w *world) runManager() (hasPlanned bool) {
 	return true
 }
 
-func actionsOf(sequences []action.Sequence) (list []action.Action) {
-	for _, s := range sequences {
-		list = append(list, slices.Concat(s.Stages...)...)
+// isWatched reports whether a write starts a pass of the manager for the model. A change of the quota stands for the retry of a
+// refused Pod, which then comes at the worst moment for the other models.
+func (w *world) isWatched(change write) bool {
+	switch o := change.object.(type) {
+	case *corev1.Pod:
+		return modelOf(o) == w.name || modelOf(o) == ""
+	case *appsv1.Deployment:
+		return o.Name == w.name
+	case *corev1.ResourceQuota:
+		return len(w.faults) > 0
+	case *discoveryv1.EndpointSlice:
+		return false
+	case *workloadv1alpha1.ModelServing, *aiinfrav1alpha1.VLLMService, *gatewayv1.HTTPRoute:
+		return o.GetName() == w.name || !change.keepsSpec || w.team == nil
 	}
-	return list
+	return true
 }
 
-func (w *world) carryOut(actions []action.Action) {
+func (w *world) carryOutSequences(sequences []action.Sequence) {
+	for _, s := range sequences {
+		for _, stage := range s.Stages {
+			isDone := w.carryOut(stage)
+			if !isDone {
+				break
+			}
+		}
+	}
+}
+
+// createPodOf creates no Pod after the first refusal of a pass, as the manager does.
+func (w *world) createPodOf(a action.Action) (isCreated bool) {
+	if len(w.faults) > 0 {
+		return false
+	}
+	err := w.createPod(a.Object.(*corev1.Pod))
+	if err != nil {
+		w.faults = []action.Fault{{Action: a, Kind: action.QuotaExceeded, Message: err.Error()}}
+	}
+	return err == nil
+}
+
+func (w *world) carryOut(actions []action.Action) (isDone bool) {
+	isDone = true
 	for _, a := range actions {
 		o := clone(a.Object.(client.Object))
 		stored := w.find(o, o.GetName())
@@ -110,6 +151,10 @@ func (w *world) carryOut(actions []action.Action) {
 		w.lastWrite = a
 		w.checkCause(a, stored)
 		w.checkOpenRequests(a, stored)
+		if _, isPod := o.(*corev1.Pod); isPod && a.Verb == action.Create {
+			isDone = w.createPodOf(a) && isDone
+			continue
+		}
 		switch a.Verb {
 		case action.Create, action.Update:
 			w.put(o)
@@ -119,26 +164,28 @@ func (w *world) carryOut(actions []action.Action) {
 			w.remove(stored)
 		}
 	}
+	return isDone
 }
 
 // runControlPlane translates the objects as its cache has them, configures the data plane, and writes the status of the route.
-func (w *world) runControlPlane() {
-	w.publishEndpoints()
-	c := w.controlPlane
-	c.follow(w.store, func(client.Object) bool { return true })
-	result := w.translator.Translate(&translate.Resources{
-		GatewayClasses: all[*gatewayv1.GatewayClass](&c.store), Gateways: all[*gatewayv1.Gateway](&c.store), HTTPRoutes: all[*gatewayv1.HTTPRoute](&c.store),
-		Services: all[*corev1.Service](&c.store), EndpointSlices: all[*discoveryv1.EndpointSlice](&c.store), Pods: all[*corev1.Pod](&c.store),
-		ModelServings: all[*workloadv1alpha1.ModelServing](&c.store), VLLMServices: all[*aiinfrav1alpha1.VLLMService](&c.store),
-		Revisions: all[*appsv1.ControllerRevision](&c.store),
+func (c *cluster) runControlPlane(models []*world) {
+	c.publishEndpoints(models)
+	cached := &c.controlPlane.store
+	c.controlPlane.follow(c.store, func(client.Object) bool { return true })
+	c.translation = c.translator.Translate(&translate.Resources{
+		GatewayClasses: all[*gatewayv1.GatewayClass](cached), Gateways: all[*gatewayv1.Gateway](cached), HTTPRoutes: all[*gatewayv1.HTTPRoute](cached),
+		Services: all[*corev1.Service](cached), EndpointSlices: all[*discoveryv1.EndpointSlice](cached), Pods: all[*corev1.Pod](cached),
+		ModelServings: all[*workloadv1alpha1.ModelServing](cached), VLLMServices: all[*aiinfrav1alpha1.VLLMService](cached),
+		Revisions: all[*appsv1.ControllerRevision](cached),
 	})
-	w.dataPlane.configure(result.Snapshots[client.ObjectKeyFromObject(first[*gatewayv1.Gateway](w.store))])
-	for _, m := range w.both() {
-		m.writeRouteStatus(result)
+	c.dataPlane.configure(c.translation.Snapshots[client.ObjectKeyFromObject(first[*gatewayv1.Gateway](c.store))])
+	for _, m := range models {
+		m.writeRouteStatus()
 	}
+	c.translated = c.version
 }
 
-func (w *world) writeRouteStatus(result *translate.Result) {
+func (w *world) writeRouteStatus() {
 	route := w.route()
 	if route == nil {
 		return
@@ -146,20 +193,24 @@ func (w *world) writeRouteStatus(result *translate.Result) {
 	report, reported := w.report(), clone(route)
 	report.Annotate(reported)
 	reported.Status.Parents = nil
-	for _, parent := range result.Routes[translate.RouteName{Kind: "HTTPRoute", NamespacedName: types.NamespacedName{Namespace: route.Namespace, Name: route.Name}}] {
-		idle := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse}
-		if w.isIdle {
-			idle.Status = metav1.ConditionTrue
-		}
-		parent.Conditions = append(slices.Clone(parent.Conditions), idle, report.Condition())
-		if c := w.turn.Condition(); c != nil {
-			parent.Conditions = append(parent.Conditions, *c)
-		}
+	for _, parent := range w.translation.Routes[translate.RouteName{Kind: "HTTPRoute", NamespacedName: types.NamespacedName{Namespace: route.Namespace, Name: route.Name}}] {
+		parent.Conditions = slices.Concat(parent.Conditions, w.sleepConditions(), []metav1.Condition{report.Condition()})
 		reported.Status.Parents = append(reported.Status.Parents, parent)
 	}
 	if !reflect.DeepEqual(route.Status, reported.Status) {
 		w.put(reported)
 	}
+}
+
+// sleepConditions follows the steps of the life, unless the real decision has the model.
+func (w *world) sleepConditions() []metav1.Condition {
+	switch {
+	case w.team != nil:
+		return w.decided
+	case w.isIdle:
+		return []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionTrue}}
+	}
+	return []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
 }
 
 // report says which drains have ended, and how the load is spread if the manager asks.

@@ -12,9 +12,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// judge has what the promises need to know of the past. The words before the colon of a violation identify its kind.
+// judge has what the promises need to know of the past.
 type judge struct {
-	violation error
 	// owed are the names that have been answered, and that nothing has ended since.
 	owed sets.Set[string]
 	// routed are the names that the route of the model or of its peer has had at the last check.
@@ -51,9 +50,9 @@ func newJudge() judge {
 	}
 }
 
-func (j *judge) violate(format string, args ...any) {
-	if j.violation == nil {
-		j.violation = fmt.Errorf(format, args...)
+func (c *cluster) violate(format string, args ...any) {
+	if c.violation == nil {
+		c.violation = fmt.Errorf(format, args...)
 	}
 }
 

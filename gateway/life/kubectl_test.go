@@ -15,11 +15,14 @@ import (
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	batchv1 "k8s.io/api/batch/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -28,12 +31,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/change"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
@@ -67,6 +72,7 @@ func (k *kubectl) run(w *world, args ...string) (output string, succeeded bool) 
 	k.output.Reset()
 	cmd := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
 	cmd.AddCommand(change.NewCommands(k.options)...)
+	cmd.AddCommand(why.NewCommand(k.options))
 	code := cli.Execute(context.Background(), cmd, args, &k.output)
 	return strings.TrimSpace(k.output.String()), code == 0
 }
@@ -74,10 +80,12 @@ func (k *kubectl) run(w *world, args ...string) (output string, succeeded bool) 
 // servedKinds are those that the commands read.
 var servedKinds = []schema.GroupVersionKind{
 	kindOf(&corev1.Pod{}), kindOf(&corev1.Service{}), kindOf(&corev1.Namespace{}), kindOf(&corev1.Node{}), kindOf(&corev1.Event{}),
-	kindOf(&corev1.PersistentVolumeClaim{}), kindOf(&corev1.ResourceQuota{}), kindOf(&batchv1.Job{}),
+	kindOf(&corev1.PersistentVolumeClaim{}), kindOf(&corev1.ResourceQuota{}), kindOf(&corev1.LimitRange{}), kindOf(&batchv1.Job{}),
 	kindOf(&appsv1.ControllerRevision{}), kindOf(&appsv1.Deployment{}),
 	kindOf(&gatewayv1.GatewayClass{}), kindOf(&gatewayv1.Gateway{}), kindOf(&gatewayv1.HTTPRoute{}),
 	kindOf(&workloadv1alpha1.ModelServing{}), kindOf(&aiinfrav1alpha1.VLLMService{}), kindOf(&gangwayv1alpha1.RoleScalingAdapter{}),
+	kindOf(&gangwayv1alpha1.ModelAutoscaler{}), kindOf(&autoscalingv2.HorizontalPodAutoscaler{}), kindOf(&coordinationv1.Lease{}),
+	kindOf(&schedulingv1beta1.PodGroup{}), kindOf(&schedulingv1beta1.Queue{}),
 }
 
 func resourceOf(kind schema.GroupVersionKind) string {
@@ -113,7 +121,9 @@ func (k *kubectl) respond(r *http.Request) (any, error) {
 		if isOfKind {
 			list := must(scheme.New(kind.GroupVersion().WithKind(kind.Kind + "List"))).(client.ObjectList)
 			list.GetObjectKind().SetGroupVersionKind(kindOf(list))
-			return list, k.world.List(r.Context(), list, client.MatchingLabelsSelector{Selector: must(labels.Parse(r.URL.Query().Get("labelSelector")))})
+			return list, k.world.List(r.Context(), list, &client.ListOptions{
+				LabelSelector: must(labels.Parse(r.URL.Query().Get("labelSelector"))), FieldSelector: fields.ParseSelectorOrDie(r.URL.Query().Get("fieldSelector")),
+			})
 		}
 	}
 	return discover(path), nil
@@ -146,6 +156,11 @@ func pathOf(api schema.GroupVersion) string {
 	return "/apis/" + api.String()
 }
 
+// podGroupSchema has the fields by which the commands tell the version of Volcano.
+const podGroupSchema = `{"components": {"schemas": {"PodGroup": {
+	"x-kubernetes-group-version-kind": [{"group": "scheduling.volcano.sh", "version": "v1beta1", "kind": "PodGroup"}],
+	"properties": {"spec": {"properties": {"subGroupPolicy": {}, "networkTopology": {}}}}}}}}`
+
 func discover(path string) any {
 	groups, resources := metav1.APIGroupList{}, metav1.APIResourceList{}
 	for _, kind := range servedKinds {
@@ -154,7 +169,7 @@ func discover(path string) any {
 			groups.Groups = append(groups.Groups, metav1.APIGroup{Name: kind.Group, Versions: []metav1.GroupVersionForDiscovery{version}, PreferredVersion: version})
 		}
 		if path == pathOf(kind.GroupVersion()) {
-			isNamespaced := !slices.Contains([]string{"Namespace", "Node", "GatewayClass"}, kind.Kind)
+			isNamespaced := !slices.Contains([]string{"Namespace", "Node", "GatewayClass", "Queue"}, kind.Kind)
 			resources.GroupVersion = version.GroupVersion
 			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: resourceOf(kind), Kind: kind.Kind, Namespaced: isNamespaced})
 		}
@@ -164,6 +179,10 @@ func discover(path string) any {
 		return metav1.APIVersions{Versions: []string{"v1"}}
 	case "/apis":
 		return groups
+	case "/openapi/v3":
+		return json.RawMessage(`{"paths": {"apis/scheduling.volcano.sh/v1beta1": {"serverRelativeURL": "/openapi/v3/volcano"}}}`)
+	case "/openapi/v3/volcano":
+		return json.RawMessage(podGroupSchema)
 	}
 	return resources
 }

@@ -6,8 +6,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -21,19 +23,31 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file stands in for the scheduler, the kubelets, and the controllers of Jobs and EndpointSlices. Each thing takes one round.
+// This file stands in for the scheduler, the kubelets, and the controllers of Jobs and EndpointSlices. Each thing takes one round,
+// unless the model has a pace.
 
 const (
 	// An image with brokenTag cannot be pulled, and the hub does not have missingWeights.
 	brokenTag      = "-broken"
 	missingWeights = "Org/missing"
+	// An engine with crashingTag exits after crashTime, and an engine with hangingTag loads for ever.
+	crashingTag, hangingTag = "-crashes", "-hangs"
+	crashTime               = 20 * time.Second
 )
+
+var failingTags = regexp.MustCompile(brokenTag + "|" + crashingTag + "|" + hangingTag)
+
+// pace is how long the Pods of a model take to load, and to stop.
+type pace struct{ load, stop time.Duration }
+
+func modelOf(p *corev1.Pod) string {
+	return cmp.Or(p.Labels[names.LabelModelServing], p.Labels[names.LabelVLLMService])
+}
 
 // pods returns those of the model, without those of its downloads.
 func (w *world) pods() []*corev1.Pod {
 	return slices.DeleteFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool {
-		isOfPeer := p.Labels[names.LabelModelServing] == peerName
-		return p.Labels[weightsjob.Label] != "" || isOfPeer != (w.name == peerName)
+		return modelOf(p) != w.name || p.Labels[weightsjob.Label] != ""
 	})
 }
 
@@ -43,10 +57,10 @@ func isReady(p *corev1.Pod) bool {
 	})
 }
 
-func (w *world) changePod(p *corev1.Pod, change func(*gangwaytesting.PodWrapper)) {
+func (c *cluster) changePod(p *corev1.Pod, change func(*gangwaytesting.PodWrapper)) {
 	changed := &gangwaytesting.PodWrapper{Pod: *p.DeepCopy()}
 	change(changed)
-	w.put(changed.Obj())
+	c.put(changed.Obj())
 }
 
 func (w *world) runKubelets() {
@@ -54,13 +68,43 @@ func (w *world) runKubelets() {
 		image := p.Spec.Containers[0].Image
 		switch {
 		case p.DeletionTimestamp != nil:
-			w.remove(p)
+			if w.Since(p.DeletionTimestamp.Add(-gracePeriod)) >= w.pace.stop || w.pace.stop == 0 {
+				w.remove(p)
+			}
 		case p.Spec.NodeName == "", p.Status.Phase == corev1.PodFailed:
 		case len(p.Status.ContainerStatuses) == 0, p.Status.ContainerStatuses[0].Image != image:
 			w.changePod(p, w.startContainers)
-		case !isReady(p) && !strings.Contains(image, brokenTag):
+		case strings.Contains(image, crashingTag):
+			w.runCrashLoop(p)
+		case !isReady(p) && w.hasLoaded(p):
 			w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Ready(w.now) })
 		}
+	}
+}
+
+func (w *world) hasLoaded(p *corev1.Pod) bool {
+	running := p.Status.ContainerStatuses[0].State.Running
+	return !failingTags.MatchString(p.Spec.Containers[0].Image) && (running == nil || w.Since(running.StartedAt.Time) >= w.pace.load)
+}
+
+// runCrashLoop restarts an engine at once after its first exit, and then with a back-off that doubles.
+func (w *world) runCrashLoop(p *corev1.Pod) {
+	s := p.Status.ContainerStatuses[0]
+	backOff := min(5*time.Minute, 5*time.Second<<min(s.RestartCount, 6))
+	switch {
+	case s.State.Running != nil && w.Since(s.State.Running.StartedAt.Time) >= crashTime:
+		w.crashes[p.Name]++
+		w.noteFailure([]*corev1.Pod{p})
+		w.changePod(p, func(p *gangwaytesting.PodWrapper) {
+			p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState.Terminated.StartedAt = s.State.Running.StartedAt
+			if s.RestartCount > 0 {
+				p.Waiting("CrashLoopBackOff", "back-off restarting failed container").Status.ContainerStatuses[0].RestartCount--
+			}
+		})
+	case s.State.Running == nil && w.Since(s.LastTerminationState.Terminated.FinishedAt.Time) >= backOff:
+		w.changePod(p, func(p *gangwaytesting.PodWrapper) {
+			p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState = s.LastTerminationState
+		})
 	}
 }
 
@@ -122,23 +166,23 @@ func (w *world) schedule() {
 }
 
 // runDownloads gives each Job a Pod that has ended, and deletes the Pods of deleted Jobs.
-func (w *world) runDownloads() {
-	jobs := all[*batchv1.Job](w.store)
-	for _, p := range all[*corev1.Pod](w.store) {
+func (c *cluster) runDownloads() {
+	jobs := all[*batchv1.Job](c.store)
+	for _, p := range all[*corev1.Pod](c.store) {
 		ownsIt := func(job *batchv1.Job) bool { return metav1.IsControlledBy(p, job) }
 		hasEnded := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
 		if p.Labels[weightsjob.Label] != "" && (!hasEnded || !slices.ContainsFunc(jobs, ownsIt)) {
-			w.remove(p)
+			c.remove(p)
 		}
 	}
 	for _, job := range jobs {
-		if !slices.ContainsFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool { return metav1.IsControlledBy(p, job) }) {
-			w.put(w.endedPodOf(job))
+		if !slices.ContainsFunc(all[*corev1.Pod](c.store), func(p *corev1.Pod) bool { return metav1.IsControlledBy(p, job) }) {
+			c.put(c.endedPodOf(job))
 		}
 	}
 }
 
-func (w *world) endedPodOf(job *batchv1.Job) *corev1.Pod {
+func (c *cluster) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	var request download.Request
 	command := job.Spec.Template.Spec.Containers[0].Command
 	check(json.Unmarshal([]byte(command[len(command)-1]), &request))
@@ -150,7 +194,7 @@ func (w *world) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	if request.Model == missingWeights {
 		report, phase = download.Report{Reason: "ModelNotFound", Message: "the hub has no such model"}, corev1.PodFailed
 	}
-	ended := &corev1.ContainerStateTerminated{Message: string(must(json.Marshal(report))), FinishedAt: metav1.NewTime(w.now)}
+	ended := &corev1.ContainerStateTerminated{Message: string(must(json.Marshal(report))), FinishedAt: metav1.NewTime(c.now)}
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: job.Namespace, Name: job.Name + "-pod", Labels: job.Spec.Template.Labels,
@@ -164,10 +208,10 @@ func (w *world) endedPodOf(job *batchv1.Job) *corev1.Pod {
 }
 
 // publishEndpoints gives the Service of each model an EndpointSlice for each of its Pods.
-func (w *world) publishEndpoints() {
+func (c *cluster) publishEndpoints(models []*world) {
 	var wanted []*discoveryv1.EndpointSlice
-	for _, m := range w.both() {
-		service := named[*corev1.Service](w.store, names.Service(m.name))
+	for _, m := range models {
+		service := named[*corev1.Service](c.store, names.Service(m.name))
 		if service == nil {
 			continue
 		}
@@ -178,18 +222,18 @@ func (w *world) publishEndpoints() {
 			}
 		}
 	}
-	for _, old := range all[*discoveryv1.EndpointSlice](w.store) {
+	for _, old := range all[*discoveryv1.EndpointSlice](c.store) {
 		isSame := func(s *discoveryv1.EndpointSlice) bool {
 			return s.Name == old.Name && reflect.DeepEqual(s.Endpoints, old.Endpoints) && reflect.DeepEqual(s.Ports, old.Ports)
 		}
 		if i := slices.IndexFunc(wanted, isSame); i >= 0 {
 			wanted = slices.Delete(wanted, i, i+1)
 		} else {
-			w.remove(old)
+			c.remove(old)
 		}
 	}
 	for _, s := range wanted {
-		w.put(s)
+		c.put(s)
 	}
 }
 

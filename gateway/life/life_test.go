@@ -10,13 +10,13 @@
 //  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that (causes_test.go).
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
 //     and resume, an edit that never starts and its undo (round_trips_test.go).
-//  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again (turns_test.go).
+//  5. Three models that share GPUs get their turns, and nobody sleeps in vain (turns_test.go). Advice ends a wait (advice_test.go).
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
 //
-// A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
-// left to the simulation in package plan.
+// A new feature is an entry of features in models_test.go, or of steps in steps_test.go. team_steps_test.go has both for
+// models that share GPUs. Stale caches and failed writes are left to the simulation in package plan.
 package life_test
 
 import (
@@ -39,6 +39,7 @@ var (
 	seed  = flag.Uint64("seed", 1, "the first seed")
 	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a twentieth with -short")
 	peers = flag.Int("peers", 15, "how many percent of the lives have a second model")
+	teams = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
 	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
 
@@ -48,7 +49,7 @@ const (
 	busyPercent, canaryPercent = 30, 20
 )
 
-// A life is a script. Its first line is the model, and each other line a step with its argument.
+// A life is a script. Its first line is the model or the team, and each other line a step with its argument.
 type life []string
 
 // lives has what all lives share.
@@ -119,11 +120,15 @@ func TestLivesThatHaveFailed(t *testing.T) {
 // A failure can be replayed and shrunk only if its seed decides everything, down to the order of the writes.
 func TestASeedGivesOneRun(t *testing.T) {
 	l := newLives(t)
-	for n := range max(1, *seeds/300) {
-		// A second model gives maps the most entries, whose order could leak into a run.
+	for n := range max(2, *seeds/300) {
+		// Several models give maps the most entries, whose order could leak into a run.
+		random := rand.New(rand.NewPCG(*seed+n, 0))
+		script := drawTeam(random)
+		if n%2 == 0 {
+			script = append(withPeer(l.drawModel(random), random), "delete-peer")
+		}
 		run := func() []string {
-			script := withPeer(l.draw(*seed+n), rand.New(rand.NewPCG(*seed+n, 1)))
-			w, _ := l.live(append(script, "delete-peer"))
+			w, _ := l.live(script)
 			return slices.Concat(w.describeWrites(), strings.Split(w.transcript.String(), "\n"), []string{fmt.Sprint("violation: ", w.violation)})
 		}
 		one, other := run(), run()
@@ -137,6 +142,13 @@ func TestASeedGivesOneRun(t *testing.T) {
 
 func (l lives) draw(seed uint64) life {
 	random := rand.New(rand.NewPCG(seed, 0))
+	if seed%*teams == 0 {
+		return drawTeam(random)
+	}
+	return l.drawModel(random)
+}
+
+func (l lives) drawModel(random *rand.Rand) life {
 	model := pick(random, modelServing, modelServing, modelServing, modelServing, vllmService, stored, stored)
 	header := []string{model}
 	if model == stored {
@@ -198,17 +210,24 @@ func drawPause(random *rand.Rand) string {
 
 // live returns the world at the end of a life, or at its first violation. isAccepted is false if admission refuses the model.
 func (l lives) live(script life) (w *world, isAccepted bool) {
-	w = newWorld(l.kubectl)
+	w = newCluster(l.kubectl).newWorld("")
 	defer func() {
 		if problem := recover(); problem != nil {
 			w.violate("panic: %v\n%s", problem, debug.Stack())
 		}
 	}()
 	header := strings.Fields(script[0])
-	if header[0] == stored {
+	switch header[0] {
+	case teamOfModels:
+		return w, newTeam(w.cluster, header[1:]).live(script[1:])
+	case stored:
 		w.upgrade(header[1], l.records[header[1]])
-	} else if !w.create(header[0], header[1:]) {
-		return w, false
+	default:
+		w.addGateway("llm")
+		isAccepted = w.create(newModel(header[0], header[1:], features))
+		if !isAccepted {
+			return w, false
+		}
 	}
 	w.isStarting = true
 	w.play(slices.Concat([]string{"rest"}, script[1:], []string{"rest", "end-troubles"})...)
@@ -232,24 +251,26 @@ func kindOfViolation(err error) string {
 
 // shrink removes the steps and the features without which a life still fails in the same way.
 func (l lives) shrink(script life, kind string) life {
-	for {
-		var shorter []life
-		for i := len(script) - 1; i > 0; i-- {
-			shorter = append(shorter, slices.Delete(slices.Clone(script), i, i+1))
+	try := func(candidate life) {
+		if w, _ := l.live(candidate); w.violation != nil && kindOfViolation(w.violation) == kind {
+			script = candidate
 		}
-		header := strings.Fields(script[0])
-		for i := 1; i < len(header) && header[0] != stored; i++ {
-			shorter = append(shorter, append(life{strings.Join(slices.Delete(slices.Clone(header), i, i+1), " ")}, script[1:]...))
-		}
-		i := slices.IndexFunc(shorter, func(candidate life) bool {
-			w, _ := l.live(candidate)
-			return w.violation != nil && kindOfViolation(w.violation) == kind
-		})
-		if i < 0 {
-			return script
-		}
-		script = shorter[i]
 	}
+	for before := (life{}); !slices.Equal(before, script); {
+		before = script
+		for i := len(script) - 1; i > 0; i-- {
+			try(slices.Delete(slices.Clone(script), i, i+1))
+		}
+		for i := range script {
+			words := strings.Fields(script[i])
+			start := slices.IndexFunc(words, func(word string) bool { return word == modelServing || word == vllmService || word == teamOfModels })
+			for j := len(words) - 1; j > start && start >= 0; j-- {
+				line := strings.Join(slices.Delete(strings.Fields(script[i]), j, j+1), " ")
+				try(slices.Replace(slices.Clone(script), i, i+1, line))
+			}
+		}
+	}
+	return script
 }
 
 func (l lives) describe(script life) string {

@@ -122,7 +122,7 @@ func (m manifest) loadsAdapters() bool {
 }
 
 func (m manifest) neverStarts() bool {
-	isBroken := func(c container) bool { return strings.Contains(*c.image, brokenTag) }
+	isBroken := func(c container) bool { return failingTags.MatchString(*c.image) }
 	return slices.ContainsFunc(m.containers, isBroken) || m.lacksWeights()
 }
 

@@ -164,22 +164,24 @@ var features = []feature{
 		}
 	}},
 	{"in-place", modelServing, 20, func(m manifest) { m.strategy().UpdateMethod = workloadv1alpha1.UpdateInPlace }},
-	{"surge", "", 60, func(m manifest) {
-		none, one := new(intstr.FromInt32(0)), new(intstr.FromInt32(1))
-		switch {
-		case m.v != nil:
-			m.v.Spec.Strategy = &appsv1.DeploymentStrategy{
-				Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: none, MaxSurge: one},
-			}
-		case m.rollsRoles():
-			for role := range m.engines() {
-				role.MaxUnavailable, role.MaxSurge = none, one
-			}
-		default:
-			limits := m.strategy().RollingUpdateConfiguration
-			limits.MaxUnavailable, limits.MaxSurge = none, one
+	{"surge", "", 60, func(m manifest) { m.setBudget(1, 0) }},
+}
+
+func (m manifest) setBudget(maxSurge, maxUnavailable int32) {
+	unavailable, surge := new(intstr.FromInt32(maxUnavailable)), new(intstr.FromInt32(maxSurge))
+	switch {
+	case m.v != nil:
+		m.v.Spec.Strategy = &appsv1.DeploymentStrategy{
+			Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: unavailable, MaxSurge: surge},
 		}
-	}},
+	case m.rollsRoles():
+		for role := range m.engines() {
+			role.MaxUnavailable, role.MaxSurge = unavailable, surge
+		}
+	default:
+		limits := m.strategy().RollingUpdateConfiguration
+		limits.MaxUnavailable, limits.MaxSurge = unavailable, surge
+	}
 }
 
 func withWeights(place workloadv1alpha1.WeightsSpec) func(manifest) {
@@ -195,22 +197,26 @@ func withWeights(place workloadv1alpha1.WeightsSpec) func(manifest) {
 	}
 }
 
-// create applies a model of a kind with some features, and reports whether admission accepts it.
-func (w *world) create(kind string, with []string) bool {
+// newModel returns a model of a kind with some features.
+func newModel(kind string, with []string, known []feature) client.Object {
 	text, model := plainModelServing, client.Object(&workloadv1alpha1.ModelServing{})
 	if kind == vllmService {
 		text, model = plainVLLMService, &aiinfrav1alpha1.VLLMService{}
 	}
 	check(yaml.UnmarshalStrict([]byte(strings.ReplaceAll(text, "\t", " ")), model))
 	for _, name := range with {
-		i := slices.IndexFunc(features, func(f feature) bool { return f.name == name })
+		i := slices.IndexFunc(known, func(f feature) bool { return f.name == name })
 		if i < 0 {
 			panic(fmt.Sprintf("there is no feature %q", name))
 		}
-		features[i].add(editable(model))
+		known[i].add(editable(model))
 	}
+	return model
+}
+
+// create applies a new model, and reports whether admission accepts it.
+func (w *world) create(model client.Object) bool {
 	w.name = model.GetName()
-	w.addGateway("llm")
 	w.tellManifest(model)
 	err := w.admit(model)
 	if err != nil {
@@ -219,9 +225,9 @@ func (w *world) create(kind string, with []string) bool {
 	return err == nil
 }
 
-func (w *world) tellManifest(o client.Object) {
+func (c *cluster) tellManifest(o client.Object) {
 	o = clone(o)
 	o.GetObjectKind().SetGroupVersionKind(kindOf(o))
 	manifest, _, _ := strings.Cut(string(must(yaml.Marshal(o))), "\nstatus:")
-	w.tell("kubectl apply -f - <<'EOF'\n%s\nEOF", strings.TrimSpace(manifest))
+	c.tell("kubectl apply -f - <<'EOF'\n%s\nEOF", strings.TrimSpace(manifest))
 }

@@ -60,7 +60,7 @@ func (w *world) editPeer(text string) {
 		ms.Name, ms.Spec.Replicas = peerName, new(int32(1))
 		ref := ms.Spec.GatewayRef
 		ref.Name, ref.Host, ref.Models = in.Ref.Name, in.Ref.Host, &[]string{peerName}
-		w.peer = &world{store: w.store, name: peerName, observer: w.observer, dataPlane: w.dataPlane, transcript: w.transcript, judge: newJudge()}
+		w.peer = w.newWorld(peerName)
 		w.tellManifest(ms)
 		check(w.peer.admit(ms))
 	}
@@ -95,9 +95,6 @@ func (w *world) runPeer() {
 	w.peer.runManager()
 	w.peer.runKubelets()
 	w.peer.schedule()
-	if w.peer.violation != nil {
-		w.violate("%w, in the peer", w.peer.violation)
-	}
 }
 
 // both returns the worlds of the model and, if there is one, of its peer.

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -87,6 +88,16 @@ func (w *world) match(model string) (to destination) {
 	i := slices.IndexFunc(d.snapshot.Backends, func(b ir.Backend) bool { return b.Name == matching[own].Forward.Destination().Cluster })
 	to.backend, to.isFirst = &d.snapshot.Backends[i], own == 0
 	return to
+}
+
+// sleepSettings returns what the last translation tells the data planes about the model's sleep.
+func (w *world) sleepSettings() demand.Settings {
+	for i := range w.dataPlane.snapshot.Backends {
+		if s := w.dataPlane.snapshot.Backends[i].ScaleToZero; strings.HasSuffix(s.Model, "/"+w.name) {
+			return s
+		}
+	}
+	return demand.Settings{}
 }
 
 // serversOf returns those of a backend, without a role unless it has prefill and decode.

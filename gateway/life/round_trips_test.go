@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// roundTrip has promise 4: a round trip restores names, revisions and replicas. Any other argument than sleep, give-way, zero
+// roundTrip has promise 4: a round trip restores names, revisions and replicas. Any other argument than sleep, zero
 // and pause is an edit that never starts.
 func (w *world) roundTrip(kind string) {
 	w.wake()
@@ -32,8 +32,6 @@ func (w *world) roundTrip(kind string) {
 		w.tell("# The requests come back.")
 		w.load = load
 		w.wake()
-	case "give-way":
-		w.takeTurns("to-a-slow-model")
 	case "zero":
 		w.play("scale 0")
 		isWarned := slices.ContainsFunc(w.warnings, func(warning validating.Warning) bool { return warning.Rule == "zero-replicas-loses-revisions" })
@@ -90,22 +88,22 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 }
 
 // census has the role of each Pod, and what the Pod runs.
-type census []member
+type census []countedPod
 
-type member struct {
+type countedPod struct {
 	role string
 	aspects
 }
 
 func (w *world) census() (all census) {
 	for _, p := range w.pods() {
-		all = append(all, member{p.Labels[names.LabelRole], aspectsOf(&p.Spec, p.Annotations)})
+		all = append(all, countedPod{p.Labels[names.LabelRole], aspectsOf(&p.Spec, p.Annotations)})
 	}
 	return all
 }
 
-func (c census) count(withFlags bool) map[member]int {
-	count := map[member]int{}
+func (c census) count(withFlags bool) map[countedPod]int {
+	count := map[countedPod]int{}
 	for _, m := range c {
 		if !withFlags {
 			m.engine = ""

@@ -21,7 +21,7 @@ import (
 )
 
 // This file has promise 7: a model with open requests keeps its servers, beyond what the budget of its rollout allows. Neither
-// the manager nor the autoscaler takes more, and no Pod is stopped before its requests have ended. keepTurn has the same for turns.
+// the manager nor the autoscaler takes more, and no Pod is stopped before its requests have ended.
 //
 // These are the exceptions, which docs/draining.md and docs/rollouts.md have as limits:
 //   - A recovery does not wait, because the requests may depend on the Pod that has failed.
@@ -157,7 +157,7 @@ func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
 // checkScaleDown gets a change that the autoscaler makes.
 func (w *world) checkScaleDown(from, to int32) {
 	open := w.autoscaler.total().Requests[demand.Main].Open
-	if to < min(from, maxReplicas) && int(to)*targetRequests < open {
+	if to < min(from, w.autoscaler.object().Spec.MaxReplicas) && int(to)*targetRequests < open {
 		w.violate("scaled away: the autoscaler goes from %d to %d replicas while %d requests are open", from, to, open)
 	}
 }

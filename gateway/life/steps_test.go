@@ -2,7 +2,6 @@ package life_test
 
 import (
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -136,8 +135,6 @@ func steps() []step {
 		{"autoscale", 3, []string{"model", "model", "role"}, (*world).autoscale},
 		{"load", 5, []string{"first=1", "first=18", "second=1", "second=18", "chat=10", "lora-sql=10"}, (*world).setLoad},
 		{"idle", 3, nil, func(w *world, _ string) { w.idle() }},
-		{"give-way", 5, slices.Sorted(maps.Keys(neighbors)), (*world).takeTurns},
-		{"stay-busy", 3, nil, func(w *world, _ string) { w.stayBusy() }},
 		{"lose", 3, []string{"one", "last", "all"}, (*world).lose},
 		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setRoom},
 		{"hour", 1, nil, func(w *world, _ string) {
@@ -145,7 +142,7 @@ func steps() []step {
 			w.now = w.now.Add(time.Hour)
 			w.round()
 		}},
-		{"trip", 5, []string{"sleep", "sleep", "give-way", "zero", "pause"}, (*world).roundTrip},
+		{"trip", 5, []string{"sleep", "sleep", "zero", "pause"}, (*world).roundTrip},
 		{"trip", 2, brokenVersions, (*world).roundTrip},
 		{"end-troubles", 0, nil, func(w *world, _ string) { w.endTroubles() }},
 		// The generator puts one of these after most other steps.

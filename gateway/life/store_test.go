@@ -14,6 +14,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -36,6 +38,8 @@ type store struct {
 type write struct {
 	verb   string
 	object client.Object
+	// keepsSpec says that an object was replaced by the same generation.
+	keepsSpec bool
 }
 
 func (s *store) describeWrites() (lines []string) {
@@ -87,7 +91,7 @@ func (s *store) find(like client.Object, name string) client.Object {
 // put creates or replaces an object, which must not be changed afterwards.
 func (s *store) put(o client.Object) {
 	s.version++
-	s.writes = append(s.writes, write{"put", o})
+	s.writes = append(s.writes, write{verb: "put", object: o})
 	o.SetResourceVersion(strconv.Itoa(s.version))
 	if o.GetUID() == "" {
 		o.SetUID(types.UID(fmt.Sprint("uid-", s.version)))
@@ -105,8 +109,11 @@ func (s *store) put(o client.Object) {
 	if old := s.objects[kind][i]; !isPod && reflect.ValueOf(o).Elem().FieldByName("Spec").IsValid() && !reflect.DeepEqual(spec(old), spec(o)) {
 		o.SetGeneration(old.GetGeneration() + 1)
 	}
+	s.writes[len(s.writes)-1].keepsSpec = o.GetGeneration() == s.objects[kind][i].GetGeneration()
 	s.objects[kind][i] = o
 }
+
+const gracePeriod = 30 * time.Second
 
 // delete lets a Pod on a node terminate first.
 func (s *store) delete(o client.Object) {
@@ -116,7 +123,7 @@ func (s *store) delete(o client.Object) {
 		s.remove(o)
 	case pod.DeletionTimestamp == nil:
 		pod = clone(pod)
-		pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(metav1.NewTime(s.now.Add(30*time.Second))), new(int64(30))
+		pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(metav1.NewTime(s.now.Add(gracePeriod))), new(int64(gracePeriod.Seconds()))
 		s.put(pod)
 	}
 }
@@ -125,7 +132,7 @@ func (s *store) remove(o client.Object) {
 	kind := reflect.TypeOf(o)
 	if i, found := s.index(kind, o.GetName()); found {
 		s.version++
-		s.writes = append(s.writes, write{"remove", o})
+		s.writes = append(s.writes, write{verb: "remove", object: o})
 		s.objects[kind] = slices.Delete(s.objects[kind], i, i+1)
 	}
 }
@@ -139,15 +146,30 @@ func (s *store) Get(_ context.Context, key client.ObjectKey, into client.Object,
 	return nil
 }
 
-func (s *store) List(_ context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	selector := (&client.ListOptions{}).ApplyOptions(opts).LabelSelector
+func (s *store) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	if u, isUnstructured := list.(*unstructured.UnstructuredList); isUnstructured && scheme.Recognizes(u.GroupVersionKind()) {
+		typed := must(scheme.New(u.GroupVersionKind())).(client.ObjectList)
+		check(s.List(ctx, typed, opts...))
+		u.SetUnstructuredContent(must(runtime.DefaultUnstructuredConverter.ToUnstructured(typed)))
+		return nil
+	}
+	options := (&client.ListOptions{}).ApplyOptions(opts)
 	var items []runtime.Object
 	for _, o := range s.objects[reflect.PointerTo(reflect.ValueOf(list).Elem().FieldByName("Items").Type().Elem())] {
-		if selector == nil || selector.Matches(labels.Set(o.GetLabels())) {
+		if isSelected(o, options) {
 			items = append(items, o)
 		}
 	}
 	return meta.SetList(list, items)
+}
+
+func isSelected(o client.Object, options *client.ListOptions) bool {
+	if pod, isPod := o.(*corev1.Pod); isPod && options.FieldSelector != nil {
+		if !options.FieldSelector.Matches(fields.Set{"status.phase": string(pod.Status.Phase), "spec.nodeName": pod.Spec.NodeName}) {
+			return false
+		}
+	}
+	return options.LabelSelector == nil || options.LabelSelector.Matches(labels.Set(o.GetLabels()))
 }
 
 // HasKind says that Volcano and the Gateway API are installed.

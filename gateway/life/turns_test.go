@@ -1,223 +1,230 @@
 package life_test
 
 import (
-	"fmt"
 	"maps"
 	"slices"
-	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/gateway/internal/sharing"
-	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// This file has promise 5: an idle model gives way unless it says that it cannot, never in vain, and gets its turn again.
+// This file has promise 5, for the models of a team:
+//   - A model for which requests keep coming gets its turn within a bound, if idle or failing models hold enough room.
+//   - Nobody sleeps in vain: the room was needed, and the model for which it was freed gets nodes and loads.
+//   - No request is cut, and no model wakes or gives way unless requests ask for that.
+//   - Nobody gives way for a lower priority, or for a model whose turn has just failed.
+//   - A model keeps its room while it is busy, loads or recovers.
+//   - Equal models get their turns in the order of waiting.
+//   - Only further replicas without nodes are withheld, and only while a turn is under way.
 //
-// These are the exceptions, which docs/guides/many-models.md has as limits:
-//   - A neighbor that never starts keeps its room until 30 minutes after its last request, because it seems to be loading.
-//   - A model keeps its Pods after all if its download ends just as it gives way, because that starts a rollout.
-
-// turnRounds are enough for a turn, with the drains of the model that gives way.
-const turnRounds = 20
-
-// clients says whether the model has requests while it takes turns.
-type clients bool
+// The exception is that GPUs are not reserved, which docs/guides/many-models.md has as a limit. Pods that take no turns or are never
+// withheld can take the room, and so can a change during the turn, or a Pod that does not stop.
 
 const (
-	idleClients clients = false
-	busyClients clients = true
+	// turnTime bounds the wait for a turn, without the time in which Pods stop.
+	turnTime = 90 * time.Second
+	// lag is how long Gangway may act on a state that has passed.
+	lag = 2 * roundTime
 )
 
-// besideNeighbor fills the cluster with the model, and lets a request wait for a neighbor while story runs.
-func (w *world) besideNeighbor(p pace, story func(*neighbor)) {
-	if models.ScaleToZero(w.model()).Yield == 0 || **editable(w.model()).replicas == 0 || w.isIdle || w.usedRoom() == 0 {
-		return
+// checkWait follows each round.
+func (m *member) checkWait(elapsed time.Duration) {
+	if m.team.hasForeignRival() || m.team.hasStuckPod() {
+		m.upsetAt = m.now
 	}
-	load, wasFull, room := maps.Clone(w.load), w.isFull, w.room
-	w.tell("# The cluster is full, and a request waits for a neighbor with yieldSeconds.")
-	size := w.usedRoom()
-	w.isFull, w.room = true, size
-	story(newNeighbor(size, p))
-	w.tell("# The neighbor is deleted, and a request comes for the model.")
-	gone := newNeighbor(size, p)
-	gone.hasRequests = false
-	isBack := w.awaitTurn(gone, busyClients, func() bool { return !w.isIdle && !w.turn.Phase.HoldsRequests() })
-	if !isBack {
-		w.violate("turn left: the model is %q without a neighbor", w.turn.Phase)
-	}
-	w.load, w.isFull, w.room, w.turn, w.translated = load, wasFull, room, turn.Turn{}, 0
-	w.noteRollout()
-}
-
-// stayBusy lets a neighbor wait while the model has requests.
-func (w *world) stayBusy() {
-	w.besideNeighbor(neighbors["to-a-slow-model"], w.keepTurn)
-}
-
-// keepTurn has promise 7 for turns: a model with requests keeps its room, also while it loads or rolls out. A recovery is
-// the exception: while the model has no Pods, nothing claims its room. docs/guides/many-models.md has that limit.
-func (w *world) keepTurn(n *neighbor) {
-	w.tell("# Both models have requests.")
-	n.hasRequests = true
-	hasLostTurn := w.awaitTurn(n, busyClients, func() bool { return w.isIdle || w.holdsRequests() || n.holdsRoom() })
-	if hasLostTurn && w.struck.Len() == 0 {
-		w.violate("turn lost: the model has requests and is %q, and the neighbor is %q", w.turn.Phase, n.Turn.Phase)
-	}
-}
-
-// takeTurns lets the model give way to one of the neighbors, and ask for its room again at once.
-func (w *world) takeTurns(kind string) {
-	p, isKnown := neighbors[kind]
-	if !isKnown {
-		panic(fmt.Sprintf("there is no neighbor %q", kind))
-	}
-	w.besideNeighbor(p, w.giveWay)
-}
-
-func (w *world) giveWay(n *neighbor) {
-	w.tell("# The model is idle.")
-	w.endRequests()
-	isAwake := func() bool { return !n.IsAsleep }
-	hasTurn := w.awaitTurn(n, idleClients, isAwake)
-	if w.owesTurn(n) && w.turn.Phase == turn.GaveWay {
-		// A rollout can keep the model awake for most of those rounds. The turn that has begun since gets rounds of its own.
-		hasTurn = w.awaitTurn(n, idleClients, isAwake)
+	isHelped := !m.helpedAt.IsZero()
+	if isHelped && !m.standing().hasTurn() {
+		if m.upsetAt.Before(m.helpedAt.Add(-lag)) {
+			m.violate("slept in vain: others gave way for %s, which has got no nodes and is %+v", m, m.standing())
+		}
+		m.helpedAt = time.Time{}
+		m.noteFailedTurn()
 	}
 	switch {
-	case hasTurn && w.turn.Phase == turn.GaveWay:
-		w.gaveWay++
-		w.returnFrom(n)
-	case w.owesTurn(n):
-		w.violate("no turn: the neighbor is %s, and the model is %q and says: %s", n.Turn.Phase, w.turn.Phase, w.asleep().Message)
+	case !m.isOwedTurn():
+		m.overdue = 0
+	case !slices.ContainsFunc(m.allPods(), isTerminating):
+		m.overdue += elapsed
+	}
+	if m.overdue > turnTime {
+		m.violate("no turn: %s has room without %v, and says: %s", m, m.whoMustGiveWay(), m.asleep().Message)
+	}
+	if m.sleptWith != nil && !m.isIdle && len(m.pods()) == len(m.sleptWith) && !maps.Equal(m.sleptWith.count(true), m.census().count(true)) {
+		m.violate("round trip changes Pods: %s gave way with %v, and has %v", m, m.sleptWith, m.census())
 	}
 }
 
-// owesTurn reports whether the neighbor waits for a model that does not say why it keeps its Pods.
-func (w *world) owesTurn(n *neighbor) bool {
-	return n.IsAsleep && w.asleep().Reason != turn.ReasonCannotGiveWay && w.hasOnlyReadyPods()
+func (m *member) isOwedTurn() bool {
+	isAsking := m.wasWanted(0) || !m.helpedAt.IsZero()
+	isRecovering := !m.placedAt.IsZero() && !m.waitsForRoom()
+	if !isAsking || !m.takesTurns() || m.replicas() == 0 || m.hasPlacedReplica() || isRecovering {
+		return false
+	}
+	gone := m.whoMustGiveWay()
+	return m.fitsWithout(gone) && !m.hasRival(gone) && !m.team.hasForeignRival()
 }
 
-func (w *world) asleep() *metav1.Condition {
-	return meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionAsleep)
-}
-
-func (w *world) hasOnlyReadyPods() bool {
-	return len(w.pods()) > 0 && !slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
-}
-
-func (w *world) returnFrom(n *neighbor) {
-	w.tell("# A request comes for the model while the neighbor starts for its own requests.")
-	// A replica that has grown beyond the cluster wakes at once, since no turn could help it.
-	if w.awaitTurn(n, busyClients, func() bool { return !w.isIdle }) {
-		if len(w.workload().Replica) <= n.size {
-			w.violate("turn taken: the model wakes while the neighbor is busy")
+func (m *member) whoMustGiveWay() []*member {
+	return m.team.those(func(other *member) bool {
+		switch {
+		case other == m, !other.takesTurns(), other.outranks(m), m.now.Before(m.excusedUntil):
+			return false
+		case other.hasFailed():
+			return true
+		case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
+			return false
 		}
+		return other.isSpare() && other.asleep().Reason != turn.ReasonCannotGiveWay
+	})
+}
+
+// checkDecision follows each pass of the leader.
+func (m *member) checkDecision(before standing) {
+	now := m.standing()
+	if now.isAsleep && len(m.answersAt) > 0 {
+		m.violate("request cut: %s is told to sleep while it answers", m)
+	}
+	if now.isAsleep && !before.isAsleep {
+		m.checkSleep()
+	}
+	if before.isAsleep && !before.hasTurn() && now.hasTurn() {
+		m.checkNewTurn()
+	}
+	if before.phase == turn.GaveWay && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
+		m.violate("gave way in vain: the manager has kept %s awake, and had not said so before", m)
+	}
+	if now.withholds {
+		m.checkWithholding()
+	}
+}
+
+// checkSleep is for a model that has just been told to sleep.
+func (m *member) checkSleep() {
+	hasFailed := m.hasFailed() || !m.failedAt.IsZero()
+	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
+	switch {
+	case hasFailed:
+		m.noteFailedTurn()
+	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
+	case hasLostNodes:
+		m.checkLostNodes()
+	case m.Since(m.usedAt) < yieldTime, m.loadsSince.Equal(m.placedAt):
+		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.standing())
+	}
+	if m.standing().phase != turn.GaveWay {
 		return
 	}
-	if len(w.pods()) > 0 {
-		w.violate("Pods out of turn: the model has %d Pods while it waits", len(w.pods()))
+	m.gaveWay++
+	m.checkGivingWay()
+	if !m.failedAt.IsZero() {
+		m.failedStarts++
+		m.barredUntil = m.failedAt.Add(backOff(m.failedStarts))
 	}
-	w.tell("# The requests for the neighbor end.")
-	n.hasRequests = false
-	if !n.Serves {
-		w.tell("# The neighbor has never started, and keeps its room for %s.", patience)
-		w.now = w.now.Add(patience)
+	if m.isHealthy() && m.Since(m.changedAt) > time.Minute {
+		m.sleptWith = m.census()
 	}
-	isStopping := w.awaitTurn(n, busyClients, n.isStopping)
-	if isStopping {
-		w.tell("# A request comes for the neighbor while its Pods take %s to stop.", n.stop)
-		n.hasRequests = true
+}
+
+// checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
+func (m *member) checkLostNodes() {
+	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.hasPlacedReplica() })
+	if len(takers) > 0 && m.fitsWithout(takers) && !m.team.isCordoned() {
+		m.violate("room not kept: %v got a turn while the Pods of %s were replaced", takers, m)
 	}
-	isScheduled := func() bool { return !w.isIdle && w.turn.Phase == turn.None }
-	hasTurn := w.awaitTurn(n, busyClients, isScheduled)
+}
+
+func (m *member) checkGivingWay() {
+	helped := m.team.those(func(other *member) bool { return other.standing().hasTurn() })
+	if len(helped) == 0 {
+		m.violate("slept in vain: %s gives way, and no model has a turn", m)
+	}
+	if len(helped) != 1 {
+		return // The judge cannot tell for which of the two.
+	}
+	next := helped[0]
+	next.helpedAt = m.now
+	leaving := m.team.those(func(other *member) bool {
+		return other != m && other.isIdle && other.asleep().Reason != turn.ReasonCannotGiveWay
+	})
 	switch {
-	case hasTurn:
-		w.keepTurn(n)
-	case w.isIdle || w.workload().Replicas == 1 && w.hasAllPods():
-		w.violate("no turn back: the model is %q with %d Pods, for a room of %d", w.turn.Phase, len(w.pods()), w.room)
+	case m.outranks(next):
+		m.violate("priority: %s gives way for %s", m, next)
+	case m.now.Before(next.barredUntil):
+		m.violate("no back-off: %s gives way for %s, whose turn has failed %d times", m, next, next.failedStarts)
+	case m.serves() && (m.answersFor(next) && m.Since(next.heldAt) > lag || next.fallsBackSoonTo(m)):
+		m.violate("swap for a wish: %s gives way for %s, whose requests it answers", m, next)
+	case m.serves() && next.fitsWithout(leaving) && !next.hasRival(nil) && !m.team.hasUncertainRoom():
+		m.violate("needless sleep: %s gives way, although %s has room beside it", m, next)
 	}
 }
 
-// hasAllPods is false while the manager creates no Pods, as before a download has ended.
-func (w *world) hasAllPods() bool { return len(w.pods()) >= len(w.workload().Replica) }
-
-func (w *world) workload() sharing.Workload {
-	if ms := w.modelServing(); ms != nil {
-		return sharing.OfModelServing(ms, w.pods(), nil)
+// hasUncertainRoom reports whether GPUs that will be free may not count: a Pod is stuck, a recovery keeps them, or a Pod that
+// takes no turns waits for them.
+func (t *team) hasUncertainRoom() bool {
+	isStarting := func(m *member) bool {
+		return !m.isIdle && !m.standing().hasTurn() && !m.hasPlacedReplica() && m.replicas() > 0
 	}
-	return sharing.OfVLLMService(w.vllmService(), w.pods(), nil)
+	return t.hasStuckPod() || slices.ContainsFunc(t.members, isStarting) || t.hasForeignRival()
 }
 
-// awaitTurn lets the leader decide after each round, until something has happened.
-func (w *world) awaitTurn(n *neighbor, c clients, hasHappened func() bool) bool {
-	for range turnRounds {
-		w.round()
-		n.runPods(w.now, w.usedRoom() == 0)
-		n.report(w.now)
-		w.room = n.size
-		if n.holdsRoom() {
-			w.room = 0
+func (t *team) hasStuckPod() bool {
+	return slices.ContainsFunc(t.allPods(), func(p *corev1.Pod) bool { return isTerminating(p) && t.Since(p.DeletionTimestamp.Time) > gracePeriod })
+}
+
+// checkNewTurn is for a sleeping model whose turn has just come.
+func (m *member) checkNewTurn() {
+	m.turnAt = m.now
+	if !m.wasWanted(lag) {
+		m.violate("turn without requests: nobody asks for %s", m)
+	}
+	pods, gpus := m.size()
+	for _, other := range m.team.members {
+		otherPods, otherGPUs := other.size()
+		isEqual := pods == otherPods && gpus == otherGPUs && !m.outranks(other) && other.failedTurns == 0
+		wasFirst := other.hasHeldRequest() && other.heldSince.Add(lag).Before(m.heldSince) && m.divertedAt.IsZero()
+		if isEqual && wasFirst && other.standing().phase == turn.Waiting && other.turnAt.Before(other.heldSince) {
+			m.violate("out of order: %s gets its turn, and %s has waited longer", m, other)
 		}
-		w.decideTurns(n, useOf(c == busyClients, len(w.served) > 0, w.holdsRequests()))
-		if hasHappened() || w.violation != nil {
-			return w.violation == nil
-		}
 	}
-	return false
 }
 
-func (w *world) holdsRequests() bool {
-	return slices.ContainsFunc(w.dataPlane.snapshot.Backends, func(b ir.Backend) bool { return b.ScaleToZero.HoldsRequests })
+// checkWithholding is for a model that is told to withhold its further replicas.
+func (m *member) checkWithholding() {
+	isFreeingRoom := slices.ContainsFunc(m.team.members, func(other *member) bool { return other.standing().phase == turn.Asked })
+	isUnderWay := slices.ContainsFunc(m.team.members, func(other *member) bool {
+		s := other.standing()
+		isRecovering := !s.isAsleep && !other.hasPlacedReplica()
+		return other != m && !m.outranks(other) && (s.hasTurn() || isRecovering || s.phase == turn.Waiting && isFreeingRoom)
+	})
+	if !isUnderWay {
+		m.violate("withheld without a turn: no model gets room that %s has to leave to it", m)
+	}
 }
 
-func (w *world) decideTurns(n *neighbor, use demand.Use) {
-	settings := models.ScaleToZero(w.model())
-	own := sharing.Model{
-		Owner: models.OwnerOf(settings.Model), Yield: settings.Yield, Hold: settings.Hold, Turn: w.turn, IsAsleep: w.isIdle,
-		Reports: sharing.Reports{Use: use}, Workload: w.workload(),
+// checkWithheldPods gets the Pods that a model had before a pass of the manager.
+func (m *member) checkWithheldPods(before []*corev1.Pod) {
+	hasOtherCause := m.isIdle || m.Since(m.changedAt) < time.Minute || m.hasFailingImage()
+	if hasOtherCause || !m.standing().withholds {
+		return
 	}
-	decisions := sharing.Decide([]sharing.Model{own, n.Model}, w.sharedCluster(n), w.now)
-	if w.turn.Phase == turn.GaveWay && !own.HasSlept && !decisions[0].IsAsleep && !w.hasGotWeightsSince(w.turn.Began) {
-		w.violate("gave way in vain: the manager has kept the model awake, and had not said so before")
+	pods, _ := m.size()
+	placed, left := len(only(before, isPlaced)), len(only(m.pods(), isPlaced))
+	hasLostPending := len(only(m.pods(), isPending)) < len(only(before, isPending))
+	switch {
+	case left < min(placed, pods*m.replicas()) && !m.hasOutdatedPods() && m.struck.Len() == 0:
+		m.violate("wrongly withheld: %s loses Pods that have nodes", m)
+	case hasLostPending && len(m.pods()) == 0:
+		m.violate("wrongly withheld: %s loses its first replica", m)
+	case hasLostPending && placed == pods*m.replicas() && m.autoscaler == nil && m.Since(m.upsetAt) > lag:
+		m.violate("wrongly withheld: %s loses a surge or a stand-in", m)
 	}
-	w.turn, w.translated = decisions[0].Turn, 0
-	if decisions[0].IsAsleep {
-		w.isIdle = true
-	} else {
-		w.wake()
-	}
-	n.Turn, n.IsAsleep = decisions[1].Turn, decisions[1].IsAsleep
 }
 
-func (w *world) hasGotWeightsSince(t time.Time) bool {
-	c := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionWeightsReady)
-	return c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(t)
-}
-
-// A step that does not apply does nothing, so the lives alone would not show that any model gives way.
-func TestModelsGiveWayUnlessARolloutKeepsThem(t *testing.T) {
-	l := newLives(t)
-	paused := []string{"ModelServing gives-way four-replicas surge", "edit image=v0.36.1", "rounds 5", "gangway pause", "rest", "give-way to-a-slow-model"}
-	for _, test := range []struct {
-		script life
-		turns  int
-	}{
-		{life{"VLLMService gives-way", "trip give-way"}, 1},
-		{life{"ModelServing pair workers gives-way", "trip give-way"}, 1},
-		{life{"ModelServing gives-way", "give-way to-a-broken-model", "give-way to-a-stuck-model"}, 2},
-		{paused, 0},
-		{slices.Concat(paused, []string{"gangway resume", "rest", "trip give-way"}), 1},
-	} {
-		if w, _ := l.live(test.script); w.violation != nil || w.gaveWay != test.turns {
-			t.Errorf("the model gave way %d times, want %d: %s", w.gaveWay, test.turns, l.describe(test.script))
-		}
+// checkNothingIsWithheld is for a team at rest.
+func (m *member) checkNothingIsWithheld() {
+	if s := m.standing(); s.withholds || s.phase == turn.Asked || s.phase == turn.Next {
+		m.violate("turn left: nothing changes any more, and %s is %+v", m, s)
 	}
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/gateway/translate"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -34,9 +33,30 @@ const (
 	maxRounds   = 500
 )
 
-// world is a cluster with one model behind Gangway's own Gateway.
-type world struct {
+// cluster has what all models of a life share.
+type cluster struct {
 	*store
+	// team is nil unless the models share GPUs.
+	team *team
+
+	kubectl      *kubectl
+	observer     *observe.Observer
+	controlPlane *cache
+	translator   *translate.Translator
+	// translated is the version of the store in the last translation.
+	translated  int
+	translation *translate.Result
+	dataPlane   *dataPlane
+
+	// The words before the colon of a violation identify its kind.
+	violation error
+	// transcript tells a person how to do the same on a cluster.
+	transcript *strings.Builder
+}
+
+// world is a cluster as one model behind Gangway's own Gateway sees it.
+type world struct {
+	*cluster
 	name string
 	// peer is nil unless there is a second model.
 	peer *world
@@ -45,60 +65,58 @@ type world struct {
 	isFull     bool
 	room       int
 	deployment deployment
+	pace       pace
+	// crashes counts the exits of engines by the name of the Pod.
+	crashes map[string]int
 	// load has the open requests by name. isIdle says that there were none for scaleToZero.idleSeconds.
 	load   map[string]int
 	isIdle bool
 	// answersAt has the Pods with an open request, and when the last one ends.
 	answersAt map[types.UID]time.Time
-	// turn is stored in the route while the model takes turns with a neighbor.
-	turn turn.Turn
-	// gaveWay counts how often it has made room for that neighbor.
-	gaveWay int
+	// decided has the route's conditions for sleep and turns. Only the models of a team have them.
+	decided []metav1.Condition
 
 	// warnings are those of the last admission.
 	warnings []validating.Warning
 
-	kubectl  *kubectl
-	observer *observe.Observer
-	// planned is the version of the store in the manager's last pass, and translated that in the last translation.
-	planned, translated int
-	lastWrite           action.Action
-	requeueAt           time.Time
-	controlPlane        *cache
-	translator          *translate.Translator
-	dataPlane           *dataPlane
-	autoscaler          *autoscaler
+	// planned is the version of the store in the manager's last pass, and faults are the writes that have failed in that pass.
+	planned    int
+	faults     []action.Fault
+	lastWrite  action.Action
+	requeueAt  time.Time
+	autoscaler *autoscaler
 
 	judge
-	// transcript tells a person how to do the same on a cluster.
-	transcript *strings.Builder
 }
 
-func newWorld(k *kubectl) *world {
-	w := &world{
+func (c *cluster) newWorld(name string) *world {
+	return &world{cluster: c, name: name, load: map[string]int{}, crashes: map[string]int{}, answersAt: map[types.UID]time.Time{}, judge: newJudge()}
+}
+
+func newCluster(k *kubectl) *cluster {
+	c := &cluster{
 		store:   &store{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), objects: map[reflect.Type][]client.Object{}},
-		kubectl: k, load: map[string]int{}, answersAt: map[types.UID]time.Time{},
-		judge: newJudge(), dataPlane: &dataPlane{}, transcript: &strings.Builder{},
+		kubectl: k, dataPlane: &dataPlane{}, transcript: &strings.Builder{},
 		controlPlane: newCache(source.CacheOptions().DefaultTransform),
 		translator:   translate.New(translate.Options{ControllerName: names.GatewayController}),
 	}
-	w.observer = must(observe.New(w.store))
-	w.put(&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: names.GatewayController}})
-	w.put(&schedulingv1beta1.Queue{ObjectMeta: metav1.ObjectMeta{Name: "default"}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen}})
-	w.put(&corev1.Node{
+	c.observer = must(observe.New(c.store))
+	c.put(&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: names.GatewayController}})
+	c.put(&schedulingv1beta1.Queue{ObjectMeta: metav1.ObjectMeta{Name: "default"}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen}})
+	c.put(&corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: "node-0"},
 		Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 	})
-	w.put(&corev1.PersistentVolumeClaim{
+	c.put(&corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "models"},
 		Spec:       corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}},
 		Status:     corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound},
 	})
-	return w
+	return c
 }
 
-func (w *world) addGateway(name string) {
-	w.put(&gatewayv1.Gateway{
+func (c *cluster) addGateway(name string) {
+	c.put(&gatewayv1.Gateway{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
 		Spec:       gatewayv1.GatewaySpec{GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}}},
 	})
@@ -139,8 +157,8 @@ func (w *world) conditions() []metav1.Condition {
 	return w.vllmService().Status.Conditions
 }
 
-func (w *world) tell(format string, args ...any) {
-	fmt.Fprintf(w.transcript, format+"\n", args...)
+func (c *cluster) tell(format string, args ...any) {
+	fmt.Fprintf(c.transcript, format+"\n", args...)
 }
 
 // round lets each part of the cluster act once, and checks the promises after the manager and after the Pods.
@@ -164,8 +182,7 @@ func (w *world) round() {
 
 func (w *world) publish() {
 	if w.translated != w.version {
-		w.runControlPlane()
-		w.translated = w.version
+		w.runControlPlane(w.both())
 		w.checkNames()
 		w.checkSharedNames()
 		w.checkServers()

@@ -1,0 +1,73 @@
+package life_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+)
+
+// This file has the rest of promise 5: a user who does what kubectl gangway why advises ends the wait.
+
+var adviceToLower = regexp.MustCompile(`lower (\S*[rR]eplicas)(?: of (\w+)/\S+)? to (\d+)`)
+
+const adviceAgainstSurge = "set maxSurge to 0 and maxUnavailable to 1"
+
+func (m *member) waitsForRoom() bool {
+	return slices.ContainsFunc(m.pods(), isPending) || len(m.faults) > 0 || m.deployment.refusal != nil
+}
+
+func (m *member) why() string {
+	output, succeeded := m.kubectl.run(m.world, "why", m.argument())
+	m.tell("kubectl gangway why %s\n# %s", m.argument(), strings.ReplaceAll(output, "\n", "\n# "))
+	if !succeeded {
+		m.violate("why fails: %s", output)
+	}
+	return strings.Join(strings.Fields(output), " ")
+}
+
+func (m *member) followAdvice() {
+	isAtRest := m.team.rest()
+	if !isAtRest || !m.waitsForRoom() {
+		return
+	}
+	answer := m.why()
+	advice := adviceToLower.FindAllStringSubmatch(answer, -1)
+	switch {
+	case len(advice) > 0:
+		for _, a := range advice {
+			m.lower(a[1], a[2], a[3])
+		}
+	case strings.Contains(answer, adviceAgainstSurge):
+		m.apply(func(model manifest) { model.setBudget(0, 1) })
+	default:
+		return
+	}
+	m.advised++
+	m.noteChange()
+	m.team.rest()
+	if m.waitsForRoom() {
+		m.violate("advice in vain: %s still waits: %s", m, m.why())
+	}
+}
+
+// lower sets a field of the model or, with a kind, of the object that scales it.
+func (m *member) lower(field, kind, to string) {
+	switch strings.ToLower(kind) + "." + field {
+	case ".replicas":
+		m.scale(to)
+		return
+	case "modelautoscaler.maxReplicas":
+		autoscaler := clone(m.autoscaler.object())
+		autoscaler.Spec.MaxReplicas = number(to)
+		m.put(autoscaler)
+	case "rolescalingadapter.replicas":
+		adapter := clone(named[*gangwayv1alpha1.RoleScalingAdapter](m.store, m.name))
+		adapter.Spec.Replicas = new(number(to))
+		m.put(adapter)
+	default:
+		m.violate("unknown advice: %s has no %s in a %q", m, field, kind)
+	}
+	m.tell("kubectl patch %s/%s --type=merge -p 'spec: {%s: %s}'", kind, m, field, to)
+}

@@ -1,0 +1,249 @@
+package life_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// This file has the scripts of teams. A line that begins with the name of a model creates that model, or is a step for it:
+//
+//	team nodes=2+1 quota=2
+//	a ModelServing loads-slowly
+//	clients a=18
+//	a autoscale model
+//	wait 2m
+
+const (
+	yieldTime = 15 * time.Second
+	// progressDeadline is far below the default, so that short lives reach it.
+	progressDeadline = 4 * time.Minute
+)
+
+// teamSteps are the steps that concern no single model. The first line of a script can have them as NAME=ARGUMENT.
+var teamSteps = map[string]func(t *team, argument string){
+	"nodes": (*team).setNodes, "quota": (*team).setQuota, "queue": (*team).setQueue, "foreign": (*team).setForeignPod,
+	"packs":    func(t *team, _ string) { t.packs = true },
+	"drain":    func(t *team, _ string) { t.setCordon(true) },
+	"uncordon": func(t *team, _ string) { t.setCordon(false) },
+	"clients": func(t *team, text string) {
+		name, n, _ := strings.Cut(text, "=")
+		t.tell("# Clients keep %s requests for %q open.", n, name)
+		t.clients = slices.DeleteFunc(t.clients, func(c *caller) bool { return c.name == name })
+		for range number(n) {
+			t.clients = append(t.clients, &caller{name: name})
+		}
+	},
+	"poll": func(t *team, name string) {
+		t.tell("# A client asks for %q with pauses of 40 seconds.", name)
+		t.clients = append(t.clients, &caller{name: name, pause: 40 * time.Second})
+	},
+	"ask": func(t *team, name string) {
+		t.tell("# One request comes for %q.", name)
+		t.send(&caller{name: name})
+	},
+	"ask-and-leave": func(t *team, name string) {
+		t.tell("# One request comes for %q, and its client waits for 20 seconds.", name)
+		t.send(&caller{name: name, patience: 20 * time.Second})
+	},
+	"wait": func(t *team, d string) {
+		t.tell("sleep %s", d)
+		t.wait(must(time.ParseDuration(d)))
+	},
+	"rest": func(t *team, _ string) {
+		t.tell("# Wait until nothing changes.")
+		t.rest()
+	},
+}
+
+// memberSteps add to the steps of a single model. The generator does not draw "has", with which a script states a result.
+var memberSteps = map[string]func(m *member, argument string){
+	"follow-advice": func(m *member, _ string) { m.followAdvice() },
+	"has": func(m *member, result string) {
+		holds := map[string]bool{"answered": m.answered > 0, "given-way": m.gaveWay > 0, "never-given-way": m.gaveWay == 0, "followed-advice": m.advised > 0}
+		if !holds[result] {
+			m.violate("unexpected: it is not true that %s has %s", m, result)
+		}
+	},
+}
+
+func (t *team) play(lines ...string) {
+	for _, line := range lines {
+		subject, rest, _ := strings.Cut(line, " ")
+		name, argument, _ := strings.Cut(rest, " ")
+		switch m := t.member(subject); {
+		case t.violation != nil:
+		case teamSteps[subject] != nil:
+			teamSteps[subject](t, rest)
+		case name == modelServing || name == vllmService:
+			t.add(subject, name, strings.Fields(argument))
+		case len(subject) > 1:
+			panic(fmt.Sprintf("there is no step %q", subject))
+		case m == nil: // The script has been shrunk.
+		case memberSteps[name] != nil:
+			memberSteps[name](m, argument)
+		default:
+			m.play(rest)
+			m.noteChange()
+		}
+	}
+}
+
+// memberFeatures add to the features of a single model, and come after them.
+func memberFeatures(p *pace) []feature {
+	tag := func(suffix string) func(manifest) { return func(m manifest) { edits["image"](m, "v0.36.0"+suffix) } }
+	return []feature{
+		{"two-replicas", "", 20, func(m manifest) { *m.replicas = new(int32(2)) }},
+		{"two-gpus", "", 15, func(m manifest) { m.setGPUs(2) }},
+		{"high-priority", "", 12, func(m manifest) {
+			if m.v != nil {
+				m.v.Spec.PriorityClassName = highPriority
+				return
+			}
+			for _, pod := range m.pods() {
+				pod.PriorityClassName = highPriority
+			}
+		}},
+		{"keeps-one-in-a-drain", modelServing, 30, func(m manifest) {
+			m.strategy().EvictionStrategy = &apiextensionsv1.JSON{Raw: []byte(`{"minAvailable":1}`)}
+		}},
+		{"holds-briefly", "", 30, func(m manifest) { m.scaleToZero().HoldSeconds = 2 }},
+		{"sleeps-soon", "", 20, func(m manifest) { m.scaleToZero().IdleSeconds = 60 }},
+		{"never-sleeps", "", 4, func(m manifest) { m.setScaleToZero(nil) }},
+		{"crashes", "", 8, tag(crashingTag)},
+		{"hangs", "", 3, tag(hangingTag)},
+		{"lacks-its-image", "", 3, tag(brokenTag)},
+		{"loads-slowly", "", 50, func(manifest) { p.load = 90 * time.Second }},
+		{"stops-slowly", "", 50, func(manifest) { p.stop = gracePeriod }},
+		// A driver that hangs keeps these Pods far beyond their grace period.
+		{"gets-stuck", "", 6, func(manifest) { p.stop = gracePeriod + 80*time.Second }},
+	}
+}
+
+// add creates a model that takes turns, with one replica and one GPU for each Pod.
+func (t *team) add(name, kind string, with []string) {
+	m := &member{world: t.newWorld(name)}
+	// Requests may wait for new Pods at any time.
+	m.isStarting = true
+	for i := range m.planes {
+		m.planes[i].Tracker = demand.NewTracker(t.now)
+	}
+	base := feature{name: "member", add: func(model manifest) { t.enroll(model, name) }}
+	isAccepted := m.create(newModel(kind, append([]string{base.name}, with...), slices.Concat([]feature{base}, features, memberFeatures(&m.pace))))
+	if !isAccepted {
+		t.hasRefusal = true
+		return
+	}
+	t.tell("# Its Pods load for %s, and stop in %s.", m.pace.load, m.pace.stop)
+	t.members = append(t.members, m)
+	m.noteChange()
+}
+
+func (t *team) enroll(m manifest, name string) {
+	m.SetName(name)
+	m.rename(name, false)
+	*m.replicas = new(int32(1))
+	m.setGPUs(1)
+	m.setScaleToZero(&workloadv1alpha1.ScaleToZero{YieldSeconds: int32(yieldTime.Seconds()), IdleSeconds: 86400})
+	if m.ms != nil {
+		m.ms.Spec.Template.ProgressDeadlineSeconds = new(int32(progressDeadline.Seconds()))
+	}
+	switch {
+	case t.queue() == nil:
+	case m.ms != nil:
+		m.SetAnnotations(inQueue())
+	default:
+		m.v.Spec.SchedulerName, m.v.Spec.PodAnnotations = "volcano", inQueue()
+	}
+}
+
+func (m manifest) setGPUs(n int) {
+	resources := corev1.ResourceRequirements{Limits: amount(gpu, n)}
+	if m.v != nil {
+		m.v.Spec.Resources = resources
+		return
+	}
+	for _, c := range m.engines() {
+		c.Resources = resources
+	}
+}
+
+func (m manifest) scaleToZero() *workloadv1alpha1.ScaleToZero {
+	if m.v != nil {
+		return (*workloadv1alpha1.ScaleToZero)(m.v.Spec.GatewayRef.ScaleToZero)
+	}
+	return m.ms.Spec.GatewayRef.ScaleToZero
+}
+
+func (m manifest) setScaleToZero(s *workloadv1alpha1.ScaleToZero) {
+	if m.v != nil {
+		m.v.Spec.GatewayRef.ScaleToZero = (*aiinfrav1alpha1.ScaleToZero)(s)
+	} else {
+		m.ms.Spec.GatewayRef.ScaleToZero = s
+	}
+}
+
+// sharedFeatures are the features of a single model that bear on turns, with the percent of the members that have them.
+var sharedFeatures = map[string]int{
+	"pair": 12, "workers": 10, "weights-on-a-claim": 8, "recovers-in-place": 25, "four-replicas": 8, "in-place": 15, "surge": 40,
+}
+
+// teamUrn has the steps that the generator draws. X and Y stand for two different models.
+var teamUrn = []step{
+	{name: "clients", weight: 12, arguments: []string{"X=1", "X=1", "X=0", "X=0", "X=18", "chat=2", "chat=0"}},
+	{name: "ask X", weight: 8},
+	{name: "ask-and-leave X", weight: 2},
+	{name: "poll X", weight: 2},
+	{name: "X autoscale model; clients X=18", weight: 3},
+	{name: "X autoscale role; clients X=18", weight: 1},
+	{name: "X edit fallback=Y; clients X=1", weight: 3},
+	{name: "X edit alias=chat,weight=90; Y edit alias=chat,weight=10; clients chat=2", weight: 3},
+	{name: "X edit", weight: 5, arguments: []string{
+		"image=v0.36.1", "image=v0.36.1", "flag=8192", "weights=Org/b", "partition=1,flag=4096", "image=v0.36.9" + crashingTag, "image=v0.36.9" + brokenTag,
+	}},
+	{name: "X gangway", weight: 1, arguments: []string{"undo", "restart", "pause"}},
+	{name: "X scale", weight: 2, arguments: []string{"0", "1", "2", "4"}},
+	{name: "X lose", weight: 3, arguments: []string{"one", "all"}},
+	{name: "X follow-advice", weight: 3},
+	{name: "foreign", weight: 1, arguments: []string{"0", "1", "1"}},
+	{name: "drain; X follow-advice; uncordon", weight: 1},
+}
+
+func drawTeam(random *rand.Rand) life {
+	room := pick(random, "nodes=1", "nodes=2", "nodes=2", "nodes=1+1", "nodes=2+1", "nodes=2+2",
+		"nodes=4 quota=1", "nodes=2+2 quota=2", "nodes=2 quota=3", "nodes=4 queue=1", "nodes=2+2 queue=2", "nodes=4 quota=3 queue=2")
+	script, models := life{teamOfModels + " " + room + pick(random, "", " packs")}, []string{"a", "b", "c"}
+	for _, name := range models {
+		script = append(script, name+" "+drawMember(random), pick(random, "wait 0s", "wait 10s", "rest"))
+	}
+	for range stepsOfALife + 2 {
+		order := random.Perm(len(models))
+		lines := strings.NewReplacer("X", models[order[0]], "Y", models[order[1]]).Replace(drawStep(teamUrn, random) + pick(random, "", "; ask Y"))
+		script = append(script, strings.Split(lines, "; ")...)
+		script = append(script, pick(random, "rest", "rest", "wait 6m", "wait 1m", "wait 0s", fmt.Sprintf("wait %ds", 2+random.IntN(30))))
+	}
+	return append(script, "rest")
+}
+
+func drawMember(random *rand.Rand) string {
+	kind := pick(random, modelServing, modelServing, vllmService)
+	words := []string{kind}
+	for i, f := range slices.Concat(features, memberFeatures(nil)) {
+		if i < len(features) {
+			f.percent = sharedFeatures[f.name]
+		}
+		if (f.kind == "" || f.kind == kind) && random.IntN(100) < f.percent {
+			words = append(words, f.name)
+		}
+	}
+	return strings.Join(words, " ")
+}

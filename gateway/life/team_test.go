@@ -1,0 +1,231 @@
+package life_test
+
+import (
+	"context"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const (
+	// teamOfModels is the first word of a life in which models share GPUs.
+	teamOfModels = "team"
+	// reactionTime is the length of a round after a write. The decision gives the manager and the scheduler only seconds.
+	reactionTime = 2 * time.Second
+)
+
+// team is a namespace whose models take turns on few GPUs. Nothing but the real decision lets them sleep and wake.
+type team struct {
+	*cluster
+	members []*member
+	traffic
+	// packs says that the scheduler prefers the fullest node.
+	packs bool
+	// roundBegan is the version of the store before the last round.
+	roundBegan int
+	// hasRefusal says that admission has refused a new model.
+	hasRefusal bool
+}
+
+// member is a model of a team.
+type member struct {
+	*world
+	planes [2]plane
+	history
+}
+
+func newTeam(c *cluster, settings []string) *team {
+	t := &team{cluster: c, traffic: traffic{offers: map[string][]offer{}}}
+	c.team = t
+	t.addGateway("llm")
+	t.addPriorityClass()
+	t.setNodes("1")
+	for _, setting := range settings {
+		name, argument, _ := strings.Cut(setting, "=")
+		teamSteps[name](t, argument)
+	}
+	t.runControlPlane(nil)
+	return t
+}
+
+func (t *team) live(script life) (isAccepted bool) {
+	t.play(script...)
+	if t.violation == nil {
+		t.endTroubles()
+	}
+	return !t.hasRefusal
+}
+
+// member returns nil if there is no such model.
+func (t *team) member(name string) *member {
+	for _, m := range t.members {
+		if m.name == name {
+			return m
+		}
+	}
+	return nil
+}
+
+// those returns the members for which a condition holds.
+func (t *team) those(holds func(*member) bool) []*member {
+	return slices.DeleteFunc(slices.Clone(t.members), func(m *member) bool { return !holds(m) })
+}
+
+func (m *member) String() string { return m.name }
+
+func (m *member) turn() turn.Turn { return turn.Read(m.decided) }
+
+func (m *member) takesTurns() bool { return models.ScaleToZero(m.model()).Yield > 0 }
+
+// round lets each part of the cluster act once. The scheduler follows the kubelets, so a Pod that waits takes freed GPUs before
+// Gangway hears of them.
+func (t *team) round() {
+	elapsed := roundTime
+	if t.roundBegan != t.version {
+		elapsed = reactionTime
+	}
+	t.now, t.roundBegan = t.now.Add(elapsed), t.version
+	t.runRequests()
+	t.decide()
+	for _, m := range t.members {
+		before := m.pods()
+		m.runManager()
+		m.runDeployment()
+		m.checkWithheldPods(before)
+		m.runKubelets()
+		m.reportDeployment()
+	}
+	t.runNodeDrains()
+	t.schedule()
+	t.runDownloads()
+	t.reportLimits()
+	t.publish()
+	for _, m := range t.members {
+		m.autoscaler.run()
+		m.runRoleScaling()
+		m.observe()
+	}
+	for _, m := range t.members {
+		m.checkWait(elapsed)
+	}
+}
+
+func (t *team) publish() {
+	if t.translated == t.version {
+		return
+	}
+	var worlds []*world
+	for _, m := range t.members {
+		worlds = append(worlds, m.world)
+	}
+	t.runControlPlane(worlds)
+	clear(t.offers)
+	for _, m := range t.members {
+		m.checkNames()
+		m.checkServers()
+	}
+}
+
+// decide makes one pass of the leader. A pass knows only what the routes store, so each could be the first of a new leader.
+func (t *team) decide() {
+	var pass sleep.Pass
+	before := map[*member]standing{}
+	for _, m := range t.members {
+		before[m] = m.standing()
+		if s := m.sleepSettings(); s.Yield > 0 {
+			pass = append(pass, sleep.Sharer{
+				Settings: s, Pool: namespace, Conditions: m.decided, Planes: m.witnesses(),
+			})
+		}
+	}
+	for _, v := range must(pass.Decide(context.Background(), t.store, t.now)) {
+		t.member(models.NameOf(v.Model).Name).storeVerdict(v)
+	}
+	for _, m := range t.members {
+		m.checkDecision(before[m])
+	}
+}
+
+func (m *member) storeVerdict(v sleep.Verdict) {
+	conditions := slices.Clone(m.decided)
+	for _, c := range []*metav1.Condition{&v.Idle, v.Turn.Condition()} {
+		if c == nil {
+			meta.RemoveStatusCondition(&conditions, turn.ConditionType)
+			continue
+		}
+		c.LastTransitionTime = metav1.NewTime(m.now)
+		meta.SetStatusCondition(&conditions, *c)
+	}
+	if reflect.DeepEqual(conditions, m.decided) {
+		return
+	}
+	m.decided, m.isIdle = conditions, meta.IsStatusConditionTrue(conditions, names.ConditionIdle)
+	m.tell("# %s %s: %+v, %s", m.now.Format(time.TimeOnly), m, m.standing(), v.Idle.Message)
+	m.writeRouteStatus()
+}
+
+func (t *team) wait(d time.Duration) {
+	for began := t.now; t.Since(began) < d && t.violation == nil; {
+		t.round()
+	}
+}
+
+// rest lets rounds pass until nothing is written any more. If something keeps the models moving, it only waits.
+func (t *team) rest() (isAtRest bool) {
+	const quietTime = quietRounds * roundTime
+	if t.hasPausingClients() || slices.ContainsFunc(t.members, (*member).hasFailingImage) {
+		t.wait(quietTime)
+		return false
+	}
+	for began, written := t.now, t.now; t.Since(written) < quietTime && t.violation == nil; {
+		t.round()
+		if t.version != t.roundBegan && !t.isDrainRenewed() {
+			written = t.now
+		}
+		if t.fallbackFailedAt.After(began.Add(quietTime)) {
+			return false // The requests go back and forth between two models that cannot answer.
+		}
+		if t.Since(began) > time.Hour {
+			last := t.writes[len(t.writes)-1]
+			t.violate("no rest: objects still change after an hour; the last write was %s %T %s", last.verb, last.object, last.object.GetName())
+		}
+	}
+	for _, m := range t.members {
+		m.checkNothingIsWithheld()
+	}
+	return t.violation == nil
+}
+
+// endTroubles is the last step of each life. With room and requests for all, each model must become what its spec says.
+func (t *team) endTroubles() {
+	t.tell("# All troubles end.")
+	t.clients = nil
+	t.play("uncordon", "foreign 0", "nodes 64+64", "quota 128", "queue 128")
+	for _, m := range t.members {
+		m.pace = pace{}
+		m.apply(manifest.mend)
+		if **editable(m.model()).replicas == 0 {
+			m.scale("1")
+		}
+		m.noteChange()
+		t.play("clients " + m.name + "=1")
+	}
+	t.wait(time.Minute)
+	if slices.ContainsFunc(t.members, func(m *member) bool { return !m.isHealthy() || m.placedReplicas() != m.replicas() }) {
+		t.wait(15 * time.Minute) // The back-offs of recoveries run out.
+	}
+	t.rest()
+	for _, m := range t.members {
+		m.checkPodsFollowSpec()
+		m.checkNoDrainIsLeft()
+	}
+}

@@ -1,0 +1,215 @@
+package life_test
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// This file has the clients of a team, and their requests in two data planes. What a data plane reports is the real code.
+
+// traffic is the part of a team that sends requests.
+type traffic struct {
+	clients  []*caller
+	requests []*request
+	// sent counts the requests. Each is a conversation of its own, and the data planes get them in turns.
+	sent int
+	// fallbackFailedAt is the last time at which a fallback had no server either.
+	fallbackFailedAt time.Time
+	// offers has the models behind each name that was asked for since the last translation.
+	offers map[string][]offer
+}
+
+// caller is a client that sends one request after another.
+type caller struct {
+	name string
+	// pause is the time between its requests. With a patience, it leaves if it is held for so long.
+	pause, patience time.Duration
+	isWaiting       bool
+	next            time.Time
+}
+
+type request struct {
+	*caller
+	number int
+	// at is the model that holds or answers the request, and askedFor is that model's name in the request.
+	at       *member
+	askedFor string
+	// pod is nil while the request is held. since is when the hold or the answer began.
+	pod   *corev1.Pod
+	since time.Time
+}
+
+// offer is what one model does with the requests for a name.
+type offer struct {
+	model *member
+	destination
+	pods []*corev1.Pod
+}
+
+// plane is what one data plane knows of a model.
+type plane struct {
+	*demand.Tracker
+	settings demand.Settings
+}
+
+// configurePlanes gives the second data plane its settings a round after the first.
+func (m *member) configurePlanes() {
+	m.planes[0].settings, m.planes[1].settings = m.sleepSettings(), m.planes[0].settings
+	for _, p := range m.planes {
+		if p.settings.Model != "" {
+			p.Configure(p.settings, m.serves(), m.now)
+		}
+	}
+}
+
+func (m *member) witnesses() (list []sleep.Witness) {
+	for i, p := range m.planes {
+		s := p.Status()
+		list = append(list, sleep.Witness{Name: fmt.Sprint("llm-", i), State: s.State, Use: s.Use.Since(s.Since), Replica: "leader", Configured: true})
+	}
+	return list
+}
+
+func (m *member) serves() bool { return len(m.offerFor(m.name).pods) > 0 && len(m.served) > 0 }
+
+func (m *member) planeOf(r *request) plane { return m.planes[r.number%len(m.planes)] }
+
+func (t *team) offersFor(name string) []offer {
+	if t.offers[name] == nil {
+		for _, m := range t.members {
+			if to := m.match(name); to.backend != nil {
+				t.offers[name] = append(t.offers[name], offer{m, to, m.ask(name).pods})
+			}
+		}
+	}
+	return t.offers[name]
+}
+
+func (m *member) offerFor(name string) offer {
+	for _, o := range m.team.offersFor(name) {
+		if o.model == m {
+			return o
+		}
+	}
+	return offer{model: m}
+}
+
+func (o offer) readinessFor(r *request) bymodel.Readiness {
+	switch s := o.model.planeOf(r).settings; {
+	case len(o.pods) > 0 && o.model.serves() && !s.HoldsRequests:
+		return bymodel.Serving
+	case s.Model != "":
+		return bymodel.Asleep
+	}
+	return bymodel.Down
+}
+
+func (t *team) hasPausingClients() bool {
+	return slices.ContainsFunc(t.clients, func(c *caller) bool { return c.pause > 0 })
+}
+
+func (t *team) runRequests() {
+	for _, m := range t.members {
+		m.configurePlanes()
+	}
+	for _, r := range slices.Clone(t.requests) {
+		t.advance(r)
+	}
+	for _, c := range t.clients {
+		if !c.isWaiting && !t.now.Before(c.next) {
+			t.send(c)
+		}
+	}
+	for _, m := range t.members {
+		m.countRequests()
+	}
+}
+
+// countRequests tells the autoscaler and the drains of the open requests.
+func (m *member) countRequests() {
+	clear(m.load)
+	clear(m.answersAt)
+	for _, r := range m.team.requests {
+		if r.at != m {
+			continue
+		}
+		m.load[r.askedFor]++
+		m.noteRequest(r)
+		if r.pod != nil {
+			m.answersAt[r.pod.UID] = r.since.Add(answerTime)
+		}
+	}
+	if len(m.report().Draining) > 0 {
+		m.writeRouteStatus()
+	}
+}
+
+func (t *team) send(c *caller) {
+	t.sent++
+	r := &request{caller: c, number: t.sent}
+	t.requests, c.isWaiting = append(t.requests, r), true
+	t.route(r, c.name)
+}
+
+func (t *team) route(r *request, name string) {
+	offers := t.offersFor(name)
+	if len(offers) == 0 {
+		t.finish(r)
+		return
+	}
+	var shares []bymodel.Share
+	for _, o := range offers {
+		shares = append(shares, bymodel.Share{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
+	}
+	answers, due := bymodel.Choose(uint64(r.number), shares)
+	if due != answers && shares[due].Readiness == bymodel.Asleep {
+		offers[due].model.planeOf(r).Begin(t.now)
+		offers[due].model.divert(r)
+	}
+	r.at, r.askedFor, r.since = offers[answers].model, name, t.now
+	r.at.planeOf(r).Begin(t.now)
+	t.advance(r)
+}
+
+func (m *member) divert(r *request) {
+	m.planeOf(r).Divert(m.now)
+	m.divertedAt = m.now
+}
+
+func (t *team) advance(r *request) {
+	o, p, age := r.at.offerFor(r.askedFor), r.at.planeOf(r), t.Since(r.since)
+	isOver := false
+	switch {
+	case r.pod != nil:
+		isOver = age >= answerTime || r.at.struck.Has(r.pod.UID)
+	case o.readinessFor(r) == bymodel.Serving:
+		r.pod, r.since = o.pods[r.number%len(o.pods)], t.now
+		r.at.answered++
+	case age < p.settings.Hold:
+		isOver = r.patience > 0 && age >= r.patience
+	case o.rules.Fallback != "" && r.askedFor == r.name && len(t.offersFor(o.rules.Fallback)) > 0:
+		r.at.divert(r)
+		t.route(r, o.rules.Fallback)
+	default:
+		isOver = true // The client gets 503.
+		if r.askedFor != r.name {
+			t.fallbackFailedAt = t.now
+		}
+	}
+	if isOver {
+		p.End(t.now)
+		t.finish(r)
+	}
+}
+
+func (t *team) finish(r *request) {
+	t.requests = slices.DeleteFunc(t.requests, func(other *request) bool { return other == r })
+	r.isWaiting, r.next = false, t.now.Add(r.pause)
+}
