@@ -64,7 +64,7 @@ func (p Pass) Decide(ctx context.Context, live client.Reader, now time.Time) (ve
 	all := p.models()
 	var cluster *sharing.Cluster
 	if p.NeedsCluster() {
-		cluster, err = readCluster(ctx, live, all)
+		cluster, err = readCluster(ctx, live, all, now)
 		if err != nil {
 			return nil, err
 		}
@@ -92,7 +92,7 @@ func (p Pass) models() []sharing.Model {
 }
 
 // readCluster also lets each model Observe its object. It returns nil if the control plane may not list all nodes and Pods.
-func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (*sharing.Cluster, error) {
+func readCluster(ctx context.Context, live client.Reader, all []sharing.Model, now time.Time) (*sharing.Cluster, error) {
 	var classes schedulingv1.PriorityClassList
 	switch err := live.List(ctx, &classes); {
 	case apierrors.IsForbidden(err):
@@ -101,7 +101,7 @@ func readCluster(ctx context.Context, live client.Reader, all []sharing.Model) (
 	case err != nil:
 		return nil, fmt.Errorf("list PriorityClasses: %w", err)
 	}
-	found, err := inventory.Read(ctx, live, "")
+	found, err := inventory.ReadAt(ctx, live, "", now)
 	if err != nil {
 		return nil, err
 	}

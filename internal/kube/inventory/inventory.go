@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -40,6 +41,11 @@ func Reuse(ctx context.Context, in Inventory) context.Context {
 
 // Read lists all nodes, Pods and limits. If the reader may not list the Pods of all namespaces, it lists those of one.
 func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
+	return ReadAt(ctx, c, namespace, time.Now())
+}
+
+// ReadAt is Read for a caller with its own clock. The time decides whether a quota still counts a terminating Pod.
+func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Time) (Inventory, error) {
 	if in, is := ctx.Value(reusedKey{}).(Inventory); is {
 		return in, nil
 	}
@@ -64,6 +70,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 		return in, fmt.Errorf("list Pods: %w", err)
 	}
 	rules := readRules(ctx, c, namespace)
+	rules.Now = now
 	rules.UnreadPods = capacity.Unread{Any: !in.AllPods, Except: in.Namespace}
 	in.Limits = capacity.NewLimits(rules, in.Pods)
 	if hasNodes {

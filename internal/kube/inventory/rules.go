@@ -3,7 +3,6 @@ package inventory
 import (
 	"context"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
@@ -21,7 +20,7 @@ import (
 // readRules lists the quotas and the queues, and further kinds only if a quota or a queue depends on them. It returns no
 // error, because an estimate for the nodes alone is still of use. The rules say which limits could not be read.
 func readRules(ctx context.Context, c client.Reader, namespace string) capacity.Rules {
-	rules := capacity.Rules{Now: time.Now()}
+	var rules capacity.Rules
 	var quotas corev1.ResourceQuotaList
 	rules.UnreadQuotas = listWidest(ctx, c, &quotas, namespace)
 	rules.Quotas = quotas.Items
