@@ -32,7 +32,7 @@ func (m *member) followAdvice() {
 	if !isAtRest || !m.waitsForRoom() {
 		return
 	}
-	answer := m.why()
+	answer, lackedReplicas := m.why(), m.placedReplicas() < m.replicas()
 	advice := adviceToLower.FindAllStringSubmatch(answer, -1)
 	switch {
 	case len(advice) > 0:
@@ -47,7 +47,9 @@ func (m *member) followAdvice() {
 	m.advised++
 	m.noteChange()
 	m.team.rest()
-	if m.waitsForRoom() {
+	// A drain adds a second wait, for a stand-in, which no lower number can end.
+	onlyStandInWaits := m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas()
+	if m.waitsForRoom() && !onlyStandInWaits {
 		m.violate("advice in vain: %s still waits: %s", m, m.why())
 	}
 }

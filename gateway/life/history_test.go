@@ -115,6 +115,9 @@ func (m *member) observe() {
 		clear(m.crashes)
 	case m.serves():
 		m.loadsSince = time.Time{}
+		if m.usedAt.After(m.divertedAt) || m.Since(m.divertedAt) > lag {
+			m.divertedAt = time.Time{} // The wish is fulfilled.
+		}
 		m.forgetFailures()
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)

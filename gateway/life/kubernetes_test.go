@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -68,7 +69,7 @@ func (w *world) runKubelets() {
 		image := p.Spec.Containers[0].Image
 		switch {
 		case p.DeletionTimestamp != nil:
-			if w.Since(p.DeletionTimestamp.Add(-gracePeriod)) >= w.pace.stop || w.pace.stop == 0 {
+			if w.hasStopped(p) {
 				w.remove(p)
 			}
 		case p.Spec.NodeName == "", p.Status.Phase == corev1.PodFailed:
@@ -80,6 +81,14 @@ func (w *world) runKubelets() {
 			w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Ready(w.now) })
 		}
 	}
+}
+
+func (w *world) hasStopped(p *corev1.Pod) bool {
+	if w.team == nil {
+		return true
+	}
+	isDraining := drain.HasHook(p) && w.hasOpenRequest(p)
+	return !isDraining && w.Since(p.DeletionTimestamp.Add(-gracePeriod)) >= w.pace.stop
 }
 
 func (w *world) hasLoaded(p *corev1.Pod) bool {

@@ -189,6 +189,9 @@ func (t *team) advance(r *request) {
 	switch {
 	case r.pod != nil:
 		isOver = age >= answerTime || r.at.struck.Has(r.pod.UID)
+		if !isOver && t.find(r.pod, r.pod.Name) == nil {
+			t.violate("request cut: Pod %s has stopped while it answered", r.pod.Name)
+		}
 	case o.readinessFor(r) == bymodel.Serving:
 		r.pod, r.since = o.pods[r.number%len(o.pods)], t.now
 		r.at.answered++

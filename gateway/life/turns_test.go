@@ -83,7 +83,7 @@ func (m *member) whoMustGiveWay() []*member {
 // checkDecision follows each pass of the leader.
 func (m *member) checkDecision(before standing) {
 	now := m.standing()
-	if now.isAsleep && len(m.answersAt) > 0 {
+	if now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest) {
 		m.violate("request cut: %s is told to sleep while it answers", m)
 	}
 	if now.isAsleep && !before.isAsleep {
