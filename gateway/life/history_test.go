@@ -24,8 +24,8 @@ type history struct {
 	heldSince time.Time
 	// placedAt is when the model got nodes after its last sleep, and loadsSince when it last had nodes but no server.
 	placedAt, loadsSince time.Time
-	// hadNodesAt is the last time at which a replica had nodes, and turnAt is when its last turn came.
-	hadNodesAt, turnAt time.Time
+	// These are the last times at which a replica had nodes, a turn came, and a turn was under way.
+	hadNodesAt, turnAt, hadTurnAt time.Time
 	// helpedAt is when others gave way for it. It is zero once the model has nodes.
 	helpedAt time.Time
 	// upsetAt is the last time of an event that no estimate can foresee, and changedAt of a step for this model.
@@ -110,7 +110,7 @@ func (m *member) noteFailedTurn() {
 // observe follows each round.
 func (m *member) observe() {
 	switch {
-	case m.isIdle:
+	case m.isIdle, m.replicas() == 0:
 		m.placedAt, m.loadsSince, m.failedAt = time.Time{}, time.Time{}, time.Time{}
 		clear(m.crashes)
 	case m.serves():
@@ -121,6 +121,11 @@ func (m *member) observe() {
 		m.forgetFailures()
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)
+	case m.team.isCordoned():
+		m.placedAt = time.Time{} // A drain leaves it no room to keep.
+	}
+	if m.standing().hasTurn() {
+		m.hadTurnAt = m.now
 	}
 	if m.hasPlacedReplica() {
 		m.helpedAt, m.hadNodesAt = time.Time{}, m.now

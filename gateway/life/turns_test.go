@@ -16,7 +16,7 @@ import (
 //   - No request is cut, and no model wakes or gives way unless requests ask for that.
 //   - Nobody gives way for a lower priority, or for a model whose turn has just failed.
 //   - A model keeps its room while it is busy, loads or recovers.
-//   - Equal models get their turns in the order of waiting.
+//   - Equal models get their turns in the order of waiting. A model whose Pods the scheduler has refused loses its place.
 //   - Only further replicas without nodes are withheld, and only while a turn is under way.
 //
 // The exception is that GPUs are not reserved, which docs/guides/many-models.md has as a limit. Pods that take no turns or are never
@@ -130,7 +130,7 @@ func (m *member) checkSleep() {
 // checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
 func (m *member) checkLostNodes() {
 	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.hasPlacedReplica() })
-	if len(takers) > 0 && m.fitsWithout(takers) && !m.team.isCordoned() {
+	if len(takers) > 0 && m.fitsWithout(takers) {
 		m.violate("room not kept: %v got a turn while the Pods of %s were replaced", takers, m)
 	}
 }
@@ -184,7 +184,7 @@ func (m *member) checkNewTurn() {
 		otherPods, otherGPUs := other.size()
 		isEqual := pods == otherPods && gpus == otherGPUs && !m.outranks(other) && other.failedTurns == 0
 		wasFirst := other.hasHeldRequest() && other.heldSince.Add(lag).Before(m.heldSince) && m.divertedAt.IsZero()
-		if isEqual && wasFirst && other.standing().phase == turn.Waiting && other.turnAt.Before(other.heldSince) {
+		if isEqual && wasFirst && other.standing().phase == turn.Waiting && other.hadTurnAt.Before(other.heldSince) {
 			m.violate("out of order: %s gets its turn, and %s has waited longer", m, other)
 		}
 	}
