@@ -50,19 +50,29 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	return verdict, clock.RequeueAfter
 }
 
-// startingPods leaves out the Pods from before an edit, whose failures say nothing about the new template.
+// startingPods leaves out the Pods from before an edit, whose failures say nothing about the new template. They do count
+// while the rollout has placed no new Pod and removes no old Pod, because its surge may wait for their GPUs for ever.
 func startingPods(s Snapshot, templateHash string) (pods []*state.Pod) {
 	if !s.ownsDeployment() {
 		return nil
 	}
 	last, mayHaveOldPods := s.lastTurn().Start, isRollingOut(s) || isStatusStale(s.Deployment)
+	knowsEdit := last != nil && last.TemplateHash == templateHash
+	isNew := func(pod *corev1.Pod) bool { return knowsEdit && !pod.CreationTimestamp.Before(&last.Time) }
+	isBlocked := knowsEdit && !advances(s, isNew)
 	for _, pod := range s.Pods {
-		isNew := last != nil && last.TemplateHash == templateHash && !pod.CreationTimestamp.Before(&last.Time)
-		if s.ownsPod(pod) && pod.DeletionTimestamp == nil && (isNew || !mayHaveOldPods) {
+		if s.ownsPod(pod) && pod.DeletionTimestamp == nil && (isNew(pod) || !mayHaveOldPods || isBlocked) {
 			pods = append(pods, &state.Pod{Pod: pod})
 		}
 	}
 	return pods
+}
+
+// advances reports whether a rollout has just begun, has placed a new Pod, or is stopping an old Pod.
+func advances(s Snapshot, isNew func(*corev1.Pod) bool) bool {
+	return isStatusStale(s.Deployment) || slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool {
+		return hasNode(pod) && (isNew(pod) || pod.DeletionTimestamp != nil)
+	})
 }
 
 // findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".
