@@ -25,6 +25,7 @@ package sharing
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -178,6 +179,14 @@ func (p *pass) rest(m *member) {
 	}
 }
 
+// freePlace returns the first time from since on at which no other wait has begun. Turn.For names a model by that time.
+func (p *pass) freePlace(since time.Time) time.Time {
+	for slices.ContainsFunc(p.members, func(m *member) bool { return m.next.Turn.WaitsSince.Equal(since) }) {
+		since = since.Add(time.Nanosecond)
+	}
+	return since
+}
+
 // join gives a model its place in the line, or keeps the one that it has.
 func (p *pass) join(m *member) {
 	t := &m.next.Turn
@@ -186,7 +195,7 @@ func (p *pass) join(m *member) {
 	case !m.hasRequests() && !m.AreMissing:
 		t.WaitsSince = time.Time{}
 	case t.WaitsSince.IsZero() && m.hasRequests():
-		t.WaitsSince = cmp.Or(m.Since, p.now)
+		t.WaitsSince = p.freePlace(cmp.Or(m.Since, p.now))
 	}
 	// The routes of the others are written first, and the leader may have changed before the route of this model was written.
 	for _, other := range p.members {
