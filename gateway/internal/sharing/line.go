@@ -26,6 +26,7 @@ func (p *pass) serve(line []*member) {
 		cleared := p.soon(m, p.poolOf(m))
 		m.nodes, m.isInLine = reach(m.Replica, cleared), cleared.HasRoom(m.Replica)
 		if !m.isInLine {
+			m.isTooLarge = true
 			p.leaveToScheduler(m)
 		}
 	}
@@ -77,8 +78,11 @@ func (p *pass) findRoom(m *member) {
 	case hasRoom, m.next.Turn.WaitsSince.IsZero():
 		p.leaveToScheduler(m)
 	default:
-		p.noteLostRoom(m)
 		p.enter(m, turn.Waiting)
+		if !m.next.Turn.Helped.IsZero() {
+			m.next.Turn.Began = p.now // Otherwise join could find the same help, and the same failure, in each pass.
+		}
+		p.noteLostRoom(m)
 		p.askOrWait(m, ahead)
 	}
 }

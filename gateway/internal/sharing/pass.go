@@ -46,6 +46,8 @@ type member struct {
 	gpus int64
 	// isInLine says that its Pods count for nothing, because it claims the room for a replica instead.
 	isInLine bool
+	// isTooLarge says that it has left the line, because no turn can make room for it.
+	isTooLarge bool
 	// nodes are those on which turns could give room to a Pod of a model in the line.
 	nodes sets.Set[string]
 	// helpers are the models that this pass asks to give way for it.

@@ -22,8 +22,9 @@ func (p *pass) soon(waiting *member, gone []*member) *capacity.Cluster {
 		if m == nil {
 			return pod.DeletionTimestamp != nil && p.now.Sub(pod.DeletionTimestamp.Time) < stuckTime
 		}
-		isFurther := !capacity.IsHolding(pod) && slices.ContainsFunc(m.Further, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
-		return !m.isHolder() || slices.Contains(gone, m) || isFurther && m.withholdsFor(waiting)
+		isFurther := slices.ContainsFunc(m.Further, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
+		isWithheld := (isFurther || m.isTooLarge) && !capacity.IsHolding(pod) && m.withholdsFor(waiting)
+		return !m.isHolder() || slices.Contains(gone, m) || isWithheld
 	})
 }
 
@@ -44,8 +45,10 @@ func (p *pass) aheadOf(waiting *member) (ahead []unit) {
 			wanted = slices.Concat(wanted, m.Further)
 		}
 		for _, pods := range wanted {
-			// A replica that the scheduler refuses although it has room waits for something else.
-			if !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
+			// A replica that the scheduler refuses although it has room waits for something else. But a model without a replica may
+			// just have freed that room by a failure. If the refusal stays, its manager says so.
+			isRecovering := !m.LacksRoom && !m.isInLine && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
+			if isRecovering || !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
 				ahead = append(ahead, unit{m, pods})
 			}
 		}

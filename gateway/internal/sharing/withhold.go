@@ -3,7 +3,10 @@ package sharing
 import (
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
 // withholdsFor reports whether the further replicas of a model come after the first replica of a waiting model.
@@ -16,18 +19,40 @@ func (p *pass) withhold() {
 	for _, m := range p.members {
 		if m.helpers != nil || slices.Contains(p.claimants, m) {
 			p.withholdFor(m)
+			p.clearLimitsFor(m)
 		}
 	}
+}
+
+// clearLimitsFor lets the models that are too large sleep during a turn, if their Pods would take its quota. These Pods never
+// get nodes, but a quota counts them.
+func (p *pass) clearLimitsFor(m *member) {
+	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
+		return !other.isTooLarge || other.next.Turn.Phase != turn.Woken || !other.withholdsFor(m)
+	})
+	if len(tooLarge) == 0 || p.soon(m, m.helpers).WithinLimits(append(p.claimsWith(m), firstReplicas(tooLarge)...)) {
+		return
+	}
+	for _, other := range tooLarge {
+		p.enter(other, turn.Waiting)
+		other.next.Why = "it would not fit even if the others slept, and its Pods would take the quota that another model needs"
+	}
+}
+
+// claimsWith returns the first replicas of the claimants, and of a model for which room is being freed.
+func (p *pass) claimsWith(m *member) []*corev1.Pod {
+	pods := firstReplicas(p.claimants)
+	if !slices.Contains(p.claimants, m) {
+		pods = append(pods, m.Replica...)
+	}
+	return pods
 }
 
 func (p *pass) withholdFor(m *member) {
 	others := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
 		return !other.withholdsFor(m) || len(other.Further) == 0 || other.isLeaving()
 	})
-	wanted := firstReplicas(p.claimants)
-	if !slices.Contains(p.claimants, m) {
-		wanted = append(wanted, m.Replica...)
-	}
+	wanted := p.claimsWith(m)
 	for _, other := range others {
 		wanted = append(wanted, slices.Concat(other.Further...)...)
 	}
