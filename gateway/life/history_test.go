@@ -39,7 +39,8 @@ type history struct {
 	// failedAt is when the model was first seen to fail in this turn. Nobody may give way for it before barredUntil, and nobody
 	// has to before excusedUntil.
 	failedAt, barredUntil, excusedUntil time.Time
-	failedStarts                        int
+	// failedStarts counts only the turns that the manager has declared failed.
+	failedStarts int
 
 	// sleptWith has the Pods with which the model gave way, until the user changes it.
 	sleptWith census

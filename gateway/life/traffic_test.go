@@ -111,8 +111,11 @@ func (o offer) readinessFor(r *request) bymodel.Readiness {
 	return bymodel.Down
 }
 
+// hasPausingClients includes the clients of a shared alias, whose requests reach a model with a small share only now and then.
 func (t *team) hasPausingClients() bool {
-	return slices.ContainsFunc(t.clients, func(c *caller) bool { return c.pause > 0 })
+	return slices.ContainsFunc(t.clients, func(c *caller) bool {
+		return c.pause > 0 || len(t.those(func(m *member) bool { return m.lists(c.name) })) > 1
+	})
 }
 
 func (t *team) runRequests() {

@@ -19,8 +19,9 @@ import (
 //   - Equal models get their turns in the order of waiting. A model whose Pods the scheduler has refused loses its place.
 //   - Only further replicas without nodes are withheld, and only while a turn is under way.
 //
-// The exception is that GPUs are not reserved, which docs/guides/many-models.md has as a limit. Pods that take no turns or are never
-// withheld can take the room, and so can a change during the turn, or a Pod that does not stop.
+// The exception is that GPUs are not reserved, which docs/guides/many-models.md has as a limit. A turn can lose its room to Pods
+// that take no turns or are never withheld, to a Pod that does not stop, or to a change by the user. A recovery is no turn, so it
+// can also lose its room to the further replicas of another model.
 
 const (
 	// turnTime bounds the wait for a turn, without the time in which Pods stop.
@@ -129,7 +130,7 @@ func (m *member) checkSleep() {
 
 // checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
 func (m *member) checkLostNodes() {
-	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.hasPlacedReplica() })
+	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.placedReplicas() == 1 })
 	if len(takers) > 0 && m.fitsWithout(takers) {
 		m.violate("room not kept: %v got a turn while the Pods of %s were replaced", takers, m)
 	}
