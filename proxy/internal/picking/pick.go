@@ -27,6 +27,8 @@ type Candidate struct {
 	slotWait time.Duration
 	// own counts the sequences of the request itself that have their slots on this server.
 	own int
+	// slotsByQueue is the size of the engine as the queue knows it. It is set only if other data planes have filled that engine.
+	slotsByQueue int
 }
 
 // Pick returns the index of the best server that the request has not tried, or None. The caller holds the mutex.

@@ -1,6 +1,7 @@
 package picking
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -66,7 +67,7 @@ func (c *Candidate) inEngine(peers int, now time.Time) int {
 }
 
 // besidePeers returns the server on which the queue has given a request its slots, unless other data planes have filled that
-// engine and another has room. The queue knows only its share: shares overlap while slots are free, and they assume that each
+// engine and another answers sooner. The queue knows only its share: shares overlap while slots are free, and they assume that each
 // data plane spreads its requests evenly. The slots move with the request.
 func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
@@ -74,11 +75,19 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
 		return given
 	}
-	if others := p.withRoom(candidates, 1, now); len(others) < len(candidates) {
-		// If no engine has room for all sequences of the request, one free slot at least lets its answer begin.
-		return p.choose(b, r.Affinity, p.withRoom(others, given.own, now))
+	full := *given // withRoom overwrites the candidates.
+	choices := p.withRoom(candidates, 1, now)
+	if len(choices) == len(candidates) {
+		return given
 	}
-	return given
+	// If no engine has room for all sequences of the request, one free slot at least lets its answer begin.
+	choices = p.withRoom(choices, full.own, now)
+	// The full engine may have the prompt in its cache, which the balancer weighs against the wait for a slot.
+	if _, weighsCaches := b.(*prefixAware); weighsCaches && r.Prompt != nil {
+		full.slotsByQueue = p.queueSlots(&full)
+		choices = append(choices, full)
+	}
+	return p.choose(b, r.Affinity, choices)
 }
 
 // withRoom is for a backend with a queue. It keeps the candidates whose engines have room for some sequences, unless none has.
@@ -96,14 +105,15 @@ func (p *Picker) queueSlots(c *Candidate) int {
 
 // engineWait returns prefix.Server.SlotWait.
 func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
-	if c.slots == 0 {
+	slots := cmp.Or(c.slotsByQueue, c.slots)
+	if slots == 0 {
 		return 0
 	}
-	mustEnd := c.inEngine(b.peers.Peers(), now) + 1 - c.slots
+	mustEnd := c.inEngine(b.peers.Peers(), now) + 1 - slots
 	if mustEnd <= 0 {
 		return 0
 	}
-	answers := float64(mustEnd) / float64(c.slots)
+	answers := float64(mustEnd) / float64(slots)
 	took, bytes := b.work.UsualAnswer()
 	if bytes == 0 {
 		return answers * assumedAnswer
