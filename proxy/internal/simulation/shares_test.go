@@ -88,8 +88,10 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 					m.StatedSlots = 0
 					return m
 				}}
+				// The order of events alone moves the hits of one day by up to 4%, so the mean of several days is judged.
+				const leastSeeds = 3
 				var hits, tokens float64
-				for seed := uint64(1); seed <= *runsOfADay; seed++ {
+				for seed := uint64(1); seed <= max(leastSeeds, *runsOfADay); seed++ {
 					with, without := d.run(t, seed, true), d.run(t, seed, false)
 					hits += (with.hitShare()/without.hitShare() - hits) / float64(seed)
 					tokens += (float64(with.generated)/float64(without.generated) - tokens) / float64(seed)
