@@ -66,8 +66,8 @@ func (w *world) roundTrip(kind string) {
 	}
 }
 
-// tryAndUndo applies an edit that never starts, and takes it back. The Pods that still work then must stay; it
-// returns their number.
+// tryAndUndo applies an edit that never starts, and takes it back. The Pods that still work then must stay. It returns
+// how many of them have the revision to which undo returns, since a partition keeps the others in any case.
 func (w *world) tryAndUndo(original manifest, edit string) int {
 	w.play("edit "+edit, "rest")
 	working := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
@@ -84,7 +84,9 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
 		w.violate("undo replaces Pods: they ran the earlier revision")
 	}
-	return len(working)
+	return len(only(working, func(p *corev1.Pod) bool {
+		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
+	}))
 }
 
 // census has the role of each Pod, and what the Pod runs.

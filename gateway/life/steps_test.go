@@ -140,6 +140,8 @@ func steps() []step {
 		{"hour", 1, nil, func(w *world, _ string) {
 			w.tell("# An hour passes.")
 			w.now = w.now.Add(time.Hour)
+			clear(w.answersAt) // No answer takes so long.
+			w.translated = 0
 			w.round()
 		}},
 		{"trip", 5, []string{"sleep", "sleep", "zero", "pause"}, (*world).roundTrip},
