@@ -1,10 +1,12 @@
 package proxy
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -13,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -198,6 +201,23 @@ func TestAFallbackAfterAQueueOrAColdStartWakesItsModel(t *testing.T) {
 	}
 	b.apply(t, asleep(countingServer))
 	b.expectAnswerer(t, "big", "200 small")
+}
+
+func TestARequestReturnsToItsModelIfThatWakesBeforeTheFallback(t *testing.T) {
+	asleep := func(big http.HandlerFunc) *ir.Snapshot {
+		s := newHost(t).fallingBack("", "").served(big, nil)
+		s.Backends[0].ScaleToZero = demand.Settings{Model: "a", Idle: time.Hour, Hold: time.Millisecond, MaxHeld: 1}
+		s.Backends[1].ScaleToZero = demand.Settings{Model: "b", Idle: time.Hour, Hold: time.Hour, MaxHeld: 1}
+		return s
+	}
+	b := newBed(t, asleep(nil))
+	var client sync.WaitGroup
+	defer client.Wait()
+	client.Go(func() { b.expectAnswerer(t, "big", "200 big") })
+	gangwaytesting.Eventually(t, "the request has gone to the fallback", func(context.Context) error {
+		return gangwaytesting.Equal(demand.Active, b.Demand()["b"])
+	})
+	b.apply(t, asleep(countingServer))
 }
 
 func TestTheEarlierTimeoutOfAModelAndItsFallbackApplies(t *testing.T) {

@@ -69,7 +69,9 @@ var teamSteps = map[string]func(t *team, argument string){
 var memberSteps = map[string]func(m *member, argument string){
 	"follow-advice": func(m *member, _ string) { m.followAdvice() },
 	"has": func(m *member, result string) {
-		holds := map[string]bool{"answered": m.answered > 0, "given-way": m.gaveWay > 0, "never-given-way": m.gaveWay == 0, "followed-advice": m.advised > 0}
+		holds := map[string]bool{
+			"a-server": m.serves(), "answered": m.answered > 0, "given-way": m.gaveWay > 0, "never-given-way": m.gaveWay == 0, "followed-advice": m.advised > 0,
+		}
 		if !holds[result] {
 			m.violate("unexpected: it is not true that %s has %s", m, result)
 		}

@@ -36,6 +36,8 @@ type caller struct {
 }
 
 type request struct {
+	// left is the model that the request has left for a fallback. It gets the request back if it wakes first.
+	left *member
 	*caller
 	number int
 	// at is the model that holds or answers the request, and askedFor is that model's name in the request.
@@ -198,10 +200,16 @@ func (t *team) advance(r *request) {
 	case o.readinessFor(r) == bymodel.Serving:
 		r.pod, r.since = o.pods[r.number%len(o.pods)], t.now
 		r.at.answered++
+	case r.left != nil && r.left.offerFor(r.name).readinessFor(r) == bymodel.Serving:
+		p.End(t.now)
+		r.at, r.left, r.askedFor = r.left, nil, r.name
+		r.at.planeOf(r).Begin(t.now)
+		t.advance(r)
 	case age < p.settings.Hold:
 		isOver = r.patience > 0 && age >= r.patience
 	case o.rules.Fallback != "" && r.askedFor == r.name && len(t.offersFor(o.rules.Fallback)) > 0:
 		r.at.divert(r)
+		r.left = r.at
 		t.route(r, o.rules.Fallback)
 	default:
 		isOver = true // The client gets 503.

@@ -20,8 +20,8 @@ import (
 //   - Only further replicas without nodes are withheld, and only while a turn is under way.
 //
 // The exception is that GPUs are not reserved, which docs/guides/many-models.md has as a limit. A turn can lose its room to Pods
-// that take no turns or are never withheld, to a Pod that does not stop, or to a change by the user. A recovery is no turn, so it
-// can also lose its room to the further replicas of another model.
+// that take no turns or are never withheld, to a Pod that does not stop, or to a change by the user. A Pod that vanishes at once
+// leaves no time to withhold anything, so its room can go to the further replicas of another model.
 
 const (
 	// turnTime bounds the wait for a turn, without the time in which Pods stop.

@@ -46,12 +46,15 @@ func strip(o any) (any, error) {
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
 			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions),
+			Turn: turnStatus(object.Status.Turn),
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		kept := models.ForNames(&object.Spec)
 		kept.Port, kept.Replicas, kept.GatewayRef = object.Spec.Port, object.Spec.Replicas, object.Spec.GatewayRef
 		object.Spec = kept
-		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions)}
+		object.Status = aiinfrav1alpha1.VLLMServiceStatus{
+			Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions), Turn: turnStatus(object.Status.Turn),
+		}
 	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}
@@ -67,6 +70,14 @@ func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 		kept = append(kept, metav1.Condition{Type: c.Type, Reason: c.Reason})
 	}
 	return kept
+}
+
+// turnStatus keeps only what turn.FreesRoom reads.
+func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
+	if !turn.FreesRoom(status) {
+		return nil
+	}
+	return &workloadv1alpha1.TurnStatus{Start: &workloadv1alpha1.StartStatus{FreesRoom: true}}
 }
 
 // only returns one entry of a map, or nil.

@@ -74,7 +74,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	snapshot, pending := afterDownload(snapshot, p.now)
 	o.Deployment = deployment(snapshot, planAfterSurvey(snapshot, p.now))
 	o.Deployment.Download = pending
-	o.demands = o.Deployment.demands(v.Namespace, snapshot.Pods)
+	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
 	}

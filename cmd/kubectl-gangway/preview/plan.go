@@ -78,6 +78,8 @@ type Object struct {
 
 	steps   []*step
 	demands room.Demands
+	// takesTurns says that the model has yieldSeconds.
+	takesTurns bool
 	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
 	failsRequests bool
 }
@@ -204,7 +206,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
-	o.demands = room.OfModelServing(in, &f)
+	o.demands, o.takesTurns = room.OfModelServing(in, &f), takesTurns(ms)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

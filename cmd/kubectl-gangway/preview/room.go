@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -61,10 +62,17 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 			objects[i].Room, fits = describeRoom(found.View, d, earlier)
 			if fits {
 				earlier = earlier.Plus(d.AtEnd)
+			} else if objects[i].takesTurns {
+				objects[i].Room = append(objects[i].Room, "not counted: idle models that give way to its first replica when it gets a request")
 			}
 		}
 	}
 	return nil
+}
+
+func takesTurns(model client.Object) bool {
+	in, _ := route.For(model)
+	return in.ScaleToZero != nil && in.ScaleToZero.YieldSeconds > 0
 }
 
 // describeRoom also reports whether the Pods fit at the end. earlier is what the objects before this one in the input need.

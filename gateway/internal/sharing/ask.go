@@ -15,15 +15,14 @@ const reserveTime = 20 * time.Second
 func (p *pass) askOrWait(m *member, ahead []unit) {
 	switch {
 	case p.sitsOut(m):
-		m.next.Why = "no model gives way for it before " + m.failure.Until.Format(time.RFC3339) + ", unless its Pods are edited"
+		m.next.Why = whySitsOut
 		return
 	case m.AreMissing:
 		m.next.Why = whyMissing
 		return
 	}
 	holders := slices.DeleteFunc(p.poolOf(m), func(other *member) bool { return !other.isHolder() })
-	equals := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority })
-	eligible := slices.DeleteFunc(slices.Clone(equals), m.isAnsweredBy)
+	eligible := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority || m.isAnsweredBy(other) })
 	isImpatient := p.now.Sub(m.next.Turn.WaitsSince) >= m.Hold/2
 	willing := slices.DeleteFunc(slices.Clone(eligible), func(other *member) bool {
 		isTaken := other.next.Turn.Phase == turn.Asked
@@ -35,10 +34,11 @@ func (p *pass) askOrWait(m *member, ahead []unit) {
 	}
 	needed := p.choose(m, ahead, eligible)
 	p.reserve(m, needed)
+	// The message blames a model that never gives way only if the other models could not make room.
 	if needed == nil {
-		needed = p.choose(m, ahead, equals)
+		needed = p.choose(m, ahead, holders)
 	}
-	m.next.Why = whyWaiting(m, needed, needed == nil && p.hasRoomSoon(m, ahead, holders))
+	m.next.Why = whyWaiting(m, needed)
 }
 
 // canGiveWay is false for a model that loads, however long ago its last request was.

@@ -22,7 +22,7 @@ func TestAModelThatDoesNotStartSitsOutEverLonger(t *testing.T) {
 		j.now = j.now.Add(minutes*time.Minute - 40*time.Second)
 		j.run(20)
 		j.expect(good)
-		j.expectWhy(broken, "unless its Pods are edited")
+		j.expectWhy(broken, whySitsOut)
 	}
 
 	failTurn()

@@ -46,7 +46,6 @@ func (p *pass) serve(line []*member) {
 		p.findRoom(m)
 	}
 	p.wake()
-	p.withhold()
 }
 
 // placeOf returns the time by which the line is sorted. A model comes last if it has no requests, or has made no use of a turn.

@@ -19,11 +19,18 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 		return // The next translation takes the model out of the turns.
 	}
 	var trouble metav1.Condition
+	var status *workloadv1alpha1.TurnStatus
 	switch o := object.(type) {
 	case *workloadv1alpha1.ModelServing:
-		m.Workload, m.Names.Fallback, trouble = OfModelServing(o, pods, classes), o.Spec.GatewayRef.Fallback, turn.Trouble(o.Status.Conditions)
+		m.Workload, m.Names.Fallback = OfModelServing(o, pods, classes), o.Spec.GatewayRef.Fallback
+		trouble, status = turn.Trouble(o.Status.Conditions), o.Status.Turn
 	case *aiinfrav1alpha1.VLLMService:
-		m.Workload, m.Names.Fallback, trouble = OfVLLMService(o, pods, classes), o.Spec.GatewayRef.Fallback, turn.Trouble(o.Status.Conditions)
+		m.Workload, m.Names.Fallback = OfVLLMService(o, pods, classes), o.Spec.GatewayRef.Fallback
+		trouble, status = turn.Trouble(o.Status.Conditions), o.Status.Turn
+	}
+	m.FreesRoom = turn.FreesRoom(status)
+	if status != nil && status.Start != nil && status.Start.RoomFreedTime != nil {
+		m.RoomFreed = status.Start.RoomFreedTime.Time
 	}
 	m.Names.Offer, m.LacksRoom = sharedalias.Of(in.Claim()), trouble.Reason == turn.ReasonNoRoom
 	// The failure of the earlier Pods must not count against an edit that the manager has not seen yet.

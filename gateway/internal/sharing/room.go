@@ -24,7 +24,7 @@ func (p *pass) soon(waiting *member, gone []*member) *capacity.Cluster {
 		}
 		isFurther := slices.ContainsFunc(m.Further, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 		isWithheld := (isFurther || m.isTooLarge) && !capacity.IsHolding(pod) && m.withholdsFor(waiting)
-		return !m.isHolder() || slices.Contains(gone, m) || isWithheld
+		return m == waiting || !m.isHolder() || slices.Contains(gone, m) || isWithheld
 	})
 }
 

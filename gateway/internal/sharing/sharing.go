@@ -16,7 +16,8 @@
 //  3. Otherwise it is Waiting. If idle or failed models can make room, they are Asked (ask.go), unless the waiting model's own
 //     last turn has failed (failure.go).
 //
-// From then until its Pods have nodes, the other models withhold their further replicas (withhold.go).
+// From then until its Pods have nodes, the other models withhold their further replicas (withhold.go). They do the same
+// while a rollout or a recovery replaces the only replica of a model.
 //
 // With two GPUs, on which a is busy and b is idle, requests come for c and then for d. b is Asked, confirms and sleeps, and c
 // is Next. A request for b arrives at once, and b waits behind d. c is Woken when the Pod of b has gone. d gets the GPU of a or
@@ -49,6 +50,8 @@ type Model struct {
 	Reports
 	// IsUnschedulable says that the scheduler or a quota has refused all of its replicas.
 	IsUnschedulable bool
+	// FreesRoom is turn.FreesRoom.
+	FreesRoom bool
 
 	// The rest is set by Observe, and only needed with a Cluster.
 	Workload
@@ -56,6 +59,8 @@ type Model struct {
 	// LacksRoom is the manager's turn.ReasonNoRoom, and StartFailure is the message of its turn.ReasonFailedToStart.
 	LacksRoom    bool
 	StartFailure string
+	// RoomFreed is when FreesRoom has ended, if the model has not served since.
+	RoomFreed time.Time
 }
 
 // Reports is the sum of what the data planes say of a model.
@@ -88,7 +93,7 @@ func (m *Model) NeedsCluster() bool {
 	case turn.Asked, turn.Waiting, turn.Next, turn.Woken:
 		return true
 	default:
-		return m.IsAsleep && m.hasRequests() || !m.IsAsleep && m.IsUnschedulable
+		return m.IsAsleep && m.hasRequests() || !m.IsAsleep && (m.IsUnschedulable || m.FreesRoom) || m.Turn.Withholds
 	}
 }
 
@@ -111,6 +116,9 @@ func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
 	}
 	if len(line) > 0 {
 		p.serve(line)
+	}
+	if cluster != nil {
+		p.withhold()
 	}
 
 	decisions := make([]Decision, len(models))

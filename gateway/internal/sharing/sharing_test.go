@@ -74,12 +74,12 @@ func TestTurnsGoInTheOrderOfWaiting(t *testing.T) {
 
 func TestWhoKeepsItsGPUs(t *testing.T) {
 	for why, keep := range map[string]func(holder, waiter *simulated){
-		"a busy model: ms/holder":        func(holder, _ *simulated) { holder.isAlwaysBusy = true },
-		"kept by a busy model":           func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
-		"a model of a higher priority":   func(holder, _ *simulated) { holder.Priority = 1 },
-		"as during a rollout: ms/holder": func(holder, _ *simulated) { holder.CannotSleep = true },
-		whyMissing:                       func(holder, _ *simulated) { holder.AreMissing = true },
-		"an earlier release":             func(_, waiter *simulated) { waiter.AreMissing = true },
+		"a busy model: ms/holder":                 func(holder, _ *simulated) { holder.isAlwaysBusy = true },
+		"kept by a busy model":                    func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
+		"a model of a higher priority: ms/holder": func(holder, _ *simulated) { holder.Priority = 1 },
+		"as during a rollout: ms/holder":          func(holder, _ *simulated) { holder.CannotSleep = true },
+		whyMissing:                                func(holder, _ *simulated) { holder.AreMissing = true },
+		"an earlier release":                      func(_, waiter *simulated) { waiter.AreMissing = true },
 	} {
 		t.Run(why, func(t *testing.T) {
 			j := judge(t, newWorld(1, 1))
@@ -120,7 +120,7 @@ func TestNobodyElseGivesWayForAModelThatIsNotScheduled(t *testing.T) {
 	j.request(other)
 	j.run(200)
 	j.expect(b, c, other)
-	j.expectWhy(refused, "unless its Pods are edited")
+	j.expectWhy(refused, whySitsOut)
 }
 
 func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {

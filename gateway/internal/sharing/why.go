@@ -10,16 +10,17 @@ import (
 // whyMissing does not name the data plane, which can be of another namespace.
 const whyMissing = "no model gives way while the report of a data plane is missing, or comes from an earlier release"
 
+// whySitsOut is followed in the status by the failure of the model, and the end of its pause.
+const whySitsOut = "other models have the GPUs"
+
 // whyWaiting says why the models that a model needs do not give way.
-func whyWaiting(m *member, needed []*member, isOutranked bool) string {
+func whyWaiting(m *member, needed []*member) string {
 	const kept = "the GPUs that it needs are kept by "
-	if isOutranked {
-		return kept + "a model of a higher priority"
-	}
 	for _, cause := range []struct {
 		words   string
 		applies func(*member) bool
 	}{
+		{kept + "a model of a higher priority", func(o *member) bool { return o.Priority > m.Priority }},
 		{kept + "the model that answers in its place", m.isAnsweredBy},
 		{kept + "a model that cannot sleep now, as during a rollout", func(o *member) bool { return o.CannotSleep }},
 		{kept + "a busy model", func(o *member) bool { return o.hasRequests() && o.Serves }},

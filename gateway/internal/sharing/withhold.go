@@ -17,11 +17,17 @@ func (m *member) withholdsFor(waiting *member) bool {
 // withhold keeps further replicas out of the room that is being freed. A model that only waits holds nobody back.
 func (p *pass) withhold() {
 	for _, m := range p.members {
-		if m.helpers != nil || slices.Contains(p.claimants, m) {
+		if m.helpers != nil || slices.Contains(p.claimants, m) || p.awaitsOwnRoom(m) {
 			p.withholdFor(m)
 			p.clearLimitsFor(m)
 		}
 	}
+}
+
+// awaitsOwnRoom reports whether the first replica of a model is about to take the room of the Pods that it replaces.
+func (p *pass) awaitsOwnRoom(m *member) bool {
+	isReplaced := m.FreesRoom || p.now.Sub(m.RoomFreed) < schedulerTime
+	return isReplaced && m.isHolder() && !m.hasReplica() && !m.hasFailed() && p.hasRoomSoon(m, nil, nil)
 }
 
 // clearLimitsFor lets the models that are too large sleep during a turn, if their Pods would take its quota. These Pods never

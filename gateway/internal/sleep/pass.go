@@ -54,7 +54,7 @@ type Verdict struct {
 // Pass has all models with yieldSeconds, so that no two of them count on the same GPUs.
 type Pass []Sharer
 
-// NeedsCluster reports whether Decide will list nodes, Pods and whole models. It does so only while a model waits.
+// NeedsCluster reports whether Decide will list nodes, Pods and whole models. It does so only while a model needs room.
 func (p Pass) NeedsCluster() bool {
 	return slices.ContainsFunc(p.models(), func(m sharing.Model) bool { return m.NeedsCluster() })
 }
@@ -85,7 +85,7 @@ func (p Pass) models() []sharing.Model {
 		all[i] = sharing.Model{
 			Owner: models.OwnerOf(s.Model), Pool: s.Pool, Yield: s.Yield, Hold: s.Hold,
 			Turn: turn.Read(s.Conditions), IsAsleep: meta.IsStatusConditionTrue(s.Conditions, names.ConditionIdle),
-			Reports: sumOfUses(s.Planes, s.Idle), IsUnschedulable: s.Unschedulable,
+			Reports: sumOfUses(s.Planes, s.Idle), IsUnschedulable: s.Unschedulable, FreesRoom: s.FreesRoom,
 		}
 	}
 	return all

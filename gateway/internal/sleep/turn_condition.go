@@ -57,6 +57,9 @@ func turnCondition(d sharing.Decision, planes []Witness, idle time.Duration) met
 	if d.IsDiverted {
 		c.Message += "; meanwhile its share of the requests goes to its fallback, or to the other models of its alias"
 	}
+	if until := d.Turn.Failure.Until; d.IsAsleep && !until.IsZero() {
+		c.Message += "; no model gives way for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
+	}
 	if d.IsAsleep && d.Turn.Failure.Cause != "" {
 		c.Message += "; its last turn failed: " + d.Turn.Failure.Cause
 	}

@@ -31,6 +31,8 @@ type Settings struct {
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
 	// FailsToStart says that the turn of the model has failed.
 	FailsToStart bool `json:"failsToStart,omitzero"`
+	// FreesRoom is turn.FreesRoom. Only the control plane needs it.
+	FreesRoom bool `json:"-"`
 }
 
 // The states that a data plane reports for a model. They are stored in Leases.

@@ -38,6 +38,11 @@ func Trouble(conditions []metav1.Condition) metav1.Condition {
 	return metav1.Condition{}
 }
 
+// FreesRoom reports whether a rollout or a recovery is stopping the last Pods of a model, whose new Pods will need that room.
+func FreesRoom(status *workloadv1alpha1.TurnStatus) bool {
+	return status != nil && status.Start != nil && status.Start.FreesRoom && status.Start.Failure == ""
+}
+
 // ReasonSpare is the reason of a route's condition gangway.dev/Idle, which is then False, while the model is awake and has had no
 // request for yieldSeconds. It decides nothing, and lets kubectl gangway gpus show the model as idle.
 const ReasonSpare = "Spare"

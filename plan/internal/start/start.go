@@ -67,15 +67,23 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 			}
 		}
 	}
-	if record.Failure != "" {
-		return Verdict{Record: record}
-	}
 	if record.FreesRoom && !o.FreesRoom {
 		record.RoomFreedTime = &now
 	}
 	record.FreesRoom = o.FreesRoom
 
 	isRefused := o.LacksRoom && !o.IsPlaced
+	mayBeOutdated := isRefused && record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
+	hasNoRoom := isRefused && !o.FreesRoom && !mayBeOutdated
+	// A failure ends when rejected Pods are accepted after all. It also ends when the model has lost its room, or the model
+	// would never ask for another turn.
+	if hasNoRoom || o.IsPlaced && record.LoadingSince == nil {
+		record.Failure = ""
+	}
+	if record.Failure != "" {
+		return Verdict{Record: record}
+	}
+
 	if isRefused {
 		record.LoadingSince = nil
 	} else if o.IsPlaced {
@@ -84,11 +92,7 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 	overdue := missedDeadline(record, o, clock)
 	o.Pods = withoutLaggards(o.Pods, record.Time.Time)
 	record.Failure = cmp.Or(countAttempts(record, o.Pods), countObstacle(record, o, clock), overdue)
-	if !isRefused || o.FreesRoom {
-		return Verdict{Record: record}
-	}
-	mayBeOutdated := record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
-	return Verdict{Record: record, hasNoRoom: !mayBeOutdated}
+	return Verdict{Record: record, hasNoRoom: hasNoRoom}
 }
 
 // countAttempts records the first failed attempt, and returns the cause of a second.

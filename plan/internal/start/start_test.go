@@ -31,6 +31,7 @@ func placed(pods ...*state.Pod) Observed { return Observed{IsPlaced: true, Pods:
 
 func TestJudge(t *testing.T) {
 	const crashes, noRoom = `container "vllm" ended with exit code 2: wrong flag`, "the model is awake, but there is no room for its first replica"
+	const notCreated = "its Pods cannot be created: no"
 	waiting := func(reason string) Observed {
 		return placed(podWith(0, corev1.ContainerStatus{Name: "vllm", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}}}))
 	}
@@ -52,13 +53,16 @@ func TestJudge(t *testing.T) {
 	download := corev1.ContainerStatus{Name: weightsfetch.Container, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}
 	once, twice, ignored := placed(podWith(0, restarted(1, 1, 5))), placed(podWith(0, restarted(2, 6, 9))), podWith(0, restarted(5, 6, 9))
 	ignored.Annotations = map[string]string{names.AnnotationIgnoreRestarts: "vllm"}
-	refused := Observed{LacksRoom: true}
+	refused, rejected := Observed{LacksRoom: true}, Observed{Rejection: "no"}
 	for name, steps := range map[string][]struct {
 		second int
 		seen   Observed
 		want   string
 	}{
-		"the second crash lasts":  {{5, once, ""}, {6, once, ""}, {9, twice, crashes}, {10, Observed{}, crashes}, {11, refused, crashes}},
+		"the second crash lasts":  {{5, once, ""}, {6, once, ""}, {9, twice, crashes}, {10, Observed{}, crashes}, {11, placed(), crashes}},
+		"others take its room":    {{9, twice, crashes}, {10, Observed{FreesRoom: true}, crashes}, {11, refused, crashes}, {21, refused, noRoom}},
+		"accepted without room":   {{1, rejected, ""}, {21, rejected, notCreated}, {22, refused, noRoom}},
+		"accepted with room":      {{1, rejected, ""}, {21, rejected, notCreated}, {22, placed(), ""}},
 		"no plan saw the first":   {{9, twice, crashes}},
 		"replicas crash together": {{7, placed(once.Pods[0], podWith(0, restarted(1, 2, 7))), ""}},
 		"a recovery in between":   {{5, once, ""}, {6, Observed{}, ""}, {9, placed(podWith(7, restarted(1, 8, 9))), crashes}},
@@ -69,7 +73,6 @@ func TestJudge(t *testing.T) {
 		"one failed pull":         {{1, waiting("ErrImagePull"), ""}, {30, placed(), ""}},
 		"a missing image":         {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
 		"a missing Secret":        {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}},
-		"rejected Pods":           {{1, Observed{Rejection: "no"}, ""}, {21, Observed{Rejection: "no"}, "its Pods cannot be created: no"}},
 		"a long download":         {{1, initializing(download), ""}, {900, initializing(download), ""}},
 		"its own Pod frees room":  {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
 		"a canary that never ran": {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},

@@ -150,6 +150,8 @@ type Model struct {
 	AsksForUsage bool
 	// IsFallback says that the request has gone to a gatewayRef.fallback, and has got that name.
 	IsFallback bool
+	// Waking is the backend that the request has woken, and has left for a stand-in after holdSeconds.
+	Waking string
 	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
 	HasPeer bool
 	// Name is the model that the client has asked for, and Offered are those of the host.

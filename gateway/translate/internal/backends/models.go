@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
@@ -77,16 +78,16 @@ func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort
 func (b *Backends) scaleToZero(model cluster.Ref) demand.Settings {
 	if model.Kind == cluster.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
-			return b.withTurn(models.ScaleToZero(ms), ms.Status.Conditions)
+			return b.withTurn(models.ScaleToZero(ms), ms.Status.Turn, ms.Status.Conditions)
 		}
 	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
-		return b.withTurn(models.ScaleToZero(v), v.Status.Conditions)
+		return b.withTurn(models.ScaleToZero(v), v.Status.Turn, v.Status.Conditions)
 	}
 	return demand.Settings{}
 }
 
 // withTurn adds what the leader has decided for a model with yieldSeconds, and what the manager says of its start.
-func (b *Backends) withTurn(s demand.Settings, conditions []metav1.Condition) demand.Settings {
+func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStatus, conditions []metav1.Condition) demand.Settings {
 	if s.Yield == 0 {
 		return s
 	}
@@ -97,5 +98,6 @@ func (b *Backends) withTurn(s demand.Settings, conditions []metav1.Condition) de
 	trouble := turn.Trouble(conditions).Reason
 	s.HoldsRequests, s.WaitsForTurn = t.Phase.HoldsRequests(), t.Phase == turn.Waiting
 	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut()
+	s.FreesRoom = turn.FreesRoom(status)
 	return s
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -31,20 +32,24 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	}
 	s := &search{model: m, req: req, message: r, first: first, final: first, isOutage: first.showsOutage(req.Config)}
 	hasFallback, isFirstRoute := req.HasFallback && !first.isTooLong, !req.WasRerouted()
+	if isFirstRoute && req.Config.Readiness(first.attempt.Backend()) == bymodel.Asleep {
+		req.Model.Waking = first.attempt.Backend()
+	}
 	if s.isOutage {
 		s.askPeer(m.chooser.Peer(req, r))
 	}
-	if !s.isOver && hasFallback {
+	if s.goesOn() && hasFallback {
 		s.askFallback()
 	}
 	// Next comes a model of the alias that sleeps, or that is down and has a fallback. It would have got the request if this model
 	// had not joined the alias.
-	if !s.isOver {
+	if s.goesOn() {
 		s.askPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}
 	// Without any other model, the request would have tried its own servers, which may work after all. They are
 	// probably frozen, so an error is better if a retry may help.
-	if !s.isOver && first.wasSkipped() && isFirstRoute && !s.retryMayHelp {
+	isLastResort := first.wasSkipped() && !s.retryMayHelp
+	if !s.isOver && isFirstRoute && (isLastResort || s.hasWoken()) {
 		s.final, _ = s.sendTo(req.Route, m.restart)
 	}
 	if hasFallback {
@@ -52,6 +57,13 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	}
 	return s.final
 }
+
+// hasWoken reports whether the request's own model has begun to serve since the request left it.
+func (s *search) hasWoken() bool {
+	return s.req.Config.Readiness(s.req.Model.Waking) == bymodel.Serving
+}
+
+func (s *search) goesOn() bool { return !s.isOver && !s.hasWoken() }
 
 // askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final,
 // unless it is only about the size of its context.

@@ -97,6 +97,9 @@ func (all *Queues) Configure(backends map[string]Backend) {
 			q.configure(Backend{Load: q.Load})
 		}
 	}
+	for q := range all.backlogged {
+		q.releaseToWoken()
+	}
 }
 
 // Enter returns the Ticket of a request to a cluster. Unless that is Admitted, the request must Wait.

@@ -60,10 +60,33 @@ func (q *queue) releaseIfDown() {
 	}
 	for _, t := range slices.Collect(q.clients.waiting) {
 		if t.LeavesIfDown {
-			t.refusal = &Refusal{Reason: Down}
-			q.drop(t)
+			q.release(t)
 		}
 	}
+}
+
+// releaseToWoken refuses the requests whose own model has woken while its stand-in still sleeps. If the two take turns on the
+// same GPUs, the stand-in would not wake for as long as that model is in use.
+func (q *queue) releaseToWoken() {
+	if !q.isAsleep() {
+		return
+	}
+	for _, t := range slices.Collect(q.clients.waiting) {
+		if q.isAwaitedInVain(t) {
+			q.release(t)
+		}
+	}
+}
+
+func (q *queue) isAwaitedInVain(t *Ticket) bool {
+	own := q.all.backends[t.ReturnsTo]
+	return q.isAsleep() && own != nil && own.Ready
+}
+
+// release ends the wait of a request that another model can take.
+func (q *queue) release(t *Ticket) {
+	t.refusal = &Refusal{Reason: Down}
+	q.drop(t)
 }
 
 // enforceLimits follows a request that has begun to wait.
@@ -72,6 +95,8 @@ func (q *queue) enforceLimits(t *Ticket) {
 	switch {
 	case all.stopped:
 		q.refuse(t, Stopped)
+	case q.isAwaitedInVain(t):
+		q.release(t)
 	case t.size > all.maxBytes:
 		q.refuse(t, Full)
 	case q.isOverfull():
