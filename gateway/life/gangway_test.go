@@ -202,7 +202,7 @@ func (w *world) writeRouteStatus() {
 	}
 }
 
-// sleepConditions follows the steps of the life, unless the real decision has the model.
+// sleepConditions returns what package sleep has decided for a model of a team. Other models sleep when a step says so.
 func (w *world) sleepConditions() []metav1.Condition {
 	switch {
 	case w.team != nil:

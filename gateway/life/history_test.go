@@ -123,7 +123,7 @@ func (m *member) observe() {
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)
 	case m.team.isCordoned():
-		m.placedAt = time.Time{} // A drain leaves it no room to keep.
+		m.placedAt = time.Time{} // A drain leaves the model no room to keep.
 	}
 	if m.standing().hasTurn() {
 		m.hadTurnAt = m.now
@@ -203,7 +203,7 @@ func (m *member) answersFor(other *member) bool {
 	return m.lists(*model.fallback) || slices.ContainsFunc(list(model.aliases), m.lists)
 }
 
-// fallsBackSoonTo reports whether even the held requests of a model only wish for a turn, because no start is so short.
+// fallsBackSoonTo reports whether the requests of a model go to the other model, its fallback, before a turn can come about.
 func (m *member) fallsBackSoonTo(other *member) bool {
 	return other.lists(*editable(m.model()).fallback) && m.sleepSettings().Hold < time.Minute
 }

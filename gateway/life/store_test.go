@@ -38,7 +38,7 @@ type store struct {
 type write struct {
 	verb   string
 	object client.Object
-	// keepsSpec says that an object was replaced by the same generation.
+	// keepsSpec says that the write did not change the object's generation.
 	keepsSpec bool
 }
 

@@ -142,7 +142,7 @@ func (m *member) checkGivingWay() {
 		m.violate("slept in vain: %s gives way, and no model has a turn", m)
 	}
 	if len(helped) != 1 {
-		return // The judge cannot tell for which of the two.
+		return // The judge cannot tell for which model this model gave way.
 	}
 	next := helped[0]
 	next.helpedAt = m.now

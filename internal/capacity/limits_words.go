@@ -12,7 +12,7 @@ import (
 // RaiseQuota is the way past any quota.
 const RaiseQuota = "raise the quota"
 
-// String returns such as "quota team has 3 of requests.nvidia.com/gpu left".
+// String returns a text such as "quota team has 3 of requests.nvidia.com/gpu left".
 func (e Excess) String() string {
 	return fmt.Sprintf("%s %s has %s of %s left", e.Kind, e.Name, Format(e.Resource, e.Left()), e.Key)
 }

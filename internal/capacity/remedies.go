@@ -142,7 +142,7 @@ func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, match
 	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).answer() == Fits })
 }
 
-// fewestOwners returns holders without which there is room, and prefers the first holders. It returns nil if all are too few.
+// fewestOwners returns holders without which there is room, and prefers the first holders. It returns nil if it finds no such set.
 func fewestOwners(holders []Holder, self Owner, hasRoomWithout func(gone func(*corev1.Pod) bool) bool) (owners []Owner) {
 	for _, h := range holders {
 		if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {

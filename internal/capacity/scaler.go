@@ -4,7 +4,7 @@ import "fmt"
 
 // Scaler has the fields that decide how many replicas a model or one of its roles asks room for.
 type Scaler struct {
-	// Object is such as "modelautoscaler/chat". It is empty for the model's own spec.
+	// Object is a name such as "modelautoscaler/chat". It is empty for the model's own spec.
 	Object string
 	// Bounds are in the order in which they can be lowered, so a minimum comes before its maximum.
 	Bounds []Bound

@@ -1,4 +1,4 @@
-// Package unplaced lists what a ModelServing asks for and has no nodes for, and says which of it is a further replica. The manager
+// Package unplaced lists the replicas of a ModelServing that have no nodes, and says which of them are further replicas. The manager
 // withholds the further replicas while another model gets its turn on the GPUs, and the control plane counts on that. Both ask
 // this package, so it reads only what both have: the spec, the status and the Pods.
 package unplaced
@@ -156,8 +156,8 @@ func (m Model) keepsEarlierRoles(g *member) bool {
 	return len(g.active) > 0 && !strings.HasSuffix(m.Status.UpdateRevision, g.active[0].Labels[naming.LabelRevision])
 }
 
-// holdsRevisions reports whether a pause or a partition may keep units on different revisions. Only its Pods then say which
-// revision a unit has.
+// holdsRevisions reports whether a pause or a partition may keep units on different revisions. A unit's revision is then
+// recorded only in its Pods.
 func (m Model) holdsRevisions() bool {
 	isSet := func(partition *intstr.IntOrString) bool { return partition != nil && *partition != intstr.FromInt32(0) }
 	strategy := ptr.Deref(m.Spec.RolloutStrategy, workloadv1alpha1.RolloutStrategy{})

@@ -20,7 +20,7 @@ import (
 // This file advises to ask only for the replicas that have nodes. It advises nothing during a rollout: with fewer replicas,
 // the rollout would stop a replica that runs, and the successor could wait in the same way.
 
-// fewerGroups returns at most one way, which has all the edits that a ModelServing needs.
+// fewerGroups returns at most one piece of advice, which has all the edits that a ModelServing needs.
 func (x *explanation) fewerGroups() []string {
 	groups, inEachGroup := x.placedSize()
 	if groups == 0 || slices.ContainsFunc(x.plan.Groups, func(g plan.GroupState) bool { return g.Outdated }) {

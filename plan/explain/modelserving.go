@@ -259,7 +259,8 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	return f
 }
 
-// drainedNode returns the node for whose drain a role replica or, for "", the whole group is a stand-in; "" if it is no stand-in.
+// drainedNode returns the node whose drain a stand-in was added for, or "" if the role replica is no stand-in. An empty roleID
+// asks about the whole group.
 func drainedNode(g *plan.GroupState, roleID string) string {
 	for _, w := range g.Waits {
 		if w.Reason == arbiter.WaitEviction && w.RoleID == roleID {

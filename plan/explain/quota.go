@@ -48,7 +48,7 @@ func (x *explanation) addQuotaOfPods(f *Finding, s vllm.Snapshot) {
 	f.Why, f.Advice = append(f.Why, account.Why...), capacity.Advice(slices.Concat(account.Ways, x.fewerPods(s)))
 }
 
-// quotaAccount has a way also if the user may not read the quota, or if the quota refuses another kind than Pods.
+// quotaAccount advises to raise the quota even if the user may not read it, or if the refused object is not a Pod.
 func (x *explanation) quotaAccount(refused []*corev1.Pod) capacity.Account {
 	account := ptr.Deref(x.Capacity, capacity.View{}).Limits.Explain(refused)
 	if len(account.Exceeded) == 0 || account.Exceeded[0].Kind != capacity.KindQuota {

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// dryRunServerSide takes a conflict over a field that keeps its value for a warning.
+// dryRunServerSide only warns of a conflict over a list that keeps its value. Other conflicts are errors.
 //
 // The API server looks for conflicts before it adds defaults, and compares a list without keys as a whole. So spec.plugins
 // of a manifest, which lacks the default "type: BuiltIn", always differs from the stored list, and conflicts with whoever has

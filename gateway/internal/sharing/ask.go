@@ -47,13 +47,13 @@ func (m *member) canGiveWay() bool {
 	return (isIdle || m.hasFailed()) && !m.AreMissing && !m.CannotSleep && !m.next.IsAsleep
 }
 
-// hasConfirmed reports whether no request can be at the servers of a model. A failed model has had no server since before its
-// data planes were told to hold its requests.
+// hasConfirmed reports whether an Asked model has no request at its servers. A failed model needs no report from its data
+// planes, because the manager says that no replica serves.
 func (m *member) hasConfirmed() bool {
 	return m.Turn.Phase == turn.Asked && (m.Use == demand.Released || m.hasFailed())
 }
 
-// ask lets some models give way for a model, in two steps.
+// ask moves the chosen models to Asked and, once all have confirmed, to GaveWay. The waiting model then claims their room.
 func (p *pass) ask(m *member, chosen []*member) {
 	m.helpers = chosen
 	phase := turn.GaveWay
@@ -79,8 +79,8 @@ func (p *pass) ask(m *member, chosen []*member) {
 	p.claim(m)
 }
 
-// reserve keeps the idle ones of the models that a waiting model needs from those behind it in the line. Otherwise a model
-// that needs several others to be idle at once would wait for ever beside small ones. One model that is always busy must not
+// reserve keeps the models that a waiting model needs from giving way for models behind it in the line. Otherwise a model
+// that needs several others to be idle at once would wait for ever beside small models. One model that is always busy must not
 // stop all turns, so the reservation expires, but not while a model that is needed still loads for its own requests.
 func (p *pass) reserve(m *member, needed []*member) {
 	isLoading := slices.ContainsFunc(needed, func(other *member) bool { return other.Use == demand.Wanted && !other.hasFailed() })

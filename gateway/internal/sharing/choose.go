@@ -10,7 +10,8 @@ const searchWork = 1_000_000
 
 // choose returns the candidates that free the fewest GPUs and make room for a model, or nil if none do.
 func (p *pass) choose(m *member, ahead []unit, candidates []*member) []*member {
-	// A large replica that is ahead can take all that many models free, and yet not fit into the room of a few.
+	// The first search ignores the replicas ahead. A large replica can take the room that all candidates would free together,
+	// and yet not fit into the room that a few candidates free.
 	chosen := p.fewest(candidates, func(gone []*member) bool { return p.hasRoomSoon(m, nil, gone) })
 	if chosen == nil || p.hasRoomSoon(m, ahead, chosen) {
 		return chosen
@@ -18,9 +19,9 @@ func (p *pass) choose(m *member, ahead []unit, candidates []*member) []*member {
 	return p.fewest(candidates, func(gone []*member) bool { return p.hasRoomSoon(m, ahead, gone) })
 }
 
-// fewest searches the sets of candidates that are enough. It tries to spare each candidate, beginning with those that cannot
-// give way and those that were used last. So the first set that it finds has no model in vain, and has the longest idle ones. A
-// later set replaces it only if it has fewer GPUs. In a large cluster, the search can end before it has seen all sets.
+// fewest searches the sets of candidates that are enough. It tries to spare each candidate, beginning with the models that
+// cannot give way or were used last. So the first set has no needless model, and prefers failed and long idle models. A
+// later set wins only with fewer working GPUs. In a large cluster, the search can end before it has seen all sets.
 func (p *pass) fewest(candidates []*member, isEnough func(gone []*member) bool) (best []*member) {
 	if len(candidates) == 0 || !isEnough(candidates) {
 		return nil
@@ -58,7 +59,7 @@ func (p *pass) fewest(candidates []*member, isEnough func(gone []*member) bool) 
 	return best
 }
 
-// workingGPUs is what is lost if a model gives way.
+// workingGPUs is the cost of letting a model give way. The GPUs of a failed model do no work, and so cost nothing.
 func (m *member) workingGPUs() int64 {
 	if m.hasFailed() {
 		return 0

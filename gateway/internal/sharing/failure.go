@@ -21,8 +21,8 @@ func (m *member) hasFailed() bool { return m.StartFailure != "" }
 // sitsOut reports whether nobody gives way for a model, because its last turn has failed. It can still wake on free GPUs.
 func (p *pass) sitsOut(m *member) bool { return p.now.Before(m.failure.Until) }
 
-// forgetFailure gives a model a fresh start once it has served, or its Pods are edited. The end of a pause is only stored for a
-// model with requests, so that nothing is written at rest.
+// forgetFailure gives a model a fresh start once it has served, or its Pods are edited. An expired pause is cleared only for a
+// model with requests, so that no route is written at rest.
 func (p *pass) forgetFailure(m *member) {
 	isEdited := p.cluster != nil && m.Template != m.failure.Template
 	switch {
@@ -41,7 +41,7 @@ func (p *pass) noteFailedStart(m *member) {
 }
 
 // noteLostRoom ends the turn of a model that has not got the room that was freed for it. Otherwise one model after the other
-// would give way in vain. The turn has not failed if the room went to another model that takes turns.
+// would give way in vain. The turn has not failed if the room went to a new Pod of a model that takes turns.
 func (p *pass) noteLostRoom(m *member) {
 	helped := m.next.Turn.Helped
 	m.next.Turn.Helped = time.Time{}

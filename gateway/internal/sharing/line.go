@@ -12,7 +12,7 @@ import (
 const (
 	// schedulerTime is how long a Woken model claims its room, and stays awake without requests.
 	schedulerTime = time.Minute
-	// refusedTime replaces schedulerTime once its Pods have been refused.
+	// refusedTime replaces schedulerTime once the model's Pods have been refused.
 	refusedTime = 15 * time.Second
 )
 

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Observe fills in what the whole ModelServing or VLLMService says. pods are its unfinished Pods.
+// Observe fills in the fields that come from a ModelServing or VLLMService. The object must be complete, not the stripped copy
+// in the cache. pods are the model's unfinished Pods.
 func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) {
 	in, _ := route.For(object)
 	if in.Ref == nil {

@@ -25,9 +25,9 @@ type pass struct {
 	cluster *Cluster
 	now     time.Time
 	members []*member
-	// owners has the member of each of their Pods.
+	// owners maps each Pod of a replica to its model.
 	owners map[*corev1.Pod]*member
-	// present is the cluster as it is, without the part of a replica that a model in the line has.
+	// present is the cluster as it is now, without the Pods of the awake models in the line.
 	present *capacity.Cluster
 	// claimants are the models in the line that have got room so far.
 	claimants []*member
@@ -44,15 +44,15 @@ type member struct {
 	replicas [][]*corev1.Pod
 	// gpus is what these Pods hold.
 	gpus int64
-	// isInLine says that its Pods count for nothing, because it claims the room for a replica instead.
+	// isInLine says that the model waits for room. Its Pods are not counted, because the model claims the room for a replica instead.
 	isInLine bool
-	// isTooLarge says that it has left the line, because no turn can make room for it.
+	// isTooLarge says that the model has left the line, because no turn can make room for it.
 	isTooLarge bool
-	// nodes are those on which turns could give room to a Pod of a model in the line.
+	// nodes could take a Pod of this model if all models of its pool slept. Only a model that has joined the line has them.
 	nodes sets.Set[string]
-	// helpers are the models that this pass asks to give way for it.
+	// helpers are the models that this pass asks to give way for this model.
 	helpers []*member
-	// isReserved says that a model earlier in the line counts on its GPUs.
+	// isReserved says that a model earlier in the line counts on this model's GPUs.
 	isReserved bool
 }
 

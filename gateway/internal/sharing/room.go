@@ -15,7 +15,7 @@ import (
 const stuckTime = time.Minute
 
 // soon returns the cluster that a waiting model finds once the Pods that are leaving have stopped, and the gone models have
-// given way. The Pods that are withheld for it have gone too, and so count for no quota.
+// given way. The Pods that are withheld for the waiting model have gone too, and so count for no quota.
 func (p *pass) soon(waiting *member, gone []*member) *capacity.Cluster {
 	return p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]

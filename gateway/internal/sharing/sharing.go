@@ -16,8 +16,8 @@
 //  3. Otherwise it is Waiting. If idle or failed models can make room, they are Asked (ask.go), unless the waiting model's own
 //     last turn has failed (failure.go).
 //
-// From then until its Pods have nodes, the other models withhold their further replicas (withhold.go). They do the same
-// while a rollout or a recovery replaces the only replica of a model.
+// From the moment that room is being freed for a model until its Pods have nodes, the other models withhold their further
+// replicas (withhold.go). They do the same while a rollout or a recovery replaces the only replica of a model.
 //
 // With two GPUs, on which a is busy and b is idle, requests come for c and then for d. b is Asked, confirms and sleeps, and c
 // is Next. A request for b arrives at once, and b waits behind d. c is Woken when the Pod of b has gone. d gets the GPU of a or
@@ -50,7 +50,7 @@ type Model struct {
 	Reports
 	// IsUnschedulable says that the scheduler or a quota has refused all of its replicas.
 	IsUnschedulable bool
-	// FreesRoom is turn.FreesRoom.
+	// FreesRoom says that a rollout or a recovery is stopping the model's last Pods, whose room the new Pods will need.
 	FreesRoom bool
 
 	// The rest is set by Observe, and only needed with a Cluster.
@@ -207,7 +207,7 @@ func (p *pass) join(m *member) {
 	}
 	// The routes of the others are written first, and the leader may have changed before the route of this model was written.
 	for _, other := range p.members {
-		gave := other.Turn // Its next turn has lost For if the other model has joined the line too.
+		gave := other.Turn // This is the stored Turn, because join clears For in the next Turn of each model in the line.
 		if other.next.Turn.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {
 			t.Helped = gave.Began
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// whyMissing does not name the data plane, which can be of another namespace.
+// whyMissing does not name the data plane, which can be in another namespace.
 const whyMissing = "no model gives way while the report of a data plane is missing, or comes from an earlier release"
 
 // whySitsOut is followed in the status by the failure of the model, and the end of its pause.

@@ -30,8 +30,8 @@ func (p *pass) awaitsOwnRoom(m *member) bool {
 	return isReplaced && m.isHolder() && !m.hasReplica() && !m.hasFailed() && p.hasRoomSoon(m, nil, nil)
 }
 
-// clearLimitsFor lets the models that are too large sleep during a turn, if their Pods would take its quota. These Pods never
-// get nodes, but a quota counts them.
+// clearLimitsFor lets the models that are too large sleep, if their Pods would take the quota that m needs for its turn.
+// These Pods never get nodes, but a quota counts them.
 func (p *pass) clearLimitsFor(m *member) {
 	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
 		return !other.isTooLarge || other.next.Turn.Phase != turn.Woken || !other.withholdsFor(m)

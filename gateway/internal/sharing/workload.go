@@ -26,15 +26,15 @@ type Workload struct {
 	// Replica has the required Pods of one replica, and Replicas is the number of replicas with which it wakes.
 	Replica  []*corev1.Pod
 	Replicas int
-	// Priority is the highest of these Pods.
+	// Priority is the highest priority of these Pods.
 	Priority int32
 	// HasSlept says that the manager has put the model to sleep, and CannotSleep that it would not.
 	HasSlept, CannotSleep bool
 	// Serves says that a replica answers requests. A ServingGroup can do so while some of its required Pods have no node.
 	Serves bool
 	// Urgent has the units without nodes that an awake model never withholds: its first replica, stand-ins, surges and
-	// replacements. Further has the units that it withholds when told to or, if it sleeps, that it creates beside Replica.
-	// A Pod that exists has the pointer that the caller gave.
+	// replacements. Further has the units that the model can withhold. For a sleeping model, these are all units but Replica.
+	// Existing Pods are not copied, so they can be compared by pointer with the caller's Pods.
 	Urgent, Further [][]*corev1.Pod
 	// Template changes when the Pods of the model are edited, and not when the model is scaled.
 	Template string
@@ -72,7 +72,7 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	return w
 }
 
-// unitsFromZero returns the units of a model that starts with some ServingGroups, and has neither Pods nor a past.
+// unitsFromZero returns the units of a model that starts with some ServingGroups, and has neither Pods nor a status.
 func unitsFromZero(model unplaced.Model, groups int) []unplaced.Unit {
 	model.ModelServing = &workloadv1alpha1.ModelServing{ObjectMeta: model.ObjectMeta, Spec: model.Spec}
 	model.Spec.Replicas = new(int32(groups))

@@ -30,8 +30,8 @@ import (
 
 // Routes is the one writer of the status of routes.
 type Routes interface {
-	// Entry returns the model of a route, Gangway's entry in its status, and the Gateway of that entry. All are empty if one is
-	// missing.
+	// Entry returns the model of a route, Gangway's entry in its status, and the Gateway of that entry. All three are empty if the
+	// route has no model or no such entry.
 	Entry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName)
 	// Store updates the route, unless it already has the Verdict. It returns false after a conflict.
 	Store(ctx context.Context, route *gatewayv1.HTTPRoute, v Verdict) (isStored bool, err error)
@@ -108,8 +108,8 @@ func (l *Loop) RoutesOfPlane(_ context.Context, o client.Object) (requests []rec
 	return requests
 }
 
-// Idle returns names.ConditionIdle for a model whose route has the stored conditions for a Gateway. It returns nil if the model
-// never sleeps, and if it takes turns, since a Pass then has that condition.
+// Idle returns names.ConditionIdle for a model. stored are the conditions that the model's route has for the Gateway. The result
+// is nil if the model never sleeps, or if the model takes turns, since a Pass then decides the condition.
 func (l *Loop) Idle(ctx context.Context, model string, gateway types.NamespacedName, stored []metav1.Condition) (_ *metav1.Condition, takesTurns bool, _ error) {
 	s := l.sleepers()[model]
 	if !slices.Contains(s.gateways, gateway) {
@@ -132,7 +132,7 @@ func (l *Loop) Idle(ctx context.Context, model string, gateway types.NamespacedN
 	return &c, false, err
 }
 
-// Recheck returns when to decide again, because a new leader then trusts all Leases. It returns 0 once it does.
+// Recheck returns how long until a new leader trusts all Leases and should decide again, or 0 if that time has passed.
 func (l *Loop) Recheck() time.Duration { return max(0, l.fleet.Doubts()+time.Second) }
 
 func witnesses(planes []fleet.Plane, model string) []Witness {

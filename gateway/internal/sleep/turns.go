@@ -25,7 +25,7 @@ const turnInterval = 2 * time.Second
 // turns is the state of the one worker that makes each Pass.
 type turns struct {
 	scope.Trigger
-	// awaitsPods says that a turn is under way, so that each translation can have the change of a Pod that it waits for.
+	// awaitsPods says that a turn is under way. Each translation then starts a pass, because a Pod may have stopped.
 	awaitsPods atomic.Bool
 	// replaced has the resourceVersion that each route had before the last pass wrote it.
 	replaced map[types.UID]string
@@ -33,7 +33,7 @@ type turns struct {
 	restsUntil time.Time
 }
 
-// allTurns is the only request of that worker.
+// allTurns is the only request in the queue of the worker that makes each Pass.
 var allTurns = types.NamespacedName{Name: "turns"}
 
 // Start implements source.Source. A new leader goes on with the stored turns.

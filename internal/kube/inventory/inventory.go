@@ -32,7 +32,8 @@ type Sharer interface {
 	Inventory(ctx context.Context, namespace string) (Inventory, error)
 }
 
-// Read lists all nodes, Pods and limits. If the reader may not list the Pods of all namespaces, it lists those of one.
+// Read lists all nodes, Pods and limits. If the reader may not list the Pods of all namespaces, Read lists the Pods of
+// the given namespace.
 func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
 	return ReadAt(ctx, c, namespace, time.Now())
 }

@@ -79,7 +79,7 @@ func listOfVolcano[T any](ctx context.Context, c client.Reader, kind, namespace 
 func queuesOfNamespaces(ctx context.Context, c client.Reader, namespace string) map[string]string {
 	var list corev1.NamespaceList
 	if err := c.List(ctx, &list); err != nil && namespace != "" {
-		// The role view lets a user get the own Namespace.
+		// The role view lets a user get their own Namespace.
 		list.Items = make([]corev1.Namespace, 1)
 		if err := c.Get(ctx, client.ObjectKey{Name: namespace}, &list.Items[0]); err != nil {
 			return nil

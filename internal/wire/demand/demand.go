@@ -21,7 +21,7 @@ type Settings struct {
 	Idle    time.Duration `json:"idle"`
 	Hold    time.Duration `json:"hold"`
 	MaxHeld int           `json:"maxHeld"`
-	// Unschedulable says that the model has no server, and that the cluster has no room for one.
+	// Unschedulable says that the model has no server, and that the cluster has no room for a server.
 	Unschedulable bool `json:"unschedulable,omitzero"`
 	// Yield is zero unless the model takes turns on GPUs.
 	Yield time.Duration `json:"yield,omitzero"`
@@ -31,7 +31,7 @@ type Settings struct {
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
 	// FailsToStart says that the turn of the model has failed.
 	FailsToStart bool `json:"failsToStart,omitzero"`
-	// FreesRoom is turn.FreesRoom. Only the control plane needs it.
+	// FreesRoom says that a rollout or a recovery is stopping the model's last Pods. Only the control plane reads this field.
 	FreesRoom bool `json:"-"`
 }
 

@@ -14,7 +14,7 @@ type Tracker struct {
 	// isReady says that the model has a server that is not terminating.
 	isReady bool
 	open    int
-	// since is when the idle time began, or without hasServed the LoadTime.
+	// since is when the idle time began. While hasServed is false, it is when the LoadTime began.
 	since     time.Time
 	hasServed bool
 	// wishEnds is when the last diverted request stops asking for a turn.
@@ -36,7 +36,7 @@ func NewTracker(now time.Time) *Tracker {
 	return &Tracker{since: now, status: Status{State: Unknown}}
 }
 
-// Status returns the result of the last call that had a time.
+// Status returns what the last Review has found.
 func (t *Tracker) Status() Status { return t.status }
 
 // Configure follows a change of the settings, or of whether the model has a server that is not terminating.

@@ -94,7 +94,7 @@ type Failure struct {
 	Cause string `json:"cause"`
 	// Template identifies the spec of the Pods that have failed.
 	Template string `json:"template"`
-	// Pause is how long nobody gives way for the model. Until is the end of that time, and is removed by the next request after it.
+	// Pause is how long nobody gives way for the model. Until is the end of the pause. The first later request clears Until.
 	Pause time.Duration `json:"pause"`
 	Until time.Time     `json:"until,omitzero"`
 }

@@ -16,7 +16,7 @@ import (
 
 // The rule for further replicas is in package unplaced. This file only describes a model to it.
 
-// findFurther asks with the records of this plan, so that a surge or a recovery is spared from its first moment.
+// findFurther uses this plan's records instead of the stored status, so that a surge or a recovery that begins now is not withheld.
 func findFurther(o *outcome) map[facts.UnitName]bool {
 	ms := *o.ModelServing
 	st := &ms.Status

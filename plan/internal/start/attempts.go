@@ -25,7 +25,7 @@ type attempt struct {
 // lagTime is how much older than the record a Pod must be to belong to an earlier start. The record can be written late.
 const lagTime = time.Minute
 
-// withoutLaggards leaves out the Pods that already did not start while the model served. A broken canary
+// withoutLaggards leaves out the Pods that were already failing to start while the model still served. A broken canary
 // must not fail a model whose good replica loads again after one crash.
 func withoutLaggards(pods []*state.Pod, since time.Time) []*state.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(p *state.Pod) bool {
@@ -103,7 +103,7 @@ func containersOf(p *state.Pod) []corev1.ContainerStatus {
 	return slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses)
 }
 
-// withDetails adds the start of another component's message, on one line. The condition Ready has all of it.
+// withDetails adds the start of another component's message, on one line. The condition Ready has the whole message.
 func withDetails(cause, details string) string {
 	if details == "" {
 		return cause

@@ -31,7 +31,7 @@ const (
 // Observed describes a model of either kind.
 type Observed struct {
 	TemplateHash string
-	// Pods do not terminate, and no rollout is about to replace them.
+	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
 	// WasDown says that no replica served in the last status either.
 	WasDown bool

@@ -60,7 +60,7 @@ func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now t
 }
 
 // Occupy takes the place of Begin for a call that can fill an engine without a prompt for its cache: the call to a decode server,
-// and a list of short prompts or its part. The peers would otherwise take that engine for empty. The caller holds the mutex.
+// and all or part of a list of short prompts. The peers would otherwise take that engine for empty. The caller holds the mutex.
 func (s *SentPrompt) Occupy(t Target) {
 	if !t.Picker.IsPrefixAware() || !t.Picker.config.Peers.Joined() {
 		return

@@ -28,7 +28,7 @@ type model struct {
 	// Backend is Ready if one of the model's is.
 	Backend
 	tracker *demand.Tracker
-	// reported is the status of which Changed has told.
+	// reported is the status that Demand returns. Changed signals each new value.
 	reported demand.Status
 	timer    *time.Timer
 	// trusted is when its servers are known to stay.

@@ -23,7 +23,7 @@ type Refusal struct {
 	Reason Reason
 	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
 	Asleep, Unschedulable bool
-	// WaitsForTurn says that other models keep the GPUs that it needs, and FailsToStart that its last turn has failed.
+	// WaitsForTurn says that other models keep the GPUs that the model needs, and FailsToStart that its last turn has failed.
 	WaitsForTurn, FailsToStart bool
 	// SlotTime is how long requests have recently held a slot.
 	SlotTime time.Duration
@@ -66,7 +66,7 @@ func (q *queue) releaseIfDown() {
 }
 
 // releaseToWoken refuses the requests whose own model has woken while its stand-in still sleeps. If the two take turns on the
-// same GPUs, the stand-in would not wake for as long as that model is in use.
+// same GPUs, the stand-in would not wake for as long as the woken model is in use.
 func (q *queue) releaseToWoken() {
 	if !q.isAsleep() {
 		return

@@ -29,7 +29,7 @@ type Request struct {
 	Overflows bool
 	// LeavesIfDown says that another model gets the request if this model goes down while the request waits.
 	LeavesIfDown bool
-	// ReturnsTo is a backend that gets the request if it wakes before this backend does. It can be empty.
+	// ReturnsTo is the sleeping backend that the request has left, or empty. If that backend wakes first, the request goes back.
 	ReturnsTo string
 	// Ended is for a Limit. It is closed when the request has ended for its client.
 	Ended <-chan struct{}
