@@ -48,9 +48,11 @@ func only(pods []*corev1.Pod, holds func(*corev1.Pod) bool) []*corev1.Pod {
 }
 
 func (c *cluster) allPods() []*corev1.Pod { return all[*corev1.Pod](c.store) }
+
 func (c *cluster) quota() *corev1.ResourceQuota {
 	return named[*corev1.ResourceQuota](c.store, limitName)
 }
+
 func (c *cluster) queue() *schedulingv1beta1.Queue {
 	return named[*schedulingv1beta1.Queue](c.store, limitName)
 }

@@ -179,6 +179,12 @@ func identityOf(pod *corev1.Pod) identity {
 	return identity{name: types.NamespacedName{Namespace: pod.Namespace, Name: pod.Name}}
 }
 
+// AreKnown reports whether all quotas and queues could be read.
+func (l Limits) AreKnown() bool {
+	rules := cmp.Or(l.rules, &Rules{})
+	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any
+}
+
 // notCounted names the limits that could concern some Pods, and could not be read.
 func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	rules := cmp.Or(l.rules, &Rules{})

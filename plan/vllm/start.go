@@ -3,12 +3,12 @@ package vllm
 import (
 	"encoding/json"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/start"
@@ -17,9 +17,6 @@ import (
 )
 
 // The rules for a start are in package start. This file only describes a VLLMService to it.
-
-// quotaMessage is part of the error with which a ResourceQuota refuses a Pod.
-const quotaMessage = "exceeded quota"
 
 func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
 
@@ -40,7 +37,7 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	switch rejection := findRejection(s, faults); {
 	case len(active) > 0:
 		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool { return !facts.IsUnschedulable(&state.Pod{Pod: pod}) })
-	case strings.Contains(rejection, quotaMessage):
+	case capacity.IsQuotaRefusal(rejection):
 		seen.LacksRoom = true
 	default:
 		seen.Rejection = rejection

@@ -3,6 +3,7 @@ package sharing
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -15,8 +16,8 @@ const (
 	longestPause = time.Hour
 )
 
-// hasFailed reports whether the manager says that a model does not start.
-func (m *member) hasFailed() bool { return m.StartFailure != "" }
+// hasFailed reports whether the manager says that a model does not start. The data planes can know of a late start first.
+func (m *member) hasFailed() bool { return m.StartFailure != "" && m.Use != demand.Busy }
 
 // sitsOut reports whether nobody gives way for a model, because its last turn has failed. It can still wake on free GPUs.
 func (p *pass) sitsOut(m *member) bool { return p.now.Before(m.failure.Until) }
@@ -55,12 +56,21 @@ func (p *pass) fail(m *member, cause string) {
 	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: pause, Until: p.now.Add(pause)}
 }
 
-// hasPlacedSince reports whether one of the nodes has a Pod of a model with yieldSeconds that was created at t or later.
+// hasPlacedSince reports whether one of the nodes has got a Pod of a model with yieldSeconds at t or later.
 func (p *pass) hasPlacedSince(t time.Time, nodes sets.Set[string]) bool {
 	for pod := range p.owners {
-		if nodes.Has(pod.Spec.NodeName) && !pod.CreationTimestamp.Time.Before(t.Truncate(time.Second)) {
+		if nodes.Has(pod.Spec.NodeName) && !placedAt(pod).Before(t.Truncate(time.Second)) {
 			return true
 		}
 	}
 	return false
+}
+
+func placedAt(pod *corev1.Pod) time.Time {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled {
+			return c.LastTransitionTime.Time
+		}
+	}
+	return pod.CreationTimestamp.Time
 }

@@ -131,7 +131,7 @@ func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
 	j.request(waiter)
 	j.run(2)
 	// The estimate has not foreseen this Pod.
-	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now}}
+	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now.Add(-time.Hour), readyAt: j.now.Add(loadTime)}}
 	holder.Turn, holder.IsAsleep, holder.HasSlept = turn.Turn{}, false, false
 	j.run(30)
 	if !j.isScheduled(waiter) {

@@ -245,6 +245,7 @@ func (w *world) cluster() *Cluster {
 			pod.CreationTimestamp.Time = r.createdAt
 			if r.nodes != nil {
 				pod.Spec.NodeName = fmt.Sprint(r.nodes[i])
+				pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, LastTransitionTime: metav1.NewTime(r.readyAt.Add(-loadTime))}}
 			} else {
 				pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable}}
 			}

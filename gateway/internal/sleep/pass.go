@@ -109,6 +109,9 @@ func readCluster(ctx context.Context, live client.Reader, all []sharing.Model, n
 		logRefusal(ctx, found.Missing[0])
 		return nil, nil
 	}
+	if !found.Limits.AreKnown() {
+		ctrl.LoggerFrom(ctx).Info("Turns do not count the quotas or queues, which cannot be listed; check the ClusterRole gangway-gateway")
+	}
 	// The models are read last, so that their status has the recovery or the rollout for which a Pod was deleted.
 	objects, err := listModels(ctx, live, all)
 	if err != nil {

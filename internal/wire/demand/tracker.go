@@ -41,10 +41,10 @@ func (t *Tracker) Status() Status { return t.status }
 
 // Configure follows a change of the settings, or of whether the model has a server that is not terminating.
 func (t *Tracker) Configure(s Settings, isReady bool, now time.Time) {
-	if isReady && !t.hasServed {
+	t.settings, t.isReady = s, isReady
+	if t.serves() && !t.hasServed {
 		t.since, t.hasServed = now, true
 	}
-	t.settings, t.isReady = s, isReady
 	if t.serves() {
 		t.wishEnds = time.Time{}
 	}
@@ -62,7 +62,7 @@ func (t *Tracker) Begin(now time.Time) {
 func (t *Tracker) End(now time.Time) {
 	t.open--
 	if t.open == 0 {
-		t.since, t.hasServed = now, t.isReady
+		t.since, t.hasServed = now, t.serves()
 		t.Review(now)
 	}
 }

@@ -76,12 +76,12 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 }
 
 // findObstacle returns what keeps a Pod from being created or a container from running, or "".
-func findObstacle(o Observed) string {
-	if o.Rejection != "" {
-		return withDetails("its Pods cannot be created", o.Rejection)
+func findObstacle(rejection string, pods []*state.Pod) string {
+	if rejection != "" {
+		return withDetails("its Pods cannot be created", rejection)
 	}
 	var causes []string
-	for _, p := range o.Pods {
+	for _, p := range pods {
 		containers := containersOf(p)
 		for i := range containers {
 			switch c := &containers[i]; {

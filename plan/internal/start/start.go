@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -48,13 +47,37 @@ type Observed struct {
 
 // Verdict is the result of Judge. The zero value is for a model that serves or sleeps.
 type Verdict struct {
-	Record    *workloadv1alpha1.StartStatus
+	Record *workloadv1alpha1.StartStatus
+	// obstacle is a failure only while it lasts. A model whose missing Secret has been created loads, and keeps its GPUs.
+	obstacle  string
 	hasNoRoom bool
 }
 
 // Judge continues the record of the last plan, which may be nil.
 func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Verdict {
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
+	record := continueRecord(last, o, now)
+	isRefused := o.LacksRoom && !o.IsPlaced
+	mayBeOutdated := isRefused && record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
+	hasNoRoom := isRefused && !o.FreesRoom && !mayBeOutdated
+	// A failure ends when the model has lost its room, or the model would never ask for another turn.
+	if record.Failure != "" && !hasNoRoom {
+		return Verdict{Record: record}
+	}
+
+	starting := withoutLaggards(o.Pods, record.Time.Time)
+	crash, obstacle := countAttempts(record, starting), countObstacle(record, findObstacle(o.Rejection, starting), clock)
+	if isRefused || obstacle != "" {
+		record.LoadingSince = nil
+	} else if o.IsPlaced {
+		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
+	}
+	record.Failure = cmp.Or(crash, missedDeadline(record, o, clock))
+	return Verdict{Record: record, obstacle: obstacle, hasNoRoom: hasNoRoom}
+}
+
+// continueRecord returns a copy of the last record, or a new record if there is none for these Pods.
+func continueRecord(last *workloadv1alpha1.StartStatus, o Observed, now metav1.Time) *workloadv1alpha1.StartStatus {
 	record := last.DeepCopy()
 	if record == nil || record.TemplateHash != o.TemplateHash {
 		record = &workloadv1alpha1.StartStatus{Time: now, TemplateHash: o.TemplateHash}
@@ -71,28 +94,7 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 		record.RoomFreedTime = &now
 	}
 	record.FreesRoom = o.FreesRoom
-
-	isRefused := o.LacksRoom && !o.IsPlaced
-	mayBeOutdated := isRefused && record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
-	hasNoRoom := isRefused && !o.FreesRoom && !mayBeOutdated
-	// A failure ends when rejected Pods are accepted after all. It also ends when the model has lost its room, or the model
-	// would never ask for another turn.
-	if hasNoRoom || o.IsPlaced && record.LoadingSince == nil {
-		record.Failure = ""
-	}
-	if record.Failure != "" {
-		return Verdict{Record: record}
-	}
-
-	if isRefused {
-		record.LoadingSince = nil
-	} else if o.IsPlaced {
-		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
-	}
-	overdue := missedDeadline(record, o, clock)
-	o.Pods = withoutLaggards(o.Pods, record.Time.Time)
-	record.Failure = cmp.Or(countAttempts(record, o.Pods), countObstacle(record, o, clock), overdue)
-	return Verdict{Record: record, hasNoRoom: hasNoRoom}
+	return record
 }
 
 // countAttempts records the first failed attempt, and returns the cause of a second.
@@ -108,8 +110,7 @@ func countAttempts(record *workloadv1alpha1.StartStatus, pods []*state.Pod) stri
 }
 
 // countObstacle is countAttempts for what keeps a container from running at all.
-func countObstacle(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) string {
-	cause := findObstacle(o)
+func countObstacle(record *workloadv1alpha1.StartStatus, cause string, clock *facts.Clock) string {
 	if cause == "" {
 		return ""
 	}
@@ -121,7 +122,7 @@ func countObstacle(record *workloadv1alpha1.StartStatus, o Observed, clock *fact
 }
 
 func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) string {
-	if !o.IsPlaced {
+	if !o.IsPlaced || record.LoadingSince == nil {
 		return ""
 	}
 	since := record.LoadingSince.Time
@@ -138,8 +139,8 @@ func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *fac
 func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
 	switch {
 	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
-	case v.Record.Failure != "":
-		asleep.Reason, asleep.Message = turn.ReasonFailedToStart, v.Record.Failure
+	case v.Record.Failure != "", v.obstacle != "":
+		asleep.Reason, asleep.Message = turn.ReasonFailedToStart, cmp.Or(v.Record.Failure, v.obstacle)
 	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
 		asleep.Reason = turn.ReasonNoRoom // The message is from the Gateway, and says who answers meanwhile.
 	case v.hasNoRoom:
@@ -151,6 +152,5 @@ func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
 // IsHopeless reports whether the conditions of a model say that it has no room or has failed to start. Such a model has no Pods
 // that work, and so loses nothing by its sleep.
 func IsHopeless(conditions ...metav1.Condition) bool {
-	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
-	return c != nil && (c.Reason == turn.ReasonNoRoom || c.Reason == turn.ReasonFailedToStart)
+	return turn.Trouble(conditions).Reason != ""
 }

@@ -72,7 +72,7 @@ func TestJudge(t *testing.T) {
 		"failed Pods":             {{5, evicted(0), ""}, {6, evicted(0), ""}, {9, evicted(7), "a Pod has ended: Evicted"}},
 		"one failed pull":         {{1, waiting("ErrImagePull"), ""}, {30, placed(), ""}},
 		"a missing image":         {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
-		"a missing Secret":        {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}},
+		"a missing Secret":        {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}, {900, placed(), ""}},
 		"a long download":         {{1, initializing(download), ""}, {900, initializing(download), ""}},
 		"its own Pod frees room":  {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
 		"a canary that never ran": {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},

@@ -62,7 +62,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 		for _, r := range g.Replicas {
 			if selection.serving[r.Entry()] == names.EntryValue {
 				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available})
-				newestServes = newestServes || o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
+				newestServes = newestServes || servesNewest(o, r)
 			}
 		}
 		for r := range g.WantedReplicas() {
@@ -80,4 +80,8 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 		add(o.FallbackFromZero(o.View.RequestRole), o.View.RequestRole, served.Replica[server]{IsWanted: true})
 	}
 	return replicas, newestServes
+}
+
+func servesNewest(o *arbiter.Outcome, r *state.Replica) bool {
+	return o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
 }

@@ -54,6 +54,12 @@ func TestUse(t *testing.T) {
 		expect(time.Hour, demand.Wanted, time.Now())
 		stream.End()
 		expect(0, demand.Quiet, never)
+
+		// The idle time does not run while the model loads again.
+		configure(false, false)
+		expect(2*yield, demand.Quiet, never)
+		configure(true, false)
+		expect(0, demand.Busy, never)
 	})
 }
 
