@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -83,6 +84,26 @@ func TestOnlyARequestThatWasDueToASleepingModelWakesIt(t *testing.T) {
 		if wakes := b.Demand()["b"] == demand.Active; wakes != tc.wakes {
 			t.Errorf("%v: the demand is %v", tc, b.Demand())
 		}
+	}
+}
+
+func TestTheModelThatWakesFirstAnswersForItsAlias(t *testing.T) {
+	asleep := func(old, canary http.HandlerFunc) *ir.Snapshot {
+		s := newHost(t).sharing("weight: 1", "weight: 1").served(old, canary)
+		for i, model := range []string{"a", "b"} {
+			s.Backends[i].ScaleToZero = demand.Settings{Model: model, Idle: time.Hour, Hold: time.Hour, MaxHeld: 1}
+		}
+		return s
+	}
+	b := newBed(t, asleep(nil, nil))
+	var client sync.WaitGroup
+	defer client.Wait()
+	client.Go(func() { b.expectAnswers(t, map[string]string{chatOf("chat"): "^200 "}) })
+	awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
+	if b.Demand()["a"] == demand.Active {
+		b.apply(t, asleep(nil, countingServer))
+	} else {
+		b.apply(t, asleep(countingServer, nil))
 	}
 }
 

@@ -409,7 +409,7 @@ func (x *explanation) conditions() []Finding {
 	case c == nil:
 	case c.Reason == workloadv1alpha1.ReasonRolloutStalled:
 		add(Finding{State: "rollout without progress", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
-	case c.Reason == workloadv1alpha1.ReasonScaledToZero:
+	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyAsleep() == "": // A sleeping model goes on with its rollout when it wakes.
 		add(Finding{State: "rollout frozen at zero", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&

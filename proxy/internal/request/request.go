@@ -152,6 +152,8 @@ type Model struct {
 	IsFallback bool
 	// Waking is the backend that the request has woken, and has left for a stand-in after holdSeconds.
 	Waking string
+	// SleepingPeers are the backends of the other models with a share of the alias, if the chosen model sleeps as they do.
+	SleepingPeers []string
 	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
 	HasPeer bool
 	// Name is the model that the client has asked for, and Offered are those of the host.

@@ -110,7 +110,13 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
-		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasStandIn && !req.IsProbe, ReturnsTo: req.Model.Waking,
+		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasStandIn && !req.IsProbe,
+	}
+	if wanted.LeavesIfDown {
+		wanted.Alternatives = req.Model.SleepingPeers
+	}
+	if req.Model.Waking != "" {
+		wanted.Alternatives = append([]string{req.Model.Waking}, wanted.Alternatives...)
 	}
 	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
 		wanted.TextSize = textSize(req, r)

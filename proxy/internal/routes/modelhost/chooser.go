@@ -166,7 +166,7 @@ func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candida
 	return found
 }
 
-// byWeight returns nil without candidates. It sets Model.Sleeper and Model.HasPeer in the request.
+// byWeight returns nil without candidates. It sets Model.Sleeper, Model.SleepingPeers and Model.HasPeer in the request.
 func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	if len(all) == 0 {
 		return nil
@@ -178,6 +178,12 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	answers, due := bymodel.Choose(c.conversationOf(req, r, all), shares)
 	if due != answers && shares[due].Readiness == bymodel.Asleep {
 		req.Model.Sleeper = all[due].backend()
+	}
+	req.Model.SleepingPeers = nil
+	for i, s := range shares {
+		if i != answers && s.Weight > 0 && s.Readiness == bymodel.Asleep && shares[answers].Readiness == bymodel.Asleep {
+			req.Model.SleepingPeers = append(req.Model.SleepingPeers, all[i].backend())
+		}
 	}
 	req.Model.HasPeer = slices.ContainsFunc(shares, func(s bymodel.Share) bool { return s != shares[answers] && s.Readiness != bymodel.Down })
 	return all[answers].Route

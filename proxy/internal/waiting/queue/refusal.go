@@ -65,8 +65,8 @@ func (q *queue) releaseIfDown() {
 	}
 }
 
-// releaseToWoken refuses the requests whose own model has woken while its stand-in still sleeps. If the two take turns on the
-// same GPUs, the stand-in would not wake for as long as the woken model is in use.
+// releaseToWoken refuses the requests for which an alternative has woken first. If the two models take turns on the same GPUs,
+// this model would not wake for as long as the alternative is in use.
 func (q *queue) releaseToWoken() {
 	if !q.isAsleep() {
 		return
@@ -79,8 +79,10 @@ func (q *queue) releaseToWoken() {
 }
 
 func (q *queue) isAwaitedInVain(t *Ticket) bool {
-	own := q.all.backends[t.ReturnsTo]
-	return q.isAsleep() && own != nil && own.Ready
+	return q.isAsleep() && slices.ContainsFunc(t.Alternatives, func(name string) bool {
+		other := q.all.backends[name]
+		return other != nil && other.Ready
+	})
 }
 
 // release ends the wait of a request that another model can take.

@@ -29,8 +29,8 @@ type Request struct {
 	Overflows bool
 	// LeavesIfDown says that another model gets the request if this model goes down while the request waits.
 	LeavesIfDown bool
-	// ReturnsTo is the sleeping backend that the request has left, or empty. If that backend wakes first, the request goes back.
-	ReturnsTo string
+	// Alternatives are backends that get the request if they wake before this backend does.
+	Alternatives []string
 	// Ended is for a Limit. It is closed when the request has ended for its client.
 	Ended <-chan struct{}
 }
