@@ -160,5 +160,5 @@ func listModels(ctx context.Context, live client.Reader, all []sharing.Model) (m
 
 // logRefusal logs a missing permission. It is no error of the pass, because requests must still wake their models.
 func logRefusal(ctx context.Context, refusal string) {
-	ctrl.LoggerFrom(ctx).Info("No model gives way until the ClusterRole gangway-gateway is that of this release", "reason", refusal)
+	ctrl.LoggerFrom(ctx).Info("No model gives way until the ClusterRole gangway-gateway is upgraded to this release", "reason", refusal)
 }
