@@ -107,6 +107,25 @@ func TestTheModelThatWakesFirstAnswersForItsAlias(t *testing.T) {
 	}
 }
 
+func TestACanaryThatFailsToStartWakesTheModelWithoutAShare(t *testing.T) {
+	asleep := func(old http.HandlerFunc) *ir.Snapshot {
+		s := newHost(t).sharing("weight: 0", "weight: 1").served(old, nil)
+		for i, model := range []string{"a", "b"} {
+			s.Backends[i].ScaleToZero = demand.Settings{Model: model, Idle: time.Hour, Hold: time.Hour, MaxHeld: 1, FailsToStart: model == "b"}
+		}
+		return s
+	}
+	b := newBed(t, asleep(nil))
+	var client sync.WaitGroup
+	defer client.Wait()
+	client.Go(func() { b.expectAnswerer(t, "chat", "200 old") })
+	awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
+	if got := b.Demand(); got["a"] != demand.Active {
+		t.Errorf("the demand is %v", got)
+	}
+	b.apply(t, asleep(countingServer))
+}
+
 func TestASharedAliasIsNoWayAroundAGuard(t *testing.T) {
 	const both = "200 new, 200 old"
 	even := func() *host { return hostWithKeys(t).sharing("weight: 1", "weight: 1") }

@@ -38,7 +38,7 @@ func (p *pass) askOrWait(m *member, ahead []unit) {
 	if needed == nil {
 		needed = p.choose(m, ahead, holders)
 	}
-	m.next.Why = whyWaiting(m, needed)
+	m.next.Why = whyWaiting(m, needed) + p.fullLimit(m)
 }
 
 // canGiveWay is false for a model that loads, however long ago its last request was.

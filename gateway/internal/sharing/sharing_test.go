@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
@@ -291,5 +292,19 @@ func TestTheModelThatAnswersInItsPlaceKeepsItsGPUs(t *testing.T) {
 				j.expect(waiter)
 			}
 		})
+	}
+}
+
+func TestAModelThatWaitsBesideFreeGPUsNamesItsQuota(t *testing.T) {
+	j := judge(t, newWorld(1, 2))
+	holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
+	j.start(holder)
+	holder.Use, waiter.Use = demand.Busy, demand.Wanted
+	quota := corev1.ResourceQuota{Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: resource.MustParse("1")}}}
+	quota.Namespace, quota.Name = holder.Namespace, "gpus"
+	cluster := j.cluster()
+	cluster.Limits = capacity.NewLimits(capacity.Rules{Quotas: []corev1.ResourceQuota{quota}}, cluster.Pods)
+	if got := Decide([]Model{holder.Model, waiter.Model}, cluster, j.now)[1].Why; !strings.HasSuffix(got, "ms/holder; quota gpus is full") {
+		t.Errorf("got %q", got)
 	}
 }

@@ -41,3 +41,12 @@ func whyWaiting(m *member, needed []*member) string {
 	}
 	return "models that have waited longer come first"
 }
+
+// fullLimit names a quota or a queue that has no room for a model, which then waits even beside free GPUs.
+func (p *pass) fullLimit(m *member) string {
+	exceeded := p.soon(m, nil).Limits.Exceeded(m.Replica)
+	if len(exceeded) == 0 {
+		return ""
+	}
+	return "; " + exceeded[0].Kind + " " + exceeded[0].Name + " is full"
+}

@@ -152,7 +152,7 @@ type Model struct {
 	IsFallback bool
 	// Waking is the backend that the request has woken, and has left for a stand-in after holdSeconds.
 	Waking string
-	// SleepingPeers are the backends of the other models with a share of the alias, if the chosen model sleeps as they do.
+	// SleepingPeers are the backends of the other models of the alias that sleep. It is set only if the chosen model sleeps too.
 	SleepingPeers []string
 	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
 	HasPeer bool

@@ -181,7 +181,7 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	}
 	req.Model.SleepingPeers = nil
 	for i, s := range shares {
-		if i != answers && s.Weight > 0 && s.Readiness == bymodel.Asleep && shares[answers].Readiness == bymodel.Asleep {
+		if i != answers && s.Readiness == bymodel.Asleep && shares[answers].Readiness == bymodel.Asleep {
 			req.Model.SleepingPeers = append(req.Model.SleepingPeers, all[i].backend())
 		}
 	}
