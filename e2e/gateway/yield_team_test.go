@@ -37,9 +37,15 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 		stop()
 		p.wantPromisesKept(t)
 	}
+	// The pool has one node, because wantPromisesKept expects the next model on the node that was freed.
+	withFreeGPUs := func(t *testing.T) *pool {
+		p := newPool(t, 0)
+		addReservedNode(t, p.namespace, corev1.ResourceList{gpu: *resource.NewQuantity(4*gpusPerNode, resource.DecimalSI)})
+		return p
+	}
 	t.Run("in a queue", func(t *testing.T) {
 		t.Parallel()
-		p := newPool(t, 4)
+		p := withFreeGPUs(t)
 		create(t, &schedulingv1beta1.Queue{
 			ObjectMeta: metav1.ObjectMeta{Name: p.namespace},
 			Spec:       schedulingv1beta1.QueueSpec{Weight: 1, Capability: corev1.ResourceList{gpu: forTwo}},
@@ -49,7 +55,7 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 	t.Run("under a quota", func(t *testing.T) {
 		gangwaytesting.Variant(t)
 		t.Parallel()
-		p := newPool(t, 4)
+		p := withFreeGPUs(t)
 		create(t, &corev1.ResourceQuota{
 			ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "gpus"},
 			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: forTwo}},

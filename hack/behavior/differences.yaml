@@ -4,3 +4,8 @@
 #   reason: Why this changes, and why no user has to act.
 #   differences:     # lines that the test reports; * stands for any text
 #     - 'sglang-pair: objects: Pod *: spec: containers: sglang: args: adds "--enable-metrics"'
+- release: 0.7.0
+  reason: Turns on GPUs count quotas and queues. The upgrade of the chart grants these permissions, which only read.
+  differences:
+    - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":[""],"resources":["limitranges","resourcequotas"],"verbs":["list"]}'
+    - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":["scheduling.volcano.sh"],"resources":["podgroups","queues"],"verbs":["list"]}'

@@ -62,7 +62,7 @@ func (p *pass) ask(m *member, chosen []*member) {
 	isBeingPlaced := func(other *member) bool {
 		return other.next.Turn.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !areAlike(other, m)
 	}
-	if slices.ContainsFunc(chosen, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingPlaced) {
+	if slices.ContainsFunc(chosen, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingPlaced) || p.awaitsWithdrawal(m, chosen[0].Turn.Began) {
 		phase = turn.Asked
 	}
 	for _, other := range chosen {

@@ -308,3 +308,18 @@ func TestAModelThatWaitsBesideFreeGPUsNamesItsQuota(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestNobodySleepsBeforeTheWithheldPodsHaveGone(t *testing.T) {
+	j := judge(t, newWorld(1, 2))
+	idle, busy, waiter := j.add("idle", 1, 1), j.add("busy", 1, 1), j.add("waiter", 1, 1)
+	busy.Replicas = 2
+	j.start(idle, busy)
+	cluster := j.cluster()
+	idle.Turn, idle.Use, waiter.Use = turn.Turn{Phase: turn.Asked, Began: j.now}, demand.Released, demand.Wanted
+	busy.Turn.Withholds, busy.Use, busy.Further = true, demand.Busy, [][]*corev1.Pod{{&cluster.Pods[2]}}
+	for after, want := range map[time.Duration]turn.Phase{time.Second: turn.Asked, managerTime: turn.GaveWay} {
+		if got := Decide([]Model{idle.Model, busy.Model, waiter.Model}, cluster, j.now.Add(after))[0].Turn.Phase; got != want {
+			t.Errorf("after %s, the idle model is %q, want %q", after, got, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package sharing
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -22,6 +23,15 @@ func (p *pass) withhold() {
 			p.clearLimitsFor(m)
 		}
 	}
+}
+
+// awaitsWithdrawal reports whether the manager has yet to delete Pods that are withheld for a model. A queue would admit these
+// Pods as soon as another Pod begins to stop.
+func (p *pass) awaitsWithdrawal(m *member, asked time.Time) bool {
+	exists := func(pod *corev1.Pod) bool { return p.owners[pod] != nil }
+	return p.now.Sub(asked) < managerTime && slices.ContainsFunc(p.members, func(other *member) bool {
+		return other.Turn.Withholds && other.withholdsFor(m) && slices.ContainsFunc(slices.Concat(other.Further...), exists)
+	})
 }
 
 // awaitsOwnRoom reports whether the first replica of a model is about to take the room of the Pods that it replaces.
