@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
@@ -20,6 +21,11 @@ import (
 var refusalsOfRoom = []string{
 	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable,
 	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen,
+}
+
+// isRefusal is false for Pods that the scheduler has not looked at, because room would not help them.
+func isRefusal(reason, message string) bool {
+	return slices.Contains(refusalsOfRoom, reason) && !unscheduled.IsIgnored(message)
 }
 
 // schedulerCheck is when to look again at a group that the scheduler has not judged yet. The status asks for another plan only
@@ -56,7 +62,7 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		switch {
 		case isPlaced:
 			seen.IsPlaced = true
-		case slices.Contains(refusalsOfRoom, problems[g.Name].Reason), !isComplete && o.QuotaExceeded:
+		case isRefusal(problems[g.Name].Reason, problems[g.Name].Message), !isComplete && o.QuotaExceeded:
 			anyRefused = true
 		case isComplete:
 			anyUndecided = true

@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
 // apply writes nothing until it knows that the model is accepted.
@@ -52,7 +53,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	r.printNotes(d.Notes)
 	if len(changes) > 0 {
 		outcome = "configured"
-		if err := r.printPlan(ctx, before, after); err != nil {
+		if err := r.printPlan(inventory.Reuse(ctx, d.inventory), before, after); err != nil {
 			return err
 		}
 	}
