@@ -22,10 +22,13 @@ func (p *pass) soon(waiting *member, gone []*member) *capacity.Cluster {
 		if m == nil {
 			return pod.DeletionTimestamp != nil && p.now.Sub(pod.DeletionTimestamp.Time) < stuckTime
 		}
-		isFurther := slices.ContainsFunc(m.Further, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
-		isWithheld := (isFurther || m.isTooLarge) && !capacity.IsHolding(pod) && m.withholdsFor(waiting)
+		isWithheld := !capacity.IsHolding(pod) && m.withholdsFor(waiting) && (m.isTooLarge || m.isFurther(pod))
 		return m == waiting || !m.isHolder() || slices.Contains(gone, m) || isWithheld
 	})
+}
+
+func (m *member) isFurther(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(m.Further, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 }
 
 // unit is a replica or a role replica without nodes. Its Pods need not exist yet.
@@ -44,10 +47,10 @@ func (p *pass) aheadOf(waiting *member) (ahead []unit) {
 		if (m.isHolder() || slices.Contains(p.claimants, m)) && !m.withholdsFor(waiting) {
 			wanted = slices.Concat(wanted, m.Further)
 		}
+		isRecovering := !m.LacksRoom && !m.isInLine && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
 		for _, pods := range wanted {
 			// A replica that the scheduler refuses although it has room waits for something else. But a model without a replica may
 			// just have freed that room by a failure. If the refusal stays, its manager says so.
-			isRecovering := !m.LacksRoom && !m.isInLine && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
 			if isRecovering || !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
 				ahead = append(ahead, unit{m, pods})
 			}
