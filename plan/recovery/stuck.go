@@ -5,6 +5,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 )
 
 // unreachableTimeout is how long a node must be unreachable before its terminating Pods are force deleted.
@@ -25,7 +27,7 @@ func Stuck(pod *corev1.Pod, nodes map[string]*corev1.Node) (at time.Time, stuck 
 	if !ok {
 		return graceEnd, true
 	}
-	since, unreachable := unreachableSince(node)
+	since, unreachable := nodestate.UnreachableSince(node)
 	if !unreachable {
 		return time.Time{}, false
 	}
@@ -33,27 +35,4 @@ func Stuck(pod *corev1.Pod, nodes map[string]*corev1.Node) (at time.Time, stuck 
 		return at, true
 	}
 	return graceEnd, true
-}
-
-// unreachableSince returns when the node controller tainted a node as unreachable.
-func unreachableSince(node *corev1.Node) (time.Time, bool) {
-	var ready *corev1.NodeCondition
-	for i := range node.Status.Conditions {
-		if node.Status.Conditions[i].Type == corev1.NodeReady {
-			ready = &node.Status.Conditions[i]
-		}
-	}
-	if ready == nil || ready.Status == corev1.ConditionTrue {
-		return time.Time{}, false
-	}
-	for _, t := range node.Spec.Taints {
-		if t.Key != corev1.TaintNodeUnreachable {
-			continue
-		}
-		if t.TimeAdded != nil {
-			return t.TimeAdded.Time, true
-		}
-		return ready.LastTransitionTime.Time, true
-	}
-	return time.Time{}, false
 }

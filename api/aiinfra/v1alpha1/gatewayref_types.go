@@ -72,6 +72,15 @@ type GatewayReference struct {
 	// +kubebuilder:validation:MaxLength=256
 	Fallback string `json:"fallback,omitempty"`
 
+	// HoldRolloutOn says for which errors a new version is reported as failing, if old Pods then answer the same requests.
+	// The Deployment rolls on nevertheless.
+	// ServerErrors are 500, 502 and an error event before the first token. AllErrors adds 400, 404 and 422, and sends such a
+	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane. Default: ServerErrors.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
+	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
+
 	// AllowedNamespaces are the other namespaces whose objects may share the host, or "*" for all. Only the list of
 	// the first object of the namespace that owns the host counts.
 	// Since: Gangway 0.2.0.

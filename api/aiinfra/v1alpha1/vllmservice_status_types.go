@@ -83,6 +83,12 @@ type VLLMServiceStatus struct {
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
+	// JudgedRevisions has the new version of a rollout, and the versions that have failed requests and still matter.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	JudgedRevisions []workloadv1alpha1.JudgedRevision `json:"judgedRevisions,omitempty"`
+
 	// Turn is set only while a model with yieldSeconds is awake.
 	// Since: Gangway 0.7.0.
 	// +optional

@@ -574,6 +574,13 @@ func (in *VLLMServiceStatus) DeepCopyInto(out *VLLMServiceStatus) {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
+	if in.JudgedRevisions != nil {
+		in, out := &in.JudgedRevisions, &out.JudgedRevisions
+		*out = make([]workloadv1alpha1.JudgedRevision, len(*in))
+		for i := range *in {
+			(*in)[i].DeepCopyInto(&(*out)[i])
+		}
+	}
 	if in.Turn != nil {
 		in, out := &in.Turn, &out.Turn
 		*out = new(workloadv1alpha1.TurnStatus)

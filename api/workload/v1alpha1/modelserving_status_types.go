@@ -172,6 +172,12 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Weights []WeightsStatus `json:"weights,omitempty"`
 
+	// JudgedRevisions has the new version of a rollout, and the versions that have failed requests and still matter.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	JudgedRevisions []JudgedRevision `json:"judgedRevisions,omitempty"`
+
 	// Turn is set only while a model with yieldSeconds is awake.
 	// Since: Gangway 0.7.0.
 	// +optional

@@ -138,6 +138,12 @@ type ServingGroup struct {
 	// +kubebuilder:validation:Minimum=1
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
+	// LeaveFailingNodes moves a replica whose engine has failed to start three times on a node, if its revision has served
+	// before. Default: true, except with recoveryPolicy None.
+	// Since: Gangway 0.7.0.
+	// +optional
+	LeaveFailingNodes *bool `json:"leaveFailingNodes,omitempty"`
+
 	// GangPolicy defines how many Pods of a ServingGroup the scheduler must place together.
 	// +optional
 	GangPolicy *GangPolicy `json:"gangPolicy,omitempty"`

@@ -63,10 +63,34 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:items:MaxLength=255
 	Include []string `json:"include,omitempty"`
 
+	// Additional repositories, such as a draft model or an adapter, are downloaded to the same place. The engine finds them
+	// offline, by their names on the hub. include does not apply to them.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Additional []AdditionalWeights `json:"additional,omitempty"`
+
 	// JobPod is merged into the Pod of the Job that downloads.
 	// Since: Gangway 0.5.0.
 	// +optional
 	JobPod *WeightsJobPod `json:"jobPod,omitempty"`
+}
+
+// AdditionalWeights names a further repository that the engine needs.
+type AdditionalWeights struct {
+	// Model is the name of the repository.
+	// Since: Gangway 0.7.0.
+	// +kubebuilder:example=RedHatAI/Qwen3-8B-speculator.eagle3
+	// +kubebuilder:validation:MaxLength=255
+	Model string `json:"model"`
+
+	// Revision is a branch, a tag or a commit. It is resolved once, and status.weights has the commit. Default: main.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +kubebuilder:example=main
+	// +kubebuilder:validation:MaxLength=255
+	Revision string `json:"revision,omitempty"`
 }
 
 // WeightsJobPod has what a cluster requires of the download's Pod, beyond what that takes from the engine's Pods.

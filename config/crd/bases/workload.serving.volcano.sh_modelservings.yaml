@@ -194,6 +194,18 @@ spec:
                     example: small
                     maxLength: 256
                     type: string
+                  holdRolloutOn:
+                    description: 'HoldRolloutOn says which errors of a new version
+                      stop its rollout, if old Pods then answer the same requests.
+                      ServerErrors are 500, 502 and an error event before the first
+                      token. AllErrors adds 400, 404 and 422, and sends such a request
+                      once more, to an old Pod. Never counts none. It needs Gangway''s
+                      own data plane. Default: ServerErrors. Since: Gangway 0.7.0.'
+                    enum:
+                    - ServerErrors
+                    - AllErrors
+                    - Never
+                    type: string
                   host:
                     description: 'Host is the host name under which the model is served.
                       It may start with "*.". Required. Limits: up to 253 characters.
@@ -582,6 +594,12 @@ spec:
                           prefill: 2
                         type: object
                     type: object
+                  leaveFailingNodes:
+                    description: 'LeaveFailingNodes moves a replica whose engine has
+                      failed to start three times on a node, if its revision has served
+                      before. Default: true, except with recoveryPolicy None. Since:
+                      Gangway 0.7.0.'
+                    type: boolean
                   networkTopology:
                     description: NetworkTopology constrains how far apart in the network
                       Volcano places the Pods.
@@ -8601,6 +8619,36 @@ spec:
                   to a claim, to each node or to each Pod. Containers find them in
                   the folder $(MODEL_PATH). Since: Gangway 0.4.0.'
                 properties:
+                  additional:
+                    description: 'Additional repositories, such as a draft model or
+                      an adapter, are downloaded to the same place. The engine finds
+                      them offline, by their names on the hub. include does not apply
+                      to them. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                    items:
+                      description: AdditionalWeights names a further repository that
+                        the engine needs.
+                      properties:
+                        model:
+                          description: 'Model is the name of the repository. Since:
+                            Gangway 0.7.0. Limits: up to 255 characters. Example:
+                            RedHatAI/Qwen3-8B-speculator.eagle3'
+                          example: RedHatAI/Qwen3-8B-speculator.eagle3
+                          maxLength: 255
+                          type: string
+                        revision:
+                          description: 'Revision is a branch, a tag or a commit. It
+                            is resolved once, and status.weights has the commit. Default:
+                            main. Since: Gangway 0.7.0. Limits: up to 255 characters.
+                            Example: main'
+                          example: main
+                          maxLength: 255
+                          type: string
+                      required:
+                      - model
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
                       that all Pods can mount. Models can share one. Without it and
@@ -9863,6 +9911,89 @@ spec:
                   - revision
                   - roleIDs
                   - time
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              judgedRevisions:
+                description: 'JudgedRevisions has the new version of a rollout, and
+                  the versions that have failed requests and still matter. Since:
+                  Gangway 0.7.0.'
+                items:
+                  description: JudgedRevision is a new version of a model whose answers
+                    the Gateway compares with the answers of the old Pods.
+                  properties:
+                    failure:
+                      description: 'Failure ends the comparison. From then on, the
+                        Pods get a request only if no other Pod can take it. Since:
+                        Gangway 0.7.0.'
+                      properties:
+                        clients:
+                          description: 'Clients are some of the clients that sent
+                            them. Since: Gangway 0.7.0.'
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        contradictions:
+                          description: 'Contradictions is how many of these requests
+                            failed at a new Pod, and were then answered by an old
+                            Pod. Since: Gangway 0.7.0.'
+                          format: int32
+                          type: integer
+                        requestIDs:
+                          description: 'RequestIDs identify some of them in the access
+                            log. Since: Gangway 0.7.0.'
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        requests:
+                          description: 'Requests is the number of requests that new
+                            Pods had got in the ten minutes before. Since: Gangway
+                            0.7.0.'
+                          format: int32
+                          type: integer
+                        statuses:
+                          description: 'Statuses are the HTTP statuses with which
+                            they failed. Since: Gangway 0.7.0.'
+                          items:
+                            format: int32
+                            type: integer
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        time:
+                          description: 'Time is when the evidence was enough. Since:
+                            Gangway 0.7.0.'
+                          format: date-time
+                          type: string
+                      required:
+                      - contradictions
+                      - requests
+                      - time
+                      type: object
+                    holdRolloutOn:
+                      description: 'HoldRolloutOn says which errors count: ServerErrors
+                        or AllErrors. Since: Gangway 0.7.0.'
+                      type: string
+                    podSelector:
+                      description: 'PodSelector is the label selector for the Pods
+                        of the new version, among the Pods of the model. Since: Gangway
+                        0.7.0.'
+                      type: string
+                    revision:
+                      description: 'Revision identifies the new version. Since: Gangway
+                        0.7.0.'
+                      type: string
+                    since:
+                      description: 'Since is when the comparison began. Earlier requests
+                        do not count. Since: Gangway 0.7.0.'
+                      format: date-time
+                      type: string
+                  required:
+                  - holdRolloutOn
+                  - podSelector
+                  - revision
+                  - since
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic

@@ -1,0 +1,28 @@
+package servers
+
+import (
+	"fmt"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// Failure says that a new version of a model fails requests which the old version answers.
+type Failure struct {
+	// Comparison is the ComparisonKey of the version.
+	Comparison string `json:"comparison"`
+	// Evidence is what the manager copies to the status of the model.
+	Evidence workloadv1alpha1.RevisionFailure `json:"evidence"`
+}
+
+// ComparisonKey names one comparison of versions, so that its evidence says nothing about a later rollout of the same revision.
+func ComparisonKey(judged *workloadv1alpha1.JudgedRevision) string {
+	return fmt.Sprintf("%s/%s/%d", judged.Revision, judged.HoldRolloutOn, judged.Since.Unix())
+}
+
+// FailureOf returns the evidence against a revision, or nil if there is not enough.
+func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *workloadv1alpha1.RevisionFailure {
+	if r == nil || r.Failure == nil || r.Failure.Comparison != ComparisonKey(judged) {
+		return nil
+	}
+	return r.Failure.Evidence.DeepCopy()
+}
