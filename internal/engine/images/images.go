@@ -1,0 +1,43 @@
+// Package images has the images of the engines that Gangway chooses or advises, and what each needs of a node.
+package images
+
+import "strings"
+
+// Image is one tag. A fact that is not known is 0.
+type Image struct {
+	// Name has the tag, and no registry.
+	Name string
+	// Driver is the oldest major version of NVIDIA's driver on which the image starts.
+	Driver int
+	// DiskBytes is an estimate of what the unpacked image takes of a node's disk.
+	DiskBytes int64
+}
+
+const (
+	vllmVersion = "v0.36.0"
+	// gpuImageBytes is not measured. Users report 22 to 33 GB for earlier tags of vLLM, and SGLang's images are no smaller.
+	gpuImageBytes = 25e9
+)
+
+// These are the versions whose flags and parsers are tested. The images for NVIDIA's GPUs are built for CUDA 13.
+var (
+	VLLM       = Image{Name: "vllm/vllm-openai:" + vllmVersion, Driver: 580, DiskBytes: gpuImageBytes}
+	VLLMForAMD = Image{Name: "vllm/vllm-openai-rocm:" + vllmVersion, DiskBytes: gpuImageBytes}
+	VLLMForCPU = Image{Name: "vllm/vllm-openai-cpu:" + vllmVersion}
+	SGLang     = Image{Name: "lmsysorg/sglang:v1.0.1", Driver: 580, DiskBytes: gpuImageBytes}
+)
+
+// VLLMForCUDA12 is the last release of vLLM for older drivers. Its NVIDIA_REQUIRE_CUDA lists the drivers from 535 on.
+var VLLMForCUDA12 = Image{Name: "vllm/vllm-openai:v0.32.0-cu129", Driver: 535, DiskBytes: gpuImageBytes}
+
+// Find returns the facts of a container's image, which may be in a mirror or have a digest after its tag. It returns the zero
+// Image for an unknown one.
+func Find(reference string) Image {
+	tagged, _, _ := strings.Cut(reference, "@")
+	for _, image := range []Image{VLLM, VLLMForAMD, VLLMForCPU, SGLang, VLLMForCUDA12} {
+		if strings.HasSuffix("/"+tagged, "/"+image.Name) {
+			return image
+		}
+	}
+	return Image{}
+}
