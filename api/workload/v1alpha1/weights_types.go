@@ -64,7 +64,7 @@ type WeightsSpec struct {
 	Include []string `json:"include,omitempty"`
 
 	// Additional repositories, such as a draft model or an adapter, are downloaded to the same place. The engine finds them
-	// offline, by their names on the hub. include does not apply to them.
+	// offline, by their names on the hub. weights.include does not apply to them.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -91,6 +91,16 @@ type AdditionalWeights struct {
 	// +kubebuilder:example=main
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
+
+	// Include has patterns for the files to download, such as only the tokenizer of a large model. Default: one format of the
+	// weights, and the files that go with it.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:example={"*.json","*.safetensors"}
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=255
+	Include []string `json:"include,omitempty"`
 }
 
 // WeightsJobPod has what a cluster requires of the download's Pod, beyond what that takes from the engine's Pods.
@@ -187,6 +197,12 @@ type WeightsStatus struct {
 	// +optional
 	PendingCommit string `json:"pendingCommit,omitempty"`
 
+	// Additional has the repositories of weights.additional, in the order of their names.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	Additional []AdditionalWeightsStatus `json:"additional,omitempty"`
+
 	// Bytes is the size of the files that a Pod or a node downloads.
 	// Since: Gangway 0.5.0.
 	// +optional
@@ -217,6 +233,28 @@ type WeightsStatus struct {
 	// Since: Gangway 0.4.0.
 	// +optional
 	LastJobTime *metav1.Time `json:"lastJobTime,omitempty"`
+}
+
+// AdditionalWeightsStatus records a further repository of a download.
+type AdditionalWeightsStatus struct {
+	// Model is the name of the repository.
+	// Since: Gangway 0.7.0.
+	Model string `json:"model"`
+
+	// Revision is the branch, tag or commit that the spec named.
+	// Since: Gangway 0.7.0.
+	Revision string `json:"revision"`
+
+	// Include has the patterns that the spec named.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	Include []string `json:"include,omitempty"`
+
+	// Commit is what the revision was resolved to.
+	// Since: Gangway 0.7.0.
+	// +optional
+	Commit string `json:"commit,omitempty"`
 }
 
 // ConditionWeightsReady is True when Pods can get the files of spec.weights: they are on their claim, or Pods can download

@@ -8622,12 +8622,27 @@ spec:
                   additional:
                     description: 'Additional repositories, such as a draft model or
                       an adapter, are downloaded to the same place. The engine finds
-                      them offline, by their names on the hub. include does not apply
-                      to them. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                      them offline, by their names on the hub. weights.include does
+                      not apply to them. Since: Gangway 0.7.0. Limits: up to 32 items.'
                     items:
                       description: AdditionalWeights names a further repository that
                         the engine needs.
                       properties:
+                        include:
+                          description: 'Include has patterns for the files to download,
+                            such as only the tokenizer of a large model. Default:
+                            one format of the weights, and the files that go with
+                            it. Since: Gangway 0.7.0. Limits: up to 32 items. Example:
+                            ["*.json","*.safetensors"]'
+                          example:
+                          - '*.json'
+                          - '*.safetensors'
+                          items:
+                            maxLength: 255
+                            type: string
+                          maxItems: 32
+                          type: array
+                          x-kubernetes-list-type: atomic
                         model:
                           description: 'Model is the name of the repository. Since:
                             Gangway 0.7.0. Limits: up to 255 characters. Example:
@@ -10424,6 +10439,38 @@ spec:
                 items:
                   description: WeightsStatus records one download.
                   properties:
+                    additional:
+                      description: 'Additional has the repositories of weights.additional,
+                        in the order of their names. Since: Gangway 0.7.0.'
+                      items:
+                        description: AdditionalWeightsStatus records a further repository
+                          of a download.
+                        properties:
+                          commit:
+                            description: 'Commit is what the revision was resolved
+                              to. Since: Gangway 0.7.0.'
+                            type: string
+                          include:
+                            description: 'Include has the patterns that the spec named.
+                              Since: Gangway 0.7.0.'
+                            items:
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          model:
+                            description: 'Model is the name of the repository. Since:
+                              Gangway 0.7.0.'
+                            type: string
+                          revision:
+                            description: 'Revision is the branch, tag or commit that
+                              the spec named. Since: Gangway 0.7.0.'
+                            type: string
+                        required:
+                        - model
+                        - revision
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
                     bytes:
                       description: 'Bytes is the size of the files that a Pod or a
                         node downloads. Since: Gangway 0.5.0.'
