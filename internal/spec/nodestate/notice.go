@@ -1,0 +1,53 @@
+package nodestate
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// notices are the keys of the taints that announce the end of a node.
+var notices = []string{
+	"karpenter.sh/disrupted",
+	"karpenter.sh/disruption", // Before Karpenter 1.0.
+	"ToBeDeletedByClusterAutoscaler",
+	"aws-node-termination-handler/spot-itn",
+	"aws-node-termination-handler/asg-lifecycle-termination",
+	"aws-node-termination-handler/scheduled-maintenance",
+	"aws-node-termination-handler/rebalance-recommendation",
+	"cloud.google.com/impending-node-termination",
+	"remediator.kubernetes.azure.com/unschedulable",
+	"node.cloudprovider.kubernetes.io/shutdown",
+}
+
+// Notice returns the taint by which a cloud or a node autoscaler announces the end of a node, or nil.
+func Notice(node *corev1.Node) *corev1.Taint {
+	for i := range node.Spec.Taints {
+		if slices.Contains(notices, node.Spec.Taints[i].Key) {
+			return &node.Spec.Taints[i]
+		}
+	}
+	return nil
+}
+
+// IsUnreachable reports whether the node controller has lost contact with a node.
+func IsUnreachable(node *corev1.Node) bool {
+	_, isUnreachable := UnreachableSince(node)
+	return isUnreachable
+}
+
+// MayGoAway reports whether a node has a notice, shuts down or is unreachable. A plain cordon does not count.
+func MayGoAway(node *corev1.Node) bool {
+	return Notice(node) != nil || IsShuttingDown(node) || IsUnreachable(node)
+}
+
+// AreMostUnreachable reports whether so many nodes of a cluster are unreachable that the fault may be the network's.
+func AreMostUnreachable(all map[string]*corev1.Node) bool {
+	unreachable := 0
+	for _, node := range all {
+		if IsUnreachable(node) {
+			unreachable++
+		}
+	}
+	return unreachable >= 3 && 2*unreachable > len(all)
+}
