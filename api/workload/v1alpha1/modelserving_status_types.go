@@ -95,6 +95,18 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Recoveries []RecoveryStatus `json:"recoveries,omitempty"`
 
+	// FailedStarts lists the role replicas whose engines have failed to start, if template.leaveFailingNodes applies.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	FailedStarts []FailedStartsStatus `json:"failedStarts,omitempty"`
+
+	// AvoidedNodes lists the nodes that role replicas have left in the last 24 hours. New Pods prefer other nodes.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	AvoidedNodes []MoveStatus `json:"avoidedNodes,omitempty"`
+
 	// Removals lists the deletions that Gangway has started and that are not complete.
 	// They distinguish its own deletions from those of other clients.
 	// +optional

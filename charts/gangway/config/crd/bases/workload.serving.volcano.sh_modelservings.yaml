@@ -9621,6 +9621,28 @@ spec:
                   of whose Pods exist and are Ready.
                 format: int32
                 type: integer
+              avoidedNodes:
+                description: 'AvoidedNodes lists the nodes that role replicas have
+                  left in the last 24 hours. New Pods prefer other nodes. Since: Gangway
+                  0.7.0.'
+                items:
+                  description: MoveStatus records that a role replica was recreated
+                    in order to leave a node.
+                  properties:
+                    node:
+                      description: 'Node is the name of the node on which the replica
+                        failed to start. Since: Gangway 0.7.0.'
+                      type: string
+                    time:
+                      description: 'Time is when the move began. Since: Gangway 0.7.0.'
+                      format: date-time
+                      type: string
+                  required:
+                  - node
+                  - time
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               collisionCount:
                 description: CollisionCount is part of the revision hash. It is increased
                   when two revisions have the same hash.
@@ -9786,6 +9808,90 @@ spec:
                   - pod
                   - time
                   - uid
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              failedStarts:
+                description: 'FailedStarts lists the role replicas whose engines have
+                  failed to start, if template.leaveFailingNodes applies. Since: Gangway
+                  0.7.0.'
+                items:
+                  description: FailedStartsStatus records the failed starts and the
+                    moves of a role replica, until it serves or gets another revision.
+                  properties:
+                    group:
+                      description: 'Group is the name of the ServingGroup. Since:
+                        Gangway 0.7.0.'
+                      type: string
+                    moves:
+                      description: 'Moves lists the replica''s moves, the oldest first.
+                        Since: Gangway 0.7.0.'
+                      items:
+                        description: MoveStatus records that a role replica was recreated
+                          in order to leave a node.
+                        properties:
+                          node:
+                            description: 'Node is the name of the node on which the
+                              replica failed to start. Since: Gangway 0.7.0.'
+                            type: string
+                          time:
+                            description: 'Time is when the move began. Since: Gangway
+                              0.7.0.'
+                            format: date-time
+                            type: string
+                        required:
+                        - node
+                        - time
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    nodes:
+                      description: 'Nodes counts the failed starts since the last
+                        move. The node on which the replica failed first comes first.
+                        Since: Gangway 0.7.0.'
+                      items:
+                        description: NodeFailuresStatus counts the failed starts of
+                          a role replica on one node.
+                        properties:
+                          count:
+                            description: 'Count is the number of failed starts. It
+                              stops at 3. Since: Gangway 0.7.0.'
+                            format: int32
+                            type: integer
+                          countedUntil:
+                            description: 'CountedUntil is the end of the last start
+                              that Count has considered, by the clock of the node.
+                              Since: Gangway 0.7.0.'
+                            format: date-time
+                            type: string
+                          node:
+                            description: 'Node is the name of the node. Since: Gangway
+                              0.7.0.'
+                            type: string
+                        required:
+                        - count
+                        - countedUntil
+                        - node
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    revision:
+                      description: 'Revision is the name of the replica''s ControllerRevision.
+                        Since: Gangway 0.7.0.'
+                      type: string
+                    roleID:
+                      description: 'RoleID is the role replica, for example "prefill-0".
+                        Since: Gangway 0.7.0.'
+                      type: string
+                    state:
+                      description: 'State is Moving, or says why a replica stays after
+                        three failed starts: AnotherReplicaMoves, NoOtherNode, MovingHasNotHelped
+                        or RevisionUnproven. Since: Gangway 0.7.0.'
+                      type: string
+                  required:
+                  - group
+                  - revision
+                  - roleID
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic

@@ -1,0 +1,81 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// ConditionStartsFailing is True while a role replica whose revision has served has failed to start three times on a node, and
+// has not served since. Otherwise it is not set.
+// Since: Gangway 0.7.0.
+const ConditionStartsFailing = "StartsFailing"
+
+// Values of FailedStartsStatus.State. All but ReasonRevisionUnproven are also reasons of ConditionStartsFailing.
+const (
+	// ReasonMoving: the replica was recreated, and its new Pods prefer other nodes.
+	ReasonMoving = "Moving"
+	// ReasonAnotherReplicaMoves: the replica waits, because a model moves one replica at a time.
+	ReasonAnotherReplicaMoves = "AnotherReplicaMoves"
+	// ReasonNoOtherNode: no other Ready node matches the replica's Pod.
+	ReasonNoOtherNode = "NoOtherNode"
+	// ReasonMovingHasNotHelped: the replica still fails after three moves, and stays where it is.
+	ReasonMovingHasNotHelped = "MovingHasNotHelped"
+	// ReasonRevisionUnproven: the replica stays, because its revision has not served on any node.
+	ReasonRevisionUnproven = "RevisionUnproven"
+)
+
+// FailedStartsStatus records the failed starts and the moves of a role replica, until it serves or gets another revision.
+type FailedStartsStatus struct {
+	// Group is the name of the ServingGroup.
+	// Since: Gangway 0.7.0.
+	Group string `json:"group"`
+
+	// RoleID is the role replica, for example "prefill-0".
+	// Since: Gangway 0.7.0.
+	RoleID string `json:"roleID"`
+
+	// Revision is the name of the replica's ControllerRevision.
+	// Since: Gangway 0.7.0.
+	Revision string `json:"revision"`
+
+	// Nodes counts the failed starts since the last move. The node on which the replica failed first comes first.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	Nodes []NodeFailuresStatus `json:"nodes,omitempty"`
+
+	// Moves lists the replica's moves, the oldest first.
+	// Since: Gangway 0.7.0.
+	// +optional
+	// +listType=atomic
+	Moves []MoveStatus `json:"moves,omitempty"`
+
+	// State is Moving, or says why a replica stays after three failed starts: AnotherReplicaMoves, NoOtherNode,
+	// MovingHasNotHelped or RevisionUnproven.
+	// Since: Gangway 0.7.0.
+	// +optional
+	State string `json:"state,omitempty"`
+}
+
+// NodeFailuresStatus counts the failed starts of a role replica on one node.
+type NodeFailuresStatus struct {
+	// Node is the name of the node.
+	// Since: Gangway 0.7.0.
+	Node string `json:"node"`
+
+	// Count is the number of failed starts. It stops at 3.
+	// Since: Gangway 0.7.0.
+	Count int32 `json:"count"`
+
+	// CountedUntil is the end of the last start that Count has considered, by the clock of the node.
+	// Since: Gangway 0.7.0.
+	CountedUntil metav1.Time `json:"countedUntil"`
+}
+
+// MoveStatus records that a role replica was recreated in order to leave a node.
+type MoveStatus struct {
+	// Node is the name of the node on which the replica failed to start.
+	// Since: Gangway 0.7.0.
+	Node string `json:"node"`
+
+	// Time is when the move began.
+	// Since: Gangway 0.7.0.
+	Time metav1.Time `json:"time"`
+}
