@@ -36,3 +36,11 @@ func TestEvictionsWaitForMinReadySeconds(t *testing.T) {
 		t.Errorf("%v\n%s", err, replayLog(script))
 	}
 }
+
+// kubectl gangway serve sets minReadySeconds, and waits for Ready.
+func TestAFirstStartDoesNotWaitForMinReadySeconds(t *testing.T) {
+	script := []string{"cluster replicas=1 maxSurge=1 minReady=60 roles=a:1:0", "run-now", "expect condition 1 Ready AllGroupsAvailable"}
+	if err := replay(script); err != nil {
+		t.Errorf("%v\n%s", err, replayLog(script))
+	}
+}

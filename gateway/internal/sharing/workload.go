@@ -1,7 +1,6 @@
 package sharing
 
 import (
-	"encoding/json"
 	"math"
 	"slices"
 
@@ -53,7 +52,7 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	}
 	w := newWorkload(replica, ms.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasOnWaking(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
-	w.Template = hashOfTemplate(template.RoleHashes)
+	w.Template = turn.HashOfTemplate(template.RoleHashes)
 
 	var units []unplaced.Unit
 	if w.HasSlept {
@@ -100,7 +99,7 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}} }
 	w := newWorkload(newReplica(), v.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasOnWaking(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0
-	w.Template = hashOfTemplate([]any{template, v.Spec.Weights})
+	w.Template = turn.HashOfTemplate([]any{template, v.Spec.Weights})
 	if w.Replicas == 0 {
 		return w
 	}
@@ -129,11 +128,6 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 		}
 	}
 	return w
-}
-
-func hashOfTemplate(template any) string {
-	data, _ := json.Marshal(template) // All of it was decoded from JSON.
-	return revision.Hash(data, nil)
 }
 
 // replicasOnWaking is 0 for a model that is being deleted, or whose first download has not ended. During a later download, a

@@ -4,6 +4,8 @@ package turn
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"time"
 
@@ -97,6 +99,13 @@ type Failure struct {
 	// Pause is how long nobody gives way for the model. Until is the end of the pause. The first later request clears Until.
 	Pause time.Duration `json:"pause"`
 	Until time.Time     `json:"until,omitzero"`
+}
+
+// HashOfTemplate returns the Template of a Failure. For a ModelServing, the template is the hashes of its roles.
+func HashOfTemplate(template any) string {
+	data, _ := json.Marshal(template) // All of it was decoded from JSON.
+	hash := sha256.Sum256(data)
+	return hex.EncodeToString(hash[:5])
 }
 
 // SitsOut reports whether requests wait for a model because its last turn has failed.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/naming"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 const qwen = "Qwen/Qwen3-8B"
@@ -34,7 +37,7 @@ func (w *world) model() *workloadv1alpha1.ModelServing {
 	return ms
 }
 
-// report writes conditions, each as TYPE/REASON/MESSAGE. Only the reason AllGroupsAvailable is True.
+// report writes conditions, each as TYPE/REASON/MESSAGE. Only the reasons of a model that serves or sleeps are True.
 func (w *world) report(conditions ...string) {
 	w.Helper()
 	ms := w.model()
@@ -42,7 +45,7 @@ func (w *world) report(conditions ...string) {
 	for _, text := range conditions {
 		parts := strings.SplitN(text, "/", 3)
 		c := metav1.Condition{Type: parts[0], Status: metav1.ConditionFalse, Reason: parts[1], Message: parts[2]}
-		if c.Reason == workloadv1alpha1.ReasonAllGroupsAvailable {
+		if slices.Contains([]string{workloadv1alpha1.ReasonAllGroupsAvailable, workloadv1alpha1.ReasonScaledToZero, workloadv1alpha1.ReasonGaveWay}, c.Reason) {
 			c.Status = metav1.ConditionTrue
 		}
 		meta.SetStatusCondition(&ms.Status.Conditions, c)
@@ -122,6 +125,28 @@ func TestWaitingEndsWhenAPodCannotDownload(t *testing.T) {
 	c.await("it tries again\n")
 	fail(download.ExitNeedsUser, "the disk is full")
 	c.fails("is not Ready: the disk is full", "kubectl gangway why ms/qwen3-8b")
+}
+
+func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
+	w := newWorld(t)
+	w.serve(qwen, "--share-gpus", "--wait=false").succeeds()
+	w.create(`{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: qwen3-8b}, spec: {}}`)
+	asleep := []string{"Ready/ScaledToZero/the model sleeps", "Asleep/GaveWay/the model sleeps"}
+	w.report(asleep...)
+	w.serve(qwen, "--share-gpus").succeeds("the model sleeps", "Try it")
+
+	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
+	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
+	failure := turn.Failure{Cause: "the engine exits", Template: turn.HashOfTemplate(revision.TemplateOf(w.model()).RoleHashes)}
+	meta.SetStatusCondition(&parent.Conditions, *turn.Turn{Phase: turn.GaveWay, Failure: failure}.Condition())
+	route.Status.Parents = append(route.Status.Parents, parent)
+	w.must(server.Client.Status().Update(t.Context(), route))
+	w.serve(qwen, "--share-gpus").fails("its last start has failed: the engine exits", "kubectl gangway why")
+
+	mended := w.start(t.Context(), qwen, "--share-gpus", "--context-length=8192", "--overwrite")
+	mended.await("configured")
+	w.report(asleep...)
+	mended.succeeds("Try it")
 }
 
 func TestSecondRun(t *testing.T) {

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -13,13 +14,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 // interrupted is the exit code of a shell's command after Ctrl-C.
@@ -36,7 +41,7 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 	for {
 		ms := &workloadv1alpha1.ModelServing{}
 		err := r.client.Get(ctx, client.ObjectKeyFromObject(object), ms)
-		s := stepOf(ms)
+		s := cmp.Or(r.failedTurn(ctx, ms), stepOf(ms))
 		switch {
 		case ctx.Err() != nil:
 			p.endLine()
@@ -63,6 +68,23 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 		case <-ticker.C:
 		}
 	}
+}
+
+// failedTurn returns the step of a model that has failed to start and has given way, or else the zero step. Such a model is Ready
+// like any model that sleeps, and only its route has the failure.
+func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServing) step {
+	if !stepOf(ms).isReady || !meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
+		return step{}
+	}
+	route := &gatewayv1.HTTPRoute{}
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name)}, route); err != nil {
+		return step{} // A user who may not read routes sees the failure in the message of Ready.
+	}
+	failure := turn.Of(route).Failure
+	if failure.Template != turn.HashOfTemplate(revision.TemplateOf(ms).RoleHashes) { // The route learns of an edit a moment later.
+		return step{}
+	}
+	return step{message: "it sleeps, because its last start has failed: " + failure.Cause, needsUser: true}
 }
 
 // podCannotDownload reports whether the download of a Pod needs the user. The conditions have that only for the Job. In a

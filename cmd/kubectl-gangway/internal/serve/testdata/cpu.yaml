@@ -27,7 +27,10 @@ spec:
   # After a change, the old Pods serve until the new ones are Ready. That needs room for one more replica.
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
+  # A rollout lets each new replica serve for this long before it goes on, so that failing requests can show.
+  minReadySeconds: 60
   template:
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
     roles:
     - name: server
       entryTemplate:

@@ -26,7 +26,10 @@ spec:
     models: [deepseek-ai/DeepSeek-V3.1]
     paths: [/v1] # The engine's other paths stay closed.
   recoveryPolicy: RoleRecreate # If one Pod fails, all Pods of its replica are recreated.
+  # A rollout lets each new replica serve for this long before it goes on, so that failing requests can show.
+  minReadySeconds: 60
   template:
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
     roles:
     - name: server
       workerReplicas: 1 # A replica takes 2 nodes.

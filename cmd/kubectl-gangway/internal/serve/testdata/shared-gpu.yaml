@@ -28,6 +28,7 @@ spec:
   # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
   recoveryPolicy: None
   template:
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
     roles:
     - name: server
       entryTemplate:
