@@ -1,5 +1,6 @@
-"""list_architectures.py FILE: writes what kubectl gangway serve knows of vLLM's architectures and formats."""
+"""list_architectures.py FILE: writes what kubectl gangway serve knows of vLLM's architectures, formats and parsers."""
 
+import ast
 import importlib.util
 import inspect
 import json
@@ -20,6 +21,34 @@ DIMENSIONS = [
     "use_sliding_window",
     "attention_chunk_size",
 ]
+# These declare a pipeline, and vLLM's check of their configuration then refuses it.
+REFUSES_PIPELINE = {"NemotronLabsDiffusionModel"}
+
+
+def classes_in(module: str) -> dict[str, ast.ClassDef]:
+    """Reads the classes that a module or a package has for NVIDIA's GPUs, without importing it."""
+    import vllm
+
+    path = Path(vllm.__file__).parent.joinpath(*module.split(".")[1:])
+    files = [*path.glob("common/*.py"), *path.glob("nvidia/*.py")] if path.is_dir() else [path.with_suffix(".py")]
+    nodes = [node for file in files for node in ast.parse(file.read_text()).body]
+    return {node.name: node for node in nodes if isinstance(node, ast.ClassDef)}
+
+
+def ancestors_of(name: str, classes: dict[str, ast.ClassDef]) -> set[str]:
+    bases = {ast.unparse(base) for base in classes[name].bases}
+    return bases.union(*(ancestors_of(base, classes) for base in bases if base in classes))
+
+
+def traits_in_source(module: str, name: str) -> list[str]:
+    """A class that cannot be imported counts as able to do only what its source declares."""
+    ancestors = ancestors_of(name, classes_in(module))
+    traits = {
+        "state": bool(ancestors & {"IsHybrid", "IsAttentionFree"}),
+        "noPipeline": "SupportsPP" not in ancestors,
+        "noAdapters": "SupportsLoRA" not in ancestors,
+    }
+    return [trait for trait, applies in traits.items() if applies]
 
 
 def traits_of(name: str) -> list[str]:
@@ -38,12 +67,12 @@ def traits_of(name: str) -> list[str]:
         info = model.inspect_model_cls()
     except Exception as e:
         print(f"{name} cannot be imported here: {e!r}")
-        return [*traits, "notInspected"]
+        return traits + traits_in_source(model.module_name, model.class_name)
     if info.is_hybrid or info.is_attention_free:
         traits.append("state")
     if info.attn_type == "encoder_only" or (info.is_pooling_model and info.default_seq_pooling_type == "CLS"):
         traits.append("noCache")
-    if not info.supports_pp:
+    if not info.supports_pp or name in REFUSES_PIPELINE:
         traits.append("noPipeline")
     if not info.supports_lora:
         traits.append("noAdapters")
@@ -79,9 +108,11 @@ def defaults(architectures: set[str]) -> dict[str, object]:
 def main(file: str) -> None:
     without_gpu.install()
     import vllm
-    from vllm.config import model
+    from vllm.config import engram, model
     from vllm.model_executor.layers import quantization
     from vllm.model_executor.models import registry
+    from vllm.reasoning import ReasoningParserManager
+    from vllm.tool_parsers import ToolParserManager
 
     drafts = registry._SPECULATIVE_DECODING_MODELS.keys() - registry._TEXT_GENERATION_MODELS.keys()
     architectures = set(registry._VLLM_MODELS) - drafts
@@ -99,6 +130,9 @@ def main(file: str) -> None:
         "withoutFloat16": sorted(model._FLOAT16_NOT_SUPPORTED_MODELS),
         "formats": sorted(quantization.QUANTIZATION_METHODS),
         "deprecatedFormats": sorted(quantization.DEPRECATED_QUANTIZATION_METHODS),
+        "toolParsers": sorted(ToolParserManager.list_registered()),
+        "reasoningParsers": sorted(ReasoningParserManager.list_registered()),
+        "withTables": sorted(engram._NGRAM_LAYER_FIELDS),
     }
     # Each entry has its own line, so that the changes of a new version can be read.
     parts = [f'"{name}": {json.dumps(value)}' for name, value in members.items()]

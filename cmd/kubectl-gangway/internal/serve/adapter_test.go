@@ -58,6 +58,7 @@ func TestAdaptersThatCannotBeServed(t *testing.T) {
 		"org/sql": nil, "org/dora": {"use_dora": true}, "org/prefix": {"peft_type": "PREFIX_TUNING"}, "org/head": {"modules_to_save": []string{"lm_head"}},
 		"org/pissa": {"init_lora_weights": "pissa_niter_4"}, "org/wide": {"r": 1024}, "org/local": {"base_model_name_or_path": "./base"},
 		"org/orphan": {"base_model_name_or_path": "org/gone"}, "org/stacked": {"base_model_name_or_path": "org/sql"},
+		"org/tokens": {"trainable_token_indices": []int{7}}, "org/layers": {"trainable_token_indices": map[string][]int{"embed_tokens": {7}}},
 	} {
 		w.serveAdapter(name, settings)
 	}
@@ -66,6 +67,8 @@ func TestAdaptersThatCannotBeServed(t *testing.T) {
 		"org/prefix":  "because of peft_type",
 		"org/head":    "because of modules_to_save",
 		"org/pissa":   "because of init_lora_weights",
+		"org/tokens":  "because of trainable_token_indices",
+		"org/layers":  "because of trainable_token_indices",
 		"org/wide":    "has the rank 1024, and vLLM takes 1 to 512",
 		"org/local":   "names no base model on the hub: add it, as in --base-model=",
 		"org/orphan":  "has no model org/gone",

@@ -100,7 +100,7 @@ func estimateOf(c *manifest.Choices, flags string) estimate {
 		WindowToken: cache.Sliding.Count * int(cache.Sliding.Bytes),
 		State:       cache.State.Count * int(cache.State.Bytes),
 		Tokens:      tokens, Request: int(cache.RequestBytes(tokens, l.TokensInFlight())), Block: int(cache.BlockBytes()), Sequence: int(cache.SequenceBytes()),
-		IsGuess: strings.Contains(notes, "guess"), IsUnlisted: strings.Contains(notes, "through Transformers"),
+		IsGuess: strings.Contains(notes, "a generous guess") || strings.Contains(notes, "GPUs is a guess"), IsUnlisted: strings.Contains(notes, "through Transformers"),
 	}
 }
 

@@ -28,6 +28,17 @@ type Family struct {
 // Parsers are the values of --tool-call-parser and --reasoning-parser. One is empty if the engine has or needs none.
 type Parsers struct{ Tools, Reasoning string }
 
+// Detected lets SGLang look for the parsers in the chat template.
+var Detected = Parsers{Tools: "auto", Reasoning: "auto"}
+
+// IsGuessFor reports whether nothing but the chat template puts a model into the family. A new family often borrows the tags of an
+// older family, and still needs parsers of its own.
+func (f *Family) IsGuessFor(m *model.Model) bool {
+	withoutTemplate := *m
+	withoutTemplate.ChatTemplate = ""
+	return f.includes(&model.Model{ChatTemplate: m.ChatTemplate}) && !f.includes(&withoutTemplate)
+}
+
 // Of returns the first family that includes a model, or nil.
 func Of(m *model.Model) *Family {
 	for i := range Table {

@@ -1,7 +1,11 @@
 package family
 
 import (
+	"os"
 	"testing"
+
+	"github.com/tidwall/gjson"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
@@ -44,6 +48,53 @@ func TestFineTunesAreKnownByTheirTemplates(t *testing.T) {
 		}
 		if got != tt.want {
 			t.Errorf("%+v: the family is %q", tt, got)
+		}
+	}
+}
+
+// unusedParsers says why no family has these parsers of vLLM.
+var unusedParsers = map[string]map[string]string{
+	"toolParsers": {
+		"cohere_command3": "the image lacks its package",
+		"cohere_command4": "the image lacks its package",
+		"granite-20b-fc":  "its one model also needs another template",
+		"hf":              "it rejects requests that require a tool",
+		"llama4_json":     "another name of llama3_json",
+		"musespark":       "another name of muse",
+		"pythonic":        "its models also need another template",
+		"qwen3_json":      "another name of hermes",
+		"zaya_xml":        "another name of zaya",
+	},
+	"reasoningParsers": {
+		"cohere_command3":         "the image lacks its package",
+		"cohere_command4":         "the image lacks its package",
+		"granite":                 "Granite 3.2 thinks only on request",
+		"hf":                      "it works with no other parser for tools than hf",
+		"minicpmv":                "the recipes of MiniCPM-V do without it",
+		"minimax_m2_append_think": "it leaves the reasoning in the answer",
+		"musespark":               "another name of muse",
+		"openai_gptoss":           "vLLM selects it itself",
+	},
+}
+
+// A new parser of vLLM usually stands for a new family of models.
+func TestEachParserOfVLLMIsUsedOrExcused(t *testing.T) {
+	facts, err := os.ReadFile("../model/vllm.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	used := map[string]sets.Set[string]{"toolParsers": {}, "reasoningParsers": {}}
+	for _, f := range Table {
+		used["toolParsers"].Insert(f.VLLM.Tools)
+		used["reasoningParsers"].Insert(f.VLLM.Reasoning)
+	}
+	for kind, excuses := range unusedParsers {
+		ofVLLM := sets.New[string]()
+		for _, parser := range gjson.GetBytes(facts, kind).Array() {
+			ofVLLM.Insert(parser.Str)
+		}
+		if wrong := ofVLLM.Difference(used[kind]).SymmetricDifference(sets.KeySet(excuses)); len(wrong) > 0 {
+			t.Errorf("the %s %q must be parsers of vLLM that are either in the Table or in unusedParsers", kind, sets.List(wrong))
 		}
 	}
 }

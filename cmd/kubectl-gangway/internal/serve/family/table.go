@@ -36,6 +36,10 @@ var Table = []Family{
 	},
 
 	{
+		Name: "GigaChat 3", includes: named("gigachat3"),
+		VLLM: Parsers{Tools: "gigachat3"}, SGLang: Detected,
+	},
+	{
 		Name: "DeepSeek V4.1", includes: ofType("deepseek_v41*"),
 		VLLM: Parsers{"deepseek_v41", "deepseek_v41"}, SGLang: Parsers{"deepseekv41", "deepseek-v41"},
 	},
@@ -124,6 +128,10 @@ var Table = []Family{
 	{
 		Name: "Step 3.5", includes: ofType("step3p5*", "step3p7*"),
 		VLLM: Parsers{"step3p5", "step3p5"}, SGLang: Parsers{"step3p5", "step3p5"},
+	},
+	{
+		Name: "Step 3", includes: ofType("step3_vl", "step3_text"),
+		VLLM: Parsers{"step3", "step3"}, SGLang: Detected,
 	},
 	{
 		Name: "Hy4", includes: ofType("hy_v4*"),
@@ -217,6 +225,34 @@ var Table = []Family{
 	{
 		Name: "Inkling", includes: ofType("inkling*"),
 		VLLM: Parsers{"inkling", "inkling"}, SGLang: Parsers{"inkling", "inkling"},
+	},
+	{
+		Name: "Beam", includes: ofType("beam"),
+		VLLM: Parsers{"beam", "beam"}, SGLang: Detected,
+	},
+	{
+		Name: "Ergo", includes: ofType("ergo"),
+		VLLM: Parsers{"ergo", "ergo"}, SGLang: Detected,
+	},
+	{
+		Name: "Flint", includes: ofType("flint"),
+		VLLM: Parsers{"glm47", "glm47"}, SGLang: Detected,
+	},
+	{
+		Name: "Ripple", includes: ofType("ricursive"),
+		VLLM: Parsers{"ripple", "ripple"}, SGLang: Detected,
+	},
+	{
+		Name: "dots3", includes: ofType("dots3_note*"),
+		VLLM: Parsers{"dots", "qwen3"}, SGLang: Detected,
+	},
+	{
+		Name: "PLaMo 3", includes: all(ofType("plamo3"), has("<|plamo:begin_")),
+		VLLM: Parsers{"plamo3", "plamo3"}, SGLang: Detected,
+	},
+	{
+		Name: "Holo2", includes: all(ofType("qwen3_vl*"), named("holo2")),
+		VLLM: Parsers{"hermes", "holo2"}, SGLang: Detected,
 	},
 	{
 		Name: "Command A+ and North", includes: ofType("cohere2_moe"),

@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/family"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // Flags are arguments of the engine that have one reason.
@@ -80,7 +81,7 @@ func (c *Choices) addParallelSizes() {
 	if l.Tensor > 1 {
 		reason := "Each layer is divided among GPUs of one node."
 		if l.Tensor > c.GPUsOfPod() {
-			reason = "Each layer is divided among all GPUs, since vLLM has no pipeline for this model."
+			reason = "Each layer is divided among all GPUs, since vLLM has no known pipeline for this model."
 			c.note("the GPUs of several nodes exchange data in each layer, which is slow without RDMA: add the resource of your device plugin to the manifest")
 		}
 		c.add(reason, fmt.Sprint("--tensor-parallel-size=", l.Tensor))
@@ -148,7 +149,7 @@ func (c *Choices) addParsers() {
 			known, note = f.SGLang, f.SGLangNote
 		}
 	case !c.isVLLM():
-		known, reason = family.Parsers{Tools: "auto", Reasoning: "auto"}, "SGLang looks for parsers in the chat template."
+		known, reason = family.Detected, "SGLang looks for parsers in the chat template."
 	}
 	ownTools := cmp.Or(c.writtenValue(toolFlag), c.ToolParser)
 	c.Tools = cmp.Or(ownTools, known.Tools, noParser)
@@ -171,6 +172,24 @@ func (c *Choices) addParsers() {
 	}
 	if ownTools == "" {
 		c.noteTools(f)
+	}
+	c.noteGuessedParsers(f, known)
+}
+
+// noteGuessedParsers leaves out the parsers that the user has named. f is nil for an unknown family.
+func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
+	if f == nil || !f.IsGuessFor(c.Model) {
+		return
+	}
+	var flags []string
+	if chosen.Tools != "" && c.ToolParser == "" && !c.written.Has(toolFlag) {
+		flags = append(flags, "--tool-parser")
+	}
+	if chosen.Reasoning != "" && c.ReasoningParser == "" && !c.written.Has(reasoningFlag) {
+		flags = append(flags, "--reasoning-parser")
+	}
+	if len(flags) > 0 {
+		c.note("the parsers for %s are guessed from the chat template; if the model's page names others, set %s", f.Name, words.Join(flags))
 	}
 }
 

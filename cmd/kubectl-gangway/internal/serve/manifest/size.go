@@ -50,17 +50,36 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 		size.GPUs = cmp.Or(size.GPUs, ranks)
 	}
 	m := c.Model
-	l, err := c.chooseNodes(nodes, size)
+	tablesOffGPUs, tablesOnHost := c.placeTables()
+	size.Settings.TableBytes = tablesOffGPUs
+	l, err := c.chooseLayout(nodes, size)
 	if err != nil {
 		return err
 	}
 	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
 	offloadedByGPU := size.Settings.OffloadedBytes + size.Settings.HostCacheBytes/float64(l.Tensor*l.Pipeline)
 	hostGiB := hostGiBOfGPU + int(math.Ceil(offloadedByGPU/sizing.GiB))
-	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod())
+	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod()+c.reserveTables(tablesOnHost))
 	c.sequences = l.Sequences(m)
 	c.explainEstimate(size)
 	return nil
+}
+
+// chooseLayout takes a pipeline for an architecture that vLLM does not list only as the last resort, and with a note.
+func (c *Choices) chooseLayout(nodes []corev1.Node, size sizing.Wish) (sizing.Layout, error) {
+	m := c.Model
+	if m.Shape.Support.IsListed || m.Architecture == "" || !c.isVLLM() {
+		return c.chooseNodes(nodes, size)
+	}
+	withoutPipeline := size
+	withoutPipeline.NoPipeline = true
+	l, err := c.chooseNodes(nodes, withoutPipeline)
+	if err == nil {
+		return l, nil
+	}
+	c.note("the model fits only as a pipeline, and it is not known whether vLLM has one for the architecture %s; "+
+		"if the engine exits, use larger GPUs or a quantized model", m.Architecture)
+	return c.chooseNodes(nodes, size)
 }
 
 // explainEstimate has a note for what the estimate does not know, and one for what has no room.

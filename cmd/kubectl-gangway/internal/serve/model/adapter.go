@@ -65,6 +65,12 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	return a, nil
 }
 
+// refusedSettings must be off or empty. vLLM checks the settings of the first line, and fails at the tensors that the last one adds.
+var refusedSettings = []string{
+	"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora",
+	"trainable_token_indices",
+}
+
 // unsupportedSetting returns the name of a setting of PEFT for which vLLM refuses an adapter, or "".
 func unsupportedSetting(config gjson.Result) string {
 	isOtherThan := func(value gjson.Result, allowed ...string) bool {
@@ -80,7 +86,7 @@ func unsupportedSetting(config gjson.Result) string {
 	case slices.ContainsFunc(config.Get("modules_to_save").Array(), func(m gjson.Result) bool { return isOtherThan(m, "classifier", "score") }):
 		return "modules_to_save"
 	}
-	for _, name := range []string{"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora"} {
+	for _, name := range refusedSettings {
 		if value := config.Get(name); value.Bool() || len(value.Map()) > 0 || value.IsArray() && len(value.Array()) > 0 {
 			return name
 		}

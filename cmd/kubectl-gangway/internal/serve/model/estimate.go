@@ -33,7 +33,7 @@ func estimatedBytes(config gjson.Result) float64 {
 		plain = 4
 	}
 	quantized := cmp.Or(quantizedBytes(config), quantizedBytes(text), plain)
-	return margin * (quantized*inLayers + plain*(embeddings+visionParameters(config)))
+	return margin*(quantized*inLayers+plain*(embeddings+visionParameters(config))) + tableBytes(config)
 }
 
 // attentionParameters returns those of one layer. If some layers have a state, all count as the larger kind.

@@ -32,6 +32,7 @@ type Model struct {
 	ChatTemplate string
 	Shape        Shape
 	Experts      Experts
+	Tables       Tables
 	// Adapter is the one that the user has asked for, if this is its base model.
 	Adapter *Adapter
 	Needs   Needs
@@ -91,6 +92,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	if isFloat32(r) {
 		m.MemoryBytes /= 2 // The engines load such weights with 16 bits.
 	}
+	m.Tables = tablesOf(config, m.MemoryBytes)
 	m.Task = cmp.Or(task, taskOf(r, m))
 	if m.Task == "" {
 		return nil, fmt.Errorf("%s is no model for chat, completion, embedding, reranking or transcription (its card says %s, and its "+

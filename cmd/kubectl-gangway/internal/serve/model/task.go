@@ -62,6 +62,6 @@ func canChat(r *hub.Repository, m *Model) bool {
 	if m.ChatTemplate != "" || m.IsTemplateUnknown || hasTag(r, "conversational") || r.Has("chat_template.jinja") {
 		return true
 	}
-	isEncodedByEngine := m.HasMistralTokenizer || m.IsOfType("deepseek_v32", "deepseek_v4*", "kimi_k3*", "gpt_oss", "inkling*", "qwen4", "qwen4_moe")
+	isEncodedByEngine := m.HasMistralTokenizer || m.IsOfType("deepseek_v32", "deepseek_v4*", "kimi_k3*", "gpt_oss", "ergo", "inkling*", "qwen4", "qwen4_moe")
 	return isEncodedByEngine && !m.IsNamed("-base") || m.IsLocked && m.IsNamed("instruct", "chat", "-it")
 }

@@ -39,6 +39,8 @@ type Settings struct {
 	Precision                  model.Precision
 	// HostCacheBytes is the cache that each data-parallel rank keeps on its hosts.
 	HostCacheBytes float64
+	// TableBytes are the tables of n-grams that are certain to stay off the GPUs.
+	TableBytes float64
 	// WeightBits is the size to which the engine quantizes the weights while it loads them.
 	WeightBits  int
 	SkipsVision bool
@@ -49,14 +51,15 @@ type Settings struct {
 
 // weights returns what they take once they are loaded.
 func (s Settings) weights(m *model.Model) float64 {
+	bytes := m.MemoryBytes - s.TableBytes
 	switch {
 	case m.Shape.IsQuantized:
-		return m.MemoryBytes
+		return bytes
 	case s.WeightBits > 0:
 		const spared = 0.2 // The embeddings keep their bits, and the scales take some.
-		return m.MemoryBytes * (spared + (1-spared)*float64(s.WeightBits)/16)
+		return bytes * (spared + (1-spared)*float64(s.WeightBits)/16)
 	}
-	return m.MemoryBytes * cmp.Or(s.Precision.Model, 2) / 2
+	return bytes * cmp.Or(s.Precision.Model, 2) / 2
 }
 
 // memory is what the fullest GPU of a layout needs, in bytes.

@@ -1,0 +1,27 @@
+package engine
+
+import (
+	"encoding/json"
+	"strings"
+)
+
+// Object returns the JSON object of one of vLLM's flags, or nil if there is none that can be read. vLLM also takes the members one
+// by one, as in --speculative-config.model=NAME, and these replace an object that is written whole.
+func (s *Server) Object(names ...string) (object map[string]any) {
+	members := map[string]any{}
+	for flag := range s.call.arguments.Flags() {
+		name, key, isMember := strings.Cut(flag.Name, ".")
+		if !isMember || !standsFor(name, names) {
+			continue
+		}
+		var value any = flag.Value
+		_ = json.Unmarshal([]byte(flag.Value), &value) // A text needs no quotes.
+		members[strings.ReplaceAll(key, "-", "_")] = value
+	}
+	if len(members) > 0 {
+		return members
+	}
+	whole, _ := s.Value(names...)
+	_ = json.Unmarshal([]byte(whole), &object) // The object stays nil.
+	return object
+}
