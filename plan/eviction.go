@@ -38,5 +38,8 @@ func CheckEviction(s state.Snapshot, pod string, minimum EvictionMinimum, now ti
 		return EvictionVerdict{Allowed: true}
 	}
 	spends, refusal := arbiter.Evict(m, pod, minimum.Groups, minimum.Roles)
+	if refusal != "" && m.Held {
+		refusal += "; the new Pods of the held rollout do not count, so undo it or add a replica"
+	}
 	return EvictionVerdict{Allowed: refusal == "", Spends: spends, Reason: refusal}
 }

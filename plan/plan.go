@@ -10,7 +10,7 @@
 //	target   the position, the number and the revision of the units. A unit is a ServingGroup or a role replica; the
 //	         rollout type only decides which of the two is "due" when it is outdated
 //	propose  what to delete, replace or withhold, and why
-//	arbiter  accepts a proposal, or names its wait: weights, queue, coordination, pairs, the budgets, proof
+//	arbiter  accepts a proposal, or names its wait: a hold, weights, queue, coordination, pairs, the budgets, proof
 //	write    the order of drains, deletions and creations, and the records from which another manager can go on
 //	report   the status and the Events
 //
@@ -23,6 +23,7 @@
 //	Which revision does a Pod get?   internal/target/revisions.go
 //	Why was a Pod deleted?           internal/propose/propose.go
 //	What does a rollout wait for?    internal/arbiter/gates.go
+//	What does a held rollout do?     internal/target/hold.go
 //	Which weights does a Pod get?    internal/facts/weights.go
 //	Which names does a model have?   internal/write/names.go
 //	When does a unit count as down?  internal/facts/health.go

@@ -31,6 +31,8 @@ type ownGateway struct {
 	streams map[types.UID]time.Time
 	// frozen has the Pods whose engines hang, with the count of their restarts then.
 	frozen map[types.UID]int32
+	// failure is what the step "contradict" has shown.
+	failure *servers.Failure
 }
 
 // withOwnGateway adds the steps of a Gateway to those of a cluster.
@@ -72,6 +74,8 @@ func (sim *simulation) gatewayStep(f []string) bool {
 		sim.reportRequests()
 	case "freeze":
 		sim.freeze(sim.pod(f[1]))
+	case "contradict":
+		sim.contradict()
 	case "silence":
 		g.silent = true
 	default:
@@ -101,7 +105,7 @@ func (sim *simulation) reportRequests() {
 	if g.report == nil || g.silent {
 		return
 	}
-	report := &servers.Report{Draining: map[string]int{}, Time: sim.now}
+	report := &servers.Report{Draining: map[string]int{}, Time: sim.now, Failure: g.failure}
 	for _, p := range sim.ownedPods() {
 		if key := servers.DrainKey(p); key != "" {
 			report.Draining[key] = 0

@@ -23,6 +23,9 @@ func (sim *simulation) converge() {
 	if sim.turn != "" {
 		sim.step("turn awake")
 	}
+	if sim.gateway.failure != nil || sim.isHeld() {
+		sim.step("set hold Never")
+	}
 	sim.runUnderQuota()
 	if sim.gpus > 0 {
 		sim.run(sim.repair, sim.checkProgress)

@@ -69,6 +69,8 @@ import (
 //	check-withheld              "run", and compare what is withheld with what the control plane counts on
 //	lose-status                 another client empties the status
 //	freeze POD                  after "gateway": its engine hangs, and the data planes report that
+//	contradict                  after "gateway": the control plane reports that the judged revision fails requests
+//	set hold VALUE              gatewayRef.holdRolloutOn
 //	drain, uncordon, stick, end: see standInStep
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)

@@ -76,6 +76,8 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
 			Name: "gateway", SectionName: "http", Host: "llm.example.com", DrainSeconds: ptr.To(int32(parseInt(f[1]))),
 		}
+	case "hold":
+		ms.Spec.GatewayRef.HoldRolloutOn = f[1]
 	case "prefill":
 		if ref := ms.Spec.GatewayRef; ref != nil && at(f[1]).Name != "" && f[1] != roles[0].Name {
 			ref.PrefillDecode = &workloadv1alpha1.PrefillDecode{Protocol: workloadv1alpha1.ProtocolVLLM, PrefillRole: f[1], DecodeRole: roles[0].Name}

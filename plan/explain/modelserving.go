@@ -400,7 +400,7 @@ func unit(roleID string) string {
 
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
-	out := slices.Concat(x.blocked(), x.stuckPods(), x.unusedPrefill(), hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
+	out := slices.Concat(x.blocked(), x.heldRollout(), x.stuckPods(), x.unusedPrefill(), hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)

@@ -53,6 +53,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	a.Findings = append(operator(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
 	a.Findings = append(a.Findings, hungEngines("VLLMService", v.Name, p.Status.Conditions, describeSequence(p.Sequences, "recovery"))...)
 	a.Findings = append(a.Findings, missingWeights("VLLMService", v.Name, p.Status.Conditions, s.Weights)...)
+	a.Findings = append(a.Findings, failingDeployment(v, &p.Status, o.Now)...)
 	seen := map[string]bool{}
 	for i := range p.Status.Conditions {
 		c := &p.Status.Conditions[i]

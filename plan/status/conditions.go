@@ -40,8 +40,9 @@ func (r *report) setConditions() {
 		*meta.FindStatusCondition(r.st.Conditions, route.ConditionHostClaimed) = *r.HostClaimed
 	}
 	r.setOptional(workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, r.Coordination)
+	r.setOptional(workloadv1alpha1.ConditionRolloutStalled, r.rollout.hold)
 	r.setOptional(servers.ConditionScaleDownPending, nil) // A plan that waits for the Gateway does not come this far.
-	r.set(r.ready(found, update))
+	r.set(r.withHold(r.ready(found, update), found))
 }
 
 func (r *report) setOptional(conditionType string, c *metav1.Condition) {
@@ -99,6 +100,8 @@ func (r *report) updateInProgress(found *problem) metav1.Condition {
 // obstacle says why a rollout has not ended.
 func (r *report) obstacle(found *problem) (reason, message string) {
 	switch refusal := r.scheduler().Refusal(); {
+	case r.rollout.hold != nil:
+		return r.rollout.hold.Reason, r.rollout.hold.Message
 	case r.Paused:
 		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused"
 	case r.download != nil:
@@ -173,7 +176,7 @@ func (r *report) progressing(found *problem, update metav1.Condition) metav1.Con
 	const t = workloadv1alpha1.ConditionProgressing
 	surplus := r.surplusPod()
 	switch {
-	case r.rollout.stalled:
+	case r.rollout.stalled, r.rollout.hold != nil:
 		return condition(t, false, workloadv1alpha1.ReasonRolloutStalled, update.Message)
 	case r.rollout.rolling:
 		return condition(t, true, workloadv1alpha1.ReasonRollingUpdate, update.Message)

@@ -27,6 +27,7 @@ func normalEvent(reason, message string) []action.Event {
 // warningReasons get an Event when their condition had another reason before.
 var warningReasons = []struct{ condition, reason string }{
 	{workloadv1alpha1.ConditionUpdateInProgress, workloadv1alpha1.ReasonRolloutStalled},
+	{workloadv1alpha1.ConditionRolloutStalled, workloadv1alpha1.ReasonNewRevisionFails},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonGangPending},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotFound},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotOpen},

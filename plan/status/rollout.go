@@ -25,16 +25,26 @@ type rolloutState struct {
 	// deadline is when a rolling rollout must have made progress again. It is stalled from then on.
 	deadline time.Time
 	stalled  bool
+	// hold is the condition RolloutStalled, or nil. A held rollout is not rolling.
+	hold *metav1.Condition
 }
 
 // haltReasons are those of the condition UpdateInProgress during which the progress deadline does not run.
 var haltReasons = []string{
-	workloadv1alpha1.ReasonScaledToZero, workloadv1alpha1.ReasonRolloutPaused,
+	workloadv1alpha1.ReasonScaledToZero, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonNewRevisionFails,
 	workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed,
 }
 
 // observeRollout returns the state of the rollout. roles are those of the new status.
-func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutState) {
+func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) rolloutState {
+	if hold := holdCondition(in); hold != nil {
+		return rolloutState{updating: true, hold: hold}
+	}
+	return observeProgress(in, roles)
+}
+
+// observeProgress returns the state of a rollout that is not held.
+func observeProgress(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutState) {
 	was := meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	wasUpdating := was != nil && was.Status == metav1.ConditionTrue
 	wasFrozen := wasUpdating && was.Reason == workloadv1alpha1.ReasonScaledToZero

@@ -27,6 +27,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		Host:               (*v1alpha1.HostStatus)(routed.Host),
 		Weights:            s.download.Records,
 		Turn:               s.turn.DeepCopy(),
+		JudgedRevisions:    judgedRevisions(s, now),
 	}
 	if s.ownsDeployment() {
 		st.Replicas, st.ReadyReplicas = s.Deployment.Status.Replicas, s.Deployment.Status.ReadyReplicas
@@ -76,7 +77,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	c.set(v1alpha1.ConditionAvailable, available)
 	// Causes come before their effects.
-	results := []result{service, blockingProblem(deployment), checkWeights(s), storage, available, deployment}
+	results := []result{service, blockingProblem(deployment), checkRequests(s, st.JudgedRevisions), checkWeights(s), storage, available, deployment}
 	if routed.Condition != nil {
 		r := result{status: routed.Condition.Status, reason: routed.Condition.Reason, message: routed.Condition.Message}
 		c.set(v1alpha1.ConditionRouteReady, r)

@@ -27,6 +27,8 @@ const (
 	ConditionEnginesHung = "EnginesHung"
 	// ReasonNoToken is its reason.
 	ReasonNoToken = "NoToken"
+	// ConditionRolloutStalled is True while a rollout is held because its new Pods fail requests. Otherwise it is not set.
+	ConditionRolloutStalled = "RolloutStalled"
 )
 
 // Reasons of ConditionReady, ConditionAvailable, ConditionProgressing and ConditionUpdateInProgress.
@@ -80,8 +82,12 @@ const (
 	ReasonRollingUpdate = "RollingUpdate"
 	// ReasonRolloutPaused: ServingGroups are outdated and the rollout is paused.
 	ReasonRolloutPaused = "RolloutPaused"
-	// ReasonRolloutStalled: the rollout has made no progress for progressDeadlineSeconds.
+	// ReasonRolloutStalled: the rollout has made no progress for progressDeadlineSeconds. Progressing also has this reason
+	// while the rollout is held.
 	ReasonRolloutStalled = "RolloutStalled"
+	// ReasonNewRevisionFails: new Pods have failed requests that old Pods then answered. It is also the reason of
+	// ConditionRolloutStalled, and a VLLMService has it too.
+	ReasonNewRevisionFails = "NewRevisionFails"
 	// ReasonUpToDate: no ServingGroup is waiting for the update revision.
 	ReasonUpToDate = "UpToDate"
 	// ReasonInvalidSpec: the spec is invalid and was stored while the validating webhook was not in use.

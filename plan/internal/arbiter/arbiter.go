@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
@@ -41,7 +42,7 @@ const (
 	ReasonStandIn    = "StandIn"
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
-	ReasonRollout    = "Rollout"
+	ReasonRollout    = facts.ReasonRollout
 	ReasonMakeRoom   = "MakeRoom"
 	ReasonWithheld   = "Withheld"
 	ReasonRegroup    = "Regroup"

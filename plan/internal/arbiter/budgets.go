@@ -55,12 +55,15 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		leftOver = iota
 		broken
 		withoutNodes // It frees no nodes, so its replacement may never show whether the revision works.
+		failsRequests
 		inUse
 	)
 	cost := make(map[*Group]int, len(o.Groups))
 	kept := slices.DeleteFunc(slices.Clone(o.Groups), func(g *Group) bool { return !g.IsKept() })
 	for _, g := range kept {
 		switch {
+		case c.inUse[g] && o.GroupFailsRequests(g.Observed):
+			cost[g] = failsRequests
 		case c.inUse[g]:
 			cost[g] = inUse + g.CountWhole(g.Gone)
 		case o.Trial.IsLeftOver(g.Group):

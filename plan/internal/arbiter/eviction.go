@@ -18,7 +18,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		return false, ""
 	}
 	doomed := m.DoomedReplicas()
-	uncounted := m.UncountedReplicas(doomed)
+	uncounted := uncountedFor(m, victim, doomed)
 	// before and after select the role replicas that are gone without the eviction, and with it.
 	before := func(r *state.Replica) bool { return doomed[r] }
 	after := func(r *state.Replica) bool { return doomed[r] || r == victim || m.RecreatesGroups() }
@@ -53,6 +53,24 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		}
 	}
 	return len(lost) > 0, ""
+}
+
+// uncountedFor returns the role replicas that count toward no minimum when a victim is evicted. Replicas that fail requests
+// make up only for each other. If they did not, several such replicas could block their own evictions.
+func uncountedFor(m *facts.Model, victim *state.Replica, doomed map[*state.Replica]bool) map[*state.Replica]bool {
+	uncounted := m.UncountedReplicas(doomed)
+	costsOnlyFailing := m.FailsRequests(victim) && (!m.RecreatesGroups() || m.GroupFailsRequests(victim.Group))
+	if costsOnlyFailing {
+		return uncounted
+	}
+	for _, g := range m.View.Groups {
+		for _, r := range g.Replicas {
+			if m.FailsRequests(r) {
+				uncounted[r] = true
+			}
+		}
+	}
+	return uncounted
 }
 
 // strandedBy returns the replicas that lose their last partner in a group that goes on serving. They are lost to their role too.

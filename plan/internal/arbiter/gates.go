@@ -12,7 +12,7 @@ import (
 
 // gates decide on a proposal that can wait. The first one that is closed names the wait.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
-	weightsGate, queueGate, coordinationGate, pairGate, poolGate, groupGate, proofGate,
+	holdGate, weightsGate, queueGate, coordinationGate, pairGate, poolGate, groupGate, proofGate,
 }
 
 // gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
@@ -75,6 +75,11 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 		k.isRepairing = true
 	}
 	return true
+}
+
+// holdGate replaces nothing for a revision that fails requests.
+func holdGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	return waitIf(p.Reason == ReasonRollout && k.outcome.Held, WaitHold)
 }
 
 // weightsGate replaces nothing for a revision whose Pods could not be created yet. Recoveries do not need that revision.

@@ -25,6 +25,9 @@ const WaitProbeGrace action.WaitReason = "ProbeGrace"
 // WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.
 const WaitWeights action.WaitReason = "Weights"
 
+// WaitHold keeps an old unit while the update revision fails requests.
+const WaitHold action.WaitReason = "Hold"
+
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 
@@ -113,6 +116,8 @@ func (o *Outcome) ExhaustedBudgets() []string {
 			switch wait.Reason {
 			case action.WaitQueue:
 				budgets["queue "+o.Refusal.Queue+" to be open"] = true
+			case WaitHold:
+				budgets["a revision that answers its requests"] = true
 			case WaitWeights:
 				budgets["the weights"] = true
 			case action.WaitUnproven:

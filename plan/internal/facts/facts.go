@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/judged"
 	"github.com/gangway-serving/gangway/plan/internal/survey"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -64,7 +65,12 @@ type Model struct {
 	Survey survey.Survey
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
+	// Judged is the new status.judgedRevisions. Held is true if it says that the update revision fails requests.
+	Judged []judged.Entry
+	Held   bool
 
+	// failing are the Pods of the entries of Judged that have a failure.
+	failing    judged.Pods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
 	// busyNodes is nil until hasPodOn needs it.
@@ -76,6 +82,18 @@ type Model struct {
 
 // Read returns an error if the spec is invalid. memo may be nil.
 func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Model, error) {
+	m, err := read(s, now, strategy, memo)
+	if err != nil {
+		return nil, err
+	}
+	if revised := m.withoutRevocableSteps(); revised != nil {
+		s.ModelServing = revised
+		return read(s, now, strategy, memo)
+	}
+	return m, nil
+}
+
+func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Model, error) {
 	s.ModelServing = withRecordedProgress(s.ModelServing, s.Revisions)
 	ms := s.ModelServing
 	if err := validate(&engineplugin.Expand(ms).Spec); err != nil {
@@ -121,6 +139,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if !m.Recognized {
 		m.History.Restored = m.restoreRevisions()
 	}
+	m.readJudged(strategy.RollsRoles())
 	return m, nil
 }
 

@@ -19,8 +19,8 @@ import (
 
 // Strategy is what the facts need to know of the type of rollout.
 type Strategy interface {
-	// RecognizesParts reports whether some replicas of a group can be recognized without the others.
-	RecognizesParts() bool
+	// RollsRoles reports whether the role replicas of a group get their revisions one by one.
+	RollsRoles() bool
 }
 
 // recognizePods finds the revision of Pods whose labels name none, by their content. Kthena leaves such Pods after a
@@ -36,7 +36,7 @@ func (m *Model) recognizePods(strategy Strategy) (found bool) {
 				origins[r] = m.closestRevision(r)
 			}
 		}
-		if strategy.RecognizesParts() || m.explainsGroup(g, origins) {
+		if strategy.RollsRoles() || m.explainsGroup(g, origins) {
 			m.View.SetOrigins(g, origins)
 			found = found || slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return origins[r] != nil })
 		}

@@ -159,12 +159,14 @@ func rollout(o *outcome) (all []proposal) {
 	return all
 }
 
-// dueReplicas returns the broken replicas of a role first, and then those that lack most names.
+// dueReplicas returns the broken replicas of a role first, then the replicas that fail requests, and then those that lack most names.
 func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Replica {
-	var broken, whole []*target.Replica
+	var broken, failing, whole []*target.Replica
 	for _, r := range slices.Backward(role.Replicas) {
 		switch {
 		case !r.Due:
+		case r.IsWhole(g.Gone) && o.FailsRequests(r.Replica):
+			failing = append(failing, r)
 		case r.IsWhole(g.Gone):
 			whole = append(whole, r)
 		default:
@@ -172,7 +174,7 @@ func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Repl
 		}
 	}
 	slices.SortStableFunc(whole, func(a, b *target.Replica) int { return o.MissingNames(&b.Unit) - o.MissingNames(&a.Unit) })
-	return append(broken, whole...)
+	return slices.Concat(broken, failing, whole)
 }
 
 // oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.

@@ -17,6 +17,9 @@ import (
 // and if no Pod has it any more while another outdated revision works.
 func findCurrent(f *facts.Model, observed []*Group, role, name string) *state.Revision {
 	named := f.RevisionNamed(name)
+	if f.WouldFailRequests(role, named) {
+		named = nil
+	}
 	if version.SameTemplate(role, named, f.Update) {
 		return cmp.Or(f.RestoredInUse(role), f.Update)
 	}
@@ -28,7 +31,7 @@ func findCurrent(f *facts.Model, observed []*Group, role, name string) *state.Re
 		for _, r := range g.Replicas {
 			own := f.Revisions.Get(r.Revision)
 			switch {
-			case own == nil, role != "" && r.Role != role:
+			case own == nil, f.FailsRequests(r), role != "" && r.Role != role:
 			case version.SameTemplate(role, own, named):
 				return named
 			case !g.origin.Outdated, version.SameTemplate(role, own, f.Update):
@@ -67,7 +70,7 @@ func (m *Model) NextCurrent(role string) *state.Revision {
 // isRolledOut reports whether a rollout has ended: there are units, all are updated, and neither a pause nor a partition
 // would hold back an added one. It is not enough that the old Pods are gone, because scaling may have removed them.
 func (m *Model) isRolledOut(role string) bool {
-	if m.Paused || m.Trial.byRole[role] != nil {
+	if m.Paused || m.Held || m.Trial.byRole[role] != nil {
 		return false
 	}
 	found := false

@@ -50,7 +50,7 @@ func newFallbacks(f *facts.Model) fallbacks {
 	return all
 }
 
-// evidence is what the units of a pool show about their revisions.
+// evidence is what the units of a pool show about their revisions. Units that fail requests are left out.
 type evidence struct {
 	// update is the best health of a unit with the update revision.
 	update facts.Health
@@ -75,7 +75,7 @@ func (e *evidence) add(health facts.Health, isUpdated bool, own *state.Revision)
 // fallback if the update revision is proven.
 func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServed *state.Revision) {
 	recorded := recordedLastServed(f, role)
-	wasProven := version.SameTemplate(role, recorded, f.Update)
+	wasProven := version.SameTemplate(role, recorded, f.Update) && !f.WouldFailRequests(role, f.Update)
 	// A proof takes minReadySeconds, but a probe that fails briefly does not undo it.
 	if e.update == facts.Stable || wasProven && e.update > facts.Down {
 		return nil, f.Update
@@ -83,7 +83,7 @@ func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServ
 	// A revision that serves now is the best choice. For the moments in which none does, the status has the fallback of the
 	// previous plan, and the revision that served last. The last resort is a revision whose Pods have loaded.
 	recorded = usableFallback(f, role, recorded)
-	fallback = cmp.Or(e.stable, recordedFallback(f, role), recorded, e.loaded)
+	fallback = cmp.Or(e.stable, recordedFallback(f, role), recorded, e.loaded, revisionBeforeHold(f, role))
 	if wasProven && e.stable == nil {
 		return fallback, f.Update
 	}
@@ -113,6 +113,9 @@ func (byGroup) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 	}
 	var e evidence
 	for _, g := range observed {
+		if slices.ContainsFunc(g.Replicas, f.FailsRequests) {
+			continue
+		}
 		health := f.GroupHealth(&g.Group)
 		if g.origin.Outdated {
 			all.older[g.Hash] = max(all.older[g.Hash], health)
@@ -137,7 +140,7 @@ func (byGroup) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 func answeringRevision(f *facts.Model, observed []*Group) (newest *state.Revision) {
 	for _, r := range f.View.RequestTargets(nil) {
 		i, _ := indexOf(observed, r.Group.Ordinal)
-		if origin := observed[i].origin; origin.Outdated && origin.Own != f.Update {
+		if origin := observed[i].origin; origin.Outdated && isAlternative(f, "", origin.Own) {
 			newest = facts.Newer(newest, origin.Own)
 		}
 	}
@@ -166,6 +169,9 @@ func (byRole) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 	for _, g := range groups {
 		for _, r := range g.OfRole(role) {
+			if f.FailsRequests(r) {
+				continue
+			}
 			e.add(f.ReplicaHealth(r), f.IsUpdated(r), f.Revisions.Get(r.Revision))
 			if e.update == facts.Stable {
 				return evidence{update: facts.Stable}
@@ -221,9 +227,9 @@ func usableFallback(f *facts.Model, role string, rev *state.Revision) *state.Rev
 	return rev
 }
 
-// isAlternative reports whether a revision has a template for a role, and another one than the update revision.
+// isAlternative reports whether a revision has another template for a role than the update revision, which fails no requests.
 func isAlternative(f *facts.Model, role string, rev *state.Revision) bool {
-	return hasRole(rev, role) && !version.SameTemplate(role, rev, f.Update)
+	return hasRole(rev, role) && !version.SameTemplate(role, rev, f.Update) && !f.WouldFailRequests(role, rev)
 }
 
 // wasAtZero reports whether the previous spec, whose revision is last, wanted no Pods of a role or, with "", none at all.

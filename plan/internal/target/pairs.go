@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
-	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -142,7 +141,7 @@ func (o Outlook) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 }
 
 // isHeld reports whether the rollout will not replace a replica in the foreseeable future.
-func (o Outlook) isHeld(r *Replica) bool { return !r.Due || o.Model.AwaitsWeights() }
+func (o Outlook) isHeld(r *Replica) bool { return !r.Due || o.Model.AwaitsWeights() || o.Model.Held }
 
 // haveToStay reports whether some replicas of a role cannot be replaced together with their last partner. While the new
 // template of their role is unproven, only a single one can, so that a wrong template costs no more than that. A role that
@@ -197,9 +196,12 @@ func keepPairs(in *input, trial *Trial, g *Group) {
 		if r.ActivePods > 0 || r.Surge || isDetermined {
 			continue
 		}
-		if _, partner := outlook.Hindrance(r, r.target); partner != nil {
+		switch hindrance, partner := outlook.Hindrance(r, r.target); {
+		case in.Held && hindrance == NoPartner && partner.target == in.Update:
+			r.target = in.Update // The hold came too late for the old partners, and a pair that fails some requests is better than none.
+		case partner != nil:
 			r.target = revisionToPair(in, r, partner)
-		} else if r.Extra {
+		case r.Extra:
 			followDrained(g.Split, r)
 		}
 	}
@@ -209,7 +211,7 @@ func keepPairs(in *input, trial *Trial, g *Group) {
 // which its role is known to work.
 func revisionToPair(in *input, r, partner *Replica) *state.Revision {
 	for _, rev := range [...]*state.Revision{replicaFallback(in, r.group, r.Role), r.origin.Own, r.Pool.current, partner.target} {
-		isOlder := hasRole(rev, r.Role) && !version.SameTemplate(r.Role, rev, in.Update) && !facts.LacksWeights(rev)
+		isOlder := isAlternative(in.Model, r.Role, rev) && !facts.LacksWeights(rev)
 		if isOlder && in.WouldPair(r.Replica, rev, partner.Replica, partner.target) {
 			return rev
 		}

@@ -72,6 +72,7 @@ func groupPositions(in *input, observed []*Group) *position.Table {
 		}
 		// A group gets another ordinal only if it has nothing left. Otherwise it is enough to move the stuck role replica.
 		u := position.Unit{Ordinal: g.Ordinal, Stuck: g.ActivePods == 0 && in.Stuck.Units[facts.UnitName{Group: g.Name}]}
+		u.FailsRequests = in.GroupFailsRequests(g.Observed) && in.fallbacks.Fallback != nil
 		awaitsRecovery := in.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally)
 		if !awaitsRecovery {
 			u.Health = in.GroupHealth(&g.Group)
@@ -91,7 +92,7 @@ func rolePositions(in *input, g *Group, role string) *position.Table {
 	for _, r := range g.OfRole(role) {
 		if r.HasPods() {
 			units = append(units, position.Unit{
-				Ordinal: r.Ordinal, Health: in.ReplicaHealth(r),
+				Ordinal: r.Ordinal, Health: in.ReplicaHealth(r), FailsRequests: in.FailsRequests(r) && in.fallbacks.byRole[role] != nil,
 				Stuck: !r.Complete && in.Stuck.Units[facts.UnitName{Group: g.Name, RoleID: r.ID}],
 			})
 		}

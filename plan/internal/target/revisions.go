@@ -23,7 +23,8 @@ import (
 //     maxUnavailable + maxSurge units. The others get the fallback, which fallback.go finds.
 //  6. keepPairs, in pairs.go: no prefill or decode replica gets weights with which it, or another one, would have no partner.
 //
-// Rules 3 to 6 only take the update revision away, and only from units without Pods.
+// Rules 3 to 6 only take the update revision away, and only from units without Pods. Before them, hold.go takes away a revision
+// that fails requests in the same way.
 //
 // A unit that has lost all of its Pods has also lost their labels. For rule 1, the revision that it had (Origin.Own) then comes
 // from the record of its recovery, its terminating Pods or its PodGroup; see lastHash in facts/group.go, and replicaOrigin in
@@ -69,6 +70,7 @@ func chooseGroupRevisions(in *input, p *Pool, groups []*Group, counts func(*Unit
 			}
 		}
 		g.Outdated = g.origin.Outdated
+		avoidFailingGroup(in, g)
 		awaitGroupWeights(in, g)
 		g.Available = isAvailable(in.Model, g, nil)
 	}

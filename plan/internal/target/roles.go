@@ -71,6 +71,7 @@ func decideReplicas(in *input, g *Group, role *Role) {
 	resizeRole(in, g, role, ordinals)
 
 	chooseRevisions(in, &role.Pool, role.Replicas, isInWantedGroup)
+	avoidFailingReplicas(in, g, role)
 	awaitReplicaWeights(in, g, role)
 	markSurgeReplicas(in.Model, role)
 }
@@ -124,7 +125,7 @@ func inheritFromStuckReplica(g *Group, role *Role, ordinal int) {
 func markSurgeReplicas(f *facts.Model, role *Role) {
 	left := role.Surge
 	for _, r := range slices.Backward(role.Replicas) {
-		isNeeded := r.Protected || r.Due && f.IsLoaded(r.Replica)
+		isNeeded := r.Protected || r.Due && f.IsLoaded(r.Replica) || f.Held && !f.FailsRequests(r.Replica)
 		if left > 0 && !isNeeded && !r.Extra {
 			r.Surge = true
 			left--

@@ -31,7 +31,7 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	// Groups whose roles have partitions are outdated because the user wants that.
 	p.PrefersUpdated = p.PrefersUpdated && !in.policies.hasRolePartition()
 	if pool.Wanted > 0 {
-		p.MaxSurge = pool.positions.SurgeLeft(pool.Limits.MaxSurge)
+		p.MaxSurge = surgeLeft(in, pool)
 		anyDue := slices.ContainsFunc(existing, func(g *Group) bool { return g.Due })
 		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(in.Model, existing, p)
 	}
@@ -40,7 +40,7 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	for i, g := range existing {
 		u := sizeUnit(in, &revisions, &g.Unit)
 		u.Available, u.Terminating = g.Available, g.ActivePods == 0
-		u.Health = in.GroupHealth(&g.Group)
+		u.Health, u.FailsRequests = in.GroupHealth(&g.Group), in.GroupFailsRequests(g.Observed)
 		if !g.Available && g.HoldsNodes() {
 			u.Progress = 1 + g.CountWhole(nil) // A group that loads is worth more than one that waits for nodes.
 		}
@@ -70,7 +70,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 	existing := slices.DeleteFunc(holders(role.Replicas), func(r *Replica) bool { return !r.HasPods() })
 	p := sizePool(in, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
 	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
-		p.MaxSurge = min(role.positions.SurgeLeft(role.Limits.MaxSurge), role.Wanted)
+		p.MaxSurge = min(surgeLeft(in, &role.Pool), role.Wanted)
 		p.Settled = p.MaxSurge > 0 && replicasAreSettled(in.Model, existing, p)
 	}
 	revisions := versionPool(in, &role.Pool)
@@ -78,7 +78,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 	for i, r := range existing {
 		u := sizeUnit(in, &revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
-		u.Health = in.ReplicaHealth(r.Replica)
+		u.Health, u.FailsRequests = in.ReplicaHealth(r.Replica), in.FailsRequests(r.Replica)
 		if in.KnowsServers() {
 			u.Unresponsive, u.Work = in.IsUnresponsive(r.Replica), in.OpenWork(r.Replica)
 		}
@@ -94,8 +94,8 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 func sizePool(in *input, p *Pool, surge int) size.Pool {
 	isProven := in.fallbacks.byRole[p.Role] == nil
 	return size.Pool{
-		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare,
-		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused,
+		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare, Held: in.Held,
+		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused && !in.Held,
 	}
 }
 

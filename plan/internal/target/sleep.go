@@ -28,7 +28,7 @@ func sleepCondition(f *facts.Model, strategy Strategy, groups []*Group) *metav1.
 	}
 	rollingOut := meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionUpdateInProgress) || strategy.hasCanary(f)
 	// A download can fail for days. Meanwhile the model may sleep, because it wakes with the revision that it has.
-	c := route.Asleep(f.View.Route, observed, rollingOut && !f.AwaitsWeights())
+	c := route.Asleep(f.View.Route, observed, f.Held || rollingOut && !f.AwaitsWeights())
 	fallsAsleep := isAsleep(c) && !meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionAsleep)
 	// The control plane must know beforehand, or other models would give way together with this one in vain.
 	mayBeAsked := c.Reason == workloadv1alpha1.ReasonAwake && f.View.Route.ScaleToZero.YieldSeconds > 0

@@ -47,7 +47,7 @@ func StrategyOf(spec *workloadv1alpha1.ModelServingSpec) Strategy {
 // byGroup is ServingGroupRollingUpdate. Its units are the groups, whose role replicas all have one revision.
 type byGroup struct{}
 
-func (byGroup) RecognizesParts() bool       { return false }
+func (byGroup) RollsRoles() bool            { return false }
 func (byGroup) UnitsOf([]string) []string   { return []string{""} }
 func (byGroup) hasCanary(*facts.Model) bool { return false }
 
@@ -83,7 +83,7 @@ func (byGroup) markLeftovers(_ *facts.Model, g *Group) {
 // byRole is RoleRollingUpdate. Its units are the role replicas, and a group only says which roles there are.
 type byRole struct{}
 
-func (byRole) RecognizesParts() bool             { return true }
+func (byRole) RollsRoles() bool                  { return true }
 func (byRole) UnitsOf(roleIDs []string) []string { return roleIDs }
 
 func (byRole) rolledRoles(f *facts.Model) []workloadv1alpha1.Role { return f.Spec.Template.Roles }

@@ -46,6 +46,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
 	st.Weights = o.Download.Records
+	st.JudgedRevisions = o.Judged
 	st.StandIns, st.OrdinalPartitions = o.StandIns, o.OrdinalPartitions
 	// Until this is set, Pods can still be recognized by their content.
 	st.PluginsRecorded = o.History.IsStored() && (o.Status.PluginsRecorded || !o.Recognized)
@@ -67,6 +68,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 func recordsDiffer(old, st *workloadv1alpha1.ModelServingStatus) bool {
 	same := equality.Semantic.DeepEqual
 	return !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
+		!same(old.JudgedRevisions, st.JudgedRevisions) ||
 		!same(old.InPlaceUpdates, st.InPlaceUpdates) || !slices.Equal(old.StandIns, st.StandIns) || old.SurgeReplicas != st.SurgeReplicas
 }
 

@@ -42,6 +42,15 @@ func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, 
 	}
 }
 
+// UnclaimedSurge returns what is left of an allowance once every unit that needs a stand-in has one.
+func (t *Table) UnclaimedSurge(allowance Allowance) int {
+	if t == nil {
+		return allowance.Surge
+	}
+	next, _ := t.Apply(size.Change{}, allowance)
+	return max(0, allowance.Surge-len(next.waiting))
+}
+
 // fill gives each of some positions an ordinal. Positions that can have their last ordinal again come first, so that no
 // other position takes it.
 func (t *Table) fill(positions []int) {

@@ -35,6 +35,8 @@ type Unit struct {
 	Health  facts.Health
 	// Stuck is true if it cannot be completed, because a Pod that cannot stop has one of its names.
 	Stuck bool
+	// FailsRequests is true if its version has failed requests, and a new unit would get a fallback. It is then of no use as a stand-in.
+	FailsRequests bool
 }
 
 // Cluster answers questions about the nodes and Pods of a pool.
@@ -107,7 +109,7 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 func (t *Table) resolveStandIn(ordinal int) {
 	record, standIn := t.records[ordinal], t.units[ordinal]
 	hasPods := standIn != nil
-	if t.hasOnlyStuckPods(ordinal) || hasPods && standIn.Stuck {
+	if t.hasOnlyStuckPods(ordinal) || hasPods && (standIn.Stuck || standIn.FailsRequests) {
 		return
 	}
 	holder, isHeld := t.holders[record.Position]

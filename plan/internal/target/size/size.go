@@ -18,6 +18,8 @@ type Pool struct {
 	Surge, MaxSurge int
 	// Halted is true while the rollout can take no step, so that its surge must not grow.
 	Halted bool
+	// Held is true while the update revision fails requests.
+	Held bool
 	// Settled is true if the units that stay are as available as they can be. The surge ends then, unless a unit is due.
 	Settled bool
 	// Partition is a number of positions or, with IsShare, a number of units with the current revision.
@@ -34,6 +36,8 @@ type Unit struct {
 	Health facts.Health
 	// Unresponsive is true if the Gateway gets no answers from it. It then goes right after the units that are down.
 	Unresponsive bool
+	// FailsRequests is true if its version has failed requests that an older version answered. It goes just as early.
+	FailsRequests bool
 	// Work is the number of sequences that the Gateway has open on it.
 	Work int
 	// Available is true if all of its Pods are Ready, and Terminating if all of them terminate.
@@ -63,7 +67,7 @@ func (u Unit) tier() int {
 	switch {
 	case u.Health == facts.Down:
 		return tierDown
-	case u.Unresponsive:
+	case u.Unresponsive, u.FailsRequests:
 		return tierUnresponsive
 	case u.Health == facts.Unready:
 		return tierUnready
@@ -91,6 +95,9 @@ func (c Change) Removes(n int) bool {
 
 // Decide returns the new surge of a pool, and the positions to add and remove so that it has Wanted + surge units.
 func Decide(p Pool, units []Unit) (surge int, change Change) {
+	if p.Held {
+		return decideHeld(p, units)
+	}
 	isDue := func(u Unit) bool { return u.Due }
 	due := countKept(units, Change{}, isDue)
 	surge = rollout.Surge(p.Surge, p.MaxSurge, due, p.Halted, due == 0 && p.Settled)

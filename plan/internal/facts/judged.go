@@ -1,0 +1,168 @@
+package facts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/judged"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// This file reads which revisions fail requests, and which Pods the Gateway should compare. ../target/hold.go says what follows.
+
+// podVersion has the values of the labels that show the template of a Pod.
+type podVersion struct{ revision, role, roleHash string }
+
+func versionIn(rev *state.Revision, role string) podVersion {
+	return podVersion{rev.Hash, role, rev.Template.RoleHashes[role]}
+}
+
+// runningVersion returns the version that a role replica answers with, also if it waits for new images.
+func runningVersion(r *state.Replica) podVersion {
+	if p := r.Entry(); r.Update != nil && p != nil && p.AwaitsImages {
+		return podVersion{p.Labels[names.LabelRevision], r.Role, p.Labels[names.LabelRoleTemplateHash]}
+	}
+	return podVersion{r.Revision, r.Role, r.RoleHash}
+}
+
+func (v podVersion) isAmong(pods judged.Pods) bool {
+	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
+}
+
+// selectorOf selects the Pods of some versions. A rollout of roles leaves the Pods of an unchanged role with their earlier
+// revision, so it goes by the templates of the roles.
+func selectorOf(versions []podVersion, byRole bool) string {
+	revisions, roles, roleHashes := sets.New[string](), sets.New[string](), sets.New[string]()
+	for _, v := range versions {
+		revisions.Insert(v.revision)
+		roles.Insert(v.role)
+		roleHashes.Insert(v.roleHash)
+	}
+	in := func(label string, values sets.Set[string]) string {
+		return fmt.Sprintf("%s in (%s)", label, strings.Join(sets.List(values), ","))
+	}
+	if byRole {
+		return in(names.LabelRole, roles) + "," + in(names.LabelRoleTemplateHash, roleHashes)
+	}
+	return in(names.LabelRevision, revisions)
+}
+
+// readJudged sets Judged and Held.
+func (m *Model) readJudged(byRole bool) {
+	if m.Spec.GatewayRef == nil {
+		return
+	}
+	judge := judged.Judge{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers}
+	failed, open := judge.Review(m.Status.JudgedRevisions)
+	outdated := m.outdatedVersions(byRole)
+	m.Judged = m.lastingFailures(failed, outdated, byRole)
+	m.failing, m.Held = judged.PodsOf(m.Judged...), judged.FailureOf(m.Judged, m.Update.Name) != nil
+
+	// Pods that fail requests are no standard for other Pods, so an undo is not judged by them.
+	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
+	successors := m.successorsOf(old, byRole)
+	if m.Held || !judge.Compares() || len(successors) == 0 {
+		return
+	}
+	if open == nil || open.Revision != m.Update.Name {
+		open = judge.Open(m.Update.Name, m.Clock.Now)
+	}
+	open.PodSelector = selectorOf(successors, byRole)
+	m.Judged = append(m.Judged, *open)
+}
+
+func (m *Model) isOutdated(v podVersion, byRole bool) bool {
+	if byRole {
+		return !m.Update.Matches(v.role, v.revision, v.roleHash)
+	}
+	return v.revision != m.Update.Hash
+}
+
+// outdatedVersions returns the versions of the Pods that the rollout has to replace, or is deleting.
+func (m *Model) outdatedVersions(byRole bool) (outdated []podVersion) {
+	for _, g := range m.View.Groups {
+		for _, r := range g.Replicas {
+			if v := runningVersion(r); r.HasPods() && m.isOutdated(v, byRole || g.Mixed) && !slices.Contains(outdated, v) {
+				outdated = append(outdated, v)
+			}
+		}
+	}
+	return outdated
+}
+
+// lastingFailures keeps the entry of the update revision, and other entries while outdated Pods have their versions or may
+// recover with them. If the spec has kept the template of one role, that role leaves the entry and is judged anew.
+func (m *Model) lastingFailures(failed []judged.Entry, outdated []podVersion, byRole bool) (lasting []judged.Entry) {
+	for _, e := range failed {
+		pods := judged.PodsOf(e)
+		left := slices.DeleteFunc(slices.Concat(outdated, m.recoveringVersions()), func(v podVersion) bool {
+			return !v.isAmong(pods) || !m.isOutdated(v, byRole)
+		})
+		switch {
+		case e.Revision == m.Update.Name:
+			lasting = append(lasting, e)
+		case len(left) > 0:
+			e.PodSelector = selectorOf(left, byRole)
+			lasting = append(lasting, e)
+		}
+	}
+	return lasting
+}
+
+// recoveringVersions returns the versions of the lost units, which a pause or a partition would bring back.
+func (m *Model) recoveringVersions() (versions []podVersion) {
+	add := func(rev *state.Revision, replicas []*state.Replica) {
+		if rev == nil || slices.ContainsFunc(replicas, (*state.Replica).HasPods) {
+			return
+		}
+		for role := range rev.Template.RoleHashes {
+			versions = append(versions, versionIn(rev, role))
+		}
+	}
+	for _, record := range m.Status.Recoveries {
+		_, replicas := m.FindUnit(UnitName{Group: record.Group, RoleID: record.RoleID})
+		add(m.RevisionNamed(record.Revision), replicas)
+	}
+	for _, g := range m.View.Groups {
+		add(m.Revisions.Get(m.ReadGroup(g).Hash), g.Replicas)
+	}
+	return versions
+}
+
+// successorsOf returns the versions of the update revision that take the place of old versions.
+func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVersion) {
+	for role := range m.Update.Template.RoleHashes {
+		precedes := func(v podVersion) bool {
+			own := m.Revisions.Get(v.revision)
+			isRenamed := m.Update.Workers(v.role) < 0 && own != nil && own.Workers(role) < 0
+			return !byRole || v.role == role || isRenamed
+		}
+		if slices.ContainsFunc(old, precedes) {
+			successors = append(successors, versionIn(m.Update, role))
+		}
+	}
+	return successors
+}
+
+// FailsRequests reports whether a role replica has a version that has failed requests which an older version answered.
+func (m *Model) FailsRequests(r *state.Replica) bool {
+	return r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
+}
+
+// GroupFailsRequests reports whether a group depends on role replicas that fail requests.
+func (m *Model) GroupFailsRequests(g *Observed) bool {
+	return len(m.failing) > 0 && slices.ContainsFunc(g.Replicas, m.FailsRequests) && !m.IsGroupLoaded(g, m.FailsRequests)
+}
+
+// WouldFailRequests reports whether the Pods of a role or, with "", of any role fail requests with a revision, which may be nil.
+func (m *Model) WouldFailRequests(role string, rev *state.Revision) bool {
+	return len(m.failing) > 0 && rev != nil && slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return (role == "" || r.Name == role) && versionIn(rev, r.Name).isAmong(m.failing)
+	})
+}

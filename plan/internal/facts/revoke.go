@@ -1,0 +1,63 @@
+package facts
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// ReasonRollout is the reason that status.removals has for a step of a rollout.
+const ReasonRollout = "Rollout"
+
+// withoutRevocableSteps returns a copy of a held model whose status lacks the steps of the rollout that have only begun to
+// drain an old unit. Such a unit is then read like any other, and gets requests again. The result is nil without such steps.
+func (m *Model) withoutRevocableSteps() *workloadv1alpha1.ModelServing {
+	if !m.Held {
+		return nil
+	}
+	removals := slices.DeleteFunc(slices.Clone(m.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
+		return r.Reason == ReasonRollout && m.canServeAgain(UnitName{Group: r.Group, RoleID: r.RoleID})
+	})
+	updates := slices.DeleteFunc(slices.Clone(m.Status.InPlaceUpdates), func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
+		return !slices.ContainsFunc(u.RoleIDs, func(id string) bool { return !m.canServeAgain(UnitName{Group: u.Group, RoleID: id}) })
+	})
+	if len(removals) == len(m.Status.Removals) && len(updates) == len(m.Status.InPlaceUpdates) {
+		return nil
+	}
+	ms := *m.ModelServing
+	ms.Status.Removals, ms.Status.InPlaceUpdates = removals, updates
+	// The surge can end with the drain of the last old group. Without it, a new group would have to go for the old group.
+	isOfGroup := func(r workloadv1alpha1.RemovalStatus) bool { return r.RoleID == "" }
+	keptGroups := Count(m.Status.Removals, isOfGroup) - Count(removals, isOfGroup)
+	ms.Status.SurgeReplicas = max(ms.Status.SurgeReplicas, int32(keptGroups))
+	return &ms
+}
+
+// canServeAgain reports whether a unit has a version that works, and all of its Pods are still Ready and unchanged.
+func (m *Model) canServeAgain(unit UnitName) bool {
+	hasStopped := func(p *state.Pod) bool {
+		hasNewImages := p.Updating && !p.AwaitsImages
+		return p.DeletionTimestamp != nil || hasNewImages || !state.IsReady(p.Pod)
+	}
+	isLost := func(r *state.Replica) bool {
+		v := runningVersion(r)
+		own := m.Revisions.Get(v.revision)
+		isComplete := own != nil && len(r.Pods) > own.Workers(r.Role)
+		return !isComplete || own == m.Update || v.isAmong(m.failing) || slices.ContainsFunc(r.Pods, hasStopped)
+	}
+	g, replicas := m.FindUnit(unit)
+	if len(replicas) == 0 || slices.ContainsFunc(replicas, isLost) {
+		return false
+	}
+	return unit.RoleID != "" || hasAllReplicas(g, m.Revisions.Get(runningVersion(replicas[0]).revision))
+}
+
+// hasAllReplicas reports whether a group still has all role replicas of its revision.
+func hasAllReplicas(g *Observed, rev *state.Revision) bool {
+	return !slices.ContainsFunc(rev.Template.Roles, func(role workloadv1alpha1.Role) bool {
+		return len(g.OfRole(role.Name)) < int(ptr.Deref(role.Replicas, 1))
+	})
+}

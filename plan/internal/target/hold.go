@@ -1,0 +1,63 @@
+package target
+
+import (
+	"cmp"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A rollout is held once the Gateway has shown that the update revision fails requests which old Pods answer. That revision
+// is then unproven whatever its probes say, so the model has a fallback again. Beyond that:
+//
+//   - The arbiter replaces no unit, and a drain that has stopped no Pod yet is revoked (facts/revoke.go).
+//   - No unit without Pods gets a revision that fails, also after the spec has moved on (this file).
+//   - The failing units stay, but a scale-down takes them first, and a stand-in takes their surge (size/held.go).
+
+// avoidFailingGroup gives a group without Pods another revision than one that fails requests.
+func avoidFailingGroup(in *input, g *Group) {
+	replacesGroups := len(in.strategy.rolledRoles(in.Model)) == 0
+	if !replacesGroups || g.origin.Pinned || !in.WouldFailRequests("", g.target) {
+		return
+	}
+	g.target = cmp.Or(groupFallback(in, g), in.Update)
+	g.Outdated = g.target != in.Update
+	g.Due = g.Outdated && !in.Paused && !g.Protected
+}
+
+// avoidFailingReplicas does the same for role replicas that are rolled out one by one.
+func avoidFailingReplicas(in *input, g *Group, role *Role) {
+	if role.Policy == followsGroup {
+		return
+	}
+	for _, r := range role.Replicas {
+		if r.ActivePods == 0 && in.WouldFailRequests(role.Role, r.target) {
+			r.target = cmp.Or(replicaFallback(in, g, role.Role), in.Update)
+		}
+	}
+}
+
+// revisionBeforeHold returns the revision that a held rollout was leaving, or nil. The evidence can come when the update
+// revision is already recorded as proven, and the last old Pod is terminating or gone.
+func revisionBeforeHold(f *facts.Model, role string) *state.Revision {
+	if !f.WouldFailRequests(role, f.Update) {
+		return nil
+	}
+	var newest *state.Revision
+	for _, p := range f.View.Pods {
+		if role == "" || p.Labels[names.LabelRole] == role {
+			newest = facts.Newer(newest, usableFallback(f, role, f.Revisions.Get(p.Labels[names.LabelRevision])))
+		}
+	}
+	current := f.RevisionNamed(cmp.Or(roleStatus(f, role).CurrentRevision, f.Status.CurrentRevision))
+	return cmp.Or(usableFallback(f, role, current), newest)
+}
+
+// surgeLeft returns what stand-ins leave of maxSurge for the rollout. A held rollout yields to the stand-ins that are yet to be added too.
+func surgeLeft(in *input, p *Pool) int {
+	if in.Held {
+		return p.positions.UnclaimedSurge(standInAllowance(in.Model, p))
+	}
+	return p.positions.SurgeLeft(p.Limits.MaxSurge)
+}

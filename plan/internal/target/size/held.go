@@ -1,0 +1,29 @@
+package size
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+)
+
+// decideHeld is Decide for a held rollout. Its surge consists of units that fail requests, and ends with them. The other
+// failing units are the first to go, even before an old unit that is still loading.
+func decideHeld(p Pool, units []Unit) (surge int, change Change) {
+	var failing, others []Unit
+	for _, u := range units {
+		if u.FailsRequests {
+			failing = append(failing, u)
+		} else {
+			others = append(others, u)
+		}
+	}
+	surge = min(p.Surge, p.MaxSurge, facts.Count(failing, func(u Unit) bool { return !u.Terminating }))
+	if len(units) <= p.Wanted+surge {
+		return surge, resize(p.candidates(units), p.Wanted+surge)
+	}
+	keptOthers := min(len(others), p.Wanted)
+	keptFailing := p.Wanted + surge - keptOthers
+	change.Remove = slices.Concat(resize(p.candidates(others), keptOthers).Remove, resize(p.candidates(failing), keptFailing).Remove)
+	slices.Sort(change.Remove)
+	return surge, change
+}

@@ -1,0 +1,162 @@
+package plan_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// contradict reports enough evidence against the revision that the status asks the Gateway to judge.
+func (sim *simulation) contradict() {
+	for _, e := range sim.modelServing().Status.JudgedRevisions {
+		if e.Failure == nil {
+			sim.noFaults = false
+			evidence := workloadv1alpha1.RevisionFailure{Time: sim.timestamp(), Requests: 8, Contradictions: 5, Statuses: []int32{500}}
+			sim.gateway.failure = &servers.Failure{Comparison: servers.ComparisonKey(&e), Evidence: evidence}
+		}
+	}
+	sim.reportRequests()
+	sim.manager.trigger()
+}
+
+func (sim *simulation) isHeld() bool {
+	return meta.IsStatusConditionTrue(sim.modelServing().Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
+}
+
+// failsRequests reports whether a pass knows that the version of a Pod fails requests.
+func (p *pass) failsRequests(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
+		selector, err := labels.Parse(e.PodSelector)
+		return err == nil && e.Failure != nil && selector.Matches(labels.Set(pod.Labels))
+	})
+}
+
+// The steps of the scripts below, which are separated by semicolons.
+const (
+	withSurge = "set SURGE 1; set UNAVAILABLE 0; "
+	// tryVersion ends when the first new replica is Ready, and nextReplica when one more is.
+	tryVersion  = "set image a 2; run-now; "
+	nextReplica = "tick 62s; run-now; "
+	isHeld      = "expect condition 1 RolloutStalled NewRevisionFails; expect condition 1 Ready NewRevisionFails; " +
+		"expect condition 1 Progressing RolloutStalled; "
+	hold      = "contradict; run; " + isHeld
+	isNotHeld = "expect condition 0 RolloutStalled NewRevisionFails; "
+)
+
+// versions expects so many Ready Pods with the first image, the second, and so on, and no further Pods with them.
+func versions(counts ...int) (steps string) {
+	for i, n := range counts {
+		steps += fmt.Sprintf("expect ready %[1]d llm:%[2]d; expect pods %[1]d llm:%[2]d; ", n, i+1)
+	}
+	return steps
+}
+
+func playHold(t *testing.T, header, steps string) {
+	t.Helper()
+	script := parseScript(strings.ReplaceAll("cluster route=30 minReady=60 "+header+"; run; gateway; "+steps, ";", "\n"))
+	if err := replay(script); err != nil {
+		t.Errorf("%v\n%s", err, recordRun(script))
+	}
+}
+
+// Each script runs with four ServingGroups and with four replicas of a role. The simulation checks after each "run" that a
+// further plan would write nothing.
+func TestHeldRollouts(t *testing.T) {
+	scripts := map[string]string{
+		"a good version":     withSurge + tryVersion + "run; " + versions(0, 4) + isNotHeld,
+		"Never":              "set hold Never; " + tryVersion + "contradict; run; " + versions(0, 4) + isNotHeld,
+		"the first step":     withSurge + tryVersion + hold + versions(4, 1) + "expect events 1 NewRevisionFails",
+		"a later step":       tryVersion + nextReplica + hold + versions(2, 2),
+		"a new leader":       tryVersion + hold + "gateway; crash; tick 2h; run; " + isHeld + versions(3, 1) + "expect events 1 NewRevisionFails",
+		"recovery":           tryVersion + nextReplica + hold + "delete POD0; run; " + versions(2, 2),
+		"all old Pods lost":  tryVersion + nextReplica + hold + "delete POD0; delete POD1; run; " + versions(2, 2),
+		"the new Pod lost":   tryVersion + hold + "delete POD3; run; " + isHeld + versions(4, 0),
+		"the surge lost":     withSurge + tryVersion + hold + "delete POD4; run; " + isHeld + versions(4, 0),
+		"scaling":            tryVersion + hold + "set REPLICAS 6; run; " + versions(5, 1) + "set REPLICAS 5; run; " + versions(5, 0),
+		"scaling in a surge": withSurge + tryVersion + hold + "set REPLICAS 6; run; " + versions(6, 1) + "set REPLICAS 2; run; " + versions(2, 1),
+		"through zero":       tryVersion + hold + "set REPLICAS 0; run; set REPLICAS 4; run; " + isHeld + versions(4, 0),
+		"a partition":        "set PARTITION 3; " + tryVersion + "run; " + hold + "set PARTITION 0; run; " + versions(3, 1),
+		"a pause":            tryVersion + "set paused true; run; " + hold + "delete POD3; run; set paused false; run; " + versions(4, 0),
+		"no sleep":           "turn awake; set PARTITION 3; " + tryVersion + "run; " + hold + "turn sleep; run; " + versions(3, 1),
+		"undo":               withSurge + tryVersion + nextReplica + hold + "set image a 1; run; " + versions(4, 0) + isNotHeld,
+		"undo in a pause":    tryVersion + hold + "set paused true; set image a 1; run; delete POD3; run; " + versions(4, 0),
+		"going on":           tryVersion + hold + "tick 2h; set hold Never; run; " + versions(0, 4) + "expect events 0 RolloutStalled",
+		"the default stated": tryVersion + hold + "set hold ServerErrors; run; " + isHeld,
+		"setting the field":  "set hold AllErrors; run; set hold Never; run; expect events 0 RoleDeleting; expect events 0 RolloutStarted",
+		"another edit":       tryVersion + hold + "set REPLICAS 5; run; set image a 3; run-now; " + versions(4, 0, 1) + "run; " + versions(0, 0, 5),
+		"a second failure":   tryVersion + nextReplica + hold + "set image a 3; run-now; " + hold + "delete POD0; run; " + versions(2, 1, 1),
+		"a drain has begun":  tryVersion + "streams 1h; " + nextReplica + "expect requests 2 llm:1; " + hold + "expect requests 3 llm:1; " + versions(3, 1),
+		"one replica": "set REPLICAS 1; run; " + withSurge + tryVersion + "streams 1h; " + nextReplica + "expect requests 0 llm:1; " +
+			"contradict; round; expect requests 1 llm:1; run; " + versions(1, 1),
+	}
+	for header, words := range map[string]*strings.Replacer{
+		"type=group replicas=4 roles=a:1:0": strings.NewReplacer("SURGE", "maxSurge", "UNAVAILABLE", "maxUnavailable", "REPLICAS", "replicas",
+			"PARTITION", "partition", "POD0", "m-0-a-0-0", "POD1", "m-1-a-0-0", "POD3", "m-3-a-0-0", "POD4", "m-4-a-0-0"),
+		"type=role replicas=1 roles=a:4:0": strings.NewReplacer("SURGE", "roleMaxSurge a", "UNAVAILABLE", "roleMaxUnavailable a", "REPLICAS", "roleReplicas a",
+			"PARTITION", "rolePartition a", "POD0", "m-0-a-0-0", "POD1", "m-0-a-1-0", "POD3", "m-0-a-3-0", "POD4", "m-0-a-4-0"),
+	} {
+		for name, steps := range scripts {
+			t.Run(strings.Fields(header)[0]+"/"+name, func(t *testing.T) { playHold(t, header, words.Replace(steps)) })
+		}
+	}
+}
+
+func TestHoldMeetsOtherFeatures(t *testing.T) {
+	const (
+		groups   = "type=group replicas=4 roles=a:1:0"
+		single   = "type=group replicas=1 roles=a:1:0 maxSurge=1 maxUnavailable=0"
+		pairs    = "type=role replicas=1 roles=a:3:0,b:2:0 prefill=b"
+		inPlace  = tryVersion + "tick 31s; run-now; "
+		evictOld = "drain node-0 groups; run-now; "
+	)
+	for name, tc := range map[string]struct{ header, steps string }{
+		"in place": {groups + " method=InPlace", inPlace + hold + versions(3, 1) + "set image a 1; run; " + versions(4, 0)},
+		"in place, a drain has begun": {
+			groups + " method=InPlace", inPlace + nextReplica + "expect requests 2 llm:1; " + hold + "expect requests 3 llm:1; expect restarted 1",
+		},
+		"the last old Pod is deleted": {single, tryVersion + "hang m-0-a-0-0; " + nextReplica + "contradict; run-now; unhang m-0-a-0-0; run; " + versions(1, 1)},
+		"a stand-in takes the surge": {
+			single, "gpus 2; " + tryVersion + hold + evictOld + versions(2, 0) + nextReplica + evictOld + "run; " + versions(1, 0) + isHeld,
+		},
+		"prefill and decode": {
+			pairs, "set model old; run; set model new; run-now; " + hold + "delete m-0-b-0-0; delete m-0-a-2-0; run; expect ready 4 old; expect ready 1 new",
+		},
+		"an edit mends one of two roles": {pairs, "set image b 2; " + tryVersion + hold + "set image b 3; run; " + versions(0, 3, 2) + isNotHeld},
+	} {
+		t.Run(name, func(t *testing.T) { playHold(t, tc.header, tc.steps) })
+	}
+}
+
+// TestSimulationWithFailingVersions adds evidence at any moment to the clusters of TestSimulationWithOtherServers.
+func TestSimulationWithFailingVersions(t *testing.T) {
+	first, last := uint64(1), uint64(*seeds/50)
+	if testing.Short() {
+		last /= 5
+	}
+	if *seed != 0 {
+		first, last = *seed, *seed
+	}
+	for s := first; s <= last; s++ {
+		g := newGenerator(s)
+		header := g.serversHeader()
+		g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
+		next := func(sim *simulation) string {
+			if len(g.opening) == 0 && g.IntN(8) == 0 {
+				return g.Pick("contradict", "contradict", "run-now", "streams 2m")
+			}
+			return g.serversStep(sim)
+		}
+		if script, err := runSteps(header, next, 80); err != nil {
+			reportViolation(t, s, script, err)
+			return
+		}
+	}
+}
