@@ -74,8 +74,7 @@ func TestAProxyThatFailsSaysSo(t *testing.T) {
 		c.run(strings.Replace(proxy, c.proxy.User, "former", 1), authority).fails(1, "HubUnavailable", through, "407", setPassword)
 		c.run(proxy).fails(1, "HubUnavailable", through, setAuthority)
 		c.run(proxy, authority+".missing").fails(1, "HubUnavailable", setAuthority)
-		// squid sends its 403 under a certificate that is too plain for Python 3.13, so only the older one sees that status.
-		c.run(proxy, authority, "HF_ENDPOINT="+c.proxy.HTTPS("forbidden.example.test")).fails(1, "HubUnavailable", through, "allows the hub")
+		c.run(proxy, authority, "HF_ENDPOINT="+c.proxy.HTTPS("forbidden.example.test")).fails(1, "HubUnavailable", through, "403", "allows the hub")
 		c.proxy.Stop()
 		c.run(proxy, authority).fails(1, "HubUnavailable", through, "refused", checkProxy)
 	})

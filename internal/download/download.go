@@ -67,6 +67,14 @@ type Request struct {
 	Include []string
 	Format  Format
 	Task    Task
+	// Additional repositories go to the same volume, in the Usual format.
+	Additional []Repository
+}
+
+// Repository has the fields of a Request that differ for each additional repository.
+type Repository struct {
+	Model, Revision string
+	Include         []string
 }
 
 // Path returns the folder of a request whose Revision and Format are those of a Complete report.
@@ -79,24 +87,38 @@ func (r Request) Path() string {
 
 // Command returns the command of a container that has the root of the volume at mountPath.
 func Command(mountPath string, request Request) []string {
-	var folder string
-	if IsHubName(request.Model) {
-		folder = modelFolder(request.Model)
+	arguments := Repository{Model: request.Model, Revision: request.Revision, Include: request.Include}.arguments()
+	arguments["format"], arguments["task"] = request.Format, request.Task
+	arguments["mistral_suffix"], arguments["cache_folder"] = mistralSuffix, CacheFolder
+	var additional []map[string]any
+	for _, r := range request.Additional {
+		additional = append(additional, r.arguments())
 	}
-	// Strings always have a JSON form.
-	argument, _ := json.Marshal(map[string]any{
-		"model":          request.Model,
-		"revision":       cmp.Or(request.Revision, "main"),
-		"include":        append([]string{}, request.Include...),
-		"format":         request.Format,
-		"task":           request.Task,
-		"mistral_suffix": mistralSuffix,
-		"model_folder":   folder,
-		"folder_suffix":  folderSuffix(request.Include),
-		"cache_folder":   CacheFolder,
-	})
+	if len(additional) > 0 {
+		arguments["additional"] = additional
+	}
+	return []string{"python3", "-c", script(), mountPath, Argument(arguments)}
+}
+
+func (r Repository) arguments() map[string]any {
+	var folder string
+	if IsHubName(r.Model) {
+		folder = modelFolder(r.Model)
+	}
+	return map[string]any{
+		"model":         r.Model,
+		"revision":      cmp.Or(r.Revision, "main"),
+		"include":       append([]string{}, r.Include...),
+		"model_folder":  folder,
+		"folder_suffix": folderSuffix(r.Include),
+	}
+}
+
+// Argument returns maps and lists of strings as JSON, for the command of a container.
+func Argument(value any) string {
+	argument, _ := json.Marshal(value) // Strings always have a JSON form.
 	// The kubelet would replace $(HF_TOKEN) in a name with the token. JSON can spell the dollar sign without one.
-	return []string{"python3", "-c", script(), mountPath, strings.ReplaceAll(string(argument), "$", `\u0024`)}
+	return strings.ReplaceAll(string(argument), "$", `\u0024`)
 }
 
 // Path returns the folder of a finished download, relative to the root of the volume. Pods and volumes outlive an

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"strings"
 	"testing"
@@ -16,7 +17,7 @@ const commit = "12fd25f77366fa6b3b4b768ec3050bf629380bac"
 // The tests in e2e/download run the command.
 func TestTheKubeletFindsNothingToExpand(t *testing.T) {
 	const name = `\$(HF_TOKEN) $$ "'`
-	command := Command("/models", Request{Model: name, Revision: name, Include: []string{name}})
+	command := Command("/models", Request{Model: name, Revision: name, Include: []string{name}, Additional: []Repository{{Model: name}}})
 	if strings.Contains(strings.Join(command, " "), "$") {
 		t.Error("the command has a dollar sign")
 	}
@@ -29,10 +30,10 @@ func TestTheKubeletFindsNothingToExpand(t *testing.T) {
 	}
 }
 
-func TestTheCommandTakesAtMost12KB(t *testing.T) {
+func TestTheCommandTakesAtMost14KB(t *testing.T) {
 	for _, task := range []Task{ToClaim, ToNode, ToPod, Resolve} {
 		request := Request{Model: "meta-llama/Llama-4-Maverick-17B-128E-Instruct-FP8", Revision: commit, Format: HuggingFace, Task: task}
-		if size := len(strings.Join(Command("/gangway/volume", request), " ")); size > 12_000 {
+		if size := len(strings.Join(Command("/gangway/volume", request), " ")); size > 14_000 {
 			t.Errorf("task %q: the command has %d bytes", task, size)
 		}
 	}
@@ -104,6 +105,7 @@ func TestLastReport(t *testing.T) {
 		"nothing":              {},
 		"no commit":            {text: `{"complete": true}`},
 		"a path as commit":     {text: `{"complete": true, "commit": "../` + commit + `"}`},
+		"a draft's branch":     {text: `{"complete": true, "commit": "` + commit + `", "additional": ["main"]}`},
 		"a failure's commit":   {text: `{"reason": "Stalled", "commit": "main"}`},
 		"complete and failed":  {text: `{"complete": true, "reason": "Stalled"}`},
 		"a sentence as reason": {text: `{"reason": "It failed"}`},
@@ -112,7 +114,7 @@ func TestLastReport(t *testing.T) {
 		"too long":             {text: `{"reason": "Stalled", "message": "` + strings.Repeat("x", maxReportBytes) + `"}`},
 	} {
 		got, found := LastReport(c.text)
-		if got != c.want || found != (c.want != Report{}) {
+		if !reflect.DeepEqual(got, c.want) || found == reflect.DeepEqual(c.want, Report{}) {
 			t.Errorf("%s: got %+v, %t, want %+v", name, got, found, c.want)
 		}
 	}

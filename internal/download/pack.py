@@ -19,7 +19,7 @@ from zopfli.zlib import compress  # type: ignore[import-not-found]
 
 FOLDER = Path(__file__).parent
 # Each module comes after those that it imports.
-MODULES = ("request", "choice", "network", "access", "place", "hub", "folders", "room", "steps", "main")
+MODULES = ("request", "choice", "network", "access", "place", "hub", "folders", "room", "steps", "batch", "main")
 # The tests in e2e/download change these, so that they need not wait for minutes.
 SET_BY_TESTS = ("REPORT_SECONDS", "RETRY_SECONDS", "STALL_SECONDS", "PARALLEL_FILES")
 # The kubelet would expand a dollar sign, and JSON spells the other three with six bytes. script.go swaps them back.

@@ -20,6 +20,8 @@ var (
 type Report struct {
 	// Commit is what the revision was resolved to. It is empty if the download failed before that.
 	Commit string `json:"commit"`
+	// Additional has the commits of Request.Additional, in the same order. Only a Complete report has them.
+	Additional []string `json:"additional,omitempty"`
 	// Format is Mistral in a Complete report whose files are another copy than the usual one, and otherwise Usual.
 	Format Format `json:"format,omitempty"`
 	// Bytes is how much of Total is on the volume.
@@ -63,6 +65,9 @@ func (r Report) isValid() bool {
 		return false
 	}
 	if r.Format != Usual && r.Format != Mistral {
+		return false
+	}
+	if slices.ContainsFunc(r.Additional, func(commit string) bool { return !IsCommit(commit) }) {
 		return false
 	}
 	if r.Reason == "" {

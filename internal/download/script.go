@@ -2,6 +2,7 @@ package download
 
 import (
 	_ "embed" // For the script.
+	"slices"
 	"strings"
 )
 
@@ -20,3 +21,6 @@ s=zlib.decompress(base64.b85decode('` + modules + `'.translate({46:36,44:38,58:6
 exec(compile(s,'download','exec'))
 main(s)`
 }
+
+// HasCurrentScript reports whether a command has the script of this release.
+func HasCurrentScript(command []string) bool { return slices.Contains(command, script()) }

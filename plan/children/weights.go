@@ -19,20 +19,21 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	if t.Weights == nil {
 		return
 	}
-	var engineImage string
-	if t.Weights.ClaimName == "" {
-		if slices.Contains(weightsfetch.RolesWithoutFiles(t.Roles), id.Role) {
+	spec := *t.Weights
+	if spec.ClaimName != "" && ms.Spec.Weights != nil {
+		spec.Image = ms.Spec.Weights.Image // With a claim, it is no part of the revision.
+	}
+	if slices.Contains(weightsfetch.RolesWithoutFiles(t.Roles, &spec), id.Role) {
+		if spec.ClaimName == "" {
 			return
 		}
-		engineImage = engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image
+		spec.Additional = nil // Their init container would pull the engine's image onto the node of a router.
 	}
-	weightsfetch.Give(&pod.Spec, weightsmount.Files{Spec: t.Weights, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found}, engineImage)
+	files := weightsmount.Files{Spec: &spec, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found, Additional: t.Choice.Additional}
+	weightsfetch.Give(&pod.Spec, files, engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image)
 	// A revision of Gangway 0.4.0 has no Choice, and its Pods stay as they were.
 	if t.Choice != (weightsmount.Choice{}) {
-		scripts := weightsfetch.Scripts{DownloadImage: t.Weights.Image, UseShell: !t.Choice.WithoutShell}
-		if t.Weights.ClaimName != "" && ms.Spec.Weights != nil {
-			scripts.DownloadImage = ms.Spec.Weights.Image // With a claim, it is no part of the revision.
-		}
+		scripts := weightsfetch.Scripts{DownloadImage: spec.Image, UseShell: !t.Choice.WithoutShell}
 		if t.Choice.WithoutShell {
 			weightsfetch.WidenAccess(&pod.Spec, t.Weights.SecretName)
 		}

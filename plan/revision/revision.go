@@ -37,7 +37,7 @@ type Template struct {
 	// Commit is that of the Weights on the volume, and "" until they are there. It is not part of the hash, because only
 	// the download finds it out. TemplateOf does not set it.
 	Commit string
-	// Choice says which of the commit's files Pods get. It is set with the Commit.
+	// Choice says which of the commit's files Pods get, and has the commits of additional repositories. It is set with the Commit.
 	Choice weightsmount.Choice
 	// Hash is in the name of the ControllerRevision and in the labels of its Pods. TemplateOf does not
 	// set it.
@@ -151,8 +151,9 @@ func Decode(rev *appsv1.ControllerRevision) (Template, error) {
 		t.Roles = append(t.Roles, role)
 	}
 	t.Weights = weights.Source(d.Weights)
-	if commit := rev.Annotations[names.AnnotationWeightsCommit]; t.Weights != nil && download.IsCommit(commit) {
-		t.Commit, t.Choice = commit, weightsmount.RecordedChoice(rev)
+	commit, choice := rev.Annotations[names.AnnotationWeightsCommit], weightsmount.RecordedChoice(rev)
+	if t.Weights != nil && download.IsCommit(commit) && choice.Additional.Cover(t.Weights) {
+		t.Commit, t.Choice = commit, choice
 	}
 	t.RoleHashes = roleHashes(t)
 	return t, nil

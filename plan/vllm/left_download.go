@@ -4,38 +4,63 @@ import (
 	"encoding/json"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
 
-// annotationLeftDownload has, in JSON, the download's command in the template of annotationLeftDefaults. That command has the
-// script of an earlier release, which this one cannot write. With another script, an edit that is taken back would lead to
-// a third template, and each Pod would download the weights again.
-const annotationLeftDownload = "gangway.dev/left-download"
+// A Deployment keeps the download's script of an earlier release until the user edits its Pods. This release cannot write that
+// script. So an edit that is taken back would lead to a third template, and each Pod would download the weights again.
 
-// carryLeftDownload saves that command when a Deployment leaves its defaults, and puts it back when the Deployment returns.
+const (
+	// annotationLeftPod has, in JSON, the spec of the Pods with the earlier script.
+	annotationLeftPod = "gangway.dev/left-pod"
+	// annotationLeftDownload is written by Gangway 0.6.0. It has only the command, for the template of annotationLeftDefaults.
+	annotationLeftDownload = "gangway.dev/left-download"
+)
+
+// carryLeftDownload saves the earlier script when a Deployment leaves it, and puts it back when the Deployment returns.
 func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
 	before := s.Deployment
+	if equality.Semantic.DeepEqual(before.Spec, updated.Spec) {
+		return // A write only for an annotation would make the model look outdated for a moment.
+	}
+	from, to := &before.Spec.Template.Spec, &updated.Spec.Template.Spec
+	command := leftCommand(to, s)
 	hasNoOldPods := before.Status.ObservedGeneration == before.Generation && isRolledOut(before, s.replicas())
-	switch from, to := annotatedDefaults(before), annotatedDefaults(updated); {
-	case to > from:
-		delete(updated.Annotations, annotationLeftDownload)
-		if fetch := weightsfetch.Of(&before.Spec.Template.Spec); fetch != nil {
-			command, _ := json.Marshal(fetch.Command) // Strings always have a JSON form.
-			metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationLeftDownload, string(command))
-		}
-	case to < from:
-		var command []string
-		fetch := weightsfetch.Of(&updated.Spec.Template.Spec)
-		_, returns := returnsToLeftDefaults(before, s.VLLMService)
-		if returns && fetch != nil && json.Unmarshal([]byte(before.Annotations[annotationLeftDownload]), &command) == nil {
-			fetch.Command = command
-		}
-		delete(updated.Annotations, annotationLeftDownload)
-	case hasNoOldPods && !equality.Semantic.DeepEqual(before.Spec, updated.Spec):
-		// The annotation goes with the next change, because a write only for it would make the model look outdated for a moment.
+	if command != nil || hasNoOldPods {
+		delete(updated.Annotations, annotationLeftPod)
 		delete(updated.Annotations, annotationLeftDownload)
 	}
+	switch {
+	case command != nil:
+		weightsfetch.Of(to).Command = command
+	case hasEarlierScript(from) && !hasEarlierScript(to):
+		left, _ := json.Marshal(from) // API types always have a JSON form.
+		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationLeftPod, string(left))
+	}
+}
+
+// leftCommand returns the saved command of the download if the Deployment returns to the Pods that had it, and otherwise nil.
+func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
+	if weightsfetch.Of(to) == nil {
+		return nil
+	}
+	var left corev1.PodSpec
+	err := json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftPod]), &left)
+	if err == nil && equalPods(left, *to) {
+		return weightsfetch.Of(&left).Command
+	}
+	if _, returns := returnsToLeftDefaults(s.Deployment, s.VLLMService); returns {
+		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftDownload]), &command) // Without the annotation, there is none.
+	}
+	return command
+}
+
+func hasEarlierScript(pod *corev1.PodSpec) bool {
+	fetch := weightsfetch.Of(pod)
+	return fetch != nil && !download.HasCurrentScript(fetch.Command)
 }

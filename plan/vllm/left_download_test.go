@@ -9,12 +9,17 @@ import (
 )
 
 func TestAnEditThatIsTakenBackStartsNoDownload(t *testing.T) {
+	t.Run("earlier defaults", func(t *testing.T) { takeEditsBack(t, defaultsEngine) })
+	t.Run("only an earlier script", func(t *testing.T) { takeEditsBack(t, latestDefaults) })
+}
+
+func takeEditsBack(t *testing.T, version defaultsVersion) {
 	const earlierScript = "the script of an earlier release"
 	s := inPodSnapshot()
 	spec := &s.VLLMService.Spec
-	setDeployment(s.Deployment, withWeights(s, nil, now).VLLMService, defaultsEngine)
-	s.Deployment.Annotations[annotationDefaults] = itoa(int32(defaultsEngine))
-	s.VLLMService.Status.PodDefaults.Version = int32(defaultsEngine)
+	setDeployment(s.Deployment, withWeights(s, nil, now).VLLMService, version)
+	s.Deployment.Annotations[annotationDefaults] = itoa(int32(version))
+	s.VLLMService.Status.PodDefaults.Version = int32(version)
 	weightsfetch.Of(&s.Deployment.Spec.Template.Spec).Command[2] = earlierScript
 	released, image := s.Deployment.Spec.Template.DeepCopy(), spec.Image
 
@@ -46,7 +51,7 @@ func TestAnEditThatIsTakenBackStartsNoDownload(t *testing.T) {
 	setImage("vllm/vllm-openai:next")
 	s.Deployment.Status.ObservedGeneration = s.Deployment.Generation
 	setImage("vllm/vllm-openai:later")
-	if command := s.Deployment.Annotations[annotationLeftDownload]; command != "" {
+	if command := s.Deployment.Annotations[annotationLeftPod]; command != "" {
 		t.Errorf("the Deployment keeps a command that no Pod has: %s", command)
 	}
 }

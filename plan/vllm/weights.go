@@ -36,6 +36,7 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		s.VLLMService = v.DeepCopy()
 		in.Spec = s.VLLMService.Spec.Weights
 		in.Spec.Model = cmp.Or(in.Spec.Model, v.Spec.ModelPath)
+		in.Spec.Additional = weights.Source(in.Spec).Additional // Another order must not change the Pods.
 		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, latestDefaults)}
 		in.Pod.Labels, in.Pod.Annotations = v.Spec.Labels, v.Spec.PodAnnotations
 		in.KnownCommit, in.Pods = deployedCommit(s), s.Pods
@@ -74,7 +75,7 @@ func (s Snapshot) awaitsWeights() bool {
 
 func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 	s := &v.Spec
-	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit, Format: decided.Choice.Found}
+	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit, Format: decided.Choice.Found, Additional: decided.Choice.Additional}
 	// spec.storage may name the same claim, so Mount must see its volume. addVolumes adds that one to the spec later.
 	storage := storageVolumes(s)
 	pod := corev1.PodSpec{
@@ -99,7 +100,8 @@ func deployedCommit(s Snapshot) string {
 		return ""
 	}
 	source, commit, _ := strings.Cut(s.Deployment.Annotations[annotationWeights], "/")
-	if source != weights.SourceHash(s.VLLMService.Spec.Weights) || !download.IsCommit(commit) {
+	spec := s.VLLMService.Spec.Weights
+	if source != weights.SourceHash(spec) || !download.IsCommit(commit) || !weightsmount.RecordedChoice(s.Deployment).Additional.Cover(spec) {
 		return ""
 	}
 	return commit

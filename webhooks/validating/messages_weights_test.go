@@ -56,6 +56,8 @@ func weightsMessages() []messageCase {
 		`claimName: "", hostPath: //etc/kubernetes`,
 		`jobPod: {labels: {team: a b}, resources: {requests: {memory: 2Gi}, limits: {memory: 1Gi}}, initContainers: [{name: download}]}`,
 		`include: [../config.json, ./config.json, "*.{json,safetensors}"]`,
+		`additional: [{model: a/draft}, {model: a/Draft, revision: v1}, {model: Qwen/Qwen3-8B}]`,
+		`additional: [{model: a/draft@v1}, {model: /adapters/a}, {model: ""}, {model: a/b, revision: main~1, include: [../a, "a,b"]}]`,
 	} {
 		cases = append(cases, created("weights: "+weights, servingWithWeights(weights, "")))
 	}
@@ -66,6 +68,12 @@ func weightsMessages() []messageCase {
 		`command: [sh, -c, "vllm serve $MODEL_PATH --speculative-config '{\"model\": \"Qwen/Qwen3-0.6B\"}'"]`,
 	} {
 		cases = append(cases, created("weights with "+container, servingWithWeights("", container)))
+	}
+	for _, container := range []string{
+		`args: [$(MODEL_PATH), --tokenizer=Qwen/Qwen3-8B, --spec-model=a/Draft, --download-dir=/data]`,
+		`env: [{name: HF_HUB_OFFLINE, value: "0"}, {name: HF_HUB_CACHE, value: /data}]`,
+	} {
+		cases = append(cases, created("additional weights with "+container, servingWithWeights("additional: [{model: a/draft}]", container)))
 	}
 	for _, spec := range []string{
 		"modelPath: /models/qwen", "modelPath: s3://bucket/qwen", "weights: {model: Qwen/Qwen3-4B}",

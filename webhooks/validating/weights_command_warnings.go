@@ -29,12 +29,6 @@ var (
 		Example:     "weights with --revision or --download-dir",
 		Fix:         "remove the flag, and use weights.revision or weights.claimName",
 	})
-	warnWeightsOffline = newRule(Rule{
-		ID: "weights-offline", Effect: Warns, Field: engineFields,
-		Requirement: "with weights, Pods have HF_HUB_OFFLINE and download nothing",
-		Example:     "weights with an adapter, a draft model or a tokenizer that is named on the hub",
-		Fix:         `put it on a volume and name its path, or set HF_HUB_OFFLINE to "0" in env`,
-	})
 )
 
 // shellModelPath matches an argument in which only a shell would replace the variable.
@@ -53,12 +47,14 @@ func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container
 		if len(warnings) >= maxErrors {
 			break
 		}
-		if model := remoteModel(command, w.Model, isOffline); model != "" {
+		model := remoteModel(command, w.Model, isOffline)
+		isAdditional := slices.ContainsFunc(w.Additional, func(a workloadv1alpha1.AdditionalWeights) bool { return a.Model == model })
+		if model != "" && !isAdditional {
 			warnings = append(warnings, warnWeightsUnused.warn(path, "replace %q with $(MODEL_PATH)", clip(model)))
 		}
 		warnings = append(warnings, downloadFlagWarnings(w, command, path)...)
-		if others := engine.OtherRepositories(command); isOffline && len(others) > 0 {
-			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %s: %s", quotedList(others), warnWeightsOffline.Fix))
+		if isOffline {
+			warnings = append(warnings, offlineWarnings(w, command, path)...)
 		}
 	}
 	return warnings
@@ -92,7 +88,11 @@ func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.C
 			"--revision has no effect, and the engine gets %q: move its value to weights.revision", clip(withoutCredentials(downloaded))))
 	}
 	if command.Has("--download-dir") {
-		warnings = append(warnings, warnWeightsFlag.warn(path, "--download-dir has no effect on the model: remove it"))
+		effect := "has no effect on the model"
+		if len(w.Additional) > 0 {
+			effect = "hides weights.additional from the engine"
+		}
+		warnings = append(warnings, warnWeightsFlag.warn(path, "--download-dir %s: remove it", effect))
 	}
 	return warnings
 }

@@ -31,7 +31,12 @@ var (
 	objectStorage = regexp.MustCompile(`(?i)^(s3|gs|az)://`)
 )
 
-func validateWeightsModel(model string, path *field.Path) field.ErrorList {
+// weightsEntry is the object that names a repository: spec.weights, or an entry of its list additional.
+type weightsEntry struct{ path *field.Path }
+
+func (e weightsEntry) String() string { return strings.TrimPrefix(e.path.String(), "spec.") }
+
+func validateWeightsModel(model string, path *field.Path, entry weightsEntry) field.ErrorList {
 	switch {
 	case model == "":
 		return field.ErrorList{ruleWeightsModel.required(path, "add it")}
@@ -41,7 +46,7 @@ func validateWeightsModel(model string, path *field.Path) field.ErrorList {
 		return nil
 	}
 	shown := withoutCredentials(model)
-	fix := modelFix(strings.TrimSpace(shown))
+	fix := modelFix(strings.TrimSpace(shown), entry)
 	if strings.Contains(shown, "***@") {
 		fix += "; " + tokenFix
 	}
@@ -49,17 +54,17 @@ func validateWeightsModel(model string, path *field.Path) field.ErrorList {
 }
 
 // modelFix returns what to write in place of a text that is no name on the hub.
-func modelFix(text string) string {
+func modelFix(text string, entry weightsEntry) string {
 	address := hubAddress.FindString(text)
 	switch {
 	case objectStorage.MatchString(text):
-		return "the engine loads from object storage itself: remove weights, and give it the URL as its model"
+		return fmt.Sprintf("the engine loads from object storage itself: remove %s, and give it the URL as its model", entry)
 	case engine.IsPath(text), strings.HasPrefix(text, "file://"), strings.HasPrefix(text, "pvc://"):
-		return "files on a volume or in the image need no download: remove weights, and give the engine their path"
+		return fmt.Sprintf("files on a volume or in the image need no download: remove %s, and give the engine their path", entry)
 	case address == "" && registryAddress.MatchString(text):
-		return "an OCI image needs no download: remove weights, mount it as an image volume, and give the engine its path"
+		return fmt.Sprintf("an OCI image needs no download: remove %s, mount it as an image volume, and give the engine its path", entry)
 	}
-	fix := referenceFix(strings.TrimPrefix(text, address))
+	fix := referenceFix(strings.TrimPrefix(text, address), entry)
 	if isMirror(address) {
 		fix += "; for a mirror, set HF_ENDPOINT in the Secret of weights.secretName"
 	}
@@ -100,8 +105,8 @@ func referenceParts(reference string) map[string]string {
 	return parts
 }
 
-// referenceFix divides a reference to a model among the fields of weights.
-func referenceFix(reference string) string {
+// referenceFix divides a reference to a model among the fields of an entry.
+func referenceFix(reference string, entry weightsEntry) string {
 	if strings.HasPrefix(reference, "datasets/") || strings.HasPrefix(reference, "spaces/") {
 		return "name a model, and not a dataset or a Space"
 	}
@@ -111,13 +116,13 @@ func referenceFix(reference string) string {
 	}
 	fix := fmt.Sprintf("use %q", parts["name"])
 	if revision := parts["revision"]; revision != "" {
-		fix += fmt.Sprintf(", and weights.revision: %q", clip(revision))
+		fix += fmt.Sprintf(", and %s.revision: %q", entry, clip(revision))
 	}
 	if file := parts["file"]; strings.HasSuffix(file, ".gguf") {
-		fix += fmt.Sprintf(", and weights.include: [%q]", clip(file))
+		fix += fmt.Sprintf(", and %s.include: [%q]", entry, clip(file))
 	}
 	if tag := clip(parts["tag"]); tag != "" {
-		fix += fmt.Sprintf(", and weights.include: [%q] for a quantization, or weights.revision: %q for a tag", "*"+tag+"*.gguf", tag)
+		fix += fmt.Sprintf(", and %s.include: [%q] for a quantization, or %s.revision: %q for a tag", entry, "*"+tag+"*.gguf", entry, tag)
 	}
 	return fix
 }

@@ -42,6 +42,7 @@ func modelServingWeightsWarnings(ms *workloadv1alpha1.ModelServing, s ClusterSta
 	for path, pod := range podSpecs(ms) {
 		for i := 0; i < len(pod.Containers) && len(warnings) < maxErrors; i++ {
 			c, at := &pod.Containers[i], path.Child("containers").Index(i)
+			warnings = append(warnings, hubCacheWarnings(ms.Spec.Weights, c.Env, at.Child("env"))...)
 			if setsVariable(c, weightsmount.EnvModelPath) {
 				warnings = append(warnings, warnWeightsUnused.warn(at.Child("env"), "remove your own MODEL_PATH, which replaces that of Gangway"))
 				continue
@@ -89,6 +90,7 @@ func vllmServiceWeightsWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, state Cluste
 	}
 	w, engine := withDefaultModel(s), &corev1.Container{Args: s.ExtraArgs, Env: s.Env}
 	warnings := slices.Concat(state.WeightsClaim, podSecurityWarnings(w, state.PodTemplates), patternWarnings(w), weightsCommandWarnings(w, engine, spec.Child("extraArgs")))
+	warnings = append(warnings, hubCacheWarnings(w, s.Env, spec.Child("env"))...)
 	if s.ModelPath != w.Model && s.ModelPath != "$(MODEL_PATH)" && download.IsHubName(w.Model) {
 		warnings = append(warnings, warnModelPathIgnored.warn(spec.Child("modelPath"), "%s", warnModelPathIgnored.Fix))
 	}

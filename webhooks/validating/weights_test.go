@@ -62,6 +62,7 @@ func TestMessagesAboutWeightsRepeatNoCredential(t *testing.T) {
 	} {
 		for _, spec := range []string{
 			"modelPath: %q", "weights: {model: %q}", "weights: {revision: %q}", "weights: {claimName: %q}", "weights: {secretName: %q}", "weights: {image: %q}",
+			"weights: {additional: [{model: %q}]}", "weights: {additional: [{model: a/b, revision: %q}]}",
 		} {
 			spec = fmt.Sprintf(spec, value)
 			errs, warnings := validating.VLLMService(qwen(usingWeights(spec)), installed)
@@ -85,6 +86,7 @@ func TestSoundSourcesOfWeightsGetNoWarning(t *testing.T) {
 	}
 	for _, spec := range []string{
 		"", "storage: {pvcName: adapters, mountPath: /adapters}", "extraArgs: [--model=$(MODEL_PATH)/a.gguf]",
+		"weights: {additional: [{model: a/b}]}, extraArgs: [--tokenizer=a/b], env: [{name: HF_HOME, value: /data}]",
 		"volumes: [{name: gangway-weights, persistentVolumeClaim: {claimName: models}}]",
 		"volumeMounts: [{name: a, mountPath: /gangway/caches}, {name: a, mountPath: /gangway/volumes}]",
 		"weights: null, modelPath: /gangway/volume/a, volumes: [{name: gangway-weights}], volumeMounts: [{name: a, mountPath: /gangway/volume}]",

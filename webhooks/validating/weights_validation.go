@@ -67,16 +67,9 @@ func withoutCredentials(text string) string {
 // validateWeights has the rules for both kinds of models. modelPath is the field from which the model comes. The CRDs limit
 // the lengths.
 func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) field.ErrorList {
-	errs := validateWeightsModel(w.Model, modelPath)
-	if notInGitRef.MatchString(w.Revision) || hubToken.MatchString(w.Revision) {
-		errs = append(errs, ruleWeightsRevision.invalid(weightsPath.Child("revision"), withoutCredentials(w.Revision), "%s", ruleWeightsRevision.Fix))
-	}
-	for i := range limited(len(w.Include), &errs) {
-		shown := withoutCredentials(w.Include[i])
-		if !isRelativePattern(w.Include[i]) {
-			errs = append(errs, ruleWeightsInclude.invalid(weightsPath.Child("include").Index(i), shown, "%s", patternFix(shown)))
-		}
-	}
+	errs := validateWeightsModel(w.Model, modelPath, weightsEntry{weightsPath})
+	errs = append(errs, validateChoiceOfFiles(w.Revision, w.Include, weightsPath)...)
+	errs = append(errs, validateAdditionalWeights(w)...)
 	errs = append(errs, validateWeightsPlace(w)...)
 	errs = append(errs, validateJobPod(w.JobPod)...)
 	if w.SecretName != "" && !isObjectName(w.SecretName) {
@@ -86,6 +79,20 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 	// A valid image with a tag and a digest looks like a user with a password, so only an invalid one is hidden.
 	if w.Image != "" && len(validateImage(w.Image, nil)) > 0 {
 		errs = append(errs, validateImage(withoutCredentials(w.Image), weightsPath.Child("image"))...)
+	}
+	return errs
+}
+
+func validateChoiceOfFiles(revision string, include []string, path *field.Path) field.ErrorList {
+	var errs field.ErrorList
+	if notInGitRef.MatchString(revision) || hubToken.MatchString(revision) {
+		errs = append(errs, ruleWeightsRevision.invalid(path.Child("revision"), withoutCredentials(revision), "%s", ruleWeightsRevision.Fix))
+	}
+	for i := range limited(len(include), &errs) {
+		shown := withoutCredentials(include[i])
+		if !isRelativePattern(include[i]) {
+			errs = append(errs, ruleWeightsInclude.invalid(path.Child("include").Index(i), shown, "%s", patternFix(shown)))
+		}
 	}
 	return errs
 }
@@ -108,10 +115,18 @@ func patternFix(pattern string) string {
 }
 
 func patternWarnings(w *workloadv1alpha1.WeightsSpec) []Warning {
+	warnings := includeWarnings(w.Include, weightsPath)
+	for i := 0; i < len(w.Additional) && len(warnings) < maxErrors; i++ {
+		warnings = append(warnings, includeWarnings(w.Additional[i].Include, additionalEntry(i).path)...)
+	}
+	return warnings
+}
+
+func includeWarnings(include []string, path *field.Path) []Warning {
 	var warnings []Warning
-	for i, pattern := range w.Include {
+	for i, pattern := range include {
 		if isRelativePattern(pattern) && foreignPattern.MatchString(pattern) && len(warnings) < maxErrors {
-			warnings = append(warnings, warnWeightsPattern.warn(weightsPath.Child("include").Index(i),
+			warnings = append(warnings, warnWeightsPattern.warn(path.Child("include").Index(i),
 				"%q probably matches no file: %s", clip(withoutCredentials(pattern)), warnWeightsPattern.Fix))
 		}
 	}

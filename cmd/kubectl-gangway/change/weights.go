@@ -3,6 +3,7 @@ package change
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -59,5 +60,22 @@ func (c *changes) compareWeights(from, to *workloadv1alpha1.WeightsSpec) {
 			compare("image", from.Image, to.Image)
 		}
 		compare("include", "["+strings.Join(from.Include, ", ")+"]", "["+strings.Join(to.Include, ", ")+"]")
+		compare("additional", additionalOnlyIn(from, to), additionalOnlyIn(to, from))
 	}
+}
+
+// additionalOnlyIn lists the entries of weights.additional that another spec does not have in the same form.
+func additionalOnlyIn(spec, other *workloadv1alpha1.WeightsSpec) string {
+	var entries []string
+	for _, a := range spec.Additional {
+		if slices.ContainsFunc(other.Additional, func(b workloadv1alpha1.AdditionalWeights) bool { return equality.Semantic.DeepEqual(a, b) }) {
+			continue
+		}
+		entry := a.Model + "@" + a.Revision
+		if len(a.Include) > 0 {
+			entry += " [" + strings.Join(a.Include, ", ") + "]"
+		}
+		entries = append(entries, entry)
+	}
+	return strings.Join(entries, ", ")
 }

@@ -44,6 +44,11 @@ def is_weights(file: File) -> bool:
     return format_of(file) != "" or file.size >= LARGE_FILE_BYTES
 
 
+def is_enough(files: list[File], request: Request) -> bool:
+    """An additional repository may have only a tokenizer, or code."""
+    return any(request.is_additional or is_weights(file) for file in files)
+
+
 def has_consolidated(files: list[File]) -> bool:
     return any(matches(file, ["consolidated*.safetensors"]) for file in files)
 
@@ -67,21 +72,25 @@ def mistral_copy(files: list[File], request: Request) -> list[File]:
 def choose(files: list[File], request: Request) -> list[File]:
     if request.include:
         chosen = [file for file in files if matches(file, request.include)]
-        problem = f"weights.include ({listing(request.include)}) matches no weights of {request.model}"
+        problem = f"{request.field}.include ({listing(request.include)}) matches no weights of {request.model}"
     else:
-        chosen = one_format([file for file in files if not matches(file, OTHER_RUNTIMES + TRAINING_STATE)])
+        chosen = one_format([file for file in files if not matches(file, OTHER_RUNTIMES + TRAINING_STATE)], request)
         problem = f"{request.model} has no weights in the format of safetensors, PyTorch or GGUF"
-    if not any(is_weights(file) for file in chosen):
+    if not is_enough(chosen, request):
         largest = listing(file.path for file in sorted(files, key=lambda file: -file.size))
-        raise NeedsUserError("NoWeights", f"{problem}. Name the files in weights.include. The model has: {largest}")
+        raise NeedsUserError(
+            "NoWeights", f"{problem}. Name the files in {request.field}.include. The model has: {largest}"
+        )
     return chosen
 
 
-def one_format(files: list[File]) -> list[File]:
+def one_format(files: list[File], request: Request) -> list[File]:
     pytorch_bytes = sum(file.size for file in files if format_of(file) in PYTORCH_FORMATS)
     largest_gguf = max((file.size for file in files if format_of(file) == "gguf"), default=0)
-    if pytorch_bytes < largest_gguf * MIN_SHARE_OF_A_COPY:
-        return only_gguf(files)
+    # A small adapter is often published beside the GGUF files of the merged model.
+    is_adapter = request.is_additional and any(file.path == "adapter_config.json" for file in files)
+    if pytorch_bytes < largest_gguf * MIN_SHARE_OF_A_COPY and not is_adapter:
+        return only_gguf(files, request)
     # Each folder has its own choice: a module of sentence-transformers may lack the format of the top folder.
     folders: dict[PurePosixPath, list[File]] = {}
     for file in files:
@@ -104,12 +113,13 @@ def without_copies(files: list[File]) -> list[File]:
     return [file for file in files if format_of(file) not in copies]
 
 
-def only_gguf(files: list[File]) -> list[File]:
+def only_gguf(files: list[File], request: Request) -> list[File]:
     models = [file for file in files if format_of(file) == "gguf" and not matches(file, ["*mmproj*", "*imatrix.gguf"])]
     quantizations = sorted({re.sub(r"-\d+-of-\d+\.gguf\Z", "-*.gguf", file.path) for file in models})
     if len(quantizations) > 1:
         raise NeedsUserError(
             "SeveralQuantizations",
-            f"The model has {len(quantizations)} quantizations. Name one in weights.include: {listing(quantizations)}",
+            f"{request.model} has {len(quantizations)} quantizations. "
+            f"Name one in {request.field}.include: {listing(quantizations)}",
         )
     return [file for file in files if format_of(file) in ("", "gguf")]

@@ -18,7 +18,7 @@ from typing import Any, Protocol, TypeVar
 from urllib.request import proxy_bypass
 
 from .access import Access, encode_login
-from .network import share_authorities, split_url
+from .network import share_authorities, split_url, verify_as_curl_does
 from .place import PLACES
 from .request import COMMIT, DownloadError, File, NeedsUserError, Request, stays_in_folder
 
@@ -64,6 +64,7 @@ def load_client(access: Access, scratch: Path) -> Any:  # noqa: ANN401 (The libr
     for name, value in XET_BUFFERS.items():
         os.environ.setdefault(name, value)
     share_authorities()
+    verify_as_curl_does()
     try:
         from huggingface_hub import HfApi
     except ImportError as error:
@@ -79,16 +80,20 @@ def load_client(access: Access, scratch: Path) -> Any:  # noqa: ANN401 (The libr
 
 
 class Hub:
-    """One model on the hub."""
+    """One repository on the hub."""
+
+    # The library can be set up only once, so all repositories share its client.
+    client: Any = None
 
     def __init__(self, access: Access, request: Request, scratch: Path) -> None:
         access.check()
         self.access = access
         self.model = request.model
         self.revision = request.revision
+        self.field = request.field
         self.place = PLACES[request.task]
         self.scratch = scratch
-        self.client = load_client(access, scratch)
+        Hub.client = Hub.client or load_client(access, scratch)
 
     def resolve(self) -> str:
         commit = str(self.call(lambda: self.client.model_info(self.model, revision=self.revision, timeout=30)).sha)
@@ -207,14 +212,14 @@ class Hub:
             message = f"{self.model} is gated. Accept its terms on its page of the hub, and {token_advice}"
             return NeedsUserError("ModelGated", f"{message} ({answer})")
         if code == "RevisionNotFound":
-            message = f"{self.model} has no branch, tag or commit {self.revision!r}. Correct weights.revision"
+            message = f"{self.model} has no branch, tag or commit {self.revision!r}. Correct {self.field}.revision"
             return NeedsUserError("RevisionNotFound", message)
         if code == "EntryNotFound":
             return self.invalid_answer(f"404 for {url}, although it lists that file")
         # To a caller without a token, the hub does not reveal whether a model is missing or private.
         is_anonymous = not (self.access.token or self.access.login)
         if status == 404 or (status == 401 and is_anonymous):
-            message = f"{self.model} does not exist, or is private. Correct weights.model, or {token_advice}"
+            message = f"{self.model} does not exist, or is private. Correct {self.field}.model, or {token_advice}"
             return NeedsUserError("ModelNotFound", f"{message} ({answer})")
         return NeedsUserError("AccessDenied", f"The hub denies access to {self.model}: {token_advice} ({answer})")
 

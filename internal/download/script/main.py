@@ -16,8 +16,8 @@ from pathlib import Path
 from typing import NoReturn
 
 from .access import Access, RedactedLog
-from .request import DownloadError, Request
-from .steps import Download, print_report
+from .batch import Batch
+from .request import DownloadError, print_report
 
 REPORT_SECONDS = 5
 # Generous, because a mirror may fetch a whole file before it sends the first byte.
@@ -25,19 +25,19 @@ STALL_SECONDS = 600
 MAX_REPORT_BYTES = 4096
 
 
-def supervise(download: Download) -> DownloadError | None:
-    """Runs a download and prints its progress, until it ends, stalls or is stopped."""
+def supervise(batch: Batch) -> DownloadError | None:
+    """Runs a batch and prints its progress, until it ends, stalls or is stopped."""
     outcomes: queue.SimpleQueue[DownloadError | None] = queue.SimpleQueue()
 
     def run() -> None:
         try:
-            download.run()
+            batch.run()
             outcomes.put(None)
         except DownloadError as failure:
             outcomes.put(failure)
         except Exception as error:
             logging.exception("The download failed")
-            outcomes.put(download.place.failure(error) or DownloadError("DownloadFailed", f"{error!r}. See the log"))
+            outcomes.put(batch.own.place.failure(error) or DownloadError("DownloadFailed", f"{error!r}. See the log"))
 
     # The first process of a container ignores a signal for which it has no handler.
     stopped = DownloadError("Interrupted", "The Pod was stopped. The next attempt keeps the finished files")
@@ -46,13 +46,13 @@ def supervise(download: Download) -> DownloadError | None:
 
     # Not every call of the library has a timeout.
     previous = None
-    while time.monotonic() - download.last_activity < STALL_SECONDS:
+    while time.monotonic() - batch.last_activity() < STALL_SECONDS:
         with suppress(queue.Empty):
             return outcomes.get(timeout=REPORT_SECONDS)
-        progress = download.progress()
+        progress = batch.progress()
         print_report(progress)
         if progress != previous:
-            download.note_activity()
+            batch.own.note_activity()
         previous = progress
     return DownloadError("Stalled", f"Nothing arrived for {STALL_SECONDS} s. Check the network and the volume")
 
@@ -78,11 +78,12 @@ def main(source: str) -> None:
     logging.basicConfig(handlers=[RedactedLog(access)], force=True)
     logging.captureWarnings(True)
 
-    download = Download(Path(sys.argv[1]), Request(**json.loads(sys.argv[2])), access)
-    failure = supervise(download)
-    download.model_folder.remove_scratch()
+    batch = Batch(Path(sys.argv[1]), json.loads(sys.argv[2]), access)
+    failure = supervise(batch)
+    for download in batch.downloads:
+        download.model_folder.remove_scratch()
     if failure is None:
-        end(0, download.result())
-    report = download.progress()
+        end(0, batch.result())
+    report = batch.progress()
     report.update(reason=failure.reason, message=access.redact(str(failure)), retryAfterSeconds=failure.retry_after)
     end(failure.exit_code, report)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+import ssl
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -13,6 +15,8 @@ AROUND_A_SECRET = "\ufeff \t\r\n\"'"
 # Kubernetes prefers a variable of the engine to a key of weights.secretName, so the keys come again with this prefix.
 OF_SECRET = "GANGWAY_SECRET_"
 SYSTEM_AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"
+# With this flag of OpenSSL, a trusted authority need not be a root. Python 3.9 has no name for it.
+PARTIAL_CHAIN = 0x80000
 
 
 def take_variable(*names: str) -> str:
@@ -61,3 +65,21 @@ def share_authorities() -> None:
             bundle.write(Path(file).read_bytes() + b"\n")
         for name in names:
             os.environ.setdefault(name, f"/proc/self/fd/{os.dup(bundle.fileno())}")
+
+
+def verify_as_curl_does() -> None:
+    """Python 3.13 refuses many authorities of companies, such as those without keyUsage. curl and Go accept them.
+
+    Signatures, names and dates are still checked. Each library makes its own contexts, so the flags are set when a
+    context opens a connection.
+    """
+
+    def with_flags(connect: Callable[..., object]) -> Callable[..., object]:
+        def connect_with_flags(context: ssl.SSLContext, *arguments: object, **keywords: object) -> object:
+            context.verify_flags = context.verify_flags & ~ssl.VERIFY_X509_STRICT | PARTIAL_CHAIN
+            return connect(context, *arguments, **keywords)
+
+        return connect_with_flags
+
+    for name in ("wrap_socket", "wrap_bio"):
+        setattr(ssl.SSLContext, name, with_flags(getattr(ssl.SSLContext, name)))

@@ -1,8 +1,11 @@
-"""What a download is asked for, and how it can fail."""
+"""What a download is asked for, how it can fail, and how it reports."""
 
 from __future__ import annotations
 
+import json
+import os
 import re
+import sys
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -21,6 +24,12 @@ class Request(NamedTuple):
     folder_suffix: str
     mistral_suffix: str
     cache_folder: str
+    is_additional: bool
+
+    @property
+    def field(self) -> str:
+        """Where the user has named the repository."""
+        return "weights.additional[]" if self.is_additional else "weights"
 
 
 class File(NamedTuple):
@@ -50,10 +59,12 @@ class NeedsUserError(DownloadError):
 def check_names(request: Request) -> None:
     """Admission checks these too, but it can be turned off. Command in download.go gives a wrong name no folder."""
     if not request.model_folder:
-        raise NeedsUserError("InvalidName", f"weights.model must be a name like Qwen/Qwen3-8B, not {request.model!r}")
+        raise NeedsUserError(
+            "InvalidName", f"{request.field}.model must be a name like Qwen/Qwen3-8B, not {request.model!r}"
+        )
     if not stays_in_folder(request.revision):
         raise NeedsUserError(
-            "InvalidName", f"weights.revision must be a branch, a tag or a commit, not {request.revision!r}"
+            "InvalidName", f"{request.field}.revision must be a branch, a tag or a commit, not {request.revision!r}"
         )
 
 
@@ -65,3 +76,8 @@ def listing(names: Iterable[str], limit: int = 10) -> str:
     names = list(names)
     rest = f" and {len(names) - limit} more" if len(names) > limit else ""
     return (", ".join(names[:limit]) or "nothing") + rest
+
+
+def print_report(report: dict[str, object]) -> None:
+    # One write, so that no other thread can print in the middle of the line.
+    os.write(sys.stdout.fileno(), (json.dumps(report) + "\n").encode())

@@ -1,23 +1,21 @@
-"""The steps of a download."""
+"""The steps of the download of one repository."""
 
 from __future__ import annotations
 
 import hashlib
-import json
 import os
-import re
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 
 from .access import Access
-from .choice import choose, has_consolidated, mistral_copy, wants_mistral
+from .choice import choose, has_consolidated, is_enough, mistral_copy, wants_mistral
 from .folders import ModelFolder, Snapshot, has_file, move
 from .hub import Hub
 from .place import PLACES
-from .request import COMMIT, DownloadError, File, Request, check_names, listing
+from .request import COMMIT, DownloadError, File, Request, check_names
 from .room import Room
 
 PARALLEL_FILES = 4
@@ -35,6 +33,7 @@ class Download:
         self.access = access
         self.commit = ""
         self.is_mistral = False
+        self.is_finished = False
         self.files: list[File] = []
         self.waits_for: list[str] = []
         self.last_activity = time.monotonic()
@@ -47,42 +46,45 @@ class Download:
         suffix = self.request.mistral_suffix if is_mistral else self.request.folder_suffix
         return Snapshot(self.model_folder.path / (self.commit + suffix))
 
-    def run(self) -> None:
+    @cached_property
+    def hub(self) -> Hub:
+        """Files that are on the volume need no hub, and no client for it."""
+        return Hub(self.access, self.request, self.model_folder.scratch)
+
+    def prepare(self) -> bool:
+        """Finds the commit and its files. Returns true if nothing is left to download."""
         check_names(self.request)
         if self.request.task == "Resolve":
-            self.resolve()
-        else:
-            self.download()
-
-    def resolve(self) -> None:
-        hub = Hub(self.access, self.request, self.model_folder.scratch)
-        self.commit = hub.resolve()
-        self.choose_files(hub)
-        hub.check_access(self.commit, max(self.files, key=lambda file: file.size))
-
-    def download(self) -> None:
+            self.commit = self.hub.resolve()
+            self.choose_files()
+            self.hub.check_access(self.commit, max(self.files, key=lambda file: file.size))
+            return True
         self.caches.mkdir(exist_ok=True)
         # The root file system may be read-only.
         os.environ["TMPDIR"] = str(self.caches)
         if COMMIT.fullmatch(self.request.revision):
             self.commit = self.request.revision
             if self.find_finished() or self.wait_for_same_files():
-                return
-        hub = Hub(self.access, self.request, self.model_folder.scratch)
-        self.commit = hub.resolve()
+                return True
+        self.commit = self.hub.resolve()
         if self.find_finished():
-            return
-        self.choose_files(hub)
-        print_report(self.progress())
+            return True
+        self.choose_files()
+        return False
 
+    def download(self) -> None:
         # The download for which this one waits may want the same files.
         while not self.snapshot.is_complete():
             if self.try_to_begin():
-                self.fetch_all(hub)
+                self.fetch_all()
                 self.snapshot.publish()
                 self.model_folder.remove_unfinished(keep=self.snapshot)
-                return
+                break
             self.pause()
+        self.is_finished, self.waits_for = True, []
+        # Two batches that kept their locks could each wait for a repository of the other.
+        self.model_folder.remove_scratch()
+        self.model_folder.lock.release()
 
     def pause(self) -> None:
         self.note_activity()
@@ -105,10 +107,11 @@ class Download:
             self.is_mistral, self.files = True, mistral.files()
         else:
             return False
-        return True
+        self.is_finished = is_enough(self.files, self.request)
+        return self.is_finished
 
-    def choose_files(self, hub: Hub) -> None:
-        files = hub.list_files(self.commit)
+    def choose_files(self) -> None:
+        files = self.hub.list_files(self.commit)
         mistral = mistral_copy(files, self.request)
         self.is_mistral, self.files = bool(mistral), mistral or choose(files, self.request)
 
@@ -130,16 +133,16 @@ class Download:
             self.room.lock.release()
         return has_begun
 
-    def fetch_all(self, hub: Hub) -> None:
+    def fetch_all(self) -> None:
         pool = ThreadPoolExecutor(PARALLEL_FILES)
         try:
-            for task in as_completed([pool.submit(self.fetch, hub, file) for file in self.files]):
+            for task in as_completed([pool.submit(self.fetch, file) for file in self.files]):
                 task.result()
         finally:
             # After a failure, the files that are on their way are finished for the next attempt.
             pool.shutdown(cancel_futures=True)
 
-    def fetch(self, hub: Hub, file: File) -> None:
+    def fetch(self, file: File) -> None:
         target = self.snapshot.partial / file.path
         if target.exists() and self.is_intact(target, file):
             return
@@ -147,7 +150,7 @@ class Download:
         if self.place.reserve:
             # Other namespaces and the kubelet write to this disk too.
             self.room.require(file.size)
-        fetched = hub.fetch(self.commit, file)
+        fetched = self.hub.fetch(self.commit, file)
         if not self.is_intact(fetched, file):
             raise DownloadError(
                 "ChecksumMismatch",
@@ -178,43 +181,11 @@ class Download:
     def note_activity(self) -> None:
         self.last_activity = time.monotonic()
 
-    def progress(self) -> dict[str, object]:
-        files = self.files
-        total = sum(file.size for file in files)
-        whole = sum(file.size for file in files if has_file(self.snapshot.partial, file))
-        done = min(total, whole + self.model_folder.bytes_in_flight())
-        report: dict[str, object] = {"commit": self.commit, "bytes": done, "total": total}
-        if self.waits_for:
-            report["message"] = f"it waits, because it does not fit beside the download of {listing(self.waits_for)}"
-        return report
+    def total_bytes(self) -> int:
+        return sum(file.size for file in self.files)
 
-    def result(self) -> dict[str, object]:
-        total = sum(file.size for file in self.files)
-        return {
-            "commit": self.commit,
-            "format": "Mistral" if self.is_mistral else "",
-            "bytes": total,
-            "total": total,
-            "complete": True,
-            "message": remote_code_warning(self.snapshot.folder),
-        }
-
-
-def remote_code_warning(folder: Path) -> str:
-    """An auto_map can name code as "org/repository--module.Class". Engines that know the model never load it."""
-    repositories = set()
-    for path in folder.glob("*config.json"):
-        with suppress(AttributeError, OSError, ValueError):
-            auto_map = json.loads(path.read_bytes()).get("auto_map")
-            repositories.update(re.findall(r'"([\w.-]+/[\w.-]+)--', json.dumps(auto_map)))
-    if not repositories:
-        return ""
-    return (
-        f"The model names code in {listing(sorted(repositories))}, which is not on the volume. "
-        "If the engine needs that code, set HF_HUB_OFFLINE=0 in its container"
-    )
-
-
-def print_report(report: dict[str, object]) -> None:
-    # One write, so that no other thread can print in the middle of the line.
-    os.write(sys.stdout.fileno(), (json.dumps(report) + "\n").encode())
+    def done_bytes(self) -> int:
+        if self.is_finished:
+            return self.total_bytes()
+        whole = sum(file.size for file in self.files if has_file(self.snapshot.partial, file))
+        return min(self.total_bytes(), whole + self.model_folder.bytes_in_flight())

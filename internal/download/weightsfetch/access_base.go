@@ -19,17 +19,16 @@ var (
 	certificateVariables = []string{"SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}
 )
 
+// noGPUs replaces the value "all" of CUDA images, which gives a container that requests no GPU every GPU of its node.
+var noGPUs = corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"}
+
 // giveBaseAccess gives a download the variables by which the engine would have reached the hub, those of the Secret, and the
 // mounts that such variables name.
 func giveBaseAccess(c *corev1.Container, pod *corev1.PodSpec, engine *corev1.Container, secretName string) {
 	kept := slices.DeleteFunc(slices.Clone(engine.Env), func(v corev1.EnvVar) bool {
 		return v.Name == "HF_HUB_OFFLINE" || v.Name == tokenVariable && secretName != ""
 	})
-	c.Env = append(withReferences(kept, configuresClient),
-		corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"},
-		// CUDA images set this to "all", which gives a container that requests no GPU every GPU of its node.
-		corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"},
-	)
+	c.Env = append(withReferences(kept, configuresClient), corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}, noGPUs)
 	c.EnvFrom = slices.Clone(engine.EnvFrom)
 	if secretName != "" {
 		c.EnvFrom = append(c.EnvFrom, keysOf(secretName, ""))

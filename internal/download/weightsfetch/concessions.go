@@ -27,7 +27,7 @@ const requestWithoutLimit = "Limit must be set for non overcommitable resources"
 
 // IsAdded reports whether an init container is one of Gangway's.
 func IsAdded(c corev1.Container) bool {
-	return c.Name == Container || c.Name == CachesContainer || c.Name == AdaptersContainer
+	return c.Name == Container || c.Name == CachesContainer || c.Name == AdaptersContainer || c.Name == LinksContainer
 }
 
 // UntilAdmitted calls create with a Pod, and again with each concession that Gangway's init containers can make to a refusal.

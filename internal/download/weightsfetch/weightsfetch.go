@@ -23,6 +23,7 @@ const (
 	Container         = "gangway-weights"
 	CachesContainer   = "gangway-caches"
 	AdaptersContainer = "gangway-adapters"
+	LinksContainer    = "gangway-links"
 )
 
 // Give gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
@@ -32,24 +33,30 @@ func Give(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 		// It comes first, because the other init containers get MODEL_PATH too.
 		pod.InitContainers = slices.Concat([]corev1.Container{newContainer(pod, files, engineImage)}, pod.InitContainers)
 	}
+	if len(files.Spec.Additional) > 0 {
+		giveHubCache(pod, files, engineImage)
+	}
 	weightsmount.Mount(pod, files)
 }
 
 func newContainer(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) corev1.Container {
-	server := engine.Read(pod)
-	own := server.Container().DeepCopy()
-	if server.Engine != nil {
-		engineImage = own.Image
-	}
+	own := engine.Read(pod).Container().DeepCopy()
 	c := ContainerBefore(own, Container)
-	c.Image = cmp.Or(files.Spec.Image, engineImage, own.Image)
-	if c.Image != own.Image {
-		c.ImagePullPolicy = ""
-	}
+	useImageOfDownload(&c, pod, files, engineImage)
 	c.Command = download.Command(weightsmount.ClaimPath, files.Request())
 	c.VolumeMounts = []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}}
 	giveBaseAccess(&c, pod, own, files.Spec.SecretName)
 	return c
+}
+
+// useImageOfDownload replaces the image that an init container has from the Pod's server with an image that has Python.
+func useImageOfDownload(c *corev1.Container, pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
+	if engine.Read(pod).Engine != nil {
+		engineImage = c.Image
+	}
+	if image := cmp.Or(files.Spec.Image, engineImage, c.Image); image != c.Image {
+		c.Image, c.ImagePullPolicy = image, ""
+	}
 }
 
 // ContainerBefore returns an init container without a command, which has the image and the user of a server.
@@ -92,7 +99,7 @@ func Of(pod *corev1.PodSpec) *corev1.Container {
 }
 
 // WithoutScript returns a Pod for comparisons that must survive an upgrade of Gangway. Nothing is lost, because MODEL_PATH
-// also says which files the command fetches.
+// and LinksContainer also say which files the command fetches.
 func WithoutScript(pod corev1.PodSpec) corev1.PodSpec {
 	if Of(&pod) != nil {
 		pod.InitContainers = slices.Clone(pod.InitContainers)

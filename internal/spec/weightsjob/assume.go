@@ -21,5 +21,9 @@ func AssumeComplete(records []workloadv1alpha1.WeightsStatus, conditions []metav
 	}
 	after = slices.Clone(records)
 	after[0].Commit, after[0].Failures = UnknownCommit, 0
+	after[0].Additional = slices.Clone(after[0].Additional)
+	for i := range after[0].Additional {
+		after[0].Additional[i].Commit = UnknownCommit
+	}
 	return after, c.Message
 }

@@ -14,13 +14,18 @@ const annotationChoice = "gangway.dev/weights-format"
 // annotationWithoutShell has Choice.WithoutShell on a ControllerRevision.
 const annotationWithoutShell = "gangway.dev/weights-without-shell"
 
-// Choice says which copy of a repository's weights Pods get. It is zero for those of Gangway 0.4.0, which always took
-// the usual one.
+// annotationAdditional has Choice.Additional, beside annotationChoice.
+const annotationAdditional = "gangway.dev/weights-additional"
+
+// Choice has what decides the files of Pods beside the model's commit. It is zero for the Pods of Gangway 0.4.0, which always
+// took the usual copy of the weights.
 type Choice struct {
 	// Asked is what the engine's flags have asked for.
 	Asked download.Format
 	// Found is what the download has reported: Mistral or Usual.
 	Found download.Format
+	// Additional has the commits of weights.additional.
+	Additional Commits
 	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell, and whose
 	// download has only a part of the engine's access to the hub. A Deployment has that in the version of its defaults.
 	WithoutShell bool
@@ -29,7 +34,11 @@ type Choice struct {
 // RecordedChoice returns the Choice of a ControllerRevision or a Deployment.
 func RecordedChoice(o metav1.Object) Choice {
 	asked, found, _ := strings.Cut(o.GetAnnotations()[annotationChoice], "/")
-	return Choice{Asked: download.Format(asked), Found: download.Format(found), WithoutShell: o.GetAnnotations()[annotationWithoutShell] != ""}
+	return Choice{
+		Asked: download.Format(asked), Found: download.Format(found),
+		Additional:   Commits(o.GetAnnotations()[annotationAdditional]),
+		WithoutShell: o.GetAnnotations()[annotationWithoutShell] != "",
+	}
 }
 
 // Record stores the Choice on a ControllerRevision or a Deployment. The zero value needs no annotation.
@@ -37,6 +46,10 @@ func (c Choice) Record(o *metav1.ObjectMeta) {
 	delete(o.Annotations, annotationChoice)
 	if c != (Choice{}) {
 		metav1.SetMetaDataAnnotation(o, annotationChoice, string(c.Asked+"/"+c.Found))
+	}
+	delete(o.Annotations, annotationAdditional)
+	if c.Additional != "" {
+		metav1.SetMetaDataAnnotation(o, annotationAdditional, string(c.Additional))
 	}
 	if c.WithoutShell {
 		metav1.SetMetaDataAnnotation(o, annotationWithoutShell, "true")

@@ -1,6 +1,7 @@
 package weightsmount
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -20,11 +21,17 @@ type Files struct {
 	// Commit can be any revision for a Job, which resolves it.
 	Commit string
 	Format download.Format
+	// Additional can lack a repository for a Job, which then resolves the revision in Spec.
+	Additional Commits
 }
 
 // Request returns what a download of the files asks for.
 func (f Files) Request() download.Request {
 	request := download.Request{Model: f.Spec.Model, Revision: f.Commit, Include: f.Spec.Include, Format: f.Format}
+	for _, a := range f.Spec.Additional {
+		revision := cmp.Or(f.Additional.Of(a.Model), a.Revision)
+		request.Additional = append(request.Additional, download.Repository{Model: a.Model, Revision: revision, Include: a.Include})
+	}
 	switch {
 	case f.Spec.ClaimName != "":
 		request.Task = download.ToClaim

@@ -35,13 +35,13 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 	// Init containers stay online, because they often fetch something else from the hub, such as an adapter.
 	for i := range pod.InitContainers {
 		AddMounts(&pod.InitContainers[i], files)
-		prependEnv(&pod.InitContainers[i], modelPath)
+		PrependEnv(&pod.InitContainers[i], modelPath)
 	}
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		AddMounts(c, files, caches, corev1.VolumeMount{Name: ScratchVolume, MountPath: ScratchPath})
 		cache := CacheFolder(pod, c, weights.Spec.Model)
-		prependEnv(c, modelPath,
+		PrependEnv(c, modelPath,
 			corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"},
 			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
 			corev1.EnvVar{Name: "HF_MODULES_CACHE", Value: ScratchPath + "/modules"},
@@ -82,8 +82,8 @@ func AddMounts(c *corev1.Container, mounts ...corev1.VolumeMount) {
 	}
 }
 
-// prependEnv puts variables first, because the kubelet expands $(NAME) only in those that follow NAME.
-func prependEnv(c *corev1.Container, variables ...corev1.EnvVar) {
+// PrependEnv puts variables first, because the kubelet expands $(NAME) only in those that follow NAME.
+func PrependEnv(c *corev1.Container, variables ...corev1.EnvVar) {
 	missing := slices.DeleteFunc(variables, func(v corev1.EnvVar) bool {
 		return slices.ContainsFunc(c.Env, func(own corev1.EnvVar) bool { return own.Name == v.Name })
 	})

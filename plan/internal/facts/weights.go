@@ -47,7 +47,7 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 		in.KnownCommit, in.KnownChoice, in.IsKnownForPod = known.Commit, known.Choice, update.Commit != ""
 	}
 	if in.Spec != nil && in.Spec.ClaimName == "" {
-		idle := weightsfetch.RolesWithoutFiles(update.Roles)
+		idle := weightsfetch.RolesWithoutFiles(update.Roles, in.Spec)
 		in.Pods = slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool { return slices.Contains(idle, p.Labels[names.LabelRole]) })
 	}
 	return weights.Decide(in)

@@ -107,11 +107,11 @@ func isNoFurther(in *Input, a *attempt, lastMessage string) bool {
 func describeDownload(in *Input, record *workloadv1alpha1.WeightsStatus) string {
 	switch node := in.node; {
 	case in.onlyResolves():
-		return fmt.Sprintf("Job %q resolves the commit of %s and checks the access", in.jobName(), record.Model)
+		return fmt.Sprintf("Job %q resolves the commit of %s and checks the access", in.jobName(), describeRepositories(record))
 	case node.name != "":
-		return fmt.Sprintf("%d of the model's %d nodes have the files; Job %q downloads %s to node %q", node.done, node.total, in.jobName(), record.Model, node.name)
+		return fmt.Sprintf("%d of the model's %d nodes have the files; Job %q downloads %s to node %q", node.done, node.total, in.jobName(), describeRepositories(record), node.name)
 	}
-	return fmt.Sprintf("Job %q downloads %s to claim %q", in.jobName(), record.Model, record.ClaimName)
+	return fmt.Sprintf("Job %q downloads %s to claim %q", in.jobName(), describeRepositories(record), record.ClaimName)
 }
 
 func withRetry(in *Input, cause string) string {
@@ -123,7 +123,7 @@ func withRetry(in *Input, cause string) string {
 }
 
 func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, lastMessage string) string {
-	message := fmt.Sprintf("claim %q has %s at commit %s", record.ClaimName, record.Model, record.Commit)
+	message := fmt.Sprintf("claim %q has %s at commit %s", record.ClaimName, describeRepositories(record), record.Commit)
 	if choiceOf(record).Found == download.Mistral {
 		message += ", in Mistral's format"
 	}

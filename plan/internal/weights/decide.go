@@ -98,6 +98,7 @@ func Decide(in Input) Output {
 	record, earlier := splitRecords(&in)
 	if in.hasKnownFiles() {
 		record.Commit, record.Format, record.Bytes = in.KnownCommit, string(in.KnownChoice.Found), cmp.Or(in.KnownBytes, record.Bytes)
+		record.Additional = additionalStatus(Source(in.Spec), in.KnownChoice.Additional)
 	}
 
 	var out Output
@@ -154,6 +155,9 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 		out.add(deleteJob(in.Job), time.Time{})
 	default:
 		current = readAttempt(in.Observed, cmp.Or(record.Commit, record.PendingCommit) != "", in.Now)
+		if current.report.Complete && len(current.report.Additional) != len(record.Additional) {
+			current.phase, current.detail = failed, "its report does not have the commits of weights.additional"
+		}
 		recordAttempt(record, in.Job, &current)
 		out.add(followJob(in, &current, record))
 	}
@@ -174,6 +178,7 @@ func recordAttempt(record *workloadv1alpha1.WeightsStatus, job *batchv1.Job, a *
 	record.LastJobTime = job.CreationTimestamp.DeepCopy()
 	if a.phase == succeeded {
 		record.Failures = 0
+		pinAdditional(record, a.report.Additional)
 		if record.Commit == "" {
 			record.Format = string(a.report.Format)
 		}

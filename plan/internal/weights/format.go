@@ -64,7 +64,8 @@ func choiceForPods(in *Input, record *workloadv1alpha1.WeightsStatus) (_ weights
 	if in.IsKnownForPod {
 		return in.KnownChoice, true
 	}
-	return weightsmount.Choice{Asked: askedFormat(in), Found: choiceOf(record).Found}, record.Commit != "" && in.isOwn(record)
+	choice := weightsmount.Choice{Asked: askedFormat(in), Found: choiceOf(record).Found, Additional: weightsmount.CommitsOf(record.Additional)}
+	return choice, record.Commit != "" && in.isOwn(record)
 }
 
 // isForOtherFormat reports whether the Job looks for other files than those of a record.

@@ -34,7 +34,9 @@ const (
 func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	forms := jobTemplates(in, mayNeedLabelsForHub(in, record.Failures))
 	revision := cmp.Or(record.Commit, record.PendingCommit, in.KnownCommit, commitInAnyPlace(in.Records, in.Spec), record.Revision)
-	request := filesOf(record, in.Owner.GetNamespace(), revision).Request()
+	files := filesOf(record, in.Owner.GetNamespace(), revision)
+	files.Additional = requestedAdditional(in, record)
+	request := files.Request()
 	if in.onlyResolves() {
 		request.Task = download.Resolve
 	}

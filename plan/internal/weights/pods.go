@@ -23,7 +23,7 @@ func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Ou
 	if record.HostPath != "" {
 		place = fmt.Sprintf("%s of each node", record.HostPath)
 	}
-	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", record.Model, place, record.Commit)
+	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", describeRepositories(record), place, record.Commit)
 	pod := weightsfetch.FirstRunning(in.Pods)
 	if pod == nil {
 		return message

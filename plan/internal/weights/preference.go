@@ -32,7 +32,8 @@ func noteNodes(record *workloadv1alpha1.WeightsStatus, namespace string, pods []
 	inUse := map[string]bool{}
 	for _, pod := range pods {
 		fetch := weightsfetch.Of(&pod.Spec)
-		if fetch != nil && weightsfetch.HasFiles(pod) && slices.Contains(fetch.Env, modelPath) && slices.ContainsFunc(pod.Spec.Volumes, isFolder) {
+		hasModel := fetch != nil && weightsfetch.HasFiles(pod) && slices.Contains(fetch.Env, modelPath)
+		if hasModel && weightsfetch.HasAdditional(&pod.Spec, files) && slices.ContainsFunc(pod.Spec.Volumes, isFolder) {
 			inUse[pod.Spec.NodeName] = true
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -45,15 +46,20 @@ func Source(spec *workloadv1alpha1.WeightsSpec) *workloadv1alpha1.WeightsSpec {
 		return nil
 	}
 	source := &workloadv1alpha1.WeightsSpec{
-		Model:     spec.Model,
-		Revision:  cmp.Or(spec.Revision, "main"),
-		ClaimName: spec.ClaimName,
-		Include:   slices.Compact(slices.Sorted(slices.Values(spec.Include))),
+		Model:      spec.Model,
+		Revision:   cmp.Or(spec.Revision, "main"),
+		ClaimName:  spec.ClaimName,
+		Include:    canonicalPatterns(spec.Include),
+		Additional: canonicalAdditional(spec.Additional),
 	}
 	if spec.ClaimName == "" {
 		source.HostPath, source.SecretName, source.Image = spec.HostPath, spec.SecretName, spec.Image
 	}
 	return source
+}
+
+func canonicalPatterns(include []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(include)))
 }
 
 // SourceHash identifies a Source in annotations, so its result must never change.
@@ -62,6 +68,9 @@ func SourceHash(spec *workloadv1alpha1.WeightsSpec) string {
 	parts := []string{s.Model, s.Revision, s.ClaimName}
 	if s.ClaimName == "" {
 		parts = append(parts, s.HostPath, s.SecretName, s.Image)
+	}
+	if len(s.Additional) > 0 {
+		parts = append(parts, hash(s.Additional))
 	}
 	return hash(append(parts, s.Include...))
 }
@@ -76,7 +85,7 @@ func hash(value any) string {
 func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
 	s, isFound := Source(in.Spec), false
 	own = workloadv1alpha1.WeightsStatus{
-		Model: s.Model, Revision: s.Revision, Include: s.Include,
+		Model: s.Model, Revision: s.Revision, Include: s.Include, Additional: additionalStatus(s, ""),
 		ClaimName: s.ClaimName, HostPath: s.HostPath, SecretName: s.SecretName, Image: s.Image,
 		EngineFormat: string(askedFormat(in)),
 	}
@@ -97,12 +106,13 @@ func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []work
 
 func isRecordOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {
 	hasSamePlace := r.ClaimName == source.ClaimName && r.HostPath == source.HostPath
-	return hasFilesOf(r, source) && hasSamePlace && r.SecretName == source.SecretName && r.Image == source.Image
+	hasSameAdditional := equality.Semantic.DeepEqual(additionalSpec(r), source.Additional)
+	return hasFilesOf(r, source) && hasSameAdditional && hasSamePlace && r.SecretName == source.SecretName && r.Image == source.Image
 }
 
 func filesOf(r *workloadv1alpha1.WeightsStatus, namespace, commit string) weightsmount.Files {
-	spec := &workloadv1alpha1.WeightsSpec{Model: r.Model, Include: r.Include, ClaimName: r.ClaimName, HostPath: r.HostPath}
-	return weightsmount.Files{Spec: spec, Namespace: namespace, Commit: commit, Format: requestedFormat(r)}
+	spec := &workloadv1alpha1.WeightsSpec{Model: r.Model, Include: r.Include, Additional: additionalSpec(r), ClaimName: r.ClaimName, HostPath: r.HostPath}
+	return weightsmount.Files{Spec: spec, Namespace: namespace, Commit: commit, Format: requestedFormat(r), Additional: weightsmount.CommitsOf(r.Additional)}
 }
 
 func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {
@@ -110,7 +120,7 @@ func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.Weig
 }
 
 // commitInAnyPlace returns the commit of the newest download of a spec's files, or "". Whoever moves a model to another
-// place wants the same model there, also if its branch has moved.
+// place, or adds a draft, wants the same model there, also if its branch has moved.
 func commitInAnyPlace(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
 	source := Source(spec)
 	for i := range records {

@@ -77,7 +77,7 @@ func (w *world) cannotLoad(p *process, source string) error {
 	case isURL && scheme == "s3":
 		return nil
 	case hub[source] != nil && p.env["HF_HUB_OFFLINE"] == "1":
-		return fmt.Errorf("cannot get %s in offline mode", source)
+		return notInHubCache(p, source)
 	case hub[source] != nil:
 		return nil
 	case !path.IsAbs(source):
@@ -97,6 +97,20 @@ func (w *world) cannotLoad(p *process, source string) error {
 	}
 	if !slices.ContainsFunc(p.pod.Spec.Volumes, hasFiles) {
 		return fmt.Errorf("there are no files in %s", source)
+	}
+	return nil
+}
+
+// notInHubCache looks for a repository among the links in the folder that the engine takes for its cache.
+func notInHubCache(p *process, repository string) error {
+	var links int
+	for _, c := range p.pod.Spec.InitContainers {
+		if c.Name == weightsfetch.LinksContainer && slices.Contains(c.Command, p.env[weightsfetch.EnvHubCache]) {
+			links = strings.Count(c.Command[len(c.Command)-1], repository)
+		}
+	}
+	if links != 1 {
+		return fmt.Errorf("cannot get %s in offline mode: the cache has %d revisions of it", repository, links)
 	}
 	return nil
 }

@@ -100,17 +100,29 @@ var weightsEntries = []entry{
 		advice: ways{`move its value to weights.revision`: `spec.extraArgs: null, spec.weights.revision: v1`},
 	},
 	{
-		rule: "weights-offline", given: given(vllmService, vllmWeights, `spec.extraArgs: [--enable-lora, --lora-modules, sql=team/adapter]`), harm: doesNotRun, because: "offline mode",
-		advice: ways{
-			`put it on a volume and name its path`: `spec.storage: {pvcName: models, mountPath: /data}, spec.extraArgs.2: sql=/data/adapter`,
-			`set HF_HUB_OFFLINE to "0" in env`:     `spec.env: [{name: HF_HUB_OFFLINE, value: "0"}]`,
-		},
+		rule: "weights-offline", given: given(vllmService, vllmWeights, loadsAdapter), harm: doesNotRun, because: "offline mode",
+		advice: ways{`add it to weights.additional`: additionalAdapter},
+	},
+	{
+		rule: "weights-twice", harm: doesNotRun, because: "2 revisions",
+		given:  given(vllmService, vllmWeights, loadsAdapter, `spec.weights.additional: [{model: team/adapter}, {model: team/adapter, revision: v1}]`),
+		advice: ways{`remove this entry`: additionalAdapter},
+	},
+	{
+		rule: "weights-hub-cache", harm: doesNotRun, because: "offline mode",
+		given:  given(vllmService, vllmWeights, loadsAdapter, additionalAdapter, `spec.env: [{name: HF_HUB_CACHE, value: /data}]`),
+		advice: ways{`remove your own HF_HUB_CACHE`: `spec.env: null`},
 	},
 	{
 		rule: "weights-model-path", given: given(vllmService, vllmWeights, `spec.weights.model: Qwen/Qwen3-4B`), harm: loadsOtherThanModelPath, because: "Qwen3-4B",
 		advice: ways{`name the model only in modelPath, and remove weights.model`: `spec.weights.model: null`},
 	},
 }
+
+const (
+	loadsAdapter      = `spec.extraArgs: [--enable-lora, --lora-modules, sql=team/adapter]`
+	additionalAdapter = `spec.weights.additional: [{model: team/adapter}]`
+)
 
 const weightsOnNodes = `spec.weights.claimName: null, spec.weights.hostPath: /mnt/models`
 

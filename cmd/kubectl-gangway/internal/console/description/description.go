@@ -32,6 +32,8 @@ type Weights struct {
 	Commit string
 	// Place says where the files are, such as "on claim models".
 	Place string
+	// Additional repositories are in the same place.
+	Additional []Weights
 }
 
 // OfModelServing describes the revision that new Pods get. That revision can have the defaults of an earlier Gangway.
@@ -98,6 +100,22 @@ func weightsOf(spec *workloadv1alpha1.WeightsSpec, defaultModel string, download
 	// The first download is that of the spec, once Gangway has processed the spec.
 	if len(downloads) > 0 && downloads[0].Model == w.Model && downloads[0].Revision == w.Revision && downloads[0].Commit != w.Revision {
 		w.Commit = downloads[0].Commit
+	}
+	for _, a := range spec.Additional {
+		w.Additional = append(w.Additional, additionalOf(a, downloads))
+	}
+	return w
+}
+
+func additionalOf(spec workloadv1alpha1.AdditionalWeights, downloads []workloadv1alpha1.WeightsStatus) Weights {
+	w := Weights{Model: spec.Model, Revision: cmp.Or(spec.Revision, "main")}
+	if len(downloads) == 0 {
+		return w
+	}
+	for _, a := range downloads[0].Additional {
+		if a.Model == w.Model && a.Revision == w.Revision && a.Commit != w.Revision {
+			w.Commit = a.Commit
+		}
 	}
 	return w
 }

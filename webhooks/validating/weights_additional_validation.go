@@ -1,0 +1,92 @@
+package validating
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+)
+
+var (
+	ruleWeightsTwice = newRule(Rule{
+		ID: "weights-twice", Effect: Rejects, Field: "spec.weights.additional[].model",
+		Requirement: "a repository can be named only once, because the engine finds it by its name",
+		Example:     "two revisions of one adapter",
+		Fix:         "remove this entry",
+	})
+	warnWeightsOffline = newRule(Rule{
+		ID: "weights-offline", Effect: Warns, Field: engineFields,
+		Requirement: "with weights, Pods have HF_HUB_OFFLINE and download nothing",
+		Example:     "weights with an adapter, a draft model or a tokenizer that is named on the hub",
+		Fix:         "add it to weights.additional",
+	})
+	warnWeightsHubCache = newRule(Rule{
+		ID: "weights-hub-cache", Effect: Warns, Field: "spec.env, *Template.spec.containers[].env",
+		Requirement: "the engine uses the files of weights.additional only offline, and with Gangway's " + weightsfetch.EnvHubCache,
+		Example:     `weights.additional with HF_HUB_OFFLINE: "0"`,
+		Fix:         "remove the variable",
+	})
+)
+
+func validateAdditionalWeights(w *workloadv1alpha1.WeightsSpec) field.ErrorList {
+	var errs field.ErrorList
+	for i := range limited(len(w.Additional), &errs) {
+		a, entry := &w.Additional[i], additionalEntry(i)
+		model := entry.path.Child("model")
+		errs = slices.Concat(errs, validateWeightsModel(a.Model, model, entry), validateChoiceOfFiles(a.Revision, a.Include, entry.path))
+		// The hub ignores the case of a name.
+		first := slices.IndexFunc(w.Additional, func(b workloadv1alpha1.AdditionalWeights) bool { return strings.EqualFold(a.Model, b.Model) })
+		switch shown := withoutCredentials(a.Model); {
+		case !download.IsHubName(a.Model):
+		case strings.EqualFold(a.Model, w.Model):
+			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "it is the model itself, which is at $(MODEL_PATH): %s", ruleWeightsTwice.Fix))
+		case first < i:
+			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "%s has it already: %s", additionalEntry(first), ruleWeightsTwice.Fix))
+		}
+	}
+	return errs
+}
+
+func additionalEntry(i int) weightsEntry {
+	return weightsEntry{weightsPath.Child("additional").Index(i)}
+}
+
+// offlineWarnings finds the repositories that a command names, and that an engine without the hub cannot get.
+func offlineWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Command, path *field.Path) []Warning {
+	var warnings []Warning
+	var missing []string
+	for _, name := range engine.OtherRepositories(command) {
+		i := slices.IndexFunc(w.Additional, func(a workloadv1alpha1.AdditionalWeights) bool { return strings.EqualFold(a.Model, name) })
+		switch {
+		case strings.EqualFold(name, w.Model):
+			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %q: replace it with $(MODEL_PATH)", name))
+		case i < 0:
+			missing = append(missing, name)
+		case w.Additional[i].Model != name:
+			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %q: spell it as weights.additional does", name))
+		}
+	}
+	if len(missing) > 0 {
+		warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %s: %s", quotedList(missing), warnWeightsOffline.Fix))
+	}
+	return warnings
+}
+
+// hubCacheWarnings finds the variables with which an engine would look for weights.additional elsewhere.
+func hubCacheWarnings(w *workloadv1alpha1.WeightsSpec, env []corev1.EnvVar, path *field.Path) []Warning {
+	var warnings []Warning
+	for i, v := range env {
+		isOnline := v.Name == "HF_HUB_OFFLINE" && v.ValueFrom == nil && !slices.Contains([]string{"1", "ON", "YES", "TRUE"}, strings.ToUpper(v.Value))
+		if len(w.Additional) > 0 && (isOnline || v.Name == weightsfetch.EnvHubCache) && len(warnings) < maxErrors {
+			warnings = append(warnings, warnWeightsHubCache.warn(path.Index(i), "remove your own %s", v.Name))
+		}
+	}
+	return warnings
+}
