@@ -31,8 +31,7 @@ func strip(o any) (any, error) {
 		object.Labels, object.Annotations, object.Status = nil, only(object.Annotations, models.AnnotationModelServer), corev1.ServiceStatus{}
 		object.Spec = corev1.ServiceSpec{Type: object.Spec.Type, Ports: object.Spec.Ports, ClusterIPs: object.Spec.ClusterIPs}
 	case *corev1.Node:
-		object.Labels, object.Annotations = nil, nil
-		object.Spec, object.Status = corev1.NodeSpec{PodCIDRs: object.Spec.PodCIDRs}, corev1.NodeStatus{Addresses: object.Status.Addresses}
+		stripNode(object)
 	case *discoveryv1.EndpointSlice:
 		object.Annotations = nil
 		for i, e := range object.Endpoints {
@@ -46,7 +45,7 @@ func strip(o any) (any, error) {
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
 			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions),
-			Turn: turnStatus(object.Status.Turn),
+			Turn: turnStatus(object.Status.Turn), JudgedRevisions: object.Status.JudgedRevisions,
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		kept := models.ForNames(&object.Spec)
@@ -54,11 +53,20 @@ func strip(o any) (any, error) {
 		object.Spec = kept
 		object.Status = aiinfrav1alpha1.VLLMServiceStatus{
 			Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions), Turn: turnStatus(object.Status.Turn),
+			JudgedRevisions: object.Status.JudgedRevisions,
 		}
 	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}
 	return o, nil
+}
+
+func stripNode(node *corev1.Node) {
+	spec, status := corev1.NodeSpec{PodCIDRs: node.Spec.PodCIDRs}, corev1.NodeStatus{Addresses: node.Status.Addresses}
+	if models.TroubleOf(node) != models.NodeIsWell {
+		spec.Taints, status.Conditions = node.Spec.Taints, node.Status.Conditions
+	}
+	node.Labels, node.Annotations, node.Spec, node.Status = nil, nil, spec, status
 }
 
 // modelConditions returns the conditions of a model that the control plane reads. A model at rest has none of them.
@@ -105,13 +113,14 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
-// podSpec returns the server of a Pod, the size of its role replica, and the mark of a drain hook.
+// podSpec returns the server of a Pod, its node, the size of its role replica, and the mark of a drain hook.
 func podSpec(pod *corev1.Pod) corev1.PodSpec {
 	env := groupSize(pod)
 	if drain.HasHook(pod) {
 		env = append(env, corev1.EnvVar{Name: drain.EnvPodIP})
 	}
 	spec := engine.Reduce(&pod.Spec)
+	spec.NodeName = pod.Spec.NodeName
 	spec.Containers[0].Env = append(spec.Containers[0].Env, env...)
 	return spec
 }

@@ -95,6 +95,7 @@ func newObjects(s *Source) objects {
 	o.gateways.withdrawn = listenerRemoved
 	o.listenerSets.withdrawn = entryRemoved
 	o.referenceGrants.withdrawn = func(_, _ *gatewayv1.ReferenceGrant) bool { return true }
+	o.nodes.withdrawn = func(_, now *corev1.Node) bool { return now != nil && models.TroubleOf(now) == models.NodeShutsDown }
 	o.endpointSlices.withdrawn = endpointGone
 	return o
 }
@@ -108,6 +109,11 @@ func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
 	return specChanged(before, now) || slices.ContainsFunc(reach.Annotations, differs) ||
 		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.Of(before) != turn.Of(now)
+}
+
+func nodeChanged(before, now *corev1.Node) bool {
+	return !slices.Equal(before.Spec.PodCIDRs, now.Spec.PodCIDRs) || !slices.Equal(before.Status.Addresses, now.Status.Addresses) ||
+		models.TroubleOf(before) != models.TroubleOf(now)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {

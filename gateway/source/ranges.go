@@ -30,10 +30,6 @@ func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
 	return k, nil
 }
 
-func nodeChanged(before, now *corev1.Node) bool {
-	return !slices.Equal(before.Spec.PodCIDRs, now.Spec.PodCIDRs) || !slices.Equal(before.Status.Addresses, now.Status.Addresses)
-}
-
 // addClusterRanges adds what the cluster reports to the parameter clusterRanges of each Gateway, and returns the ranges
 // of all Gateways. Without a URL of a user, there is nothing to check.
 func (s *Source) addClusterRanges(r *translate.Resources) []netip.Prefix {

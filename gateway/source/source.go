@@ -212,6 +212,7 @@ func (s *Source) build(ctx context.Context) error {
 		ModelServings:   s.modelServings.objects(),
 		VLLMServices:    s.vllmServices.objects(),
 		InferencePools:  s.inferencePools.objects(),
+		Nodes:           s.nodes.objects(),
 		Revisions:       s.revisions.objects(),
 		Pods:            slices.Concat(s.modelServingPods.objects(), s.vllmServicePods.objects()),
 	}

@@ -45,8 +45,7 @@ func (w *Writer) Loads() fleet.Loads { return w.loads }
 func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (requests []reconcile.Request) {
 	if report := w.loads.Read(lease); report != nil {
 		for model, l := range report.Load.ByModel {
-			namesPods := len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil
-			if isModel := strings.Count(model, "/") == 2; isModel && namesPods {
+			if isModel := strings.Count(model, "/") == 2; isModel && l.ConcernsPods() {
 				requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(model)})
 			}
 		}

@@ -66,6 +66,8 @@ type Resources struct {
 	KeySets map[string]policies.KeySet
 	// HTTPProxy is the way out for the requests to providers.
 	HTTPProxy egress.Proxy
+	// Nodes say which Pods of models are about to stop, or have lost a worker. A node that is missing counts as healthy.
+	Nodes []*corev1.Node
 }
 
 // Options configure the translation.

@@ -46,3 +46,8 @@ var tooLong = regexp.MustCompile(`(maximum|model's) (context|model|allowed) leng
 func (f *Failure) Aborted() bool {
 	return f.Message == "Aborted" || f.Message == "Generation aborted" || f.Message == "Abort in waiting queue"
 }
+
+// LacksModel reports whether the server does not know the model or the adapter that the request names, in the words of vLLM or SGLang.
+func (f *Failure) LacksModel() bool { return f.ByClient() && lacksModel.MatchString(f.Message) }
+
+var lacksModel = regexp.MustCompile(`^(The model .* does not exist|Got LoRA adapter that has never been loaded|The following requested LoRA adapters are not loaded|LoRA adapter .* was requested, but)`)

@@ -63,12 +63,14 @@ type model struct {
 	foreignPorts map[string][]int32
 	// surveyAsked is zero unless the manager wants a survey.
 	surveyAsked time.Time
+	// comparison is empty unless a new version is being judged.
+	comparison string
 }
 
 // hasSameQuestions reports whether two versions of a model ask the same of the same Gateways.
 func (m *model) hasSameQuestions(other *model) bool {
 	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
-		m.surveyAsked.Equal(other.surveyAsked)
+		m.surveyAsked.Equal(other.surveyAsked) && m.comparison == other.comparison
 }
 
 // routedModel is a model in one Gateway.
@@ -140,6 +142,9 @@ func (x *index) addBackend(gateway types.NamespacedName, b *ir.Backend, of strin
 	x.models[key].isCounted = x.models[key].isCounted || hasQueue
 	if hasQueue {
 		x.addQueue(b, key)
+	}
+	if b.Balancing != nil && b.Balancing.Versions != nil {
+		x.models[key].comparison = b.Balancing.Versions.Comparison
 	}
 	if b.Balancing != nil && b.Balancing.Ranks != nil {
 		x.models[key].addRanks(b.Balancing.Ranks)
@@ -221,7 +226,7 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
 	keepBusiestNames(l.ByName)
-	l.Survey = m.acceptSurvey(loads)
+	l.Survey, l.Evidence = m.acceptSurvey(loads), m.evidenceIn(loads)
 	var hung []string
 	for _, address := range l.Hung {
 		if pod := m.podAt(address); pod != "" {

@@ -30,8 +30,9 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	if last == nil {
 		last = &servers.Report{}
 	}
-	all := reports(planes)
-	next := nextReport(last, all, key, drains, time.Now().UTC().Truncate(time.Second))
+	all, now := reports(planes), time.Now().UTC().Truncate(time.Second)
+	next := nextReport(last, all, key, drains, now)
+	next.Failure = x.models[key].failure(last.Failure, all, key, now)
 	next.Survey = x.models[key].totalSurvey(last.Survey, all, key)
 	return next, isWatched, err
 }

@@ -24,6 +24,11 @@ func (r *Request) MediaIn(within Span) []Span {
 	return r.Media[first:end]
 }
 
+// HasURLs reports whether an engine may fetch some media of the request from elsewhere.
+func (r *Request) HasURLs() bool {
+	return r.LinksMedia || slices.ContainsFunc(r.Media, func(s Span) bool { return !isEncoded(r.Data[s.Start+1 : s.End-1]) })
+}
+
 // place says what an engine expects of a value. The items of an array have the place of the array.
 type place uint8
 

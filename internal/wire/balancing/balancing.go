@@ -65,7 +65,19 @@ type Settings struct {
 	Names *Names `json:"names,omitzero"`
 	// Ranks comes from the Pods of a model, and is set only if some of them have data-parallel ranks.
 	Ranks *Ranks `json:"ranks,omitzero"`
+	// Versions and LostWorkers come from the Pods of a model. Data planes before 0.7.0 ignore them.
+	Versions    *Versions    `json:"versions,omitzero"`
+	LostWorkers *LostWorkers `json:"lostWorkers,omitzero"`
 }
+
+// LostWorkers has the servers whose role replica has a worker on an unreachable node, also if they have left the endpoints.
+type LostWorkers struct {
+	// Servers are sorted, and have the form HOST:PORT.
+	Servers []string `json:"servers"`
+}
+
+// Has reports whether the server at an address has lost a worker. The LostWorkers can be nil.
+func (l *LostWorkers) Has(address string) bool { return l != nil && has(l.Servers, address) }
 
 // Sizing makes a data plane ask the engines for their sizes, and watch whether they are full.
 type Sizing struct {

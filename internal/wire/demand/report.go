@@ -4,6 +4,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
@@ -78,13 +79,19 @@ type Load struct {
 	Hung []string `json:"hung,omitempty"`
 	// Survey is nil unless the advice asks for one. Add leaves it out.
 	Survey *Survey `json:"survey,omitempty"`
+	// Evidence is nil unless requests have failed during a rollout. Add leaves it out.
+	Evidence *contradiction.Evidence `json:"evidence,omitempty"`
+}
+
+// ConcernsPods reports whether the Load has something for the manager.
+func (l *Load) ConcernsPods() bool {
+	return len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil || l.Evidence != nil
 }
 
 // IsZero reports whether there is nothing to report.
 func (l *Load) IsZero() bool {
-	namesServers := len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil
 	tellsSizes := l.Sizes != [Roles]Size{} || l.SizesAreCurrent
-	return l.InSequences() == [Roles]Requests{} && !tellsSizes && len(l.Claims) == 0 && !namesServers
+	return l.InSequences() == [Roles]Requests{} && !tellsSizes && len(l.Claims) == 0 && !l.ConcernsPods()
 }
 
 // InSequences returns the requests, each counted with the sequences that it starts.

@@ -19,6 +19,16 @@ func ComparisonKey(judged *workloadv1alpha1.JudgedRevision) string {
 	return fmt.Sprintf("%s/%s/%d", judged.Revision, judged.HoldRolloutOn, judged.Since.Unix())
 }
 
+// OpenComparison returns the ComparisonKey of the revision that has no verdict yet, or "".
+func OpenComparison(judged []workloadv1alpha1.JudgedRevision) string {
+	for i := range judged {
+		if judged[i].Failure == nil {
+			return ComparisonKey(&judged[i])
+		}
+	}
+	return ""
+}
+
 // FailureOf returns the evidence against a revision, or nil if there is not enough.
 func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *workloadv1alpha1.RevisionFailure {
 	if r == nil || r.Failure == nil || r.Failure.Comparison != ComparisonKey(judged) {

@@ -115,6 +115,12 @@ func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.Standing) []q
 	return []quarantine.Failure{f}
 }
 
+// HasDied asks the server whether its engine has died. That can take a second.
+func (s *Server) HasDied() bool {
+	found := s.port.askHealth()
+	return found == quarantine.Dead || found == quarantine.Gone
+}
+
 // askHealth implements quarantine.Failure.Ask.
 func (p *port) askHealth() quarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)

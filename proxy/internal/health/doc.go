@@ -61,6 +61,7 @@
 //   - ejection.go turns verdicts into ejections, probes and returns, and journal.go tells operators of them.
 //   - doubts.go decides whether the server or the request is to blame.
 //   - silence.go finds a frozen engine, and latency.go says which waits are unusual. watch.go finds it behind keep-alives.
+//   - stuck.go examines a server that has lost a worker.
 //   - checks.go runs the checks of a BackendLBPolicy. Package tokencheck has the check for one token.
 //   - deaths.go confirms deaths for the quarantine, and trials.go finds the servers for its trials.
 //

@@ -5,9 +5,11 @@
 // Picker.Pick narrows the servers down in this order, and stops as soon as a step names one server:
 //
 //  1. It leaves out the servers that the request has tried, that do not know the name of its model, or that are not the
-//     data-parallel rank for which its client has asked. A trial of the quarantine can keep it from further servers.
+//     data-parallel rank for which its client has asked. A trial of the quarantine can keep it from further servers, and so
+//     can its failure at the new version of a rollout.
 //  2. It keeps the healthiest of the rest, by the faults of package health. Among these, a draining server comes last. So a
-//     request goes to an ejected server rather than to none.
+//     request goes to an ejected server rather than to none. A version that has failed its rollout is left out while another
+//     server has room (versions.go).
 //  3. If a server has failed the request for an unknown reason, it leaves out the servers that have just failed any request.
 //  4. It takes the server on which the queue has given the request a slot, unless other data planes have filled it (slots.go).
 //  5. It takes the server of the request's stored response or session, or else the first healthy server that an endpoint picker

@@ -71,6 +71,7 @@ func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (pref
 			return nil, nil
 		}
 		discountOwnWork(r, decode)
+		decode = p.trusted(decode, r.SlotsAt, now)
 		if i := slices.IndexFunc(decode, func(s Candidate) bool { return s.ID == r.First }); i >= 0 {
 			decode = decode[i : i+1]
 		} else if own := ownOf(r.Affinity, decode); own != nil {
@@ -112,6 +113,9 @@ func (p *Picker) partnersOf(decode []Candidate, among *naming.Subset, tried []*R
 		}
 	}
 	prefill := p.candidates(scope{names: among}, skipped, now)
+	if !slices.ContainsFunc(decode, hasFailedVersion) {
+		prefill = p.trusted(prefill, 0, now)
+	}
 	for i := range prefill {
 		s, pool := &prefill[i], pools[prefill[i].Pool]
 		s.Busy, s.failing = s.Busy+pool.load/float64(pool.servers), s.failing || pool.working == 0
@@ -139,7 +143,7 @@ func (p *Picker) PickInPool(a *Affinity, pool int, tried []*Record, now time.Tim
 			skipped = append(skipped, s.Record)
 		}
 	}
-	decode := p.candidates(p.scopeOf(a), skipped, now)
+	decode := p.trusted(p.candidates(p.scopeOf(a), skipped, now), 0, now)
 	if len(decode) == 0 {
 		return None
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
@@ -37,11 +38,12 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	if len(candidates) == 0 {
 		return None
 	}
+	discountOwnWork(r, candidates)
+	candidates = p.trusted(candidates, r.SlotsAt, now)
 	if r.AvoidsFailing {
 		// Servers that have just failed look idle, because they fail at once.
 		candidates = without(candidates, func(s Candidate) bool { return s.failing })
 	}
-	discountOwnWork(r, candidates)
 	if first := withID(candidates, r.First); first != nil {
 		return int(p.besidePeers(p.balancer, r, first, candidates, now).index)
 	}
@@ -192,7 +194,7 @@ func discountOwnWork(r *Request, candidates []Candidate) {
 
 // choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.
 func (p *Picker) choose(b Balancer, a *Affinity, candidates []Candidate) *Candidate {
-	chosen := b.Choose(a.Key, a.Prompt, candidates)
+	chosen := p.sampleForNewVersion(b.Choose(a.Key, a.Prompt, candidates), a.Prompt, candidates)
 	p.memory.turns++
 	// A server with less weight sits out some rounds.
 	chosen.turn = p.memory.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
@@ -232,7 +234,9 @@ func (p *Picker) HasTriedAll(r *Request) bool {
 func (p *Picker) Continues(session uint64) bool {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
-	return slices.ContainsFunc(p.config.Servers, func(s Server) bool { return s.port.id == session && s.tier(time.Now()) == 0 })
+	return slices.ContainsFunc(p.config.Servers, func(s Server) bool {
+		return s.port.id == session && s.tier(time.Now()) == 0 && s.Version != balancing.FailedVersion
+	})
 }
 
 // PickAny returns the index of a random server that is not draining, or None. It prefers a server that works.

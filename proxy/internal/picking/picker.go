@@ -42,6 +42,7 @@ type Config struct {
 type Server struct {
 	Address  string
 	Draining bool
+	Version  balancing.Version
 	// Pool is equal for the prefill and decode servers that can read each other's cache.
 	Pool int
 	*Record
@@ -124,6 +125,7 @@ type Memory struct {
 	balancerType string
 	turns        int64
 	scratch      []Candidate
+	samples      samples
 	// caches is what the pictures of the servers' caches have in common.
 	caches prefix.Model
 }

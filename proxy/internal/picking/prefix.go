@@ -82,7 +82,7 @@ func (p *Picker) Explain(name naming.Name) []Estimate {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
 	subset := p.config.Names.Servers(name)
-	candidates := p.candidates(scope{names: subset}, nil, now)
+	candidates := p.trusted(p.candidates(scope{names: subset}, nil, now), 0, now)
 	if prefill != nil {
 		prefill.memory.mu.Lock()
 		defer prefill.memory.mu.Unlock()

@@ -14,6 +14,8 @@ type Usable struct {
 	*load.Server
 	// AwaitsProbe says that it is ejected, and gets one request to show that it has recovered.
 	AwaitsProbe bool
+	// IsLastResort says that its version has failed requests.
+	IsLastResort bool
 }
 
 // Offer is what a queue says of one server, for one request.
@@ -33,7 +35,7 @@ func (p *Picker) AppendUsable(list []Usable) []Usable {
 	defer p.memory.mu.Unlock()
 	now := time.Now()
 	for _, s := range p.candidates(scope{}, nil, now) {
-		list = append(list, Usable{Server: s.Load, AwaitsProbe: s.Health.AwaitsProbe(now)})
+		list = append(list, Usable{Server: s.Load, AwaitsProbe: s.Health.AwaitsProbe(now), IsLastResort: hasFailedVersion(s)})
 	}
 	return list
 }
@@ -82,6 +84,9 @@ func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, onl
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
 	candidates := p.candidates(within, nil, time.Now())
+	if a.Pinned == 0 {
+		candidates = p.withoutFailedVersion(candidates, func(s Candidate) bool { return offer(s.ID).Now })
+	}
 	own := ownOf(&a, candidates)
 	switch {
 	case len(own) == 1:

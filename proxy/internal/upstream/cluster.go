@@ -38,6 +38,8 @@ type Cluster struct {
 	servers []server
 	// unrouted are the servers that are not Ready. No request can select them, but they may hang, so they are still checked.
 	unrouted []server
+	// departed are the ports of earlier versions that still had requests when this version was made.
+	departed []*port
 	metrics  *Metrics
 	picker   *picking.Picker
 	// role is empty unless the model has prefill and decode. prefill is nil unless the role is decode.
@@ -55,6 +57,8 @@ type shared struct {
 	transport   *http.Transport
 	// filter is the filter of the latest version, or nil. It can change without the Cluster.
 	filter atomic.Pointer[routing.Filter]
+	// lostWorkers belongs to the latest version, and can be nil.
+	lostWorkers atomic.Pointer[balancing.LostWorkers]
 	// questions has an element for each open request of Ask.
 	questions chan struct{}
 
@@ -130,8 +134,10 @@ func withPrefill(clusters map[string]*Cluster) map[string]*Cluster {
 func (c *Cluster) start() {
 	c.health.StartChecks(c.checks())
 	c.sizes.Watch(c.portsToSize())
+	c.watchLostWorkers()
 	if c.role != balancing.Prefill {
 		c.load.SetServers(c.routed())
+		c.load.Tally.Follow(cmp.Or(c.settings.Balancing.Versions, &balancing.Versions{}).Comparison)
 		c.load.SetSurveyor(c.addToSurvey)
 	}
 }
@@ -141,6 +147,7 @@ func (c *Cluster) stop(next *Cluster) {
 	c.health.StopChecks(c.checks(), next.checks())
 	c.sizes.Keep(next.portsToSize())
 	if next == nil || next.transport != c.transport {
+		c.lostWorkers.Store(nil)
 		c.transport.CloseIdleConnections()
 		for _, s := range c.checked() {
 			s.port.CloseIdle()
@@ -293,6 +300,9 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 		c.shared = newShared(settings, c.load)
 	}
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
+	if settings.Model && last != nil && last.shared == c.shared {
+		c.departed = c.departedSince(last)
+	}
 
 	config := health.Config{
 		Name:         settings.Name,

@@ -3,6 +3,7 @@ package upstream
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -98,6 +99,13 @@ func (d *Delivery) skipAllButPinned() {
 			d.tried = append(d.tried, s.Record)
 		}
 	}
+}
+
+// skip makes further servers of both roles count as tried, until restore is called.
+func (d *Delivery) skip(servers, prefill []*picking.Record) (restore func()) {
+	tried, triedPrefill := d.tried, d.triedPrefill
+	d.tried, d.triedPrefill = slices.Concat(tried, servers), slices.Concat(triedPrefill, prefill)
+	return func() { d.tried, d.triedPrefill = tried, triedPrefill }
 }
 
 // leaseNext leases a server, if possible the server with the ID first, and moves the request's slot there.

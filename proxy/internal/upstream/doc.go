@@ -8,6 +8,7 @@
 //     stream whose server fails before the first event.
 //   - pick.go gets the next server, as a lease. lease.go passes on what happens during the lease.
 //   - names.go, ranks.go and requestid.go adapt a request to its server.
+//   - versions.go compares the versions of a rollout, and lostworkers.go ends the requests of a server that has lost a worker.
 //   - pair_sender.go and pair_calls.go send to a prefill and a decode server.
 //   - connection.go forwards TCP and UDP, and ask.go sends the data plane's own questions.
 //   - reports.go and metrics.go show the servers to operators.

@@ -32,6 +32,8 @@ type lease struct {
 	spreads bool
 	// reported is Answered unless the wording of an error shows another ending.
 	reported resend.Ending
+	// failure is the error that the server has reported, in an event or with its status, or nil.
+	failure *inference.Failure
 	// answer is set only for a request to a model.
 	answer *engine.Answer
 	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
@@ -77,6 +79,7 @@ func (l *lease) Stalled() { l.call.Stalled() }
 func (l *lease) Aborted() (byClient bool) { return l.call.Aborted() }
 
 func (l *lease) Failed(f *inference.Failure) {
+	l.failure = f
 	l.prompt.Failed(l.answer.HasOutput())
 	switch {
 	case f.EngineEnded():
@@ -126,10 +129,16 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 		return r
 	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError, r.StatusCode == http.StatusBadRequest:
 		text, r = engine.Refusal(r)
-	case r.StatusCode != http.StatusTooManyRequests:
+	case r.StatusCode == http.StatusTooManyRequests:
+	case r.StatusCode >= http.StatusBadRequest && l.cluster.settings.Balancing.Versions != nil:
+		text, r = engine.Refusal(r)
+		l.failure = inference.ReadError(r.StatusCode, text)
+		return r
+	default:
 		return r
 	}
-	switch f := inference.ReadError(r.StatusCode, text); {
+	l.failure = inference.ReadError(r.StatusCode, text)
+	switch f := l.failure; {
 	case f.EngineEnded() && f.ByClient():
 		// vLLM 0.10 answers embeddings and responses so. A chat template in a request can raise the same text.
 		r.StatusCode, l.reported = http.StatusInternalServerError, resend.MaybeDead

@@ -36,6 +36,8 @@ type port struct {
 	ignoresRanks atomic.Bool
 	// wasAskedForRanks says that the engine has got the question whether it ignores ranks. The mutex guards it.
 	wasAskedForRanks bool
+	// isWatched says that endRequestsIfStuck runs.
+	isWatched atomic.Bool
 }
 
 // hasRanks reports whether the port has several servers.
@@ -102,7 +104,8 @@ func (all *ports) inherit(last *Cluster, next []server) {
 func (all *ports) serversAt(addresses []server) []server {
 	servers := make([]server, 0, len(addresses))
 	for _, s := range addresses {
-		s.port = all.at(s.Address)
+		s.port, s.Version = all.at(s.Address), all.cluster.settings.Balancing.Versions.Of(s.Address)
+		s.Draining = s.Draining && s.Version != balancing.FailedVersion
 		for _, s.Record = range s.port.records {
 			servers = append(servers, s)
 		}

@@ -18,7 +18,7 @@ import (
 func (d *round) admit(first uint64) (*lease, error) {
 	if !d.runsEngine() {
 		d.beforePick()
-		return d.leaseNext(d.sender, first)
+		return d.leaseByVersion(first)
 	}
 	ctx, tracked := d.message.Context(), &d.request.Call.Quarantine
 	if err := tracked.Check(ctx); err != nil {
@@ -26,7 +26,7 @@ func (d *round) admit(first uint64) (*lease, error) {
 	}
 	if tracked.Standing() == (quarantine.Standing{}) {
 		d.beforePick()
-		return d.leaseNext(d.sender, first)
+		return d.leaseByVersion(first)
 	}
 	return d.admitForTrial(first)
 }
@@ -44,12 +44,12 @@ func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
 	case isPlaced:
 		return l, leaseErr
 	}
-	return d.leaseNext(d.sender, first)
+	return d.leaseByVersion(first)
 }
 
 var errBarred = errors.New("a trial keeps the request from its servers")
 
-// leaseApart is leaseNext without the servers from which a trial keeps the request.
+// leaseApart is leaseByVersion without the servers from which a trial keeps the request.
 func (d *round) leaseApart(first uint64) (*lease, error) {
 	d.cluster.placingTrial.Lock()
 	defer d.cluster.placingTrial.Unlock()
@@ -59,13 +59,12 @@ func (d *round) leaseApart(first uint64) (*lease, error) {
 	if keepsSlot && slices.ContainsFunc(barred, func(s *picking.Record) bool { return s.ID == d.request.Ticket.Server() }) {
 		return nil, errBarred
 	}
-	tried, triedPrefill := d.tried, d.triedPrefill
-	defer func() { d.tried, d.triedPrefill = tried, triedPrefill }()
-	d.tried, d.triedPrefill = slices.Concat(tried, barred), slices.Concat(triedPrefill, barredPrefill)
+	restore := d.skip(barred, barredPrefill)
+	defer restore()
 	if len(barred)+len(barredPrefill) > 0 && !d.sender.hasAlternative() {
 		return nil, errBarred
 	}
-	l, err := d.leaseNext(d.sender, first)
+	l, err := d.leaseByVersion(first)
 	for each := l; each != nil; each = each.prefill {
 		d.request.Call.Quarantine.Reaches(each.Health.InQuarantine(), each != l)
 	}

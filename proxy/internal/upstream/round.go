@@ -16,6 +16,7 @@ type round struct {
 	// content is the body of the message, or nil.
 	content *body.Body
 	rules   resend.Rules
+	comparison
 }
 
 // run begins at the server with the ID first, if that is not 0 and as healthy as any.
@@ -39,6 +40,8 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case e == resend.Answered && d.mayRefuseRank(r) && resend.WithoutRank(d.refusedRank != nil, d.content):
 			first = d.sendAgainWithoutRank(r)
 			continue
+		case e == resend.Answered && d.mayBeRefusedByVersion(r):
+			e = resend.Refused
 		case e == resend.Answered:
 			return d.deliver(r), nil
 		}
@@ -86,6 +89,7 @@ func (d *round) runsEngine() bool {
 // request.
 func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
+	d.compareFailure(r, e)
 	if !e.IsOfOneRank() {
 		picker := r.lease.cluster.picker
 		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.lease.Record), picker.WithPod(d.triedPrefill, r.lease.Record)
@@ -103,6 +107,7 @@ func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 
 // deliver returns the response of the server that has answered.
 func (d *round) deliver(r result) *http.Response {
+	d.compareAnswer(r)
 	if d.refusedRank != nil {
 		d.judgeRefusedRank(r)
 	}

@@ -69,6 +69,8 @@ func (s *stream) awaitStart() {
 	switch {
 	case s.ctx.Err() != nil:
 		return
+	case e == resend.Answered && d.mayBeRefusedByVersion(result{lease: l}):
+		e = resend.Refused
 	case e == resend.Answered:
 		d.doubts.BlameExcept(l.Health)
 		return

@@ -58,13 +58,13 @@ func withRoles(settings *balancing.Settings, roles *balancing.PrefillDecode) *ba
 	return &own
 }
 
-// withPods adds the names of servers that differ in them, and their ranks.
+// withPods adds what the Pods of a model show of its servers.
 func withPods(settings *balancing.Settings, found *servers.Servers) *balancing.Settings {
-	if found.Names == nil && found.Ranks == nil {
+	if found.Names == nil && found.Ranks == nil && found.Versions == nil && found.LostWorkers == nil {
 		return settings
 	}
 	own := ptr.Deref(settings, balancing.Settings{})
-	own.Names, own.Ranks = found.Names, found.Ranks
+	own.Names, own.Ranks, own.Versions, own.LostWorkers = found.Names, found.Ranks, found.Versions, found.LostWorkers
 	return &own
 }
 

@@ -14,6 +14,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -46,6 +47,8 @@ type Cluster struct {
 	KeySets *memo.Table[string, policies.KeySet]
 	// FrontendValidations have the listeners of each Gateway that have tls.frontendValidation.
 	FrontendValidations *memo.Table[types.NamespacedName, []gatewayv1.SectionName]
+	// NodeTroubles are by the name of the node.
+	NodeTroubles *memo.Table[string, models.NodeTrouble]
 
 	namespaces *memo.Table[types.NamespacedName, *corev1.Namespace]
 	// grants have the namespace of the objects that may be referred to.
@@ -96,6 +99,7 @@ func New() *Cluster {
 	c.Plugins = fromMap(c, func(o *Objects) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
 	c.KeySets = fromMap(c, func(o *Objects) map[string]policies.KeySet { return o.KeySets })
 	c.FrontendValidations = fromMap(c, frontendValidationsOf)
+	c.NodeTroubles = fromMap(c, nodeTroublesOf)
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
 	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })

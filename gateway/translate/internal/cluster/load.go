@@ -12,6 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -97,6 +98,16 @@ func parametersOf(o *Objects) map[parameter]string {
 	for gateway, values := range o.Parameters {
 		for key, value := range values {
 			all[parameter{gateway, key}] = value
+		}
+	}
+	return all
+}
+
+func nodeTroublesOf(o *Objects) map[string]models.NodeTrouble {
+	all := map[string]models.NodeTrouble{}
+	for _, node := range o.Nodes {
+		if trouble := models.TroubleOf(node); trouble != models.NodeIsWell {
+			all[node.Name] = trouble
 		}
 	}
 	return all

@@ -48,4 +48,5 @@ type Objects struct {
 	AutoscaledModels    sets.Set[string]
 	KeySets             map[string]policies.KeySet
 	HTTPProxy           egress.Proxy
+	Nodes               []*corev1.Node
 }

@@ -1,6 +1,7 @@
 package servers
 
 import (
+	"cmp"
 	"net"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	utilnet "k8s.io/utils/net"
 
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
@@ -27,6 +29,16 @@ func podEndpoints(pods []*corev1.Pod, ports []int32) []ir.Endpoint {
 		}
 	}
 	return all.list()
+}
+
+// byPrecedence returns each Pod once, and before any other Pod with less right to its address. With the network of the host, a Pod
+// that terminates can have the address of its successor.
+func byPrecedence(pods []*corev1.Pod) []*corev1.Pod {
+	pods = models.Newest(pods)
+	slices.SortFunc(pods, func(a, b *corev1.Pod) int {
+		return cmp.Or(cmp.Compare(models.Precedence(a), models.Precedence(b)), cmp.Compare(a.Name, b.Name))
+	})
+	return pods
 }
 
 func podReady(pod *corev1.Pod) bool {

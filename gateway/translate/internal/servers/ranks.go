@@ -50,11 +50,7 @@ func ranksOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) ranks {
 	if !of.IsOfRoute || !haveRanks(c.PodsOfModel(of.Model)) {
 		return ranks{}
 	}
-	pods := models.Newest(c.PodsOfModel(of.Model))
-	// With the network of the host, a Pod that terminates can have the address of its successor.
-	slices.SortFunc(pods, func(a, b *corev1.Pod) int {
-		return cmp.Or(cmp.Compare(models.Precedence(a), models.Precedence(b)), cmp.Compare(a.Name, b.Name))
-	})
+	pods := byPrecedence(c.PodsOfModel(of.Model))
 	workers := map[string][]*corev1.Pod{}
 	for _, pod := range pods {
 		if isWorker(pod) {
@@ -94,7 +90,11 @@ func isWorker(pod *corev1.Pod) bool {
 	return pod.Labels[names.LabelModelServing] != "" && pod.Labels[names.LabelEntry] != names.EntryValue
 }
 
+// replicaOf is equal for the Pods of one role replica. Each Pod of a VLLMService is a replica.
 func replicaOf(pod *corev1.Pod) string {
+	if pod.Labels[names.LabelModelServing] == "" {
+		return pod.Name
+	}
 	return pod.Labels[names.LabelGroup] + "/" + pod.Labels[names.LabelRoleID]
 }
 

@@ -24,6 +24,9 @@ type Servers struct {
 	Names *balancing.Names
 	// Ranks is nil unless some of them have data-parallel ranks.
 	Ranks *balancing.Ranks
+	// Versions is nil outside a rollout, and LostWorkers unless the node of a worker is unreachable.
+	Versions    *balancing.Versions
+	LostWorkers *balancing.LostWorkers
 	// Count is for the limit of a Gateway.
 	Count int
 	// CannotWake: the model scales to zero, and its Pods cannot be scheduled.
@@ -43,12 +46,18 @@ type Finder struct {
 func New(c *cluster.Cluster, all *backends.Backends) *Finder {
 	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) models.Lineup { return lineup(c, of) })
 	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, lineupOf(of)) })
+	standingAt := memo.Func(c.Graph, func(of backends.ModelPort) standing { return standingOf(c, of, lineupOf(of), ranksAt(of)) })
 	return &Finder{
 		Of: memo.Func(c.Graph, func(id backends.ID) *Servers {
-			if b := all.Get(id); b != nil {
-				return serversOf(c, b, lineupOf, ranksAt)
+			b := all.Get(id)
+			if b == nil {
+				return &Servers{}
 			}
-			return &Servers{}
+			s := serversOf(c, b, lineupOf, ranksAt)
+			if b.OfModel.Model.IsModel() {
+				return s.withStanding(standingAt(b.OfModel))
+			}
+			return s
 		}),
 		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked { return checked(c, of, lineupOf(of), ranksAt(of)) }),
 		Sizes:   memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of, lineupOf(of), ranksAt(of)) }),

@@ -171,7 +171,7 @@ func (a *Answer) Read(p []byte) (int, error) {
 		return 0, a.ending
 	case err == nil:
 	case !errors.Is(err, io.EOF):
-		if timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx)); expired {
+		if timeout, expired := errors.AsType[*TimeoutError](cmp.Or(context.Cause(a.ctx), err)); expired {
 			a.stall(timeout)
 			return n, nil
 		}

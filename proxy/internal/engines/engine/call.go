@@ -39,6 +39,8 @@ type Call struct {
 	// Whole is the Call of the list of which this one is a part, or nil.
 	Whole       *Call
 	abortStatus int32
+	// facts has a bit for each Fact that was noted.
+	facts uint32
 
 	// Corrected says that the request goes back to its last server, which has refused only its form.
 	Corrected bool

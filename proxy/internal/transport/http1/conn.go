@@ -38,6 +38,8 @@ type Conn struct {
 	raw    net.Conn
 	limit  io.LimitedReader
 	reader *bufio.Reader
+	// aborted is nil, or the cause with which the Pool has ended the connection.
+	aborted atomic.Pointer[error]
 
 	// list is nil before the first response.
 	list                 *idleList
@@ -52,11 +54,15 @@ func newConn(p *Pool, socket net.Conn) *Conn {
 		socket = secure.NetConn()
 	}
 	c.raw, c.reader = socket, bufio.NewReaderSize(&c.limit, readBuffer)
+	p.open.Store(c, nil)
 	return c
 }
 
 // close does not wait, as closing TLS can.
-func (c *Conn) close() { _ = c.raw.Close() }
+func (c *Conn) close() {
+	c.pool.open.Delete(c)
+	_ = c.raw.Close()
+}
 
 // quiet reports whether the connection is open and has no bytes that would be taken for the next response.
 func (c *Conn) quiet() bool {
@@ -87,7 +93,7 @@ func (c *Conn) RoundTrip(r *http.Request, informational func(int, http.Header)) 
 	response, err := x.read(r, informational)
 	if err != nil {
 		x.end(false)
-		return nil, cmp.Or(context.Cause(x.ctx), err)
+		return nil, x.causeOf(err)
 	}
 	c.pool.plan(c, response)
 	switch {
@@ -239,9 +245,17 @@ func (x *call) Read(p []byte) (int, error) {
 	complete := errors.Is(err, io.EOF)
 	x.end(complete)
 	if !complete {
-		err = cmp.Or(context.Cause(x.ctx), err)
+		err = x.causeOf(err)
 	}
 	return n, err
+}
+
+// causeOf returns why the data plane has ended the call, or else the error of the connection.
+func (x *call) causeOf(err error) error {
+	if cause := x.conn.aborted.Load(); cause != nil {
+		err = *cause
+	}
+	return cmp.Or(context.Cause(x.ctx), err)
 }
 
 // Close closes the connection of an incomplete response, which tells the server to stop.

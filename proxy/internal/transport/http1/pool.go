@@ -47,6 +47,8 @@ const (
 type Pool struct {
 	dial        func(context.Context) (net.Conn, error)
 	idleTimeout time.Duration
+	// open has each *Conn that is not closed as a key.
+	open sync.Map
 
 	mu sync.Mutex
 	// llama.cpp closes a connection after a stream of events, unannounced, and keeps it after other responses.
@@ -91,6 +93,24 @@ func (p *Pool) CloseIdle() {
 			c.close()
 		}
 		l.conns = nil
+	}
+}
+
+// IsInUse reports whether a connection is open. An idle connection counts until it expires.
+func (p *Pool) IsInUse() bool {
+	for range p.open.Range {
+		return true
+	}
+	return false
+}
+
+// Abort closes all connections. Their requests fail with the cause.
+func (p *Pool) Abort(cause error) {
+	p.CloseIdle()
+	for key := range p.open.Range {
+		c := key.(*Conn)
+		c.aborted.Store(&cause)
+		c.close()
 	}
 }
 

@@ -5,7 +5,8 @@
 //  1. to the same server, on a new connection, if a kept-alive one was closed as it was reused: [OnNewConnection] (upstream)
 //  2. to the same server, in another form, if that has refused what the data plane itself has written into the request:
 //     [UnderOwnName] and [WithoutRank] (upstream), [WithoutUsageOption] (usage)
-//  3. to another server of its backend, if the first has failed before any output: [Rules.ToAnotherServer] (upstream)
+//  3. to another server of its backend, if the first has failed before any output: [Rules.ToAnotherServer] and
+//     [ToOldVersion] (upstream)
 //  4. to the same backend after a pause, if the route or the AIService has retries: [ByRoute] (links/retry), [ByProvider] (provider)
 //  5. to an AIService or another model, if its backend has failed and the route has a fallback: [BackendFailed] (links/fallback)
 //
@@ -58,6 +59,8 @@ const (
 	Errored
 	// Broken: the connection has ended before the answer.
 	Broken
+	// Refused: the new version of a rollout has called the request bad, and an old server may disagree.
+	Refused
 )
 
 // MayBeCausedByRequest reports whether the next server could fail in the same way, or even die.
@@ -119,6 +122,13 @@ func WithoutUsageOption(status int, text string, acceptedBefore bool) bool {
 	return named || invalid && !acceptedBefore
 }
 
+// ToOldVersion reports whether an error of a new version counts as Refused, for a model with holdRolloutOn: AllErrors. A refusal
+// of the option for usage does not, since the data plane corrects that request.
+func ToOldVersion(f *inference.Failure) bool {
+	isRefusal := f.Status == http.StatusBadRequest || f.Status == http.StatusNotFound || f.Status == http.StatusUnprocessableEntity
+	return isRefusal && !WithoutUsageOption(f.Status, f.Message, true)
+}
+
 // Note counts an Ending other than Answered. The caller does that before it asks ToAnotherServer.
 func (r *Rules) Note(e Ending) {
 	if e != Unsent {
@@ -144,7 +154,7 @@ func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool 
 		return true
 	case Full, Stopping, Dead, MaybeDead, TimedOut: // No result of the request is left, and none will come.
 		return r.known || r.Harmless
-	case NotReady, Errored, Broken:
+	case NotReady, Errored, Broken, Refused:
 		return r.ToModel && (r.Harmless || role == balancing.Prefill) // Prefill stores nothing.
 	}
 	return false

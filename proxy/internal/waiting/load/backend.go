@@ -6,11 +6,15 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // Backend has the sums of the work of one cluster.
 type Backend struct {
+	// Tally has the evidence on the new version of a rollout.
+	Tally contradiction.Tally
+
 	// advice stays when the control plane is gone.
 	advice atomic.Pointer[advice]
 	// survey is what surveyor has answered to the question in the advice, or nil.
@@ -114,6 +118,7 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 		Claims:   b.sampleClaims(p),
 		Draining: b.sampleDrains(inherited),
 		Survey:   b.survey.Load(),
+		Evidence: b.Tally.Report(now),
 		Hung:     b.hungAddresses(),
 	}
 	l.Sizes, l.SizesAreCurrent = b.sizes.sample(b.advice.Load().BackendAdvice)

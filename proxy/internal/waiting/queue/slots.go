@@ -122,7 +122,7 @@ func (all *slots) isFirstChoice(s *server) bool {
 	if all.firstChoice == nil {
 		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.turn)
 	}
-	return s.AwaitsProbe || s.Slots() < all.firstChoice[s.index]
+	return !s.IsLastResort && (s.AwaitsProbe || s.Slots() < all.firstChoice[s.index])
 }
 
 // neededBy returns the slots that a request holds while it runs: one for each sequence, but no more than its priority can

@@ -1,0 +1,162 @@
+package servers
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	wire "github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// A Ready Pod can still be a bad choice, because of its version or because of the nodes of its role replica. No EndpointSlice
+// shows either.
+
+// standing has these facts for the servers of a model. It is zero for a model at rest.
+type standing struct {
+	versions    *balancing.Versions
+	lostWorkers *balancing.LostWorkers
+	// ending has the addresses of the servers that are about to stop.
+	ending []string
+}
+
+func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) (s standing) {
+	judged := judgedRevisions(c, of.Model)
+	shutsDown, hasLostWorker := troubledReplicas(c, of.Model)
+	if len(judged)+len(shutsDown)+len(hasLostWorker) == 0 {
+		return s
+	}
+	versions, lost := balancing.Versions{Comparison: wire.OpenComparison(judged)}, balancing.LostWorkers{}
+	entries, versionOf := entriesByAddress(c, of, l, r), versionsOfPods(judged)
+	for _, address := range slices.Sorted(maps.Keys(entries)) {
+		pod := entries[address]
+		version := versionOf(pod)
+		if shutsDown[replicaOf(pod)] || version == balancing.FailedVersion && pod.DeletionTimestamp != nil {
+			s.ending = append(s.ending, address)
+		} else if version == balancing.FailedVersion {
+			versions.Failed = append(versions.Failed, address)
+		}
+		if version == balancing.NewVersion {
+			versions.New = append(versions.New, address)
+		}
+		if hasLostWorker[replicaOf(pod)] {
+			lost.Servers, s.lostWorkers = append(lost.Servers, address), &lost
+		}
+	}
+	if len(judged) > 0 {
+		versions.AllErrors, s.versions = judged[0].HoldRolloutOn == workloadv1alpha1.HoldOnAllErrors, &versions
+	}
+	return s
+}
+
+func judgedRevisions(c *cluster.Cluster, model cluster.Ref) []workloadv1alpha1.JudgedRevision {
+	if model.Kind == cluster.ModelServing {
+		if ms := c.ModelServings.Get(model.NamespacedName); ms != nil {
+			return ms.Status.JudgedRevisions
+		}
+	} else if v := c.VLLMServices.Get(model.NamespacedName); v != nil {
+		return v.Status.JudgedRevisions
+	}
+	return nil
+}
+
+// versionsOfPods returns a function for the version of a Pod. A selector that is empty or invalid selects no Pod.
+func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) balancing.Version {
+	selectors := map[balancing.Version][]labels.Selector{}
+	for _, j := range judged {
+		version := balancing.NewVersion
+		if j.Failure != nil {
+			version = balancing.FailedVersion
+		}
+		if selector, err := labels.Parse(j.PodSelector); err == nil && !selector.Empty() {
+			selectors[version] = append(selectors[version], selector)
+		}
+	}
+	return func(pod *corev1.Pod) (worst balancing.Version) {
+		for version, all := range selectors {
+			if slices.ContainsFunc(all, func(s labels.Selector) bool { return s.Matches(labels.Set(pod.Labels)) }) {
+				worst = max(worst, version)
+			}
+		}
+		return worst
+	}
+}
+
+// troubledReplicas returns the replicas with a Pod on a node that shuts down, and with a worker on a node that is unreachable.
+func troubledReplicas(c *cluster.Cluster, model cluster.Ref) (shutsDown, hasLostWorker map[string]bool) {
+	shutsDown, hasLostWorker = map[string]bool{}, map[string]bool{}
+	for _, pod := range c.PodsOfModel(model) {
+		switch trouble := c.NodeTroubles.Get(pod.Spec.NodeName); {
+		case trouble == models.NodeShutsDown:
+			shutsDown[replicaOf(pod)] = true
+		case trouble == models.NodeIsUnreachable && isWorker(pod):
+			hasLostWorker[replicaOf(pod)] = true
+		}
+	}
+	return shutsDown, hasLostWorker
+}
+
+// entriesByAddress returns the entry Pod for each HOST:PORT at which a replica takes requests, or will take them.
+func entriesByAddress(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) map[string]*corev1.Pod {
+	entries, portOf := map[string]*corev1.Pod{}, entryPorts(c, of, l)
+	for _, pod := range byPrecedence(c.PodsOfModel(of.Model)) {
+		port := portOf(pod)
+		for _, ip := range pod.Status.PodIPs {
+			first := hostPort(ir.Endpoint{Address: ip.IP, Port: port})
+			if port == 0 || models.HasEnded(pod) || entries[first] != nil {
+				continue
+			}
+			entries[first] = pod
+			for _, further := range r.further[first] {
+				entries[hostPort(further.Endpoint)] = pod
+			}
+		}
+	}
+	return entries
+}
+
+// withStanding returns the Servers with their standing.
+func (s *Servers) withStanding(of standing) *Servers {
+	s = s.withDraining(of.ending)
+	s.Versions, s.LostWorkers = of.versions, of.lostWorkers
+	if of.versions == nil {
+		return s
+	}
+	// A data plane before 0.7.0 avoids a failed version only if its servers are draining. But a model or a name that has only
+	// draining servers counts as down there.
+	if marked := s.withDraining(of.versions.Failed); marked.Names == nil && marked.canServe() {
+		return marked
+	}
+	return s
+}
+
+// withDraining returns Servers in which some addresses are draining. It does not change s.
+func (s *Servers) withDraining(addresses []string) *Servers {
+	if len(addresses) == 0 {
+		return s
+	}
+	marked := *s
+	marked.Addresses = slices.Clone(s.Addresses)
+	for i, e := range s.Addresses {
+		marked.Addresses[i].Draining = e.Draining || slices.Contains(addresses, hostPort(e))
+	}
+	if s.Roles != nil {
+		marked.Roles = new(*s.Roles)
+		marked.Roles.Servers = slices.Clone(s.Roles.Servers)
+		for i, server := range s.Roles.Servers {
+			marked.Roles.Servers[i].Draining = server.Draining || slices.Contains(addresses, server.Address)
+		}
+	}
+	return &marked
+}
+
+func (s *Servers) canServe() bool {
+	return hasActiveServer(s.Addresses) && (s.Roles == nil || s.Roles.CanServe())
+}

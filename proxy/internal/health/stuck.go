@@ -1,0 +1,32 @@
+package health
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+)
+
+// IsPortStuck examines all ranks at the address of the server, which has lost a worker. It reports whether some rank shows no
+// work within the timeout, while no client gets output from any rank. Unlike the watch, it needs no counters of the engine, since
+// the lost worker explains the silence better than a full queue does.
+func (s *Server) IsPortStuck(timeout time.Duration) bool {
+	s.group.mu.Lock()
+	settings := balancing.HealthCheck{Timeout: timeout, Model: s.group.config.Watch.Model}
+	s.group.mu.Unlock()
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+
+	began, ranks := time.Now(), s.port.servers
+	found := make([]tokencheck.Activity, len(ranks))
+	var examinations sync.WaitGroup
+	for i, rank := range ranks {
+		examinations.Go(func() { found[i] = rank.newTokenCheck(settings).Examine(ctx) })
+	}
+	examinations.Wait()
+	hasOutput := slices.ContainsFunc(ranks, func(rank *Server) bool { return checkedServer{rank}.HeardSince(began) })
+	return !hasOutput && (slices.Contains(found, tokencheck.Frozen) || slices.Contains(found, tokencheck.Unknown))
+}

@@ -1,0 +1,74 @@
+package picking
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+// This file has what the versions of a rollout change in a pick. Package upstream sends second tries to the old version.
+
+// maxSamples limits the requests that lose their cache for the sake of one comparison.
+const maxSamples = 200
+
+// samples counts the requests that sampleForNewVersion has moved during a comparison.
+type samples struct {
+	comparison string
+	taken      int
+}
+
+// sampleForNewVersion returns a new server in place of an old server that has the prompt in its cache, as often as the new
+// version's share of the candidates says. Requests of one kind, such as all requests with tools, often share their prefix. They
+// would otherwise meet the new version only when the last old server has gone. The caller holds the mutex.
+func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
+	versions, count := p.config.Settings.Versions, &p.memory.samples
+	if versions == nil || prompt == nil || chosen.Version != balancing.OldVersion || !p.IsPrefixAware() {
+		return chosen
+	}
+	if count.comparison != versions.Comparison {
+		*count = samples{comparison: versions.Comparison}
+	}
+	if count.taken >= maxSamples || chosen.history.Uncached(prompt) == prompt.Size() {
+		return chosen
+	}
+	drawn := &candidates[p.random.IntN(len(candidates))]
+	if drawn.Version != balancing.NewVersion || drawn.slotWait > chosen.slotWait || !p.hasRoom(drawn, time.Now()) {
+		return chosen
+	}
+	count.taken++
+	return drawn
+}
+
+func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }
+
+// withoutFailedVersion leaves out the servers of a version that has failed requests, if another candidate has room.
+func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candidate) bool) []Candidate {
+	isBetter := func(c Candidate) bool { return !hasFailedVersion(c) && hasRoom(c) }
+	if p.config.Settings.Versions == nil || !slices.ContainsFunc(candidates, isBetter) {
+		return candidates
+	}
+	return slices.DeleteFunc(candidates, hasFailedVersion)
+}
+
+// trusted is withoutFailedVersion by the room in the engines. slotsAt is Request.SlotsAt. If the queue has chosen the failed
+// version, the other servers had no slot.
+func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) []Candidate {
+	if p.config.Settings.Versions == nil {
+		return candidates
+	}
+	if given := withID(candidates, slotsAt); given != nil && hasFailedVersion(*given) {
+		return candidates
+	}
+	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasRoom(&c, now) })
+}
+
+// hasRoom reports whether an engine would begin a further request at once. An engine of unknown size always has room.
+func (p *Picker) hasRoom(c *Candidate, now time.Time) bool {
+	slots := c.slots
+	if slots == 0 && !p.memory.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {
+		slots = p.queueSlots(c)
+	}
+	return slots == 0 || c.inEngine(p.config.Peers.Peers(), now) < slots
+}

@@ -1,0 +1,61 @@
+package upstream
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+)
+
+// If the node of a worker is lost, the engine waits for that worker for minutes, while its API server keeps all requests open.
+// The control plane names such servers. But an unreachable node may only be cut off from the API server, so the requests are
+// ended only if the engine also gives no token.
+
+// ports returns each port of the Cluster that may have open requests.
+func (c *Cluster) ports() []*port {
+	all := slices.Clone(c.departed)
+	for _, s := range c.checked() {
+		if s.Rank == 0 {
+			all = append(all, s.port)
+		}
+	}
+	return all
+}
+
+// departedSince returns the ports of the last version that the Cluster lacks, and that still have requests.
+func (c *Cluster) departedSince(last *Cluster) []*port {
+	stays := map[*port]bool{}
+	for _, s := range c.checked() {
+		stays[s.port] = true
+	}
+	return slices.DeleteFunc(last.ports(), func(p *port) bool { return stays[p] || !p.pool.IsInUse() })
+}
+
+// watchLostWorkers begins the watches that do not run yet. A watch ends by itself.
+func (c *Cluster) watchLostWorkers() {
+	lost := c.settings.Balancing.LostWorkers
+	c.lostWorkers.Store(lost)
+	if lost == nil {
+		return
+	}
+	for _, p := range c.ports() {
+		if lost.Has(p.address) {
+			go p.endRequestsIfStuck(c.metrics.minWatchPeriod())
+		}
+	}
+}
+
+func (p *port) endRequestsIfStuck(pause time.Duration) {
+	wasWatched := p.isWatched.Swap(true)
+	if wasWatched {
+		return
+	}
+	defer p.isWatched.Store(false)
+	hasLostWorker := func() bool { return p.shared.lostWorkers.Load().Has(p.address) }
+	for hasLostWorker() {
+		if p.pool.IsInUse() && p.records[0].Health.IsPortStuck(pause) && hasLostWorker() {
+			p.pool.Abort(engine.ErrFrozen)
+		}
+		time.Sleep(pause)
+	}
+}
