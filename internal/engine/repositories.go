@@ -22,12 +22,22 @@ func IsRepository(text string) bool { return strings.Contains(text, "/") && down
 
 // OtherRepositories returns the adapters, draft models and tokenizers that a command of any engine names on the hub.
 func OtherRepositories(command commandline.Command) []string {
-	var names, values, candidates []string
+	var names []string
 	for _, e := range engines {
 		names = slices.Concat(names, e.adapterFlag, e.repositoryFlags)
 	}
+	return repositoriesIn(command, func(flag string) bool { return slices.Contains(names, flag) })
+}
+
+// AdapterRepositories returns the LoRA adapters that the arguments name on the hub.
+func (s *Server) AdapterRepositories() []string {
+	return repositoriesIn(s.call.arguments, func(flag string) bool { return s.Engine != nil && standsFor(flag, s.Engine.adapterFlag) })
+}
+
+func repositoriesIn(command commandline.Command, matches func(flag string) bool) []string {
+	var values, candidates []string
 	for flag := range command.Flags() {
-		if slices.Contains(names, flag.Name) {
+		if matches(flag.Name) {
 			values = append(values, command.List(flag)...)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	_ "embed" // For the script.
 	"path"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -28,6 +29,11 @@ const (
 	hubCacheVolume = "gangway-hub"
 	hubCachePath   = "/gangway/hub"
 )
+
+// AdditionalFolder returns where link.py puts a commit of an additional repository. It is for the flags that take only a path.
+func AdditionalFolder(model, commit string) string {
+	return path.Join(hubCachePath, "models--"+strings.ReplaceAll(model, "/", "--"), "snapshots", commit)
+}
 
 // giveHubCache adds the cache, and the init container that fills it. That container comes last, because the download may have
 // to run after the user's init containers.

@@ -36,6 +36,6 @@ func (r *runner) readAdapter(ctx context.Context, repository *hub.Repository) (*
 	if adapter.HasTemplate() && base.Task == model.Completion {
 		base.Task = cmp.Or(model.Task(r.task), model.Chat)
 	}
-	adapter.Apply(base)
-	return base, nil
+	base.Adapter = adapter
+	return base, base.AddAdapter(adapter)
 }

@@ -2,12 +2,10 @@ package serve
 
 import (
 	"maps"
-	"slices"
 	"strings"
 	"testing"
 
-	corev1 "k8s.io/api/core/v1"
-
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -40,16 +38,13 @@ func TestAdapter(t *testing.T) {
 	for _, args := range [][]string{{"org/sql"}, {qwen}, {"org/sql", "--name=copy", "--served-name=copy", "--nodes=2", "--restricted", "--limits=cpu=2"}} {
 		w.serve(append(args, "--wait=false")...).succeeds("created").lacks("Warning: spec.template")
 	}
-	w.serve("org/chat", "--dry-run").succeeds("for chat", "--max-lora-rank=128", "--chat-template=/mnt/adapter/chat_template.jinja").admitted()
+	w.serve("org/chat", "--dry-run").succeeds("for chat", "--max-lora-rank=128", "--chat-template=/gangway/hub/models--org--chat/snapshots/"+commit+"/chat_template.jinja").admitted()
 
 	w.serveAdapter("org/local", map[string]any{"base_model_name_or_path": "/home/me/base"})
 	t.Setenv("HF_TOKEN", token)
-	ms := w.serve("org/local", "--dry-run", "--base-model=meta-llama/Llama-3.1-8B-Instruct@v2", "--env=HF_HUB_OFFLINE=1").succeeds("revision: v2").admitted()
-	download := ms.Spec.Template.Roles[0].EntryTemplate.Spec.InitContainers[0]
-	w.must(gangwaytesting.Equal(defaultSecret, download.EnvFrom[0].SecretRef.Name))
-	if len(engineOf(ms).EnvFrom) > 0 || slices.Contains(download.Env, corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"}) {
-		t.Errorf("the engine has the token, or the download is offline: %+v", ms.Spec.Template.Roles[0].EntryTemplate.Spec)
-	}
+	ms := w.serve("org/local", "--dry-run", "--base-model=meta-llama/Llama-3.1-8B-Instruct@v2").succeeds("revision: v2").admitted()
+	w.must(gangwaytesting.Equal(defaultSecret, ms.Spec.Weights.SecretName))
+	w.must(gangwaytesting.Equal(0, len(engineOf(ms).EnvFrom)))
 }
 
 func TestAdaptersThatCannotBeServed(t *testing.T) {
@@ -87,13 +82,14 @@ func TestAdaptersThatCannotBeServed(t *testing.T) {
 
 func TestAdaptersInTheEnginesFlags(t *testing.T) {
 	w := newWorld(t)
-	ms := w.serve(qwen, "--dry-run", "--", "--lora-modules", "sql=org/sql-lora", `{"name": "chat", "path": "/adapters/chat"}`).
-		succeeds("- --enable-lora", "downloads org/sql-lora at each start").admitted()
-	w.must(gangwaytesting.Equal([]string{qwen, "chat", "sql"}, *ms.Spec.GatewayRef.Models))
-	if !slices.Contains(engineOf(ms).Env, corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}) {
-		t.Errorf("the engine may not download its adapter: %v", engineOf(ms).Env)
-	}
-	w.serve(qwen, "--dry-run", "--", `--speculative-config={"model": "org/draft"}`).succeeds("downloads org/draft at each start").lacks("lora")
+	w.serveAdapter("org/sql", nil)
+	ms := w.serve(qwen, "--dry-run", "--", "--lora-modules", "sql=org/sql", `{"name": "copy", "path": "org/sql"}`, "chat=/adapters/chat").
+		succeeds("- --enable-lora", "--max-lora-rank=32").lacks("HF_HUB_OFFLINE").admitted()
+	w.must(gangwaytesting.Equal([]string{qwen, "copy", "sql", "chat"}, *ms.Spec.GatewayRef.Models))
+	want := []workloadv1alpha1.AdditionalWeights{{Model: "org/sql", Revision: commit, Include: []string{"adapter_config.json", "adapter_model.safetensors"}}}
+	w.must(gangwaytesting.Equal(want, additionalOf(ms)))
+	ms = w.serve(qwen, "--dry-run", "--engine=sglang", "--", "--lora-paths", "sql=org/sql").succeeds().lacks("--max-lora-rank").admitted()
+	w.must(gangwaytesting.Equal(want, additionalOf(ms)))
 	w.serve(qwen, "--dry-run", "--", "--lora-modules=sql=/adapters/sql").succeeds("sql]").lacks("HF_HUB_OFFLINE")
 }
 

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -156,6 +157,10 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if r.baseModel != "" && m.Adapter == nil {
 		return decision{}, errors.New("--base-model is set, and MODEL is no LoRA adapter on the hub: remove the flag")
 	}
+	ofAdditional, err := r.readAdditional(ctx, m)
+	if err != nil {
+		return decision{}, err
+	}
 	cluster, err := r.readCluster(ctx)
 	if err != nil {
 		return decision{}, err
@@ -164,7 +169,7 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
-	d.Notes = append(d.Notes, credentialNotes(r.wish.EngineArgs)...)
+	d.Notes = slices.Concat(d.Notes, ofAdditional, credentialNotes(r.wish.EngineArgs))
 	d.inventory, err = inventory.Read(ctx, r.client, d.Namespace)
 	if err != nil {
 		return decision{}, err
@@ -228,12 +233,23 @@ func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model
 	return model.Describe(repository, model.Task(r.task))
 }
 
-func (r *runner) readHub(ctx context.Context, argument string) (_ *hub.Repository, err error) {
+// openHub is called only when the hub is needed, since the user's own weights can do without it.
+func (r *runner) openHub() (err error) {
+	if r.hub != nil {
+		return nil
+	}
 	r.hub, err = hub.FromEnvironment()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	r.hub.Transport = r.network.Transport()
+	return nil
+}
+
+func (r *runner) readHub(ctx context.Context, argument string) (*hub.Repository, error) {
+	if err := r.openHub(); err != nil {
+		return nil, err
+	}
 	name, err := r.hub.ParseName(argument)
 	if err != nil {
 		return nil, err

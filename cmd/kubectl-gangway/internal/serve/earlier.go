@@ -2,11 +2,15 @@ package serve
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
 
 // keepEarlierChoices lets a command that has created a model with an earlier release still find it unchanged. Without --overwrite,
@@ -23,5 +27,43 @@ func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1
 		maps.Copy(pod.NodeSelector, earlier.NodeSelector)
 		maps.Copy(pod.NodeSelector, r.wish.Hardware.NodeSelector)
 	}
+	if len(additionalOf(after)) > 0 && len(additionalOf(before)) == 0 {
+		after.Spec.Weights.Additional = nil // The engine's flags name the same repositories, and are still compared.
+		keepEngineDownloads(&earlier.Containers[0], &pod.Containers[0])
+		keepAdapterDownload(d.Model.Adapter, earlier, pod)
+	}
 	d.Notes = append(d.Notes, "the model keeps the settings that an earlier serve has chosen, such as its recovery; --overwrite chooses them again")
+}
+
+func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.AdditionalWeights {
+	if ms.Spec.Weights == nil {
+		return nil
+	}
+	return ms.Spec.Weights.Additional
+}
+
+// keepEngineDownloads keeps the variable with which Gangway 0.6.0 let the engine download what its flags name.
+func keepEngineDownloads(earlier, engine *corev1.Container) {
+	online := corev1.EnvVar{Name: manifest.OfflineVariable, Value: "0"}
+	if i := slices.Index(earlier.Env, online); i >= 0 && !slices.Contains(engine.Env, online) {
+		engine.Env = slices.Insert(engine.Env, min(i, len(engine.Env)), online)
+	}
+}
+
+// keepAdapterDownload keeps the init container with which Gangway 0.6.0 downloaded an adapter, if it has the same commit.
+func keepAdapterDownload(a *model.Adapter, earlier, pod *corev1.PodSpec) {
+	if a == nil || len(earlier.InitContainers) != 1 || !slices.Contains(earlier.InitContainers[0].Command, a.Commit) {
+		return
+	}
+	const volume, folder = "adapter", "/mnt/adapter"
+	engine := &pod.Containers[0]
+	pod.InitContainers = earlier.InitContainers
+	pod.Volumes = slices.Insert(pod.Volumes, 0, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	engine.VolumeMounts = slices.Insert(engine.VolumeMounts, 0, corev1.VolumeMount{Name: volume, MountPath: folder, ReadOnly: true})
+	for i, arg := range engine.Args {
+		if strings.HasPrefix(arg, "--lora-modules=") {
+			arg = strings.TrimSuffix(arg, a.Model) + folder
+		}
+		engine.Args[i] = strings.Replace(arg, weightsfetch.AdditionalFolder(a.Model, a.Commit), folder, 1)
+	}
 }

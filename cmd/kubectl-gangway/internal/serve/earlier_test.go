@@ -1,10 +1,13 @@
 package serve
 
 import (
+	"os"
 	"regexp"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -18,10 +21,7 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 	newLines := regexp.MustCompile(`(?m)^ *(recoveryPolicy|minReadySeconds|leaveFailingNodes|nvidia\.com/gpu\.memory): .*\n`)
 	record, err := yaml.YAMLToJSON([]byte(newLines.ReplaceAllString(serve(nodes, "--dry-run").succeeds().stdout.String(), "")))
 	w.must(err)
-	ms := &workloadv1alpha1.ModelServing{}
-	w.must(yaml.UnmarshalStrict(record, ms))
-	ms.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: string(record)}
-	w.must(server.Client.Create(t.Context(), ms))
+	ms := w.createAsRecorded(string(record))
 
 	serve(nodes).succeeds("unchanged", "that an earlier serve has chosen")
 	serve("--node-selector=pool=141").fails("differs in", "--overwrite")
@@ -31,4 +31,40 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 	serve(nodes, "--overwrite").succeeds("configured")
 	w.must(gangwaytesting.Equal(workloadv1alpha1.RecoverNone, w.model().Spec.RecoveryPolicy))
 	serve(nodes).succeeds("unchanged").lacks("earlier serve")
+}
+
+// createAsRecorded creates the model of kubectl's record.
+func (w *world) createAsRecorded(record string) *workloadv1alpha1.ModelServing {
+	ms := &workloadv1alpha1.ModelServing{}
+	w.must(yaml.UnmarshalStrict([]byte(record), ms))
+	ms.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: record}
+	w.must(server.Client.Create(w.Context(), ms))
+	return ms
+}
+
+// The files have the manifests as serve of Gangway 0.6.0 writes them, without the comments.
+func TestOverwriteRemovesTheEarlierDownloads(t *testing.T) {
+	for file, args := range map[string][]string{"adapter": {"org/sql"}, "draft": {qwen, "--", "--spec-model=org/draft"}} {
+		t.Run(file, func(t *testing.T) {
+			w := newWorld(t)
+			w.serveAdapter("org/sql", nil)
+			w.serveDraft("org/draft", false)
+			serve := func(flag string) *call {
+				return w.serve(append([]string{"--wait=false", "--node-selector=pool=80", flag}, args...)...)
+			}
+			fresh := serve("--dry-run").succeeds("additional:").lacks("/mnt/adapter", "initContainers", "HF_HUB_OFFLINE").admitted()
+			written, err := os.ReadFile("testdata/0.6.0/" + file + ".yaml")
+			w.must(err)
+			record, err := yaml.YAMLToJSON(written)
+			w.must(err)
+			ms := w.createAsRecorded(strings.NewReplacer("team", w.namespace, "https://mirror.example.com", w.hubURL).Replace(string(record)))
+
+			serve("--overwrite=false").succeeds("unchanged", "that an earlier serve has chosen")
+			serve("--context-length=8192").fails("differs in", "--overwrite")
+			serve("--overwrite").succeeds("configured")
+			w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(ms), ms))
+			w.must(gangwaytesting.Equal(specOf(fresh), specOf(ms)))
+			serve("--overwrite=false").succeeds("unchanged").lacks("earlier serve")
+		})
+	}
 }

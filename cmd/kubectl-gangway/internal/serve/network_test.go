@@ -108,7 +108,7 @@ func TestTheEngineGetsThePasswordOfTheProxyOnlyIfItLeavesTheCompany(t *testing.T
 
 	w.serveAdapter("org/sql", nil)
 	w.must(gangwaytesting.Equal(nil, sourceOfProxy("org/sql")))
-	w.serve(append(flags, "org/sql")...).succeeds("{name: HTTPS_PROXY, valueFrom: {secretKeyRef: {name: s3, key: HTTPS_PROXY}}}")
+	w.serve(append(flags, qwen, "--", "--lora-modules=sql=org/sql")...).succeeds("secretName: s3").lacks("secretKeyRef")
 }
 
 func TestBadFlagsForTheNetwork(t *testing.T) {

@@ -23,6 +23,9 @@ func (r *runner) printChoices(c *manifest.Choices) {
 		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", words.Printable(fmt.Sprintf(format, args...)))
 	}
 	row("Model", "%s, for %s", c.Title(), c.Model.Task)
+	if draft := c.Model.Draft; draft != nil {
+		row("Draft", "%s", draft.Model)
+	}
 	row("Weights", "%s", c.WeightsReason)
 	switch l := c.Layout; {
 	case c.CPU:

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -33,7 +34,7 @@ func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
 	if r.storeToken && r.hub.Credentials() == nil {
 		return wish, errors.New("--store-token has no token to store: set HF_TOKEN, or run hf auth login")
 	}
-	if m.NeedsToken || r.hub.HasPassword() || r.storeToken {
+	if len(m.GatedRepositories()) > 0 || r.hub.HasPassword() || r.storeToken {
 		wish.Secret = cmp.Or(wish.Secret, defaultSecret)
 	}
 	if r.hub.IsMirror() && !r.hub.HasPassword() { // With a password, the endpoint belongs in the Secret.
@@ -61,7 +62,8 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 	isMissing := apierrors.IsNotFound(err)
 	switch {
 	case !r.storeToken && isMissing:
-		return nil, fmt.Errorf("the download of %s needs your access to the hub in the Secret %q: add --store-token, or run %s", c.Model.Model, c.Secret, r.secretCommand(c))
+		gated := cmp.Or(strings.Join(c.Model.GatedRepositories(), " and "), c.Model.Model)
+		return nil, fmt.Errorf("the download of %s needs your access to the hub in the Secret %q: add --store-token, or run %s", gated, c.Secret, r.secretCommand(c))
 	case !r.storeToken:
 		return nil, ifAllowed("the Secret", err)
 	case err != nil && !isMissing:

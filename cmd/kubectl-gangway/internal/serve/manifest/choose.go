@@ -59,6 +59,13 @@ type Wish struct {
 	Route listener.Wish
 }
 
+// EngineFlags returns the EngineArgs as the engine reads them.
+func (w *Wish) EngineFlags(m *model.Model) *engine.Server {
+	return engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
+		Name: w.Engine, Command: []string{w.Engine, "serve", m.Model}, Args: w.EngineArgs,
+	}}})
+}
+
 // Cluster is what the choices depend on.
 type Cluster struct {
 	listener.Cluster
@@ -112,9 +119,8 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if c.Endpoint != "" {
 		c.setEnv("HF_ENDPOINT", c.Endpoint, "The download uses it too.")
 	}
-	c.written = engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
-		Name: c.Engine, Command: []string{c.Engine, "serve", m.Model}, Args: c.EngineArgs,
-	}}})
+	c.written = c.EngineFlags(m)
+	c.countAdditionalFiles()
 	c.Name = cmp.Or(c.Name, objectName(c.defaultName()))
 	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
 	if err := c.checkExpertParallel(); err != nil {
@@ -137,7 +143,8 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c.HasSurge = c.HasSurge && !c.AllowDowntime
 	c.chooseScheduler(cluster)
 	c.fitNamespace(cluster)
-	c.allowOtherRepositories()
+	c.provideAdditional()
+	c.noteDraft()
 	if err := c.chooseWeights(cluster); err != nil {
 		return nil, err
 	}

@@ -5,8 +5,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-
-	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 // Network is the way of the Pods out of a company's network. The download takes all of it from the engine.
@@ -42,7 +40,7 @@ func (c *Choices) chooseNetwork() error {
 	// The Pods of a model talk to each other by address, in plain HTTP and in gRPC, and httpx knows no ranges in NO_PROXY. So
 	// they get no HTTP_PROXY unless they need it, and no variables in lowercase, which are the ones that gRPC reads.
 	c.setEnv(ProxyVariable, c.Network.Proxy, "The download prefers this key of its Secret, which can have a password.")
-	if c.Source.IsBucket() || len(engine.OtherRepositories(c.written.Arguments())) > 0 {
+	if c.Source.IsBucket() || len(c.downloadsOfEngine()) > 0 {
 		c.Env = c.withProxyPassword(c.Env) // The engine itself leaves the company.
 	}
 	direct := inCluster

@@ -72,7 +72,7 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 	// as Hugging Face's cache has them, would lead nowhere.
 	c.Volumes = append(c.Volumes, volume)
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{path.Join(weightsPath, c.Source.Folder)}})
-	c.setEnv("HF_HUB_OFFLINE", "1", "The engine does not look for a missing file on the hub.")
+	c.setEnv(OfflineVariable, "1", "The engine does not look for a missing file on the hub.")
 	return c.fitClaimModes(cluster.ClaimModes)
 }
 

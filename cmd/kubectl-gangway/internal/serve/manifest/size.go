@@ -121,7 +121,7 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
 	}
 	c.HasSurge, c.sequences = true, cpu.Sequences
 	c.setEnv(cpuCacheVariable, fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
-	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
+	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes+sizing.DraftBytes(c.Model)), cpu.CacheGiB)
 	c.addRequests(1, cpu.TotalGiB)
 	return nil
 }

@@ -32,21 +32,33 @@ type Adapter struct {
 // vllmRanks are the values that --max-lora-rank takes.
 var vllmRanks = []int{1, 8, 16, 32, 64, 128, 256, 320, 512}
 
+// UncheckedAdapter returns an adapter whose settings are not read.
+func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
+	a := &Adapter{Name: r.Name, Commit: r.Commit, NeedsToken: r.NeedsToken}
+	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
+	format := slices.IndexFunc(formats, r.Has)
+	if format < 0 {
+		return nil, fmt.Errorf("%s has no %s at its top: use a repository that has this file of a LoRA adapter", r.Model, formats[0])
+	}
+	a.Files, a.bytes = []string{"adapter_config.json", formats[format]}, float64(max(r.Files[formats[format]], 0))
+	for _, optional := range []string{hub.TemplateFile, "added_tokens.json"} {
+		if r.Has(optional) {
+			a.Files = append(a.Files, optional)
+		}
+	}
+	return a, nil
+}
+
 // DescribeAdapter returns the facts, or why vLLM cannot load the adapter.
 func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	if r.IsLocked {
 		return nil, fmt.Errorf("%s is a gated LoRA adapter, whose rank and base model only its files state: accept its terms, and set HF_TOKEN", r.Model)
 	}
-	a := &Adapter{Name: r.Name, Commit: r.Commit, Base: baseOf(r), NeedsToken: r.NeedsToken}
-	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
-	format := slices.IndexFunc(formats, r.Has)
-	if format < 0 {
-		return nil, fmt.Errorf("%s is a LoRA adapter without %s at its top: use a repository that has the file", r.Model, formats[0])
+	a, err := UncheckedAdapter(r)
+	if err != nil {
+		return nil, err
 	}
-	a.Files, a.bytes = []string{"adapter_config.json", formats[format]}, float64(max(r.Files[formats[format]], 0))
-	if r.Has(hub.TemplateFile) {
-		a.Files = append(a.Files, hub.TemplateFile)
-	}
+	a.Base = baseOf(r)
 	const merge = "merge the adapter into its base model with PEFT's merge_and_unload, and serve the result"
 	if setting := unsupportedSetting(r.Config); setting != "" {
 		return nil, fmt.Errorf("vLLM cannot load %s, because of %s in its adapter_config.json: %s", r.Model, setting, merge)
@@ -109,9 +121,3 @@ func baseOf(r *hub.Repository) hub.Name {
 
 // HasTemplate reports whether the adapter was trained with a chat template that its repository has.
 func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, hub.TemplateFile) }
-
-// Apply makes a model the base of the adapter.
-func (a *Adapter) Apply(base *Model) {
-	base.Adapter, base.NeedsToken = a, base.NeedsToken || a.NeedsToken
-	base.MemoryBytes += max(a.bytes, float64(a.Rank)*base.Experts.adapterBytes)
-}

@@ -35,7 +35,12 @@ type Model struct {
 	Tables       Tables
 	// Adapter is the one that the user has asked for, if this is its base model.
 	Adapter *Adapter
-	Needs   Needs
+	// Adapters has that adapter, or else the adapters that the engine's flags name on the hub.
+	Adapters []*Adapter
+	// Draft is nil unless the engine's flags name a draft on the hub.
+	Draft      *Draft
+	Additional []Additional
+	Needs      Needs
 
 	// FileBytes is the size of one copy of the weights, and MemoryBytes what they take once they are loaded.
 	FileBytes, MemoryBytes float64
@@ -58,6 +63,9 @@ func name(value gjson.Result) string { return identifier.FindString(value.Str) }
 func Describe(r *hub.Repository, task Task) (*Model, error) {
 	if err := checkFormat(r); err != nil {
 		return nil, err
+	}
+	if r.Config.Get("speculators_config").IsObject() {
+		return nil, fmt.Errorf("%s is a draft, which only proposes tokens: serve the model that it was trained for, and end the command with: -- --spec-model=%[1]s --spec-tokens=3", r.Model)
 	}
 	config := r.Config
 	if r.IsLocked {
@@ -86,12 +94,9 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 		}
 	}
 	if m.FileBytes == 0 {
-		return nil, fmt.Errorf("%s has no weights in the formats safetensors or PyTorch at its top: use a repository that has", r.Model)
+		return nil, lacksWeights(r)
 	}
-	m.MemoryBytes = m.FileBytes
-	if isFloat32(r) {
-		m.MemoryBytes /= 2 // The engines load such weights with 16 bits.
-	}
+	m.MemoryBytes = loadedBytes(r, m.FileBytes)
 	m.Tables = tablesOf(config, m.MemoryBytes)
 	m.Task = cmp.Or(task, taskOf(r, m))
 	if m.Task == "" {

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"fmt"
+
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
@@ -14,6 +16,18 @@ func weightBytes(r *hub.Repository) float64 {
 		return size
 	}
 	return parameterBytes(r)
+}
+
+func lacksWeights(r *hub.Repository) error {
+	return fmt.Errorf("%s has no weights in the formats safetensors or PyTorch at its top: use a repository that has", r.Model)
+}
+
+// loadedBytes returns the memory that weights of some size take. The engines load weights of 32 bits with 16 bits.
+func loadedBytes(r *hub.Repository, fileBytes float64) float64 {
+	if isFloat32(r) {
+		return fileBytes / 2
+	}
+	return fileBytes
 }
 
 var bytesOfType = map[string]float64{"F64": 8, "I64": 8, "F32": 4, "I32": 4, "U32": 4, "F16": 2, "BF16": 2, "I16": 2}

@@ -29,9 +29,9 @@ type CPU struct {
 // FitCPU refuses a model for which no node has the memory. Without any nodes, it cannot tell.
 func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, error) {
 	l := Layout{Tensor: 1, Settings: wish.Settings}
-	c := l.Cache(m)
-	bytes := c.RequestBytes(limited(m, cmp.Or(wish.Context, cpuContext)), cpuTokensInFlight) + l.stateBytes(m) + c.BlockBytes()
-	cache, weights := max(math.Ceil(cmp.Or(wish.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil(wish.Settings.weights(m)/GiB)
+	c, tokens := l.Cache(m), limited(m, cmp.Or(wish.Context, cpuContext))
+	bytes := c.RequestBytes(tokens, cpuTokensInFlight) + l.draftCache(m, tokens) + l.stateBytes(m) + c.BlockBytes()
+	cache, weights := max(math.Ceil(cmp.Or(wish.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil((wish.Settings.weights(m)+DraftBytes(m))/GiB)
 	total, largest := weights+cache+processGiB, 0.0
 	for i := range nodes {
 		if h.selects(&nodes[i]) {

@@ -160,13 +160,13 @@ func (l Layout) room(m *model.Model) float64 {
 }
 
 func (l Layout) needs(m *model.Model, tokens int) memory {
-	n := memory{weights: l.weights(m), engine: l.engine(m)}
+	n := memory{weights: l.weights(m), cache: l.draftCache(m, tokens), engine: l.engine(m)}
 	if !m.Shape.IsKnown() {
-		n.cache = unknownCacheShare * m.MemoryBytes / float64(l.Tensor*l.Pipeline)
+		n.cache += unknownCacheShare * m.MemoryBytes / float64(l.Tensor*l.Pipeline)
 		return n
 	}
 	c := l.Cache(m)
-	n.cache = (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves a block.
+	n.cache += (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves a block.
 	return n
 }
 
@@ -197,7 +197,7 @@ func (l Layout) weights(m *model.Model) float64 {
 		other := min(m.Experts.OtherBytes, ofRank)
 		ofRank = other + (ofRank-other)/float64(l.Data)
 	}
-	return max(ofRank*l.layerShare(m)/float64(l.Tensor)-l.Settings.OffloadedBytes, 0)
+	return max(ofRank*l.layerShare(m)/float64(l.Tensor)-l.Settings.OffloadedBytes, 0) + l.draftWeights(m)
 }
 
 // layerShare returns the part of the layers that the fullest stage of the pipeline has.

@@ -9,10 +9,14 @@ spec:
   schedulerName: volcano
   # The plugin adds the command, the port and the probes.
   plugins: [{name: vllm}]
-  # 15.3 GiB, downloaded into each Pod.
+  # 15.5 GiB, downloaded into each Pod.
   weights:
     model: Qwen/Qwen3-8B
     # revision: 0123456789abcdef0123456789abcdef01234567 would pin the commit that main has now.
+    additional: # The engine finds these offline, by their names.
+    - model: org/sql
+      revision: 0123456789abcdef0123456789abcdef01234567
+      include: [adapter_config.json, adapter_model.safetensors]
   # Requests need no API key. The Gateway's Service is a ClusterIP.
   gatewayRef:
     name: llm
@@ -33,44 +37,17 @@ spec:
     - name: server
       entryTemplate:
         spec:
-          volumes:
-          - name: adapter
-            emptyDir: {}
           # The estimate holds for these nodes.
           nodeSelector:
             nvidia.com/gpu.memory: "81559"
             pool: "80"
-          initContainers:
-          - name: adapter
-            image: vllm/vllm-openai:v0.36.0
-            # It downloads the commit that the adapter has now.
-            command:
-            - python3
-            - "-c"
-            - "import sys, huggingface_hub as hub; hub.snapshot_download(sys.argv[1], revision=sys.argv[2], local_dir=sys.argv[3], allow_patterns=sys.argv[4:])"
-            - org/sql
-            - 0123456789abcdef0123456789abcdef01234567
-            - /mnt/adapter
-            - adapter_config.json
-            - adapter_model.safetensors
-            volumeMounts:
-            - {name: adapter, mountPath: /mnt/adapter}
-            env:
-            - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
-            - {name: HF_HUB_OFFLINE, value: "0"} # An image may be offline by default.
-            - {name: HF_HOME, value: /mnt/adapter/.cache} # Any user can write here.
-            - {name: NVIDIA_VISIBLE_DEVICES, value: void} # The image would give this container all GPUs of the node.
-            resources:
-              requests:
-                cpu: "1"
-                memory: 6Gi
           containers:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
             args:
             # The adapter answers under its own name.
             - --enable-lora
-            - --lora-modules=org/sql=/mnt/adapter
+            - --lora-modules=org/sql=org/sql
             - --max-lora-rank=32
             # vLLM takes the longest context that fits.
             - --max-model-len=auto
@@ -78,8 +55,6 @@ spec:
             - --enable-auto-tool-choice
             - --tool-call-parser=hermes
             - --reasoning-parser=qwen3
-            volumeMounts:
-            - {name: adapter, mountPath: /mnt/adapter, readOnly: true}
             env:
             - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
             # An estimate: 15.5 GiB of weights + 2.3 GiB of cache for 16384 tokens + 1.5 GiB for the engine = 19.2 GiB,

@@ -1,0 +1,89 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/engine"
+)
+
+// readAdditional adds the draft, the adapters and the tokenizer that the engine's flags name on the hub to the model.
+func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []string, err error) {
+	flags := r.wish.EngineFlags(m)
+	draft, err := flags.Draft()
+	if err != nil {
+		return nil, err
+	}
+	if draft.Model != "" && !engine.IsRepository(draft.Model) {
+		notes = append(notes, "the draft is not named on the hub, so the estimate leaves it out; if the engine lacks memory, raise --gpus")
+	}
+	for _, u := range usesOf(flags, draft, m) {
+		err := r.readUse(ctx, m, u)
+		switch {
+		case err == nil:
+		case r.wish.Source.IsOwn(): // The engine downloads the repository itself, and may reach another hub than this machine.
+			notes = append(notes, fmt.Sprintf("the estimate leaves out %s in the engine's flags: %v", u.role, err))
+		default:
+			return nil, fmt.Errorf("%s in the engine's flags: %w", u.role, err)
+		}
+	}
+	return notes, nil
+}
+
+// use is a repository in the engine's flags.
+type use struct {
+	hub.Name
+	// role is as in "the draft".
+	role string
+	// add adds the repository to the model, or returns why it does not fit its role.
+	add func(*hub.Repository) error
+}
+
+func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []use) {
+	if engine.IsRepository(draft.Model) {
+		add := func(r *hub.Repository) error { return m.AddDraft(r, draft.IsUndivided) }
+		uses = append(uses, use{hub.Name{Model: draft.Model, Revision: draft.Revision}, "the draft", add})
+	}
+	for _, name := range flags.AdapterRepositories() {
+		add := func(r *hub.Repository) error { return addAdapter(m, r, flags.Engine) }
+		uses = append(uses, use{hub.Name{Model: name}, "an adapter", add})
+	}
+	if name, _ := flags.Value("--tokenizer", "--tokenizer-path"); engine.IsRepository(name) {
+		revision, _ := flags.Arguments().Value("--tokenizer-revision")
+		uses = append(uses, use{hub.Name{Model: name, Revision: revision}, "the tokenizer", m.AddTokenizer})
+	}
+	if name, _ := flags.Value("--hf-config-path"); engine.IsRepository(name) {
+		uses = append(uses, use{hub.Name{Model: name}, "the configuration", m.AddTokenizer})
+	}
+	return uses
+}
+
+// addAdapter checks the settings only for vLLM, and only if they could be read.
+func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
+	describe := model.UncheckedAdapter
+	if e == engine.VLLM && r.IsAdapter() && !r.IsLocked {
+		describe = model.DescribeAdapter
+	}
+	adapter, err := describe(r)
+	if err != nil {
+		return err
+	}
+	return m.AddAdapter(adapter)
+}
+
+func (r *runner) readUse(ctx context.Context, m *model.Model, u use) error {
+	if !r.wish.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
+		return fmt.Errorf("%s is the model itself, which is downloaded only once: write $(MODEL_PATH) in place of that name, within single quotes", u.Model)
+	}
+	if err := r.openHub(); err != nil {
+		return err
+	}
+	repository, err := r.hub.Read(ctx, u.Name)
+	if err != nil {
+		return fmt.Errorf("%w; the path of a folder begins with /", err)
+	}
+	return u.add(repository)
+}

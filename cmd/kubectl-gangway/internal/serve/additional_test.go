@@ -1,0 +1,106 @@
+package serve
+
+import (
+	"strings"
+	"testing"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+const eagle = "RedHatAI/Qwen3-8B-speculator.eagle3"
+
+// serveDraft adds a draft of one layer in the format of the library Speculators.
+func (w *world) serveDraft(name string, isGated bool) {
+	serveFacts(w.hub, facts{Name: name, Gated: isGated, Files: map[string]float64{"model.safetensors": 2.04}, Config: map[string]any{
+		"speculators_config":       map[string]any{"algorithm": "eagle3"},
+		"transformer_layer_config": map[string]any{"num_hidden_layers": 1, "num_attention_heads": 32, "num_key_value_heads": 8, "head_dim": 128},
+	}})
+}
+
+func TestEachSpellingOfADraft(t *testing.T) {
+	w := newWorld(t)
+	w.serveDraft("org/d", false)
+	for args, revision := range map[string]string{
+		`-- --speculative-config={"model":"org/d","revision":"v2"}`: "v2",
+		`-- --speculative_config {"model":"org\/d"}`:                "",
+		`-- --speculative-conf {"model":"org/d"}`:                   "",
+		`-- -sc {"model":"org/gone"} -sc {"model":"org/d"}`:         "",
+		`-- -sc.model org/d -sc.revision=v2`:                        "v2",
+		`-- --speculative-config.model="org/d"`:                     "",
+		`-- --spec-model org/d -sc {"method":"eagle3"}`:             "",
+		`-- --spec_model=org/d`:                                     "",
+
+		"--engine=sglang -- --speculative-draft-model org/d":                                            "",
+		"--engine=sglang -- --speculative-draft-model-path=org/d --speculative-draft-model-revision=v2": "v2",
+	} {
+		ms := w.serve(append([]string{qwen, "--dry-run"}, strings.Fields(args)...)...).succeeds().lacks("HF_HUB_OFFLINE").admitted()
+		if err := gangwaytesting.Equal([]workloadv1alpha1.AdditionalWeights{{Model: "org/d", Revision: revision}}, additionalOf(ms)); err != nil {
+			t.Errorf("%s: %v", args, err)
+		}
+	}
+}
+
+// Alone, Qwen3-8B has 15.3 GiB of weights and 2.3 GiB of cache.
+func TestADraftEntersTheEstimate(t *testing.T) {
+	w := newWorld(t)
+	w.serveDraft("org/eagle", false)
+	w.serveDraft("org/gated", true)
+	w.serveModel("org/small", 4.295, "", "num_hidden_layers: 16")
+	w.serveModel("org/odd", 1, "", "num_attention_heads: 9, num_key_value_heads: 3")
+	const small, own = " -- --spec-model=org/small", "s3://models/tuned --like=" + qwen
+	w.wantOutputs(outputs{
+		qwen + small:                              {"19.3 GiB of weights + 3.3 GiB of cache", "guess"},
+		qwen + " --claim=models" + small:          {"19.3 GiB, downloaded once", "guess"},
+		qwen + " --node-selector=pool=24" + small: {"gpu: 2", "guess"},
+		qwen + " --cpu" + small:                   {"19.3 GiB of weights", "guess"},
+		qwen + " --nodes=2" + small:               {"can use a draft in a pipeline", "guess"},
+		qwen + small + " --download-dir=/tmp":     {"hides the downloaded draft", "guess"},
+		own + small:                               {"19.3 GiB of weights", "additional"},
+
+		qwen + small + " -tp=2 -sc.draft_tensor_parallel_size=1": {"23.3 GiB of weights", "guess"},
+		qwen + " -- --spec-model=org/odd -tp=2":                  {"cannot be divided among 2 GPUs", "guess"},
+		qwen + " -- --spec-model=org/eagle":                      {"17.2 GiB of weights", "guess"},
+		qwen + " -- --spec-model=org/gated":                      {"secretName: hugging-face", "envFrom"},
+		qwen + " -- --spec-model=/draft":                         {"the estimate leaves it out", "additional"},
+		qwen + " -- --spec-model=ngram":                          {"15.3 GiB of weights", "draft"},
+		own + " -- --spec-model=org/gone":                        {"the estimate leaves out the draft", "additional"},
+		own + " -- --spec-model=org/eagle":                       {"downloads org/eagle at each start", "additional"},
+	})
+}
+
+func TestATokenizerComesWithoutItsWeights(t *testing.T) {
+	w := newWorld(t)
+	w.serveAdapter("org/sql", nil)
+	w.wantOutputs(outputs{
+		qwen + " -- --tokenizer=Qwen/QwQ-32B --tokenizer-revision=v2": {"revision: v2\n      include: [\"*.json\"", "HF_HUB_OFFLINE"},
+		"org/sql -- --tokenizer=org/sql":                              {`adapter_model.safetensors, "*.json"`, "HF_HUB_OFFLINE"},
+	})
+}
+
+func TestRepositoriesThatCannotBeAdded(t *testing.T) {
+	w := newWorld(t)
+	w.serveDraft("org/d", false)
+	w.serveDraft("org/gated", true)
+	w.serveAdapter("org/sql", nil)
+	w.serveAdapter("org/SQL", nil)
+	w.serveAdapter("org/dora", map[string]any{"use_dora": true})
+	for flags, want := range map[string]string{
+		"--spec-model=org/gone":                      "has no model org/gone that you may read: correct the name",
+		"--spec-model=org/gated":                     "the download of org/gated needs your access to the hub",
+		"--spec-model=org/sql":                       "the draft in the engine's flags: org/sql is a LoRA adapter",
+		"--spec-model=" + qwen:                       "write $(MODEL_PATH) in place of that name",
+		"--spec-model=org/d -sc.model=org/d":         "named twice: remove --spec-model",
+		"--lora-modules a=org/sql b=org/SQL":         "named twice, also as org/SQL: use one spelling",
+		"--lora-modules a=org/gone":                  "an adapter in the engine's flags: ",
+		"--lora-modules a=org/d":                     "org/d has no adapter_model.safetensors",
+		"--lora-modules a=org/dora":                  "because of use_dora",
+		"--lora-modules a=org/sql --max-lora-rank=8": "since it needs 32",
+	} {
+		w.serve(append([]string{qwen, "--wait=false", "--"}, strings.Fields(flags)...)...).fails(want)
+	}
+	w.serve("org/d", "--dry-run").fails("is a draft", "-- --spec-model=org/d")
+	w.serve(qwen, "--wait=false", "--", "--spec-model=$(MODEL_PATH)").succeeds("created").lacks("Warning: spec.template")
+	t.Setenv("HF_TOKEN", "another-token")
+	w.serve(qwen, "--dry-run", "--", "--spec-model=org/gated").fails("accept its terms at " + w.hubURL + "/org/gated")
+}

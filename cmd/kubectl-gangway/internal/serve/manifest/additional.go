@@ -1,0 +1,65 @@
+package manifest
+
+import (
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// OfflineVariable keeps the engine from calling the hub.
+const OfflineVariable = "HF_HUB_OFFLINE"
+
+// countAdditionalFiles replaces the Model with one whose FileBytes are all that Gangway downloads.
+func (c *Choices) countAdditionalFiles() {
+	if c.Source.IsOwn() {
+		return
+	}
+	m := *c.Model
+	for _, a := range m.Additional {
+		m.FileBytes += a.FileBytes
+	}
+	c.Model = &m
+}
+
+// downloadsOfEngine returns the repositories that the engine must download itself, because a model with the user's own weights has
+// no field weights.
+func (c *Choices) downloadsOfEngine() []string {
+	if !c.Source.IsOwn() {
+		return nil
+	}
+	names := sets.New(engine.OtherRepositories(c.written.Arguments())...) // These include what serve could not read.
+	for _, a := range c.Model.Additional {
+		names.Insert(a.Model)
+	}
+	return sets.List(names)
+}
+
+// provideAdditional lets the engine find the repositories that the user's flags name, or notes why it will not.
+func (c *Choices) provideAdditional() {
+	switch downloads := c.downloadsOfEngine(); {
+	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
+		c.setEnv(OfflineVariable, "0", "The engine downloads what your flags name.")
+		c.note("the engine downloads %s at each start, and without a token, so it needs the hub also after a crash; "+
+			"put a gated repository on a volume, and name its path", words.Join(downloads))
+	case len(downloads) == 0 && c.Model.Draft != nil && c.written.Has("--download-dir"):
+		c.note("the model will probably not start: --download-dir hides the downloaded draft from the engine; remove the flag")
+	}
+}
+
+// noteDraft says what is not known of the draft, and where the layout may not suit it.
+func (c *Choices) noteDraft() {
+	d, l := c.Model.Draft, c.Layout
+	if d == nil {
+		return
+	}
+	if !d.Shape.IsKnown() {
+		c.note("the layers of the draft %s are not known, so its cache is a guess; if it is gated, accept its terms and set HF_TOKEN", d.Model)
+	}
+	if l.Tensor > 1 && !d.IsUndivided && !d.Shape.DividesAttention(l.Tensor) {
+		c.note("the model will probably not start: the heads of the draft %s cannot be divided among %d GPUs; choose another draft, or other --gpus", d.Model, l.Tensor)
+	}
+	if l.Pipeline > 1 {
+		c.note("only some architectures can use a draft in a pipeline; if the engine exits, leave the draft out, or use GPUs on which a tensor size is enough")
+	}
+}

@@ -1,0 +1,98 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+)
+
+// Additional is a further repository that the engine reads: a draft, an adapter or a tokenizer.
+type Additional struct {
+	hub.Name
+	// Include has patterns of the files that the engine reads. Without any, the download chooses as it does for a model.
+	Include []string
+	// FileBytes is the size of its weights.
+	FileBytes  float64
+	NeedsToken bool
+}
+
+// Draft is the small model that proposes tokens in speculative decoding.
+type Draft struct {
+	Model       string
+	Shape       Shape
+	MemoryBytes float64
+	// IsUndivided says that tensor parallelism leaves the draft whole.
+	IsUndivided bool
+}
+
+// AddDraft lets a repository draft for the model, or returns why it cannot.
+func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
+	if err := checkFormat(r); err != nil {
+		return err
+	}
+	bytes := weightBytes(r)
+	if bytes == 0 {
+		return lacksWeights(r)
+	}
+	config := r.Config
+	if layers := config.Get("transformer_layer_config"); layers.IsObject() { // The format of the library Speculators.
+		config = layers
+	}
+	m.Draft = &Draft{Model: r.Model, Shape: shapeOf(config), MemoryBytes: loadedBytes(r, bytes), IsUndivided: isUndivided}
+	m.Needs = m.Needs.And(needsOf(r.Config))
+	return m.add(Additional{Name: r.Name, FileBytes: bytes, NeedsToken: r.NeedsToken})
+}
+
+// AddAdapter lets the engine load an adapter. The download is pinned to the commit, so that a newer commit changes the manifest.
+func (m *Model) AddAdapter(a *Adapter) error {
+	before := m.adapterBytes()
+	m.Adapters = append(m.Adapters, a)
+	m.MemoryBytes += m.adapterBytes() - before
+	return m.add(Additional{
+		Name: hub.Name{Model: a.Model, Revision: a.Commit}, Include: a.Files, FileBytes: a.bytes, NeedsToken: a.NeedsToken,
+	})
+}
+
+// adapterBytes returns the room for the largest adapter. By default, vLLM has one adapter at a time on the GPUs.
+func (m *Model) adapterBytes() (largest float64) {
+	for _, a := range m.Adapters {
+		largest = max(largest, a.bytes, float64(a.Rank)*m.Experts.adapterBytes)
+	}
+	return largest
+}
+
+// AddTokenizer lets the engine read the tokenizer or the configuration of a repository, without its weights.
+func (m *Model) AddTokenizer(r *hub.Repository) error {
+	return m.add(Additional{Name: r.Name, Include: tokenizerFiles, NeedsToken: r.NeedsToken})
+}
+
+var tokenizerFiles = []string{"*.json", "*.jinja", "*.txt", "*.model*", "*.tiktoken", "*.py"}
+
+// add joins two uses of one repository, such as an adapter that brings its tokenizer.
+func (m *Model) add(a Additional) error {
+	i := slices.IndexFunc(m.Additional, func(b Additional) bool { return strings.EqualFold(a.Model, b.Model) })
+	switch {
+	case i < 0:
+		m.Additional = append(m.Additional, a)
+	case m.Additional[i].Model != a.Model:
+		return fmt.Errorf("%s is named twice, also as %s: use one spelling", a.Model, m.Additional[i].Model)
+	case m.Additional[i].Include != nil:
+		m.Additional[i].Include = slices.Concat(m.Additional[i].Include, a.Include)
+	}
+	return nil
+}
+
+// GatedRepositories returns the names of the model and of its additional repositories, if they are gated or private.
+func (m *Model) GatedRepositories() (names []string) {
+	if m.NeedsToken {
+		names = append(names, m.Model)
+	}
+	for _, a := range m.Additional {
+		if a.NeedsToken {
+			names = append(names, a.Model)
+		}
+	}
+	return names
+}

@@ -1,0 +1,36 @@
+package engine
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+)
+
+// Draft is the small model that proposes tokens in speculative decoding.
+type Draft struct {
+	// Model is a name on the hub or a folder. It is empty without a draft, and for a model that drafts with its own layers.
+	Model, Revision string
+	// IsUndivided says that tensor parallelism leaves the draft whole.
+	IsUndivided bool
+}
+
+// Draft returns what the flags of vLLM or SGLang say about a draft.
+func (s *Server) Draft() (Draft, error) {
+	if s.Engine == SGLang {
+		model, _ := s.Value("--speculative-draft-model-path")
+		revision, _ := s.Arguments().Value("--speculative-draft-model-revision") // Its start is the other name of the first flag.
+		return Draft{Model: model, Revision: revision}, nil
+	}
+	settings := s.Object("--speculative-config", "-sc")
+	inSettings, _ := settings["model"].(string)
+	inFlag, _ := s.Value("--spec-model", "--speculative-model")
+	if inSettings != "" && inFlag != "" {
+		return Draft{}, errors.New(`vLLM would refuse a draft that is named twice: remove --spec-model, or "model" from --speculative-config`)
+	}
+	d := Draft{Model: cmp.Or(inSettings, inFlag), IsUndivided: settings["draft_tensor_parallel_size"] == 1.0}
+	d.Revision, _ = settings["revision"].(string)
+	if strings.Trim(d.Model, "[]") == "ngram" { // This method needs no model.
+		return Draft{}, nil
+	}
+	return d, nil
+}
