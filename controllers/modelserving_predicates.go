@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -72,8 +73,8 @@ func podGroupPredicate() predicate.Predicate {
 	})
 }
 
-// nodePredicate passes deletions of Nodes and changes that show whether a Node is lost or cordoned. A new Node
-// changes nothing for terminating Pods.
+// nodePredicate passes deletions of Nodes and changes that show whether a Node goes away or is cordoned. A new Node
+// has no Pods yet.
 func nodePredicate() predicate.Predicate {
 	p := onUpdate(nodeChanged).(predicate.Funcs)
 	p.CreateFunc = func(event.CreateEvent) bool { return false }
@@ -82,7 +83,7 @@ func nodePredicate() predicate.Predicate {
 
 func nodeChanged(before, after *corev1.Node) bool {
 	return !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints) || before.Spec.Unschedulable != after.Spec.Unschedulable ||
-		readiness(before) != readiness(after)
+		readiness(before) != readiness(after) || nodestate.IsShuttingDown(before) != nodestate.IsShuttingDown(after)
 }
 
 // queuePredicate passes only updates of a Namespace that change the queue of its PodGroups.

@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -37,6 +38,9 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	indexer := mgr.GetFieldIndexer()
 	if err := gather.Index(context.Background(), indexer); err != nil {
 		return err
+	}
+	if err := indexer.IndexField(context.Background(), &corev1.Pod{}, indexNode, nodeOfPod); err != nil {
+		return fmt.Errorf("index Pods by node: %w", err)
 	}
 	plans := &memos{off: len(opts.Namespaces) > 0}
 	r := &ModelServingReconciler{
@@ -77,7 +81,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		Watches(&corev1.Pod{}, enqueueOwner(r.pace), builder.WithPredicates(podPredicate())).
 		Watches(&corev1.Service{}, enqueueOwner(r.pace), builder.WithPredicates(changedPredicate())).
 		Watches(&appsv1.ControllerRevision{}, enqueueOwner(r.pace), builder.WithPredicates(changedPredicate())).
-		Watches(&corev1.Node{}, enqueueTerminatingOn(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
+		Watches(&corev1.Node{}, enqueueOwnersOn(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
 		Watches(&corev1.Node{}, enqueueDrainedFrom(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
 		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(forPVC(routes, routedModelServings))).
 		WatchesMetadata(&corev1.Namespace{}, enqueueModelServings(mgr.GetCache(), client.Object.GetName), builder.WithPredicates(queuePredicate())).
@@ -146,13 +150,18 @@ func enqueueOwner(pace *pace) handler.EventHandler {
 	})
 }
 
-// enqueueTerminatingOn enqueues the ModelServings with terminating Pods on a node.
-func enqueueTerminatingOn(reader client.Reader) handler.EventHandler {
+// indexNode finds Pods by their Node.
+const indexNode = "gangway.node"
+
+func nodeOfPod(obj client.Object) []string { return []string{obj.(*corev1.Pod).Spec.NodeName} }
+
+// enqueueOwnersOn enqueues the ModelServings with Pods on a node.
+func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 	return onEvent(func(ctx context.Context, node client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		var pods corev1.PodList
-		err := reader.List(ctx, &pods, client.MatchingFields{gather.IndexTerminatingOnNode: node.GetName()}, client.UnsafeDisableDeepCopy)
+		err := reader.List(ctx, &pods, client.MatchingFields{indexNode: node.GetName()}, client.UnsafeDisableDeepCopy)
 		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "list the terminating Pods of a Node", "node", node.GetName())
+			ctrl.LoggerFrom(ctx).Error(err, "list the Pods of a Node", "node", node.GetName())
 			return
 		}
 		for i := range pods.Items {

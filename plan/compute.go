@@ -76,6 +76,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	reported := status.Report(in)
 	report.AddUnservedName(outcome, writes.UnservedName, &reported)
 	report.AddRouteStatus(outcome, &reported)
+	report.AddStandIns(outcome, &reported)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)

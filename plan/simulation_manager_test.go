@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
@@ -153,8 +155,11 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		}
 	}
 	for _, p := range s.Pods {
-		if node := m.sim.nodes[p.Spec.NodeName]; p.DeletionTimestamp != nil && node != nil {
+		if node := m.sim.nodes[p.Spec.NodeName]; node != nil && (p.DeletionTimestamp != nil || nodestate.MayGoAway(node)) {
 			s.Nodes[node.Name] = node
+			if nodestate.IsUnreachable(node) {
+				maps.Copy(s.Nodes, m.sim.nodes)
+			}
 		}
 	}
 	for _, name := range drain.Nodes(&ms.Status) {

@@ -188,7 +188,8 @@ func (c *standInCluster) do(steps ...string) {
 	}
 }
 
-func (c *standInCluster) play() {
+// prepare lets the model serve with a surge, and then changes its template.
+func (c *standInCluster) prepare() {
 	c.do("set maxUnavailable 0", "set maxSurge 1")
 	partition := "set partition 1"
 	if byRole(&c.modelServing().Spec) {
@@ -202,6 +203,10 @@ func (c *standInCluster) play() {
 	c.do(map[string][]string{
 		"canary": {partition, "set image a 2", "run", "tick 1m"}, "paused": {"set paused true", "set image a 2", "run"}, "rollout": {"set image a 2"},
 	}[c.change]...)
+}
+
+func (c *standInCluster) play() {
+	c.prepare()
 	old, drained := c.countReady("llm:1"), map[string]bool{}
 	for range 50 {
 		c.do(c.randomStep(drained))

@@ -13,6 +13,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -72,6 +73,7 @@ import (
 //	contradict                  after "gateway": the control plane reports that the judged revision fails requests
 //	set hold VALUE              gatewayRef.holdRolloutOn
 //	drain, uncordon, stick, end: see standInStep
+//	notice, shut-down, cordon, evicted, tolerate: see departureStep
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)
 	switch f[0] {
@@ -186,7 +188,7 @@ func (sim *simulation) step(line string) {
 			ms.Generation++
 		})
 	default:
-		if !sim.standInStep(f) && !sim.gatewayStep(f) {
+		if !sim.standInStep(f) && !sim.departureStep(f) && !sim.gatewayStep(f) {
 			sim.podStep(f)
 		}
 	}
@@ -360,7 +362,7 @@ func (sim *simulation) selectNode(pod string) string {
 
 func (sim *simulation) reachable(pod *corev1.Pod) bool {
 	n := sim.nodes[pod.Spec.NodeName]
-	return pod.Spec.NodeName == "node-none" || (n != nil && len(n.Spec.Taints) == 0)
+	return pod.Spec.NodeName == "node-none" || (n != nil && !nodestate.IsUnreachable(n))
 }
 
 func (sim *simulation) changeNode(verb, name string) {

@@ -99,6 +99,10 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 		return s, err
 	}
 	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread.Pods, drain.Nodes(&ms.Status))
+	if err != nil {
+		return s, err
+	}
+	err = g.addNodesThatMayGoAway(ctx, &s)
 	return s, err
 }
 

@@ -101,10 +101,16 @@ func (p pool) wanted(replicas, surge int) []*member {
 	holders := map[int]*member{}
 	for _, ordinal := range slices.Sorted(maps.Keys(p.members)) {
 		switch unit := p.members[ordinal]; {
+		case p.isReplaced(unit):
 		case unit.isExtra:
 			extras = append(extras, unit)
 		case unit.isUrgent || holders[unit.position] == nil:
 			holders[unit.position] = unit
+		}
+	}
+	for i, standIn := range slices.Backward(extras) {
+		if holders[standIn.position] == nil {
+			holders[standIn.position], extras = standIn, slices.Delete(extras, i, i+1)
 		}
 	}
 	for position := 0; len(holders) < replicas+surge; position++ {
@@ -120,6 +126,21 @@ func (p pool) wanted(replicas, surge int) []*member {
 	}
 	return append(all, extras...)
 }
+
+// isReplaced reports whether all Pods of a member terminate, and another member takes its position. It gets no Pods again.
+func (p pool) isReplaced(unit *member) bool {
+	if !unit.isTerminating() {
+		return false
+	}
+	for _, other := range p.members {
+		if other.position == unit.position && !other.isTerminating() {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *member) isTerminating() bool { return len(m.pods) > 0 && len(m.active) == 0 }
 
 func byProgress(a, b *member) int { return cmp.Or(b.placed-a.placed, len(b.active)-len(a.active)) }
 func byPosition(a, b *member) int { return a.position - b.position }

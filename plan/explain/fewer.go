@@ -50,12 +50,12 @@ func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 	inEachGroup = map[string]int{}
 	for i := range x.plan.Groups {
 		g := &x.plan.Groups[i]
-		if !g.Wanted || g.Surge || drainedNode(g, "") != "" {
+		if !g.Wanted || g.Surge || standInWait(g, "") != nil {
 			continue
 		}
 		placed, total := map[string]int{}, 0
 		for _, r := range g.Replicas {
-			if r.Complete && len(unscheduled.OfReplica(r)) == 0 && drainedNode(g, r.ID) == "" {
+			if r.Complete && len(unscheduled.OfReplica(r)) == 0 && standInWait(g, r.ID) == nil {
 				placed[r.Role]++
 				total++
 			}

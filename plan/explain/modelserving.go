@@ -227,9 +227,8 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		}
 		f.Why = append(f.Why, x.problem(g))
 		f.Why = append(f.Why, x.recoveries(g)...)
-	case drainedNode(g, "") != "":
-		f.State = "added for a drain"
-		f.Why = append(f.Why, "an eviction was refused for the minimum, and the model has a maxSurge")
+	case standInWait(g, "") != nil:
+		f.State, f.Why = describeStandIn(standInWait(g, ""))
 	case g.Outdated && g.RevisionName == x.plan.Status.UpdateRevision:
 		f.State = "earlier revision"
 		f.Why = append(f.Why, fmt.Sprintf("only some of its role replicas have revision %s, which is that of the spec", g.RevisionName))
@@ -259,15 +258,22 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	return f
 }
 
-// drainedNode returns the node whose drain a stand-in was added for, or "" if the role replica is no stand-in. An empty roleID
-// asks about the whole group.
-func drainedNode(g *plan.GroupState, roleID string) string {
-	for _, w := range g.Waits {
-		if w.Reason == arbiter.WaitEviction && w.RoleID == roleID {
-			return w.For[0]
+// standInWait returns what a stand-in waits for, or nil if the role replica is no stand-in. An empty roleID asks about the whole group.
+func standInWait(g *plan.GroupState, roleID string) *action.Wait {
+	for i, w := range g.Waits {
+		if (w.Reason == arbiter.WaitEviction || w.Reason == arbiter.WaitDeparture) && w.RoleID == roleID {
+			return &g.Waits[i]
 		}
 	}
-	return ""
+	return nil
+}
+
+// describeStandIn returns the state of a stand-in that serves, and why it was added.
+func describeStandIn(w *action.Wait) (state string, why []string) {
+	if w.Reason == arbiter.WaitEviction {
+		return "added for a drain", []string{"an eviction was refused for the minimum, and the model has a maxSurge"}
+	}
+	return "added as a stand-in", []string{w.Cause + ", and the model has a maxSurge"}
 }
 
 // isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.

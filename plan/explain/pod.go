@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -150,7 +151,7 @@ func failureOf(g *plan.GroupState, p position) string {
 		return ""
 	}
 	for _, w := range waitsFor(g, p) {
-		if w.Cause != "" {
+		if w.Cause != "" && w.Reason != arbiter.WaitDeparture {
 			return w.Cause
 		}
 	}

@@ -16,6 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
@@ -36,8 +38,8 @@ type waiter struct {
 	replaced []*corev1.Pod
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
-	// drainedNode is set for a stand-in.
-	drainedNode string
+	// standIn is set for a stand-in.
+	standIn *action.Wait
 }
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
@@ -65,8 +67,8 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	case g.Problem == nil: // The group is available without the further replica of a role.
 		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
 	}
-	w.drainedNode = cmp.Or(drainedNode(g, ""), drainedNode(g, w.pods[0].Labels[names.LabelRoleID]))
-	if w.drainedNode == "" {
+	w.standIn = cmp.Or(standInWait(g, ""), standInWait(g, w.pods[0].Labels[names.LabelRoleID]))
+	if w.standIn == nil {
 		w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
 	}
 	return w, true
@@ -146,7 +148,7 @@ func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings
 			continue
 		}
 		labels := w.pods[0].Labels
-		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.drainedNode)
+		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.standIn)
 		if _, exists := index[key]; !exists {
 			index[key], sets = len(sets), append(sets, nil)
 		}
@@ -177,8 +179,10 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	f.State = "waits for " + cmp.Or(account.Lack, "nodes")
 	need := subject + " " + capacity.Need(pods)
 	switch {
-	case w.drainedNode != "":
-		need = "the drain of node " + w.drainedNode + " waits for a stand-in, and " + need
+	case w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture:
+		need = "it is a stand-in because " + w.standIn.Cause + ", and " + need
+	case w.standIn != nil:
+		need = "the drain of node " + w.standIn.For[0] + " waits for a stand-in, and " + need
 	case w.replaced != nil:
 		need = "the rollout adds a replica before it removes one (maxSurge), and " + need
 	case w.isServing:
@@ -224,10 +228,13 @@ func (x *explanation) surgeWays(w waiter) []string {
 	return []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"}
 }
 
-// smallerWays advises a smaller model, if that has room. A drain needs its stand-in at any size.
+// smallerWays advises a smaller model, if that has room. A stand-in is needed at any size.
 func (x *explanation) smallerWays(w waiter, fewer []string) (ways []string) {
-	if w.drainedNode != "" {
-		return []string{"end the drain with kubectl uncordon " + w.drainedNode}
+	if w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture {
+		return nil
+	}
+	if w.standIn != nil {
+		return []string{"end the drain with kubectl uncordon " + w.standIn.For[0]}
 	}
 	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.MayHaveRoom(w.fewest) {
 		var roles []string

@@ -68,6 +68,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitSurge:        {"deletes UNIT", "the end of the rollout, for which it was added"},
 	arbiter.WaitEvicting:    {"creates the missing Pods of UNIT", "the API server to finish the eviction of OBJECTS, which would delete a new Pod of that name"},
 	arbiter.WaitEviction:    {"keeps UNIT and deletes the one that it stands in for", "the eviction from node OBJECTS, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted"},
+	arbiter.WaitDeparture:   {"keeps UNIT and deletes the one that it stands in for", "the stand-in to serve, and the replica on node OBJECTS to stop; if that replica keeps its node, the stand-in is deleted"},
 	action.WaitGracePeriod:  {"recreates UNIT, unless its Pods are Ready again by then (restartGracePeriodSeconds)", ""},
 	arbiter.WaitProbeGrace:  {"takes UNIT for broken, unless it passes its probes again by then; until then maxUnavailable protects it", ""},
 	arbiter.WaitHangs:       {"recreates UNIT, whose engine hangs", "OBJECTS to come back from an earlier hang (maxUnavailable)"},

@@ -1,6 +1,7 @@
 package forecast
 
 import (
+	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -98,11 +100,21 @@ func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 	return nil
 }
 
+// stayingNode returns a name for the node of new Pods. A real node of that name must not go away, or they would get stand-ins.
+func (c *cluster) stayingNode() string {
+	for i := 0; ; i++ {
+		name := "node-" + strconv.Itoa(i)
+		if node := c.observed.Nodes[name]; node == nil || !nodestate.MayGoAway(node) {
+			return name
+		}
+	}
+}
+
 // start returns the Pod as it is after its start: Ready, or with the same problem as other Pods.
 func (c *cluster) start(pod *corev1.Pod) *corev1.Pod {
 	started := *pod
 	if started.Spec.NodeName == "" {
-		started.Spec.NodeName = "node-0"
+		started.Spec.NodeName = c.stayingNode()
 	}
 	at := c.timestamp()
 	condition := func(t corev1.PodConditionType, status corev1.ConditionStatus, since metav1.Time) corev1.PodCondition {

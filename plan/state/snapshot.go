@@ -37,7 +37,7 @@ type Snapshot struct {
 	Orphans []metav1.Object
 
 	// Nodes are those of terminating Pods, status.drains and status.standIns. If one is missing here, it does
-	// not exist.
+	// not exist. The Node of any other Pod is here if it may go away. If such a Node is unreachable, all Nodes are here.
 	Nodes map[string]*corev1.Node
 
 	// Gang is what the installed Volcano supports.

@@ -96,6 +96,9 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 		options.LabelSelector = options.LabelSelector.Add(requirements...)
 	}
 	err := r.source.List(ctx, list, options)
+	if _, isOfNodes := list.(*corev1.NodeList); isOfNodes && indexed != nil && apierrors.IsForbidden(err) {
+		return nil // Every plan looks for Nodes that go away. Get reports the missing permission once the status names such a Node.
+	}
 	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(newItem(list))) {
 		r.addMissing(err)
 		return nil

@@ -37,7 +37,7 @@ metadata: {name: m, namespace: team, annotations: {scheduling.volcano.sh/queue-n
 spec: {replicas: 3, schedulerName: volcano, template: {roles: [{name: a, entryTemplate: {spec: {containers: [{name: vllm}]}}}]}}`
 
 func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
-	// A Pod is GROUP.REPLICA, with "!" if it has a node. In a result, "+" marks a Pod that does not exist.
+	// A Pod is GROUP.REPLICA, with "!" if it has a node, and "-" if it terminates there. In a result, "+" marks a Pod that does not exist.
 	for _, tc := range []struct{ change, pods, urgent, further string }{
 		{`{}`, "", "0.0+", "1.0+ 2.0+"},
 		{`{}`, "0.0 1.0", "0.0", "1.0 2.0+"},
@@ -45,6 +45,10 @@ func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
 		{`status: {conditions: [{type: Asleep, status: "True"}]}`, "1.0!", "", "1.0+ 2.0+"},
 		{`status: {surgeReplicas: 1}`, "0.0! 1.0! 2.0", "3.0+", "2.0"},
 		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0! 1.0!", "3.0+", "2.0+"},
+		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0- 1.0!", "3.0+", "2.0+"},
+		{`status: {standIns: [{group: m-0, position: 0, node: old}, {group: m-3, position: 0}]}`, "0.0 3.0- 1.0!", "0.0", "2.0+"},
+		{`status: {standIns: [{group: m-3, position: 0}]}`, "0.0! 3.0- 1.0! 2.0!", "", ""},
+		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0! 1.0! 2.0! 3.0-", "", ""},
 		{`status: {recoveries: [{group: m-2}]}`, "0.0!", "2.0+", "1.0+"},
 		{`status: {groups: [{name: m-1, replacement: {}}, {name: m-2, replacement: {scheduledReplicas: {a: 1}}}]}`, "0.0!", "2.0+", "1.0+"},
 		{`{spec: {rolloutStrategy: {paused: true}}, status: {currentRevision: old}}`, "0.0! 1.0", "1.0", "2.0+"},
@@ -56,6 +60,9 @@ func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
 		for p := range strings.FieldsSeq(tc.pods) {
 			pod := children.Pod(ms, revision.TemplateOf(ms), "", children.PodID{Group: int(p[0] - '0'), Role: "a", Replica: int(p[2] - '0')})
 			pod.Spec.NodeName = p[3:]
+			if p[3:] == "-" {
+				pod.DeletionTimestamp = &metav1.Time{}
+			}
 			pods = append(pods, pod)
 		}
 		describe := func(units [][]*corev1.Pod) string {

@@ -2,19 +2,15 @@
 package drain
 
 import (
-	"slices"
-
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 )
-
-// taints are set instead of spec.unschedulable by Cluster Autoscaler and Karpenter.
-var taints = []string{"ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted"}
 
 // IsCordoned reports whether a node is cordoned, or tainted for removal.
 func IsCordoned(node *corev1.Node) bool {
-	return node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return slices.Contains(taints, t.Key) })
+	return node.Spec.Unschedulable || nodestate.Notice(node) != nil
 }
 
 // Nodes returns the nodes whose drains a ModelServing follows.

@@ -39,7 +39,7 @@ const (
 // Reasons of proposals, and so of deletions. Package propose says when each applies.
 const (
 	ReasonScaleDown  = "ScaleDown"
-	ReasonStandIn    = "StandIn"
+	ReasonStandIn    = facts.RemovedForStandIn
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = facts.ReasonRollout

@@ -56,6 +56,7 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		broken
 		withoutNodes // It frees no nodes, so its replacement may never show whether the revision works.
 		failsRequests
+		departing // It has to move anyway, and the rollout may hold the surge that its stand-in would need.
 		inUse
 	)
 	cost := make(map[*Group]int, len(o.Groups))
@@ -64,6 +65,8 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		switch {
 		case c.inUse[g] && o.GroupFailsRequests(g.Observed):
 			cost[g] = failsRequests
+		case c.inUse[g] && slices.Contains(o.DepartingGroups, g.Name):
+			cost[g] = departing
 		case c.inUse[g]:
 			cost[g] = inUse + g.CountWhole(g.Gone)
 		case o.Trial.IsLeftOver(g.Group):

@@ -7,7 +7,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
-	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
 // WaitGang holds back an optional role replica that has a gang of its own until the required ones have nodes.
@@ -15,6 +14,9 @@ const WaitGang action.WaitReason = "Gang"
 
 // WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
 const WaitEviction action.WaitReason = "Eviction"
+
+// WaitDeparture keeps a stand-in beside a unit whose node is going away.
+const WaitDeparture action.WaitReason = "Departure"
 
 // WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.
 const WaitEvicting action.WaitReason = "Evicting"
@@ -154,8 +156,8 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 		waits = append(waits, action.Wait{Reason: action.WaitRevision, For: []string{o.Revisions.NameOf(g.Hash)}})
 	case facts.LacksWeights(g.Target()) && !g.Available:
 		waits = append(waits, action.Wait{Reason: WaitOwnWeights})
-	case g.DrainedNode != "":
-		waits = append(waits, action.Wait{Reason: WaitEviction, For: []string{g.DrainedNode}})
+	case g.IsStandIn():
+		waits = append(waits, standInWait("", g.StandsInFor))
 	case g.Outdated && o.Paused:
 		waits = append(waits, action.Wait{Reason: action.WaitPaused})
 	case g.Outdated && g.Protected:
@@ -169,6 +171,14 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	return slices.Concat(waits, o.replicaWaits(g), o.graceWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
 }
 
+func standInWait(roleID string, d facts.Departure) action.Wait {
+	wait := action.Wait{Reason: WaitDeparture, RoleID: roleID, For: []string{d.Node}, Cause: d.Cause}
+	if d.IsDrain {
+		wait.Reason = WaitEviction
+	}
+	return wait
+}
+
 // terminationWaits are for the objects that must no longer exist before a group can be completed or deleted.
 func (o *Outcome) terminationWaits(g *Group) []action.Wait {
 	terminating, stuck := action.Wait{Reason: action.WaitTerminating}, action.Wait{Reason: action.WaitForceDelete}
@@ -176,7 +186,7 @@ func (o *Outcome) terminationWaits(g *Group) []action.Wait {
 		if p.IsTerminating() {
 			terminating.For = append(terminating.For, p.Name)
 		}
-		if at, ok := recovery.Stuck(p.Pod, o.View.Nodes); ok && o.Clock.Now.Before(at) {
+		if at, ok := o.ForceDeletionTime(p.Pod); ok && o.Clock.Now.Before(at) {
 			stuck.For = append(stuck.For, p.Name)
 			if stuck.Until.IsZero() || at.Before(stuck.Until) {
 				stuck.Until = at
@@ -202,8 +212,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
 		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
 			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
-		case r.DrainedNode != "":
-			waits = append(waits, action.Wait{Reason: WaitEviction, RoleID: r.ID, For: []string{r.DrainedNode}})
+		case r.IsStandIn():
+			waits = append(waits, standInWait(r.ID, r.StandsInFor))
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case o.isKeptByPartition(r):

@@ -9,35 +9,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// IsDrained reports whether a node of status.drains or status.standIns is still cordoned, or already deleted.
-func (m *Model) IsDrained(name string) bool {
-	node := m.View.Nodes[name]
-	return node == nil || drain.IsCordoned(node)
+// RemovedForStandIn is the reason in status.removals of a unit that a stand-in has replaced, and of a stand-in that is not needed.
+const RemovedForStandIn = "StandIn"
+
+// isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or
+// status.standIns has recorded the node. The record keeps a stand-in loading when kubectl drain times out.
+func (m *Model) isDrained(p *state.Pod, recorded string) bool {
+	refused := func(d workloadv1alpha1.DrainStatus) bool {
+		return d.Node == p.Spec.NodeName && slices.Contains(d.Refused, p.Name) && m.Clock.Now.Before(d.Time.Add(EvictionTimeout))
+	}
+	mustLeave := p.Spec.NodeName == recorded || slices.ContainsFunc(m.Status.Drains, refused)
+	node := m.View.Nodes[p.Spec.NodeName]
+	return mustLeave && (node == nil || drain.IsCordoned(node))
 }
 
-// DrainedNode returns a cordoned node that some role replicas must leave, or "". That is a node from which the eviction of
-// one of their Pods was refused recently, or the node that status.standIns has recorded. The record keeps a stand-in
-// loading when kubectl drain times out.
-func (m *Model) DrainedNode(replicas []*state.Replica, recorded string) string {
-	for _, r := range replicas {
-		for _, p := range r.Pods {
-			refused := func(d workloadv1alpha1.DrainStatus) bool {
-				return d.Node == p.Spec.NodeName && slices.Contains(d.Refused, p.Name) && m.Clock.Now.Before(d.Time.Add(EvictionTimeout))
-			}
-			mustLeave := HasNode(p) && (p.Spec.NodeName == recorded || slices.ContainsFunc(m.Status.Drains, refused))
-			if mustLeave && !p.IsTerminating() && m.IsDrained(p.Spec.NodeName) {
-				return p.Spec.NodeName
-			}
-		}
-	}
-	return ""
+// IsDismissed reports whether an earlier plan has begun to delete a unit because another unit has its position.
+func (m *Model) IsDismissed(name UnitName) bool {
+	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+		return r.Reason == RemovedForStandIn && name == UnitName{r.Group, r.RoleID}
+	})
 }
 
 // WaitingStandIns maps the drained units to the stand-ins that wait to take over from them.
 func (m *Model) WaitingStandIns() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {
-		if s.Node == "" {
+		if s.Node == "" || m.IsDismissed(UnitName{s.Group, s.RoleID}) {
 			continue
 		}
 		drained := UnitName{Group: names.Group(m.Name, int(s.Position))}
@@ -46,7 +43,7 @@ func (m *Model) WaitingStandIns() map[UnitName]UnitName {
 		}
 		for _, other := range m.Status.StandIns {
 			// The drained unit may itself be a stand-in from an earlier drain.
-			if inSamePool(s, other) && other.Position == s.Position && other.Node == "" {
+			if inSamePool(s, other) && other.Position == s.Position && other.Node == "" && !m.IsDismissed(UnitName{other.Group, other.RoleID}) {
 				drained = UnitName{other.Group, other.RoleID}
 			}
 		}

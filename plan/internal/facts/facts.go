@@ -35,6 +35,8 @@ type Model struct {
 	View  *state.View
 	Clock *Clock
 	Stuck Stuck
+	// DepartingGroups are the names of the groups with a Pod whose node is going away.
+	DepartingGroups []string
 
 	Revisions *state.Revisions
 	// Update is the revision of the spec.
@@ -73,6 +75,9 @@ type Model struct {
 	failing    judged.Pods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
+	// troubledNodes are the names of the nodes that may go away. suspectsNetwork is true if most nodes are unreachable.
+	troubledNodes   []string
+	suspectsNetwork bool
 	// busyNodes is nil until hasPodOn needs it.
 	busyNodes map[string]bool
 	// pairs and prefill are nil for a model without prefill and decode.
@@ -123,6 +128,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	}
 	m.readWeights(&s)
 	m.readPairs()
+	m.readDepartures()
 	m.Servers = servers.Read(s.Route.HTTPRoute, ms.UID)
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -66,6 +68,36 @@ func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 		}
 	}
 	return stuck
+}
+
+// ForceDeletionTime returns from when on a Pod that terminates on a lost node may be force deleted.
+//
+// A Pod that a stand-in has replaced was deleted earlier than Kubernetes would have evicted it. It may still run, and nothing needs
+// its name, so it gets the time that it would have had without a stand-in.
+func (m *Model) ForceDeletionTime(pod *corev1.Pod) (at time.Time, hangs bool) {
+	at, hangs = recovery.Stuck(pod, m.View.Nodes)
+	node := m.View.Nodes[pod.Spec.NodeName]
+	if !hangs || node == nil || isEvicted(&state.Pod{Pod: pod}) {
+		return at, hangs
+	}
+	group := pod.Labels[names.LabelGroup]
+	if !m.IsDismissed(UnitName{Group: group}) && !m.IsDismissed(UnitName{group, pod.Labels[names.LabelRoleID]}) {
+		return at, true
+	}
+	since, _ := nodestate.UnreachableSince(node)
+	seconds := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
+	unreachable := &corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute}
+	for _, t := range pod.Spec.Tolerations {
+		if !t.ToleratesTaint(logr.Discard(), unreachable, true) {
+			continue
+		}
+		if t.TolerationSeconds == nil {
+			return time.Time{}, false
+		}
+		seconds += *t.TolerationSeconds
+		break
+	}
+	return slices.MaxFunc([]time.Time{at, since.Add(time.Duration(seconds) * time.Second)}, time.Time.Compare), true
 }
 
 func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {

@@ -3,7 +3,7 @@
 //
 //	reason            proposer    when
 //	ScaleDown         scaleDown   the spec, or a surge that has ended, no longer wants its group or role replica
-//	StandIn           scaleDown   a stand-in has replaced its unit, or its unit was the stand-in for a drain that has ended
+//	StandIn           scaleDown   a stand-in has replaced its unit, or its unit is a stand-in that is no longer of use
 //	Recovery          failures    a Pod of its unit has failed
 //	                  hangs       an engine of its unit hangs
 //	                  escalation  a recovered replica of its group has missed the progress deadline
@@ -310,7 +310,7 @@ func stuck(o *outcome) (all []proposal) {
 }
 
 func forceDelete(o *outcome, g *arbiter.Group, pod *corev1.Pod) []proposal {
-	if at, hangs := recovery.Stuck(pod, o.View.Nodes); !hangs || o.Clock.IsBefore(at) {
+	if at, hangs := o.ForceDeletionTime(pod); !hangs || o.Clock.IsBefore(at) {
 		return nil
 	}
 	return []proposal{{Verb: arbiter.DeletePod, Reason: arbiter.ReasonStuck, Group: g, Pod: pod}}

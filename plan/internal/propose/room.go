@@ -41,6 +41,9 @@ func findReservation(o *outcome) reservation {
 // appliesTo reports whether a role replica yields: it is optional, or unproven while a proven one waits. A replica that has
 // failed since the claim frees the nodes that it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
+	if g.StandsInFor.IsLost || r.StandsInFor.IsLost {
+		return false // It is itself the replacement after a failure.
+	}
 	yieldsAsOptional := r.Priority == target.Optional && !lastRecovery(g, r).After(res.since)
 	yieldsAsUnproven := res.forProven && o.Trial.IsAtRisk(g.Group)
 	return yieldsAsOptional || yieldsAsUnproven

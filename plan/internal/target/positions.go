@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
@@ -57,7 +59,8 @@ func standInRecords(f *facts.Model, pool poolName, positions *position.Table) (a
 
 // mayHaveStandIns is false for nearly all pools, which then need no table of positions.
 func mayHaveStandIns(in *input, pool poolName) bool {
-	return len(in.standIns[pool])+len(in.Stuck.Pods)+len(in.Status.Drains) > 0
+	departs := pool.group == "" && len(in.DepartingGroups) > 0 || slices.Contains(in.DepartingGroups, pool.group)
+	return departs || len(in.standIns[pool])+len(in.Stuck.Pods) > 0
 }
 
 func groupPositions(in *input, observed []*Group) *position.Table {
@@ -73,6 +76,7 @@ func groupPositions(in *input, observed []*Group) *position.Table {
 		// A group gets another ordinal only if it has nothing left. Otherwise it is enough to move the stuck role replica.
 		u := position.Unit{Ordinal: g.Ordinal, Stuck: g.ActivePods == 0 && in.Stuck.Units[facts.UnitName{Group: g.Name}]}
 		u.FailsRequests = in.GroupFailsRequests(g.Observed) && in.fallbacks.Fallback != nil
+		u.Terminating, u.Dismissed = g.ActivePods == 0, g.ActivePods == 0 && in.IsDismissed(facts.UnitName{Group: g.Name})
 		awaitsRecovery := in.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally)
 		if !awaitsRecovery {
 			u.Health = in.GroupHealth(&g.Group)
@@ -93,14 +97,15 @@ func rolePositions(in *input, g *Group, role string) *position.Table {
 		if r.HasPods() {
 			units = append(units, position.Unit{
 				Ordinal: r.Ordinal, Health: in.ReplicaHealth(r), FailsRequests: in.FailsRequests(r) && in.fallbacks.byRole[role] != nil,
-				Stuck: !r.Complete && in.Stuck.Units[facts.UnitName{Group: g.Name, RoleID: r.ID}],
+				Stuck:       !r.Complete && in.Stuck.Units[facts.UnitName{Group: g.Name, RoleID: r.ID}],
+				Terminating: r.ActivePods == 0, Dismissed: r.ActivePods == 0 && in.IsDismissed(facts.UnitName{Group: g.Name, RoleID: r.ID}),
 			})
 		}
 	}
 	return position.Decide(units, in.standIns[pool], poolCluster{in.Model, pool})
 }
 
-// standInAllowance returns what a pool may spend on drains, once the surge of its rollout is known.
+// standInAllowance returns what a pool may spend on stand-ins, once the surge of its rollout is known.
 func standInAllowance(f *facts.Model, p *Pool) position.Allowance {
 	// Another role replica cannot help where an eviction costs the whole group.
 	isUseless := p.Role != "" && f.RecreatesGroups()
@@ -117,18 +122,42 @@ func (c poolCluster) HasStuckPod(ordinal int) bool {
 	return c.Stuck.Units[c.pool.unit(c.Model, ordinal)]
 }
 
-func (c poolCluster) NodeToLeave(ordinal int, recorded string) string {
+func (c poolCluster) replicas(ordinal int) []*state.Replica {
 	_, replicas := c.FindUnit(c.pool.unit(c.Model, ordinal))
-	node := c.DrainedNode(replicas, recorded)
-	if node == "" && facts.HasPod(replicas, c.AwaitsEviction) {
+	return replicas
+}
+
+func (c poolCluster) Departure(ordinal int, recorded string) facts.Departure {
+	replicas := c.replicas(ordinal)
+	d := c.DepartureOf(replicas, recorded)
+	if d.Node == "" && facts.HasPod(replicas, c.AwaitsEviction) {
 		// The eviction was admitted because the stand-in serves. An uncordon does not take it back, so the stand-in must stay.
-		return recorded
+		return facts.Departure{Node: recorded, IsDrain: true}
 	}
-	return node
+	return d
+}
+
+func (c poolCluster) RunsOn(ordinal int, node string) bool {
+	return facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool { return p.Spec.NodeName == node && !p.IsTerminating() })
+}
+
+func (c poolCluster) IsRepelledBy(ordinal int, node string) bool {
+	return facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool {
+		return p.Spec.NodeName == node && facts.Repels(c.View.Nodes[node], p.Pod)
+	})
+}
+
+func (c poolCluster) IsAsStrong(ordinal, other int) bool {
+	whole := func(ordinal int, role string) int {
+		return facts.Count(c.replicas(ordinal), func(r *state.Replica) bool { return r.Role == role && r.Available })
+	}
+	return !slices.ContainsFunc(c.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
+		return whole(ordinal, role.Name) < min(whole(other, role.Name), int(ptr.Deref(role.Replicas, 1)))
+	})
 }
 
 func (c poolCluster) CanStart(ordinal int) bool {
-	_, replicas := c.FindUnit(c.pool.unit(c.Model, ordinal))
+	replicas := c.replicas(ordinal)
 	isLate := func(p *state.Pod) bool {
 		return p.IsTerminating() || !c.Clock.IsBefore(c.DeadlineFor(p, p.CreationTimestamp.Time))
 	}

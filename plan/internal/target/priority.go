@@ -78,6 +78,8 @@ func (g *Group) limitMinimum(role *Role, was int) {
 func rankReplicas(f *facts.Model, g *Group) {
 	progress := func(r *Replica) int {
 		switch {
+		case r.StandsInFor.IsLost && !facts.IsScheduled(r.Replica):
+			return 2 // It comes before the evicted replica, which cannot get new Pods yet.
 		case r.ActivePods == 0:
 			return 0
 		case !r.Complete:

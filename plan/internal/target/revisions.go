@@ -15,7 +15,7 @@ import (
 // revision. With RoleRollingUpdate they apply to each role replica. In order:
 //
 //  1. version.Decide: a unit with Pods keeps their revision until the rollout replaces it. A unit without Pods gets the
-//     update revision, unless a pause or the partition holds it back. A stand-in follows the drained unit.
+//     update revision, unless a pause or the partition holds it back. A stand-in follows the unit that it replaces.
 //  2. chooseGroupRevisions: a group is not held back if the rollout has deleted it already, or if it would have no Pods.
 //  3. awaitGroupWeights, awaitReplicaWeights: until the weights of the update revision are there, units get an older one.
 //  4. awaitDependencies: no role replica gets its new template before the roles that it depends on have theirs.
@@ -100,7 +100,7 @@ func awaitReplicaWeights(in *input, g *Group, role *Role) {
 		return
 	}
 	for _, r := range role.Replicas {
-		isDetermined := r.Protected || in.Paused || r.DrainedNode != ""
+		isDetermined := r.Protected || in.Paused || r.IsStandIn()
 		keepsTarget := isDetermined && r.target != in.Update
 		if r.ActivePods == 0 && !keepsTarget {
 			r.target = cmp.Or(replicaFallback(in, g, role.Role), g.target)
@@ -193,7 +193,7 @@ func openRoleTrials(in *input, trial *Trial, groups []*Group) []*Replica {
 				case isDown[r.Role] && isSurgeWithoutRoom(in.Model, r):
 				case r.ActivePods > 0:
 					running = append(running, r)
-				case r.Surge:
+				case r.Surge, r.StandsInFor.IsLost:
 					surge = append(surge, r)
 				default:
 					others = append(others, r)
@@ -219,6 +219,7 @@ func isHeldBack(f *facts.Model, r *Replica) bool {
 func byClaimToUpdate(in *input, groups []*Group) []*Group {
 	const (
 		keepsItsRevision = iota
+		replacesLost     // The group that it replaces will get no Pods, and must not take the room.
 		deletedForUpdate
 		added
 		lostItsPods
@@ -228,6 +229,8 @@ func byClaimToUpdate(in *input, groups []*Group) []*Group {
 		switch {
 		case ofGroups && (g.ActivePods > 0 || g.Protected):
 			return keepsItsRevision
+		case g.StandsInFor.IsLost:
+			return replacesLost
 		case isReplaced(in.Model, g), ofGroups && g.Hash == in.Update.Hash:
 			return deletedForUpdate
 		case g.Hash == "":

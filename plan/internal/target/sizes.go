@@ -1,14 +1,19 @@
 package target
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // This file describes pools to package size.
+
+// costOfDeparting lets a scale-down take a unit whose node is going away before a unit with any deletion cost.
+const costOfDeparting = math.MinInt64
 
 // sizing is the answer for one pool.
 type sizing struct {
@@ -47,6 +52,9 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 		for _, r := range g.Replicas {
 			u.Cost += r.Cost
 		}
+		if slices.Contains(in.DepartingGroups, g.Name) {
+			u.Cost = costOfDeparting
+		}
 		if in.KnowsServers() {
 			u = withServerStates(in.Model, g, u)
 		}
@@ -79,6 +87,9 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 		u := sizeUnit(in, &revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
 		u.Health, u.FailsRequests = in.ReplicaHealth(r.Replica), in.FailsRequests(r.Replica)
+		if in.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
+			u.Cost = costOfDeparting
+		}
 		if in.KnowsServers() {
 			u.Unresponsive, u.Work = in.IsUnresponsive(r.Replica), in.OpenWork(r.Replica)
 		}

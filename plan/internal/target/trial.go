@@ -53,8 +53,10 @@ func newTrial(found fallbacks, groups *Pool) Trial {
 
 // openRole puts the replicas of a role in a group on trial. isDown is the result of isRoleDown.
 func (t *Trial) openRole(f *facts.Model, g *Group, role *Role, isDown bool) {
+	// A stand-in can hold the surge for days. The rollout gets the surge back by replacing the replica that has the stand-in.
+	standIns := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsStandIn() && r.Available })
 	p := poolTrial{
-		room: role.Limits.MaxUnavailable + role.Surge, safe: math.MaxInt,
+		room: role.Limits.MaxUnavailable + role.Surge + standIns, safe: math.MaxInt,
 		excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare),
 	}
 	if f.View.NeedsRole(g.Observed, g.target, role.Role) {

@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 )
 
-// Allowance is what a pool may spend on stand-ins for drained units.
+// Allowance is what a pool may spend on stand-ins for units that lose a node.
 type Allowance struct {
 	// Surge is what the rollout leaves of maxSurge.
 	Surge int
@@ -111,7 +111,7 @@ func (t *Table) keepStandIns(room int) int {
 		}
 	}
 	for _, ordinal := range slices.Concat(viable, others) {
-		if drained := t.waiting[ordinal]; t.isHolder(drained) && room > 0 {
+		if t.isHolder(t.waiting[ordinal].holder) && room > 0 {
 			room--
 		} else {
 			delete(t.waiting, ordinal)
@@ -120,29 +120,36 @@ func (t *Table) keepStandIns(room int) int {
 	return room
 }
 
-// addStandIns adds a stand-in for each loaded unit whose eviction was refused, as long as there is room.
+// addStandIns adds a stand-in for each unit that loses a node, as long as there is room. Units that are lost already come first.
 func (t *Table) addStandIns(room int) {
+	var lost, others []wait
 	for _, position := range sortedKeys(t.holders) {
-		if room <= 0 {
-			return
-		}
 		holder := t.holders[position]
-		isLoaded := t.hasPods(holder) && t.units[holder].Health > facts.Down
-		if !isLoaded || t.hasStandIn(position) {
+		if room <= 0 || !t.hasPods(holder) || t.hasStandIn(position) {
 			continue
 		}
-		if node := t.cluster.NodeToLeave(holder, ""); node != "" {
-			ordinal := t.freeOrdinal()
-			t.records[ordinal] = Record{Position: position, Node: node}
-			t.waiting[ordinal] = holder
-			room--
+		switch d := t.cluster.Departure(holder, ""); {
+		case d.IsLost:
+			lost = append(lost, wait{holder, d})
+		case d.IsDrain && t.units[holder].Health == facts.Down: // Its next eviction passes.
+		case d.Node != "":
+			others = append(others, wait{holder, d})
+		}
+	}
+	for i, w := range slices.Concat(lost, others) {
+		if i < room {
+			t.await(t.freeOrdinal(), w.holder, w.departure)
 		}
 	}
 }
 
+// hasStandIn also counts a stand-in that is being deleted, unless that would take minutes because its own node is lost.
 func (t *Table) hasStandIn(position int) bool {
-	for _, record := range t.records {
-		if record.Position == position && record.Node != "" {
+	for ordinal, record := range t.records {
+		if record.Position != position || record.Node == "" {
+			continue
+		}
+		if !t.hasPods(ordinal) || !t.units[ordinal].Dismissed || !t.cluster.Departure(ordinal, "").IsLost {
 			return true
 		}
 	}

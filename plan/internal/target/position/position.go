@@ -1,8 +1,8 @@
 // Package position answers which position each unit of a pool has.
 //
 // Scaling and partitions count positions, and usually the position of a unit is its ordinal. But two kinds of units cannot
-// be replaced under their own name: a unit with a Pod that cannot stop, and a unit on a drained node that must serve until
-// its successor does. Such a successor is a stand-in: it has a free ordinal, and the position of the unit that it replaces.
+// be replaced under their own name: a unit with a Pod that cannot stop, and a unit whose node is going away, which keeps
+// its Pods for a while. Such a successor is a stand-in: it has a free ordinal, and the position of the unit that it replaces.
 // So a drain changes neither the number of units nor what a partition protects. status.standIns records the positions.
 //
 // Take three groups, of which group 0 is on a drained node:
@@ -11,6 +11,8 @@
 //     does not see group 3.
 //  2. Group 3 serves, so the eviction passes. Group 3 now holds the position, and group 0 is superseded and deleted.
 //  3. Had the node been uncordoned before the eviction, group 3 would have been superseded instead.
+//
+// A notice, a shutdown, an unreachable node and an eviction that has passed add a stand-in in the same way; see facts.Departure.
 //
 // Decide finds the positions of the units that exist. Table.Apply finds ordinals for the positions that scaling adds.
 package position
@@ -25,7 +27,7 @@ import (
 // Record is the entry of a unit in status.standIns.
 type Record struct {
 	Position int
-	// Node is set while the stand-in waits to take over. It is the drained node of the unit that holds the position.
+	// Node is set while the stand-in waits to take over. It is the node that the holder of the position loses.
 	Node string
 }
 
@@ -37,16 +39,22 @@ type Unit struct {
 	Stuck bool
 	// FailsRequests is true if its version has failed requests, and a new unit would get a fallback. It is then of no use as a stand-in.
 	FailsRequests bool
+	// Terminating is true if all of its Pods terminate, and Dismissed if they do because an earlier plan has superseded it.
+	Terminating, Dismissed bool
 }
 
 // Cluster answers questions about the nodes and Pods of a pool.
 type Cluster interface {
 	// HasStuckPod reports whether a Pod that cannot stop has a name that belongs to an ordinal.
 	HasStuckPod(ordinal int) bool
-	// IsDrained reports whether a node is still cordoned, or already deleted.
-	IsDrained(node string) bool
-	// NodeToLeave returns a drained node on which a unit has a Pod, or "". recorded is a node that is known to be drained.
-	NodeToLeave(ordinal int, recorded string) string
+	// Departure returns which node a unit loses. recorded is the node for which it has a stand-in already, or "".
+	Departure(ordinal int, recorded string) facts.Departure
+	// RunsOn reports whether a unit has an active Pod on a node.
+	RunsOn(ordinal int, node string) bool
+	// IsRepelledBy reports whether a unit has a Pod on a node to which the scheduler would not send that Pod again.
+	IsRepelledBy(ordinal int, node string) bool
+	// IsAsStrong reports whether a unit has as many whole replicas of each role as another unit.
+	IsAsStrong(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes, and time left before the progress deadline.
 	CanStart(ordinal int) bool
 }
@@ -54,10 +62,20 @@ type Cluster interface {
 // Place is the answer for one unit.
 type Place struct {
 	Position int
-	// DrainedNode is set for a stand-in that waits to take over from a unit on that node.
-	DrainedNode string
+	// StandsInFor is set for a stand-in that waits to take over.
+	StandsInFor facts.Departure
 	// Extra is true if another unit holds the position. Scaling and partitions do not count this one then.
 	Extra bool
+}
+
+// IsStandIn reports whether the unit is a stand-in that waits to take over.
+func (p Place) IsStandIn() bool { return p.StandsInFor.Node != "" }
+
+// wait is what a stand-in waits for.
+type wait struct {
+	// holder is the ordinal of the unit that it replaces.
+	holder    int
+	departure facts.Departure
 }
 
 // Table has the positions of a pool. In a nil Table, the position of each unit is its ordinal.
@@ -68,8 +86,8 @@ type Table struct {
 	records map[int]Record
 	// holders maps each position to the ordinal of the unit that scaling sees there.
 	holders map[int]int
-	// waiting maps the ordinal of each stand-in that has not taken over yet to the ordinal of the drained unit.
-	waiting map[int]int
+	// waiting has the stand-ins that have not taken over yet, by ordinal.
+	waiting map[int]wait
 	// superseded has the ordinals of the units that have lost their position.
 	superseded map[int]bool
 	// predecessors maps each ordinal that Apply has added for a stuck unit to the ordinal of that unit.
@@ -80,13 +98,13 @@ type Table struct {
 func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	t := &Table{
 		cluster: cluster, units: map[int]*Unit{}, records: map[int]Record{},
-		holders: map[int]int{}, waiting: map[int]int{}, superseded: map[int]bool{},
+		holders: map[int]int{}, waiting: map[int]wait{}, superseded: map[int]bool{},
 	}
 	maps.Copy(t.records, records)
 	for i, u := range units {
 		t.units[u.Ordinal] = &units[i]
 		record, isRecorded := records[u.Ordinal]
-		if u.Stuck || record.Node != "" {
+		if u.Stuck || u.Dismissed || record.Node != "" {
 			continue
 		}
 		// If two units claim a position, the one with a record has replaced the other.
@@ -105,41 +123,6 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	return t
 }
 
-// resolveStandIn decides whether a stand-in takes over, keeps waiting, or is no longer needed.
-func (t *Table) resolveStandIn(ordinal int) {
-	record, standIn := t.records[ordinal], t.units[ordinal]
-	hasPods := standIn != nil
-	if t.hasOnlyStuckPods(ordinal) || hasPods && (standIn.Stuck || standIn.FailsRequests) {
-		return
-	}
-	holder, isHeld := t.holders[record.Position]
-	if !isHeld {
-		t.records[ordinal] = Record{Position: record.Position}
-		if hasPods {
-			t.holders[record.Position] = ordinal
-		}
-		return
-	}
-	node := t.cluster.NodeToLeave(holder, record.Node)
-	isEvicted := node == "" && t.cluster.IsDrained(record.Node)
-	switch {
-	case hasPods && takesOver(standIn, t.units[holder], isEvicted):
-		t.holders[record.Position] = ordinal
-	case node != "":
-		t.records[ordinal] = Record{Position: record.Position, Node: node}
-		t.waiting[ordinal] = holder
-	}
-}
-
-// takesOver reports whether a stand-in gets the position of a drained unit. isEvicted means that the drained unit has lost
-// its Pods on the node. Any other failure is no reason to delete it while the stand-in still loads, or finds no nodes.
-func takesOver(standIn, drained *Unit, isEvicted bool) bool {
-	if drained.Health > facts.Down {
-		return isEvicted && standIn.Health == facts.Stable
-	}
-	return standIn.Health > facts.Down || isEvicted
-}
-
 // Of returns the place of the unit with an ordinal.
 func (t *Table) Of(ordinal int) Place {
 	if t == nil {
@@ -147,7 +130,7 @@ func (t *Table) Of(ordinal int) Place {
 	}
 	place := Place{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
 	if t.isWaiting(ordinal) {
-		place.DrainedNode, place.Extra = t.records[ordinal].Node, true
+		place.StandsInFor, place.Extra = t.waiting[ordinal].departure, true
 	}
 	return place
 }

@@ -12,15 +12,17 @@ import (
 // cluster has one node that can be drained. Only the unit with ordinal 0 can be on it, or have a stuck Pod.
 type cluster struct{ cordoned, onNode, stuck, full bool }
 
-func (c cluster) HasStuckPod(ordinal int) bool { return c.stuck && ordinal == 0 }
-func (c cluster) IsDrained(string) bool        { return c.cordoned }
-func (c cluster) CanStart(int) bool            { return !c.full }
+func (c cluster) HasStuckPod(ordinal int) bool      { return c.stuck && ordinal == 0 }
+func (c cluster) CanStart(int) bool                 { return !c.full }
+func (c cluster) RunsOn(ordinal int, _ string) bool { return c.onNode && ordinal == 0 }
+func (c cluster) IsRepelledBy(int, string) bool     { return false }
+func (c cluster) IsAsStrong(int, int) bool          { return true }
 
-func (c cluster) NodeToLeave(ordinal int, _ string) string {
+func (c cluster) Departure(ordinal int, _ string) facts.Departure {
 	if c.cordoned && c.onNode && ordinal == 0 {
-		return "node"
+		return facts.Departure{Node: "node"}
 	}
-	return ""
+	return facts.Departure{}
 }
 
 func serving(ordinal int) Unit { return Unit{Ordinal: ordinal, Health: facts.Stable} }
@@ -34,7 +36,7 @@ var (
 )
 
 func TestDecide(t *testing.T) {
-	holder, superseded, waiting := Place{}, Place{Extra: true}, Place{Extra: true, DrainedNode: "node"}
+	holder, superseded, waiting := Place{}, Place{Extra: true}, Place{Extra: true, StandsInFor: facts.Departure{Node: "node"}}
 	for name, tc := range map[string]struct {
 		units     []Unit
 		records   map[int]Record

@@ -1,5 +1,5 @@
 // Package version answers which revision each unit of a pool gets by the user's settings: the template, the pause and the
-// partition. Pool.revisionFor is the rule, and Pool.chooseForStandIn the exception for drains.
+// partition. Pool.revisionFor is the rule, and Pool.chooseForStandIn the exception for stand-ins.
 //
 // Two revisions have names. The update revision is that of the spec. The current revision is the one that the rollout
 // leaves. A revision that is neither, such as a canary that the user took back, is withdrawn.
@@ -88,12 +88,12 @@ func (d *Decision) Of(i int) Choice {
 	}
 	isHeld := isProtected || p.Paused
 	choice := Choice{Revision: p.revisionFor(u, isProtected), Protected: isProtected, Due: u.Pinned && u.Outdated && !isHeld}
-	if u.DrainedNode == "" {
+	if !u.IsStandIn() {
 		return choice
 	}
 	for j := range d.units {
 		if isReplacedBy(&d.units[j], u) {
-			return p.chooseForStandIn(u, choice, d.Of(j))
+			return p.chooseForStandIn(u, &d.units[j], choice, d.Of(j))
 		}
 	}
 	return choice
@@ -129,12 +129,12 @@ func (p *Pool) currentFor(u *Unit) *state.Revision {
 }
 
 func isReplacedBy(u, standIn *Unit) bool {
-	return u.Pinned && !u.Extra && u.Position == standIn.Position
+	return (u.Pinned || u.Counts) && !u.Extra && u.Position == standIn.Position
 }
 
 // chooseForStandIn lets a stand-in follow the drained unit, so that a drain neither spreads a revision nor depends on an
 // unproven one. A stand-in is not due before it has taken over.
-func (p *Pool) chooseForStandIn(standIn *Unit, own, drained Choice) Choice {
+func (p *Pool) chooseForStandIn(standIn, holder *Unit, own, drained Choice) Choice {
 	choice := Choice{Protected: drained.Protected}
 	switch {
 	case standIn.Pinned:
@@ -142,6 +142,9 @@ func (p *Pool) chooseForStandIn(standIn *Unit, own, drained Choice) Choice {
 	case drained.Due && p.UpdateIsSafe:
 		// The rollout would replace the stand-in anyway, and the model would load twice.
 		choice.Revision = p.Update
+	case !holder.Pinned && !p.UpdateIsSafe && !drained.Protected:
+		// All Pods of the holder terminate, so it would itself come back with the update revision.
+		choice.Revision = cmp.Or(holder.Own, drained.Revision)
 	default:
 		choice.Revision = cmp.Or(drained.Revision, own.Revision)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -98,7 +99,7 @@ func TestAStandInFollowsTheDrainedUnit(t *testing.T) {
 		"the stand-in runs already":       {Pool{UpdateIsSafe: true}, runs(v2), "v2"},
 	} {
 		tc.pool.Update, tc.pool.Current = v3, v1
-		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.standIn, Place: position.Place{DrainedNode: "node", Extra: true}}})
+		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.standIn, Place: position.Place{StandsInFor: facts.Departure{Node: "node"}, Extra: true}}})
 		if got := describe(d.Of(1)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}

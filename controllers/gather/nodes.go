@@ -1,0 +1,62 @@
+package gather
+
+import (
+	"context"
+	"fmt"
+	"maps"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// indexMayGoAway finds the few Nodes that may go away, so that a plan need not look up the Node of each Pod.
+const indexMayGoAway = "gangway.mayGoAway"
+
+func mayGoAway(obj client.Object) []string {
+	if nodestate.MayGoAway(obj.(*corev1.Node)) {
+		return []string{"true"}
+	}
+	return nil
+}
+
+// addNodesThatMayGoAway adds such Nodes if they have Pods of the snapshot. If one is unreachable, it adds all Nodes of the
+// cluster, which show whether the network may be at fault.
+func (g *ModelServings) addNodesThatMayGoAway(ctx context.Context, s *state.Snapshot) error {
+	if len(s.Pods) == 0 {
+		return nil
+	}
+	troubled, err := listNodes(ctx, g.Cache, client.MatchingFields{indexMayGoAway: "true"})
+	if err != nil || len(troubled) == 0 {
+		return err
+	}
+	nodes, isAnyUnreachable := map[string]*corev1.Node{}, false
+	for _, pod := range s.Pods {
+		if node := troubled[pod.Spec.NodeName]; node != nil {
+			nodes[node.Name], isAnyUnreachable = node, isAnyUnreachable || nodestate.IsUnreachable(node)
+		}
+	}
+	if isAnyUnreachable {
+		nodes, err = listNodes(ctx, g.Cache)
+		if err != nil {
+			return err
+		}
+	}
+	maps.Copy(nodes, s.Nodes)
+	s.Nodes = nodes
+	return nil
+}
+
+func listNodes(ctx context.Context, cache client.Reader, opts ...client.ListOption) (map[string]*corev1.Node, error) {
+	var list corev1.NodeList
+	if err := cache.List(ctx, &list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
+		return nil, fmt.Errorf("list the Nodes: %w", err)
+	}
+	nodes := make(map[string]*corev1.Node, len(list.Items))
+	for i := range list.Items {
+		nodes[list.Items[i].Name] = &list.Items[i]
+	}
+	return nodes, nil
+}

@@ -1,0 +1,138 @@
+package facts
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	corehelper "k8s.io/component-helpers/scheduling/corev1"
+
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// unreachableTime is how long a node must be unreachable before its replicas get stand-ins. It outlasts the restart of a kubelet.
+const unreachableTime = time.Minute
+
+// Departure says that a unit loses a node, and so needs a stand-in. It is zero for a unit that keeps its nodes.
+type Departure struct {
+	Node string
+	// IsLost is true once a Pod on the node takes no more requests. Until then, the unit is not given up for its stand-in.
+	IsLost bool
+	// IsDrain is true if the node is only cordoned, so that an uncordon would end the departure.
+	IsDrain bool
+	// Cause is a sentence for the user. It is empty for a drain.
+	Cause string
+}
+
+// readDepartures finds the groups that lose a node. It reads no Pod of a model at rest.
+func (m *Model) readDepartures() {
+	var mayGoAway []string
+	for name, node := range m.View.Nodes {
+		if nodestate.MayGoAway(node) {
+			mayGoAway = append(mayGoAway, name)
+		}
+	}
+	slices.Sort(mayGoAway)
+	m.troubledNodes, m.suspectsNetwork = mayGoAway, nodestate.AreMostUnreachable(m.View.Nodes)
+	for _, g := range m.View.Groups {
+		if len(mayGoAway)+g.TerminatingPods+len(m.Status.Drains) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
+			m.DepartingGroups = append(m.DepartingGroups, g.Name)
+		}
+	}
+}
+
+// DepartureOf returns the most pressing departure of some role replicas. recorded is the node for which they have a stand-in
+// already, or "".
+func (m *Model) DepartureOf(replicas []*state.Replica, recorded string) (first Departure) {
+	for _, r := range replicas {
+		for _, p := range r.Pods {
+			d := m.departureOfPod(p, recorded)
+			if d.IsLost {
+				return d
+			}
+			first = cmp.Or(first, d)
+		}
+	}
+	return first
+}
+
+func (m *Model) departureOfPod(p *state.Pod, recorded string) Departure {
+	name := p.Spec.NodeName
+	node := m.View.Nodes[name]
+	switch {
+	case name == "":
+		return Departure{}
+	case node != nil && m.isNodeLost(node, recorded):
+		return Departure{Node: name, IsLost: true, Cause: fmt.Sprintf("node %s is unreachable", name)}
+	case finishesAfterEviction(p, node):
+		return Departure{Node: name, IsLost: true, Cause: fmt.Sprintf("Pod %s was evicted from node %s", p.Name, name)}
+	case p.IsTerminating():
+		return Departure{}
+	case heedsAnnouncement(p, node):
+		return Departure{Node: name, Cause: describeAnnouncement(node)}
+	case m.isDrained(p, recorded):
+		return Departure{Node: name, IsDrain: true}
+	default:
+		return Departure{}
+	}
+}
+
+// isNodeLost reports whether a node has been unreachable for long enough. Doubts only keep a new stand-in from starting.
+func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
+	since, isUnreachable := nodestate.UnreachableSince(node)
+	switch {
+	case !isUnreachable:
+		return false
+	case node.Name == recorded:
+		return true
+	case m.suspectsNetwork:
+		// The return of the other nodes is no event of this model.
+		m.Clock.RequeueAt(m.Clock.Now.Add(unreachableTime / 2))
+		return false
+	default:
+		return !m.Clock.IsBefore(since.Add(unreachableTime))
+	}
+}
+
+// finishesAfterEviction also counts a deletion that follows a notice, since Karpenter and taints with NoExecute delete Pods.
+func finishesAfterEviction(p *state.Pod, node *corev1.Node) bool {
+	isDrivenOut := isEvicted(p) || p.IsDeletedExternally() && announcesEnd(node)
+	return isDrivenOut && p.HasBeenReady() && !p.IsFinished()
+}
+
+func announcesEnd(node *corev1.Node) bool {
+	return node != nil && (nodestate.IsShuttingDown(node) || nodestate.Notice(node) != nil)
+}
+
+// heedsAnnouncement is false for a new Pod that tolerates the announcement, and so may have come after it. If the kubelet rejects
+// such Pods, each would otherwise get a stand-in in turn, without the back-off of a recovery.
+func heedsAnnouncement(p *state.Pod, node *corev1.Node) bool {
+	return announcesEnd(node) && !p.IsFinished() && (p.HasBeenReady() || Repels(node, p.Pod))
+}
+
+func describeAnnouncement(node *corev1.Node) string {
+	if nodestate.IsShuttingDown(node) {
+		return fmt.Sprintf("node %s shuts down", node.Name)
+	}
+	return fmt.Sprintf("node %s has the taint %s", node.Name, nodestate.Notice(node).Key)
+}
+
+// Repels reports whether a node may go away, and the scheduler keeps a Pod off the node for that reason.
+func Repels(node *corev1.Node, pod *corev1.Pod) bool {
+	if node == nil {
+		return false
+	}
+	taint := nodestate.Notice(node)
+	// The node controller may not have set these taints yet.
+	if nodestate.IsUnreachable(node) {
+		taint = &corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoSchedule}
+	} else if nodestate.IsShuttingDown(node) {
+		taint = &corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule}
+	}
+	return taint != nil && taint.Effect != corev1.TaintEffectPreferNoSchedule &&
+		!corehelper.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, taint, true)
+}

@@ -1,0 +1,39 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+const eventNodeGoingAway = "NodeGoingAway"
+
+// AddStandIns reports the new stand-ins. A drain that waits is left out, since its refused eviction has told the user.
+func AddStandIns(o *arbiter.Outcome, out *status.Output) {
+	if len(o.DepartingGroups) == 0 {
+		return
+	}
+	add := func(group, roleID string, d facts.Departure) {
+		isRecorded := func(s workloadv1alpha1.StandInStatus) bool { return s.Group == group && s.RoleID == roleID }
+		if d.Cause != "" && !slices.ContainsFunc(o.Status.StandIns, isRecorded) {
+			out.Events = append(out.Events, action.Event{
+				Type: corev1.EventTypeNormal, Reason: eventNodeGoingAway, Field: names.RecoveryField(group, roleID),
+				Message: fmt.Sprintf("adding %s as a stand-in: %s", facts.DescribeUnit(group, roleID), d.Cause),
+			})
+		}
+	}
+	for _, g := range o.Groups {
+		add(g.Name, "", g.StandsInFor)
+		for r := range g.WantedReplicas() {
+			add(g.Name, r.ID, r.StandsInFor)
+		}
+	}
+}

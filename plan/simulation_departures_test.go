@@ -1,0 +1,151 @@
+package plan_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// departureStep carries out the steps by which a node goes away, and reports whether f is one. "connect" takes them back.
+//
+//	notice NODE     it gets the taint of Karpenter
+//	shut-down NODE  its kubelet says that it shuts down
+//	cordon NODE
+//	evicted POD     the API server has evicted it, and it takes all of its grace period
+//	tolerate POD    it tolerates an unreachable node for 5 minutes, as admission has it
+func (sim *simulation) departureStep(f []string) bool {
+	changeNode := func(change func(*corev1.Node)) {
+		sim.nodes[f[1]] = sim.nodes[f[1]].DeepCopy()
+		change(sim.nodes[f[1]])
+		sim.manager.trigger()
+	}
+	switch f[0] {
+	case "notice":
+		changeNode(func(n *corev1.Node) {
+			n.Spec.Taints = append(n.Spec.Taints, corev1.Taint{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule})
+		})
+	case "shut-down":
+		changeNode(func(n *corev1.Node) {
+			n.Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule}}
+			n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionFalse, Message: "node is shutting down"}}
+		})
+	case "cordon":
+		changeNode(func(n *corev1.Node) { n.Spec.Unschedulable = true })
+	case "evicted":
+		updateObject(sim, sim.pod(f[1]), func(p *corev1.Pod) {
+			p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue, Reason: "EvictionByEvictionAPI"})
+		})
+		sim.changePod("hang", sim.pod(f[1]))
+		sim.changePod("delete", sim.pod(f[1]))
+	case "tolerate":
+		updateObject(sim, sim.pod(f[1]), func(p *corev1.Pod) {
+			p.Spec.Tolerations = []corev1.Toleration{{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TolerationSeconds: new(int64(300))}}
+		})
+	default:
+		return false
+	}
+	return true
+}
+
+// The entry Pods of group N start on node N, and their workers on the next node.
+func TestNodesThatGoAway(t *testing.T) {
+	const (
+		surge   = "cluster type=group maxUnavailable=0 maxSurge=1 "
+		two     = surge + "replicas=2 recovery=None roles=a:1:0; run; "
+		workers = surge + "replicas=1 roles=a:1:1; run; "
+		large   = surge + "replicas=1 roles=a:3:0; run; "
+		byRole  = "cluster type=role replicas=1 roles=a:2:0; set roleMaxSurge a 1; run; "
+	)
+	for name, script := range map[string]string{
+		"an eviction":                   two + "evicted m-0-a-0-0; round; expect pods 1 m-2; expect events 1 evicted; run-now; expect ready 2; run; expect pods 0 m-0",
+		"an eviction without a surge":   "cluster type=group replicas=2 roles=a:1:0; run; evicted m-0-a-0-0; run-now; expect pods 0 m-2",
+		"an eviction without room":      two + "gpus 2; evicted m-0-a-0-0; run-now; unhang m-0-a-0-0; run; expect ready 2; expect pods 2",
+		"an eviction without quota":     two + "quota 2; evicted m-0-a-0-0; rounds 3; unhang m-0-a-0-0; rounds 8; expect ready 2",
+		"an eviction in a pause":        two + "set paused true; set image a 2; run; evicted m-0-a-0-0; run-now; expect ready 2 llm:1",
+		"an eviction of a canary":       two + "set partition 1; set image a 2; run; set paused true; evicted m-1-a-0-0; run-now; expect ready 1 llm:2",
+		"an eviction of a worker":       workers + "evicted m-0-a-0-1; round; expect pods 2 m-1; run; expect ready 2 m-1; expect pods 2",
+		"an eviction from a role":       byRole + "evicted m-0-a-0-0; round; expect pods 1 m-0-a-2; run-now; expect ready 2; run; expect pods 2",
+		"two evictions share a surge":   two + "evicted m-0-a-0-0; evicted m-1-a-0-0; round; round; round; expect pods 1; run-now; expect ready 2",
+		"a weaker stand-in waits":       large + "evicted m-0-a-0-0; round; sicken m-1-a-0-0; sicken m-1-a-1-0; run-now; expect ready 2 m-0",
+		"a group without room stays":    large + "gpus 3; evicted m-0-a-0-0; run-now; unhang m-0-a-0-0; run; expect ready 3 m-0; expect pods 3",
+		"a plain deletion":              two + "hang m-0-a-0-0; delete m-0-a-0-0; run-now; expect pods 0 m-2",
+		"a plain cordon":                two + "cordon node-0; run; expect pods 2",
+		"a notice deletes nothing":      two + "notice node-0; round; expect pods 3; run; tick 1h; run; expect ready 3; expect events 1 karpenter",
+		"a notice and its eviction":     two + "notice node-0; run; evicted m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",
+		"a notice is withdrawn":         two + "notice node-0; run; connect node-0; run; expect pods 2; expect ready 1 m-0",
+		"two notices share a surge":     two + "notice node-0; notice node-1; run; expect pods 3; evicted m-0-a-0-0; run-now; expect ready 3",
+		"a notice for the stand-in":     two + "notice node-0; rounds 1; sicken m-2-a-0-0; notice node-2; run-now; expect ready 3",
+		"a notice for a worker":         workers + "notice node-1; run; expect ready 4",
+		"a notice for a role":           byRole + "notice node-0; run; expect ready 3",
+		"a notice and a scale-down":     two + "notice node-0; round; set replicas 1; run; expect pods 1; expect ready 1 m-1",
+		"a notice and a scale-up":       two + "notice node-0; run; set replicas 3; run; expect ready 4",
+		"a notice and a rollout":        two + "notice node-0; run; set image a 2; run; expect ready 2 llm:2; expect pods 2",
+		"a notice and a role rollout":   byRole + "set roleMaxUnavailable a 0; notice node-0; run; set image a 2; run; expect ready 2 llm:2; expect pods 2",
+		"a rollout moves it first":      two + "set image a 2; round; notice node-0; hang m-0-a-0-0; run-now; expect pods 0 m-0; expect ready 1 m-1",
+		"a shutdown":                    two + "shut-down node-0; round; expect pods 3; fail m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",
+		"a lost node":                   two + "disconnect node-0; tick 55s; run-now; expect pods 2; tick 5s; run-now; expect ready 2; expect pods 0 m-0",
+		"a lost worker":                 workers + "disconnect node-1; run; expect ready 2 m-1; expect pods 2",
+		"two lost nodes":                two + "disconnect node-0; disconnect node-1; tick 1m; round; expect pods 3; run-now; expect ready 2",
+		"a lost node returns":           two + "disconnect node-0; tick 1m; round; sicken m-2-a-0-0; connect node-0; run-now; expect pods 2; expect ready 1 m-0",
+		"a lost node has rebooted":      two + "disconnect node-0; tick 3m; round; sicken m-0-a-0-0; connect node-0; run-now; expect ready 2",
+		"the stand-in's node is lost":   two + "notice node-0; rounds 1; disconnect node-2; tick 1m; run-now; expect ready 3",
+		"a lost unit gets the surge":    two + "disconnect node-1; tick 1m; notice node-0; round; expect events 1 unreachable",
+		"the network may be at fault":   two + "disconnect node-0; disconnect node-1; disconnect node-2; tick 3m; run-now; expect pods 2; connect node-2; run-now; expect ready 2",
+		"a notice in a network's fault": two + "disconnect node-0; disconnect node-1; disconnect node-2; notice node-0; round; expect pods 3",
+	} {
+		t.Run(name, func(t *testing.T) { playSteps(t, script+"; connect node-0; connect node-1; connect node-2; converge") })
+	}
+
+	t.Run("no earlier force deletion", func(t *testing.T) {
+		const lost = two + "tolerate m-0-a-0-0; disconnect node-0; tick 1m; run-now; tick 4m10s; run-now"
+		if playSteps(t, lost).pod("m-0-a-0-0") == nil {
+			t.Error("the Pod was force deleted before its toleration and its grace period had passed")
+		}
+		if playSteps(t, lost+"; tick 30s; run-now").pod("m-0-a-0-0") != nil {
+			t.Error("the Pod was not force deleted")
+		}
+	})
+}
+
+func playSteps(t *testing.T, script string) *simulation {
+	t.Helper()
+	steps := strings.Split(script, "; ")
+	c := &standInCluster{simulation: newSimulation(makeModelServing(steps[0])), script: []string{steps[0]}}
+	if err := runGuarded(c.simulation, func() { c.do(steps[1:]...) }); err != nil {
+		t.Fatalf("%v\nthe run:\n%s", err, replayLog(c.script))
+	}
+	return c.simulation
+}
+
+// TestDepartures lets nodes go away and return at random, also in a canary, a pause or a rollout, while the manager restarts.
+func TestDepartures(t *testing.T) {
+	for seed := range uint64(*seeds / 50) {
+		c := newStandInCluster(seed)
+		c.level = ""
+		if err := runGuarded(c.simulation, c.playDepartures); err != nil {
+			t.Fatalf("seed %d: %v\nthe run:\n%s", seed, err, replayLog(c.script))
+		}
+	}
+}
+
+func (c *standInCluster) playDepartures() {
+	c.prepare()
+	for range 50 {
+		switch n, all := c.g.IntN(20), c.ownedPods(); {
+		case n < 3:
+			c.do(fmt.Sprint(c.g.Pick("notice", "shut-down", "disconnect", "connect"), " node-", c.g.IntN(2)))
+		case n < 4 && len(all) > 0:
+			c.do("evicted " + all[c.g.IntN(len(all))].Name)
+		case n < 8:
+			c.do(c.g.Pick("crash", "tick 5s", "tick 70s"))
+		case n < 12:
+			c.do(c.g.managerStep(c.simulation))
+		default:
+			c.do(c.g.Pick("round", "kubelets"))
+		}
+		c.checkCapacity()
+	}
+	c.do("run", "connect node-0", "connect node-1", "converge")
+}
