@@ -46,6 +46,7 @@ type bed struct {
 	servings   []*workloadv1alpha1.ModelServing
 	last       *servers.Report
 	queue      balancing.Queue
+	versions   *balancing.Versions
 	ranks      *balancing.Ranks
 	autoscaled sets.Set[string]
 }
@@ -93,7 +94,7 @@ func (b *bed) expect(what string, want, got any) {
 }
 
 func (b *bed) publish() {
-	queue := &balancing.Settings{Queue: b.queue, Ranks: b.ranks}
+	queue := &balancing.Settings{Queue: b.queue, Ranks: b.ranks, Versions: b.versions}
 	result := &translate.Result{Snapshots: map[types.NamespacedName]*ir.Snapshot{}, Gateways: map[types.NamespacedName]*gatewayv1.GatewayStatus{}}
 	for name, backends := range map[string][]ir.Backend{
 		"llm":     {{Name: service, Model: true, Balancing: queue}},

@@ -389,6 +389,9 @@ type Model struct {
 	Roles *Roles `json:"roles,omitempty"`
 }
 
+// ClientErrorsPerSecond counts all statuses 4xx.
+func (m *Model) ClientErrorsPerSecond() float64 { return m.RefusedPerSecond + m.LimitedPerSecond }
+
 // Roles is the traffic of the prefill and decode servers of a model.
 type Roles struct {
 	PrefillOpen int `json:"prefillOpen"`

@@ -42,7 +42,7 @@ func Compare(alias adminapi.SharedAlias, traffic []adminapi.Model) []Compared {
 			Model: model.Name, Weight: describeWeight(model.Weight, weights), Servers: describeServers(model), IsDown: model.Servers == 0 && !model.WakesOnRequest,
 			Requests: fmt.Sprintf("%.2f", m.RequestsPerSecond), Share: Percent(m.RequestsPerSecond, requests),
 			Errors: Percent(m.ErrorsPerSecond, m.RequestsPerSecond), HasErrors: m.ErrorsPerSecond > 0,
-			Refused: Percent(m.RefusedPerSecond+m.LimitedPerSecond, m.RequestsPerSecond),
+			Refused: Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond),
 		}
 		row.FirstToken, row.FirstTokenP95 = Latency(m.TimeToFirstToken)
 		row.PerToken, _ = Latency(m.TimePerOutputToken)

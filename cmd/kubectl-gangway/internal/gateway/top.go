@@ -77,7 +77,8 @@ func meanings(args []string) []string {
 
 // printTraffic prints the busiest models of each Gateway first.
 func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
-	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT")}
+	// 4XX comes last, because scripts read the other columns by their positions.
+	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT", "4XX")}
 	for _, g := range gateways {
 		for _, warning := range figures.Warnings(g) {
 			fmt.Fprintln(o.ErrOut, "Warning:", words.Printable(warning))
@@ -91,7 +92,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 			table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(m.Open), strconv.Itoa(m.Waiting),
 				fmt.Sprintf("%.2f", m.RequestsPerSecond), figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond), figures.Percent(m.LimitedPerSecond, m.RequestsPerSecond),
 				fmt.Sprintf("%.0f", m.InputTokensPerSecond), figures.Percent(m.CachedTokensPerSecond, m.InputTokensPerSecond),
-				fmt.Sprintf("%.0f", m.OutputTokensPerSecond), first, firstP95, each)...)
+				fmt.Sprintf("%.0f", m.OutputTokensPerSecond), first, firstP95, each, figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond))...)
 		}
 	}
 	if len(table) == 1 {

@@ -154,6 +154,9 @@ func chartsOf(t timeline) []chart {
 		if m.ErrorsPerSecond > 0 {
 			requests.Note += ", " + figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond) + " fail"
 		}
+		if m.ClientErrorsPerSecond() > 0 {
+			requests.Note += ", " + figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond) + " get 4xx"
+		}
 		if m.InputTokensPerSecond > 0 {
 			tokens.Note = whole(m.InputTokensPerSecond) + " input"
 		} else {

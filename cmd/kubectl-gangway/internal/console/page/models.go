@@ -74,8 +74,8 @@ type row struct {
 	Why, WayOut, WayOutLabel            string
 	Requests, Tokens, FirstToken, Cache chart
 	Waiting                             int
-	// Errors is the share of failed requests, or empty.
-	Errors string
+	// Errors is the share of failed requests, and Refused the share with a status 4xx. Each can be empty.
+	Errors, Refused string
 }
 
 type clientRow struct{ Name, Model, Input, Cached, Output, Bar string }
@@ -205,6 +205,9 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		r.Waiting = latest.Waiting
 		if latest.ErrorsPerSecond > 0 {
 			r.Errors = figures.Percent(latest.ErrorsPerSecond, latest.RequestsPerSecond)
+		}
+		if latest.ClientErrorsPerSecond() > 0 {
+			r.Refused = figures.Percent(latest.ClientErrorsPerSecond(), latest.RequestsPerSecond)
 		}
 	}
 	if m.Phase.Tone != fleet.Serving {

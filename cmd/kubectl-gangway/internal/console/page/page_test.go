@@ -42,6 +42,8 @@ func TestModels(t *testing.T) {
 	latest := s.traffic.Latest().Models[s.frame.Models[0].Meter]
 	latest.ErrorsPerSecond = latest.RequestsPerSecond / 4
 	s.wantText(t, s.models().View(s.frame), "All models are ready, but 25% of the requests fail .* Ready 25% fail")
+	latest.RefusedPerSecond = latest.RequestsPerSecond / 2
+	s.wantText(t, s.models().View(s.frame), "Ready 25% fail 50% get 4xx")
 
 	s.traffic.Err = errors.New("the control plane is gone")
 	s.wantText(t, s.models().View(s.frame), "The traffic is that of "+clock(s.frame.Now)+": the control plane is gone")

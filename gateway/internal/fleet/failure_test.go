@@ -1,0 +1,46 @@
+package fleet
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+func threeContradictions(comparison, client string) demand.Report {
+	return demand.Report{service: {Evidence: &contradiction.Evidence{
+		Comparison: comparison, New: contradiction.Counts{Requests: 4, Contradictions: 3}, Old: contradiction.Counts{Requests: 20},
+		Statuses: []int32{500}, Clients: []string{client},
+	}}}
+}
+
+func TestTheEvidenceOfAllDataPlanesAddsUpToOneVerdict(t *testing.T) {
+	run(t, func(b *bed) {
+		b.queue, b.versions = balancing.Queue{}, &balancing.Versions{Comparison: "second"}
+		b.publish()
+		b.start("foreign", "stranger")
+		b.start("llm", "silent")
+		b.write("silent", "replica", "{}")
+		b.report("llm", "a", threeContradictions("second", "alice"))
+		b.report("llm", "b", threeContradictions("first", "bob"))
+		b.report("foreign", "stranger", threeContradictions("second", "eve"))
+		b.expect("with too little evidence", &servers.Report{}, b.servers())
+
+		b.report("llm", "b", threeContradictions("second", "bob"))
+		want := &servers.Failure{Comparison: "second", Evidence: workloadv1alpha1.RevisionFailure{
+			Time: metav1.Now(), Requests: 8, Contradictions: 6, Statuses: []int32{500}, Clients: []string{"alice", "bob"},
+		}}
+		b.expect("with enough evidence", want, b.servers().Failure)
+		b.report("llm", "b", nil)
+		b.expect("after the restart of a data plane", want, b.servers().Failure)
+
+		b.versions = &balancing.Versions{}
+		b.publish()
+		b.expect("when the manager has the verdict", &servers.Report{}, b.servers())
+	})
+}
