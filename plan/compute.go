@@ -79,6 +79,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	report.AddStandIns(outcome, &reported)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)
+	report.AddFailingStarts(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)
 	observed.Clock.RequeueAt(reported.RequeueAt)
 	return Plan{

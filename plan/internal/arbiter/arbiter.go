@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
@@ -66,6 +67,8 @@ type Proposal struct {
 	Pod *corev1.Pod
 	// Recovery, unless nil, is the new state of the recoveries in the group.
 	Recovery *recovery.Output
+	// Move, unless nil, is the role replica that leaves its node with this deletion.
+	Move *moves.Entry
 	// For are the groups to which a Withhold leaves the nodes.
 	For []string
 
@@ -112,6 +115,9 @@ func (o *Outcome) accept(p *Proposal) {
 	if p.Recovery != nil {
 		g.Recovery = p.Recovery
 		o.Clock.RequeueAt(p.Recovery.Next)
+	}
+	if p.Move != nil {
+		p.Move.Begin(o.Clock.Now)
 	}
 	switch p.Verb {
 	case Delete:

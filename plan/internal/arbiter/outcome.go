@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -29,6 +30,8 @@ type Outcome struct {
 	MakesRoom bool
 	// Withheld is the new status.turn.withheld.
 	Withheld []string
+	// Moves has the failed starts, and includes the move that begins.
+	Moves moves.Ledger
 	// Events report replacements that cannot happen in place.
 	Events []action.Event
 
@@ -62,7 +65,7 @@ type Group struct {
 
 func newOutcome(t *target.Model) *Outcome {
 	o := &Outcome{
-		Model: t, Groups: make([]*Group, len(t.Groups)), Trial: t.Trial.Clone(),
+		Model: t, Groups: make([]*Group, len(t.Groups)), Trial: t.Trial.Clone(), Moves: moves.Judge(t),
 		progress: map[*target.Pool]*target.Progress{}, pods: map[*Group][]Proposal{},
 	}
 	groups, none := make([]Group, len(t.Groups)), &recovery.Output{}

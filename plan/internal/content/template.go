@@ -11,6 +11,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/plan/internal/avoid"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -20,7 +21,7 @@ import (
 // again, and a value with the name of the group may fit only this Pod. Of the labels and annotations, which other
 // controllers add to running Pods, it takes only those that like has.
 func Template(pod, like *corev1.Pod, group string) *workloadv1alpha1.PodTemplateSpec {
-	spec := pod.Spec.DeepCopy()
+	spec := avoid.OriginalSpec(pod)
 	removeAssigned(spec, &like.Spec, group)
 	removeMergedLabels(spec, pod.Labels)
 	RemoveReservedEnv(spec)

@@ -6,6 +6,7 @@
 //	StandIn           scaleDown   a stand-in has replaced its unit, or its unit is a stand-in that is no longer of use
 //	Recovery          failures    a Pod of its unit has failed
 //	                  hangs       an engine of its unit hangs
+//	                  move        an engine of its unit keeps failing to start on one node
 //	                  escalation  a recovered replica of its group has missed the progress deadline
 //	ReplacePod        failures    it has ended, and recoveryPolicy is None
 //	                  hangs       its engine hangs, recoveryPolicy is None, and its workers take no requests
@@ -40,7 +41,7 @@ import (
 // The proposers, in the order in which the arbiter rules on them. Each sees what the ones before it have left.
 var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
-	Forced = []arbiter.Proposer{scaleDown, failures, hangs}
+	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
 	// Chosen are the choices of Gangway.
 	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, further, regroup, quota, strays, stuck}
 )
@@ -134,6 +135,20 @@ func hangs(o *outcome) (all []proposal) {
 // hasServersOnWorkers reports whether a hang of the entry Pod can stand for that of a worker, which a new entry would not end.
 func hasServersOnWorkers(r *state.Replica) bool {
 	return len(r.Pods) > 1 && engine.Read(&r.Entry().Spec).Ranks().AreOnWorkers()
+}
+
+// move recreates the first replica that is due to leave its node. Such a replica serves nobody, so no budget applies.
+func move(o *outcome) []proposal {
+	for _, e := range o.Moves.Entries {
+		if !e.IsDue || o.Refusal != nil {
+			continue
+		}
+		g := o.Group(e.Replica.Group.Ordinal)
+		if awaitsRecovery := g.Recovery.Blocked[""] || g.Recovery.Blocked[e.Replica.ID]; !awaitsRecovery {
+			return []proposal{recreateForMove(o, g, e)}
+		}
+	}
+	return nil
 }
 
 // rollout replaces the units that are due, first those whose loss costs least.

@@ -3,6 +3,8 @@
 //
 // A model has failed twice if an attempt fails that began after the first failure. So three replicas that crash together have
 // failed once, and the crash of an engine that has served is no failed start at all.
+//
+// engines.go finds the failed starts for which a node may be to blame, in any model.
 package start
 
 import (

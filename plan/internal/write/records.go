@@ -45,6 +45,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 		}
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
+	st.FailedStarts, st.AvoidedNodes = o.Moves.Records(), o.Moves.Avoided
 	st.Weights = o.Download.Records
 	st.JudgedRevisions = o.Judged
 	st.StandIns, st.OrdinalPartitions = o.StandIns, o.OrdinalPartitions
@@ -68,7 +69,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 func recordsDiffer(old, st *workloadv1alpha1.ModelServingStatus) bool {
 	same := equality.Semantic.DeepEqual
 	return !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
-		!same(old.JudgedRevisions, st.JudgedRevisions) ||
+		!same(old.JudgedRevisions, st.JudgedRevisions) || !same(old.FailedStarts, st.FailedStarts) ||
 		!same(old.InPlaceUpdates, st.InPlaceUpdates) || !slices.Equal(old.StandIns, st.StandIns) || old.SurgeReplicas != st.SurgeReplicas
 }
 

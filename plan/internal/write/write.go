@@ -231,6 +231,7 @@ func (w *writer) createPods(r *target.Replica) {
 		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
 		w.o.Join(w.g.Group, r, pod)
 		w.o.PlaceNearWeights(pod, r.Target())
+		w.o.Moves.AvoidNodes(pod, r)
 		setLabel(pod, names.LabelServing, w.servesAlone(r.Replica, r.Target()))
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++

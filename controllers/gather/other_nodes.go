@@ -1,0 +1,75 @@
+package gather
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// nodesPerPage bounds the memory for whole Nodes. The first page usually has a node that matches.
+const nodesPerPage = 50
+
+// addOtherNodes adds a node to which each failing Pod could move. It asks the API server, because moves are rare, and the labels
+// of all nodes would make the cache large.
+func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) error {
+	for _, pod := range podsThatMayMove(s) {
+		if capacity.OtherNode(pod, maps.Values(s.Nodes)) != nil {
+			continue
+		}
+		node, err := findOtherNode(ctx, g.Live, pod)
+		if err != nil {
+			return fmt.Errorf("list the Nodes to which Pod %q could move: %w", pod.Name, err)
+		}
+		if node == nil {
+			continue
+		}
+		if s.Nodes == nil {
+			s.Nodes = map[string]*corev1.Node{}
+		}
+		s.Nodes[node.Name] = node
+	}
+	return nil
+}
+
+func podsThatMayMove(s *state.Snapshot) []*corev1.Pod {
+	type place struct{ group, roleID, node string }
+	failing := sets.New[place]()
+	for _, r := range s.ModelServing.Status.FailedStarts {
+		if !failedstarts.MayMoveSoon(&r) {
+			continue
+		}
+		for _, n := range r.Nodes {
+			failing.Insert(place{r.Group, r.RoleID, n.Node})
+		}
+	}
+	if len(failing) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool {
+		return !failing.Has(place{p.Labels[names.LabelGroup], p.Labels[names.LabelRoleID], p.Spec.NodeName})
+	})
+}
+
+func findOtherNode(ctx context.Context, live client.Reader, pod *corev1.Pod) (*corev1.Node, error) {
+	for next := ""; ; {
+		var page corev1.NodeList
+		if err := live.List(ctx, &page, client.MatchingLabels(pod.Spec.NodeSelector), client.Limit(nodesPerPage), client.Continue(next)); err != nil {
+			return nil, err
+		}
+		node := capacity.OtherNode(pod, slices.Values(pointers(page.Items)))
+		if node != nil || page.Continue == "" {
+			return node.DeepCopy(), nil // A pointer into the page would keep all of its nodes in memory.
+		}
+		next = page.Continue
+	}
+}

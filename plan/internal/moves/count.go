@@ -1,0 +1,98 @@
+package moves
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+)
+
+// Only the failures that a plan has seen count. The kubelet's count of restarts includes crashes under requests and failures from
+// before an upgrade of Gangway, and it ends with the Pod, as when a model gives way to another.
+
+const (
+	// noticeTime is how soon a running manager sees a failure. A first failure that is older may be from before an upgrade.
+	noticeTime = 10 * time.Second
+	// maxEarlierNodes limits the counts for nodes that a replica no longer runs on.
+	maxEarlierNodes = 8
+)
+
+// countFailures adds the failed starts that the Pods show, and sets the Failure of each replica that has reached the limit.
+func (l *Ledger) countFailures(m *target.Model) {
+	for _, g := range m.Groups {
+		if g.Available {
+			continue
+		}
+		for r := range g.WantedReplicas() {
+			failures := failuresOf(r)
+			if len(failures) == 0 {
+				continue
+			}
+			e, countsFrom := l.entryOf(r), time.Time{}
+			if e == nil {
+				e = &Entry{Replica: r, Record: workloadv1alpha1.FailedStartsStatus{Group: g.Name, RoleID: r.ID, Revision: r.Target().Name}}
+				l.Entries, countsFrom = append(l.Entries, e), m.Clock.Now.Add(-noticeTime)
+			}
+			e.count(failures, countsFrom)
+			e.Failure = blame(e.Record.Nodes, failures)
+		}
+	}
+}
+
+// failuresOf returns nothing for a role without an engine. A router can fail to start only because its engines are down.
+func failuresOf(r *target.Replica) []start.EngineFailure {
+	if r.Available || !r.Complete || r.Target() == nil {
+		return nil
+	}
+	failures := start.EngineFailures(r.Pods)
+	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles), r.Role) {
+		return nil
+	}
+	return failures
+}
+
+// count adds the failures that began after the last one on their node. So two Pods that fail together on a node count once.
+func (e *Entry) count(failures []start.EngineFailure, countsFrom time.Time) {
+	nodes := e.Record.Nodes
+	for _, f := range failures {
+		i := slices.IndexFunc(nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == f.Pod.Spec.NodeName })
+		if i < 0 {
+			i, nodes = len(nodes), append(nodes, workloadv1alpha1.NodeFailuresStatus{Node: f.Pod.Spec.NodeName})
+		}
+		n := &nodes[i]
+		isNew := !f.Began.Before(n.CountedUntil.Time) && f.Ended.After(n.CountedUntil.Time)
+		if !isNew || n.Count >= failedstarts.Limit {
+			continue
+		}
+		n.CountedUntil = metav1.NewTime(f.Ended)
+		if f.Ended.After(countsFrom) {
+			n.Count++
+		}
+	}
+	e.Record.Nodes = nodes[max(0, len(nodes)-len(e.Replica.Pods)-maxEarlierNodes):]
+}
+
+// blame returns the failure on the node that failed first, once any of the replica's nodes has reached the limit. A node with a
+// single failure is passed over, because a worker often fails once when it starts before its entry.
+func blame(nodes []workloadv1alpha1.NodeFailuresStatus, failures []start.EngineFailure) *start.EngineFailure {
+	var first *start.EngineFailure
+	for _, n := range nodes {
+		i := slices.IndexFunc(failures, func(f start.EngineFailure) bool { return f.Pod.Spec.NodeName == n.Node })
+		if i < 0 || n.Count <= 1 {
+			continue
+		}
+		if first == nil {
+			first = &failures[i]
+		}
+		if n.Count >= failedstarts.Limit {
+			return first
+		}
+	}
+	return nil
+}

@@ -1,0 +1,143 @@
+// Package moves decides which role replica leaves a node on which its engine fails to start.
+//
+// A Pod does not show whether its node or its model is at fault, so a move is an experiment. It needs a revision that has served
+// somewhere, one replica tries it at a time, and that replica gives up after three moves.
+//
+//	count.go    counts the failed starts, and names the node
+//	moves.go    says whether a replica moves, or why it stays
+//	records.go  says how long a record lasts, and which nodes new Pods avoid
+package moves
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+const (
+	// nodeCheck is how often a replica without another node looks for one. No watch reports new nodes.
+	nodeCheck = time.Minute
+	// retryGrace is how long after a failure a move may interrupt the next start. Later, that start may be about to succeed.
+	retryGrace = 30 * time.Second
+)
+
+// Ledger is what a plan knows of the failed starts of a model.
+type Ledger struct {
+	Entries []*Entry
+	// Avoided is the new status.avoidedNodes.
+	Avoided []workloadv1alpha1.MoveStatus
+}
+
+// Entry is a role replica that has failed to start.
+type Entry struct {
+	Record workloadv1alpha1.FailedStartsStatus
+	// Replica is nil while the replica is not wanted, as when the model sleeps.
+	Replica *target.Replica
+	// Failure is the last failed start on the node that the replica should leave. It is nil below the limit.
+	Failure *start.EngineFailure
+	// IsDue is true if the replica may move now.
+	IsDue bool
+
+	// hasSearched is true if the snapshot has another node for the replica, provided that one exists.
+	hasSearched bool
+}
+
+// Judge continues the records of the status.
+func Judge(m *target.Model) Ledger {
+	if !failedstarts.LeavesNodes(&m.Spec) {
+		return Ledger{}
+	}
+	l := continueRecords(m)
+	l.countFailures(m)
+	isBusy := slices.ContainsFunc(l.Entries, func(e *Entry) bool { return e.isUnderWay(m) })
+	for _, e := range l.Entries {
+		e.decide(m, isBusy)
+	}
+	return l
+}
+
+// isUnderWay reports whether the result of a move is still open. That ends at the progress deadline, so that a replica
+// without nodes does not hold up the others for ever.
+func (e *Entry) isUnderWay(m *target.Model) bool {
+	moves := e.Record.Moves
+	if e.Record.State != workloadv1alpha1.ReasonMoving || len(moves) == 0 || e.Replica == nil || e.Failure != nil {
+		return false
+	}
+	began := moves[len(moves)-1].Time.Time
+	mayStillLoad := func(p *state.Pod) bool { return m.Clock.IsBefore(m.DeadlineFor(p, began)) }
+	return m.Clock.IsBefore(began.Add(m.Deadline)) || slices.ContainsFunc(e.Replica.Pods, mayStillLoad)
+}
+
+// decide sets the state of a replica, and whether its move is due. isBusy says that another replica moves.
+func (e *Entry) decide(m *target.Model, isBusy bool) {
+	r := &e.Record
+	switch {
+	case e.Failure == nil:
+		if r.State != workloadv1alpha1.ReasonMoving && r.State != workloadv1alpha1.ReasonMovingHasNotHelped {
+			r.State = ""
+		}
+	case len(r.Moves) >= failedstarts.MaxMoves:
+		r.State = workloadv1alpha1.ReasonMovingHasNotHelped
+	case len(r.Moves) == 0 && !hasServed(m, e.Replica):
+		r.State = workloadv1alpha1.ReasonRevisionUnproven
+	case isBusy:
+		r.State = workloadv1alpha1.ReasonAnotherReplicaMoves
+	case e.hasOtherNode(m):
+		r.State = ""
+		e.IsDue = !e.Failure.RunsAgain || m.Clock.Now.Sub(e.Failure.Ended) < retryGrace
+	case e.hasSearched:
+		r.State = workloadv1alpha1.ReasonNoOtherNode
+		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
+	default:
+		r.State = "" // With this record, the manager searches before the next plan.
+		m.Clock.RequeueAt(m.Clock.Now)
+	}
+}
+
+// hasServed reports whether the revision of a replica has served, on whichever node.
+func hasServed(m *target.Model, r *target.Replica) bool {
+	own := r.Target()
+	if own == m.Trial.LastServed("") || version.SameTemplate(r.Role, own, m.Trial.LastServed(r.Role)) {
+		return true
+	}
+	// Once a canary serves, it is the revision that served last. The revision behind the partition has served before it.
+	hasProvenSuccessor := m.Trial.LastServed("") == m.Update || m.Trial.LastServed(r.Role) == m.Update
+	if hasProvenSuccessor && own == m.RevisionNamed(m.Status.CurrentRevision) {
+		return true
+	}
+	proves := func(other *state.Replica) bool {
+		return other.Revision == own.Hash && m.ReplicaHealth(other) == facts.Stable
+	}
+	return slices.ContainsFunc(m.Groups, func(g *target.Group) bool { return slices.ContainsFunc(g.OfRole(r.Role), proves) })
+}
+
+func (e *Entry) hasOtherNode(m *target.Model) bool {
+	r, pod := e.Replica, e.Failure.Pod
+	id := children.PodID{Group: r.Group.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: min(pod.Index, r.Target().Workers(r.Role))}
+	isPinned := children.Pod(m.ModelServing, r.Target().Template, r.Target().Hash, id).Spec.NodeName != ""
+	return !isPinned && capacity.OtherNode(pod.Pod, maps.Values(m.View.Nodes)) != nil
+}
+
+// Begin records a move that was due. The counts start anew, also if the replica returns to the same node.
+func (e *Entry) Begin(now time.Time) {
+	move := workloadv1alpha1.MoveStatus{Node: e.Failure.Pod.Spec.NodeName, Time: metav1.NewTime(now.Truncate(time.Second))}
+	e.Record.Moves, e.Record.Nodes, e.Record.State = append(e.Record.Moves, move), nil, workloadv1alpha1.ReasonMoving
+}
+
+// Cause describes the Failure.
+func (e *Entry) Cause() string {
+	return fmt.Sprintf("the engine of Pod %q keeps failing to start on node %q", e.Failure.Pod.Name, e.Failure.Pod.Spec.NodeName)
+}

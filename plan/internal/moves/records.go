@@ -1,0 +1,144 @@
+package moves
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/plan/internal/avoid"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+const (
+	// avoidTime is how long a model avoids a node that a replica has left. The broken GPU is free then, so the next rollout or
+	// wake-up would get it.
+	avoidTime = 24 * time.Hour
+	// maxAvoided limits the size of the status and of a Pod.
+	maxAvoided = 8
+)
+
+// continueRecords returns the records of the status that still apply, each with its replica.
+func continueRecords(m *target.Model) Ledger {
+	l := Ledger{Avoided: slices.Clone(m.Status.AvoidedNodes)}
+	for i := range m.Status.FailedStarts {
+		record := &m.Status.FailedStarts[i]
+		l.Entries = append(l.Entries, &Entry{Record: *record.DeepCopy(), Replica: wantedReplica(m, record), hasSearched: failedstarts.MayMoveSoon(record)})
+	}
+	var open []*Entry
+	for _, e := range l.Entries {
+		if e.Replica == nil {
+			l.passToSuccessor(m, e)
+		}
+		if e.isOver(m) {
+			l.rememberNodes(e)
+		} else {
+			open = append(open, e)
+		}
+	}
+	l.Entries = open
+	l.Avoided = slices.DeleteFunc(newest(l.Avoided), func(move workloadv1alpha1.MoveStatus) bool { return !m.Clock.IsBefore(move.Time.Add(avoidTime)) })
+	return l
+}
+
+func wantedReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus) *target.Replica {
+	ordinal, _ := names.GroupOrdinal(m.Name, record.Group)
+	i, found := m.Index(ordinal)
+	if !found {
+		return nil
+	}
+	for r := range m.Groups[i].WantedReplicas() {
+		if r.ID == record.RoleID {
+			return r
+		}
+	}
+	return nil
+}
+
+// passToSuccessor gives a record to a replica that is about to be created. A replica that has lost its Pods comes back with the
+// lowest free ordinal, or with another one if its Pod cannot stop.
+func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
+	for _, g := range m.Groups {
+		for r := range g.WantedReplicas() {
+			if r.Role == names.RoleOf(e.Record.RoleID) && !r.HasPods() && l.entryOf(r) == nil {
+				e.Replica, e.Record.Group, e.Record.RoleID = r, g.Name, r.ID
+				return
+			}
+		}
+	}
+}
+
+// isOver reports whether a replica has served, has got another revision, or was scaled away. The records of a sleeping model
+// stay, because a turn on shared GPUs can end after two failed starts.
+func (e *Entry) isOver(m *target.Model) bool {
+	if e.Replica == nil {
+		return m.Pool.Wanted > 0
+	}
+	revision := e.Replica.Target()
+	return e.Replica.Available || revision != nil && revision.Name != e.Record.Revision
+}
+
+// rememberNodes keeps avoiding the nodes that a replica has left, unless they have turned out not to be the cause.
+func (l *Ledger) rememberNodes(e *Entry) {
+	if e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
+		return
+	}
+	for _, move := range e.Record.Moves {
+		l.Avoided = slices.DeleteFunc(l.Avoided, func(earlier workloadv1alpha1.MoveStatus) bool { return earlier.Node == move.Node })
+		isThere := func(p *state.Pod) bool { return p.Spec.NodeName == move.Node }
+		servesThere := e.Replica != nil && e.Replica.Available && slices.ContainsFunc(e.Replica.Pods, isThere)
+		if !servesThere {
+			l.Avoided = append(l.Avoided, move)
+		}
+	}
+}
+
+func (l *Ledger) entryOf(r *target.Replica) *Entry {
+	for _, e := range l.Entries {
+		if e.Replica == r {
+			return e
+		}
+	}
+	return nil
+}
+
+// Records returns the new status.failedStarts.
+func (l *Ledger) Records() (records []workloadv1alpha1.FailedStartsStatus) {
+	for _, e := range l.Entries {
+		records = append(records, e.Record)
+	}
+	return records
+}
+
+// AvoidNodes makes a new Pod avoid the nodes that the model has left, and most of all the nodes that its own replica has left.
+func (l *Ledger) AvoidNodes(pod *corev1.Pod, r *target.Replica) {
+	var own []workloadv1alpha1.MoveStatus
+	others := slices.Clone(l.Avoided)
+	for _, e := range l.Entries {
+		if e.Replica == r {
+			own = e.Record.Moves
+		} else if e.Record.State == workloadv1alpha1.ReasonMoving {
+			others = append(others, e.Record.Moves...)
+		}
+	}
+	avoid.Nodes(pod, Nodes(newest(others)))
+	avoid.Nodes(pod, Nodes(own))
+}
+
+func newest(moves []workloadv1alpha1.MoveStatus) []workloadv1alpha1.MoveStatus {
+	return moves[max(0, len(moves)-maxAvoided):]
+}
+
+// Nodes returns the names of the nodes that some moves have left, each once.
+func Nodes(moves []workloadv1alpha1.MoveStatus) (nodes []string) {
+	for _, move := range moves {
+		if !slices.Contains(nodes, move.Node) {
+			nodes = append(nodes, move.Node)
+		}
+	}
+	return nodes
+}

@@ -1,0 +1,35 @@
+package propose
+
+import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/backoff"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/moves"
+	"github.com/gangway-serving/gangway/plan/recovery"
+)
+
+// The rules for moves are in package moves. A move is a recovery, so its replica keeps its revision under a pause or a
+// partition, and its claim to the free nodes.
+
+// recreateForMove returns the recovery that moves a replica.
+func recreateForMove(o *outcome, g *arbiter.Group, e *moves.Entry) proposal {
+	r, out := e.Replica, *g.Recovery
+	p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Recovery: &out, Move: e}
+	event, hash := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating, RoleID: r.ID}, r.Revision
+	records := backoff.New(out.Records)
+	// A group that serves is not given up for a replica that has been added to it.
+	if g.IsDeleted() || o.RecreatesGroups() && !o.IsGroupLoaded(g.Observed, nil) {
+		p.Replica, event, hash = nil, recovery.Event{Reason: workloadv1alpha1.EventGroupRecreating}, o.HashToRecover(g.Group)
+		records.ForgetReplicas()
+	}
+	if isRecorded := g.Gone(r.Replica) || slices.Contains(out.Pods, e.Failure.Pod); !isRecorded {
+		records.Add(g.Name, event.RoleID, o.Revisions.NameOf(hash), e.Failure.Exit, o.Clock.Now)
+	}
+	event.Message = fmt.Sprintf("moving %s: %s: %s", facts.DescribeUnit(g.Name, event.RoleID), e.Cause(), e.Failure.Exit)
+	out.Records, out.Events = records.List(), append(slices.Clip(out.Events), event)
+	return p
+}

@@ -1,0 +1,57 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/moves"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// reportedStates are the reasons of the condition StartsFailing. The states that need a person come first.
+var reportedStates = []string{workloadv1alpha1.ReasonMovingHasNotHelped, workloadv1alpha1.ReasonNoOtherNode, workloadv1alpha1.ReasonMoving}
+
+// AddFailingStarts reports a replica that moves, or that cannot be helped by a move.
+func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
+	const t = workloadv1alpha1.ConditionStartsFailing
+	for _, reason := range reportedStates {
+		i := slices.IndexFunc(o.Moves.Entries, func(e *moves.Entry) bool { return e.Replica != nil && e.Record.State == reason })
+		if i < 0 {
+			continue
+		}
+		c := metav1.Condition{
+			Type: t, Status: metav1.ConditionTrue, Reason: reason, Message: describeMove(o.Moves.Entries[i]),
+			ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
+		}
+		// A move has the Event of its recovery.
+		if old := meta.FindStatusCondition(o.Status.Conditions, t); reason != workloadv1alpha1.ReasonMoving && (old == nil || old.Reason != reason) {
+			out.Events = append(out.Events, action.Event{Type: corev1.EventTypeWarning, Reason: t, Message: c.Message})
+		}
+		meta.SetStatusCondition(&out.Status.Conditions, c)
+		return
+	}
+	meta.RemoveStatusCondition(&out.Status.Conditions, t)
+}
+
+func describeMove(e *moves.Entry) string {
+	unit, nodes := facts.DescribeUnit(e.Record.Group, e.Record.RoleID), moves.Nodes(e.Record.Moves)
+	left := words.Plural(len(nodes), "node ", "nodes ") + words.Join(nodes)
+	switch e.Record.State {
+	case workloadv1alpha1.ReasonNoOtherNode:
+		return e.Cause() + ", and no other Ready node matches its selectors, tolerations and devices"
+	case workloadv1alpha1.ReasonMovingHasNotHelped:
+		return fmt.Sprintf("moving has not helped: %s still fails to start after %s from %s", unit, words.Count(len(e.Record.Moves), "move"), left)
+	default:
+		return fmt.Sprintf("%s has failed to start on %s, so its new Pods prefer other nodes", unit, left)
+	}
+}
