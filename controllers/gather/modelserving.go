@@ -103,6 +103,10 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 		return s, err
 	}
 	err = g.addNodesThatMayGoAway(ctx, &s)
+	if err != nil {
+		return s, err
+	}
+	err = g.addOtherNodes(ctx, &s)
 	return s, err
 }
 

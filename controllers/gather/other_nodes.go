@@ -22,8 +22,10 @@ const nodesPerPage = 50
 // addOtherNodes adds a node to which each failing Pod could move. It asks the API server, because moves are rare, and the labels
 // of all nodes would make the cache large.
 func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) error {
+	searchedInVain := sets.New[string]()
 	for _, pod := range podsThatMayMove(s) {
-		if capacity.OtherNode(pod, maps.Values(s.Nodes)) != nil {
+		template := pod.Labels[names.LabelRoleTemplateHash] + "/" + pod.Labels[names.LabelEntry]
+		if searchedInVain.Has(template) || capacity.OtherNode(pod, maps.Values(s.Nodes)) != nil {
 			continue
 		}
 		node, err := findOtherNode(ctx, g.Live, pod)
@@ -31,6 +33,7 @@ func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) er
 			return fmt.Errorf("list the Nodes to which Pod %q could move: %w", pod.Name, err)
 		}
 		if node == nil {
+			searchedInVain.Insert(template)
 			continue
 		}
 		if s.Nodes == nil {

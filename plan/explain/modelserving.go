@@ -39,12 +39,14 @@ type explanation struct {
 	ms       *workloadv1alpha1.ModelServing
 	snapshot state.Snapshot
 	plan     plan.Explanation
+	// nodes are set for both kinds of model.
+	nodes map[string]*corev1.Node
 }
 
 func newExplanation(s state.Snapshot, o Observed) *explanation {
 	ms := s.ModelServing
 	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, route.Decide(s.Route).Stages, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
-	return &explanation{Observed: o, ms: ms, snapshot: s, plan: plan.Explain(s, o.Now)}
+	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: plan.Explain(s, o.Now)}
 }
 
 // ModelServing answers what is not as the spec wants, why, and what Gangway does next.
@@ -66,17 +68,19 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
 	a.Findings = append(a.Findings, missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
 	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
-	a.Findings = merge(append(a.Findings, x.groups()...))
+	a.Findings = merge(slices.Concat(a.Findings, x.groups(), x.avoidedNodes()))
 	a.Findings = append(a.Findings, otherModels("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
 	return a
 }
 
-// groups explains the ServingGroups. Those without a problem come last, because they may wait for the others.
+// groups explains the ServingGroups, after their nodes. The groups without a problem come last, because they may wait for the others.
 func (x *explanation) groups() []Finding {
 	var waiters []waiter
 	var troubled, others []Finding
+	var replicas []*state.Replica
 	for i := range x.plan.Groups {
 		g := &x.plan.Groups[i]
+		replicas = append(replicas, g.Replicas...)
 		f := x.group(g)
 		if f == nil {
 			continue
@@ -90,7 +94,7 @@ func (x *explanation) groups() []Finding {
 			others = append(others, *f)
 		}
 	}
-	return slices.Concat(x.explainWaiters(waiters, x.fewerGroups()), troubled, others)
+	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainWaiters(waiters, x.fewerGroups()), troubled, others)
 }
 
 // deleting explains an object that is being deleted: the garbage collector deletes its objects.
@@ -250,8 +254,8 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	}
 	f.Next = append(f.Next, x.steps(g, g.Waits)...)
 	if g.Problem != nil {
-		if len(f.Next) == 0 && problems[g.Problem.Reason].waitsFor != "" {
-			f.Next = []Step{{WaitsFor: problems[g.Problem.Reason].waitsFor}}
+		if len(f.Next) == 0 {
+			f.Next = x.waitFor(g.Problem.Reason, podsOf(g.Replicas...)...)
 		}
 		f.Advice = advice(g.Problem.Reason, g.Problem.Message)
 	}

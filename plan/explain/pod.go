@@ -43,6 +43,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 	switch {
 	case pod != nil:
 		answer = x.existingPod(p, pod)
+		answer.Findings = append(x.nodesOfReplicas(x.groupOf(p).Replica(p.role, p.replica)), answer.Findings...)
 		if f := x.recreated(p, pod, past); f != nil {
 			answer.Findings = append(answer.Findings, *f)
 		}
@@ -217,8 +218,8 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 			}
 		}
 		f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)
-		if help := problems[reason]; len(f.Next) == 0 && help.waitsFor != "" {
-			f.Next = []Step{{WaitsFor: help.waitsFor}}
+		if len(f.Next) == 0 {
+			f.Next = x.waitFor(reason, podsOf(g.Replica(p.role, p.replica))...)
 		}
 		f.Advice = advice(reason, message)
 		a.Summary = fmt.Sprintf("Pod %q is %s, created %s ago", p.pod, f.State, age(pod.CreationTimestamp.Time))

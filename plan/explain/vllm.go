@@ -43,7 +43,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		meta.SetStatusCondition(&p.Status.Conditions, *ready)
 		p.Status.Message = ready.Message
 	}
-	x := &explanation{Observed: o}
+	x := &explanation{Observed: o, nodes: s.Nodes}
 	a := Answer{Healthy: meta.IsStatusConditionTrue(p.Status.Conditions, aiinfrav1alpha1.ConditionReady)}
 	a.Summary = fmt.Sprintf("VLLMService %q is Ready: %s", v.Name, p.Status.Message)
 	if !a.Healthy {
@@ -54,6 +54,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	a.Findings = append(a.Findings, hungEngines("VLLMService", v.Name, p.Status.Conditions, describeSequence(p.Sequences, "recovery"))...)
 	a.Findings = append(a.Findings, missingWeights("VLLMService", v.Name, p.Status.Conditions, s.Weights)...)
 	a.Findings = append(a.Findings, failingDeployment(v, &p.Status, o.Now)...)
+	a.Findings = append(a.Findings, x.nodesOfDeployment(s.Pods, s.Pods)...)
 	seen := map[string]bool{}
 	for i := range p.Status.Conditions {
 		c := &p.Status.Conditions[i]
@@ -123,7 +124,7 @@ func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 // Events about it.
 func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, known bool) {
 	events := podEvents(o.Events, name)
-	x := &explanation{Observed: o}
+	x := &explanation{Observed: o, nodes: s.Nodes}
 	answer, exists := x.unplannedPod(s.Pods, name)
 	for _, pod := range s.Pods {
 		if pod.Name != name || answer.Healthy {
@@ -133,6 +134,8 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
 		}
 	}
+	named := slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool { return pod.Name != name })
+	answer.Findings = append(x.nodesOfDeployment(named, s.Pods), answer.Findings...)
 	if !exists {
 		answer.Summary = fmt.Sprintf("Pod %q no longer exists; its Deployment replaces Pods under new names", name)
 	}
@@ -167,9 +170,7 @@ func (x *explanation) podFinding(pod *corev1.Pod) (f Finding, ready bool) {
 		return f, true
 	}
 	f.State, f.Why, f.Advice = "not Ready", []string{x.notReady(pod)}, advice(reason, message)
-	if problems[reason].waitsFor != "" {
-		f.Next = []Step{{WaitsFor: problems[reason].waitsFor}}
-	}
+	f.Next = x.waitFor(reason, pod)
 	return f, false
 }
 

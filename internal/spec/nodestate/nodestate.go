@@ -14,13 +14,13 @@ const shutdownMessage = "node is shutting down"
 // IsShuttingDown reports whether the kubelet is ending its Pods because the machine shuts down. The Pods stay Ready meanwhile,
 // and get no deletionTimestamp.
 func IsShuttingDown(node *corev1.Node) bool {
-	ready := readyCondition(node)
+	ready := ReadyCondition(node)
 	return ready != nil && ready.Status == corev1.ConditionFalse && strings.Contains(ready.Message, shutdownMessage)
 }
 
 // UnreachableSince returns when the node controller tainted a node as unreachable.
 func UnreachableSince(node *corev1.Node) (time.Time, bool) {
-	ready := readyCondition(node)
+	ready := ReadyCondition(node)
 	if ready == nil || ready.Status == corev1.ConditionTrue {
 		return time.Time{}, false
 	}
@@ -36,7 +36,8 @@ func UnreachableSince(node *corev1.Node) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-func readyCondition(node *corev1.Node) *corev1.NodeCondition {
+// ReadyCondition returns nil for a node that has none.
+func ReadyCondition(node *corev1.Node) *corev1.NodeCondition {
 	for i := range node.Status.Conditions {
 		if node.Status.Conditions[i].Type == corev1.NodeReady {
 			return &node.Status.Conditions[i]

@@ -40,7 +40,9 @@ func (l *Ledger) countFailures(m *target.Model) {
 				l.Entries, countsFrom = append(l.Entries, e), m.Clock.Now.Add(-noticeTime)
 			}
 			e.count(failures, countsFrom)
-			e.Failure = blame(e.Record.Nodes, failures)
+			if e.hasReachedLimit(failures) {
+				e.Failure = new(Suspect(e.Record.Nodes, failures))
+			}
 		}
 	}
 }
@@ -51,7 +53,7 @@ func failuresOf(r *target.Replica) []start.EngineFailure {
 		return nil
 	}
 	failures := start.EngineFailures(r.Pods)
-	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles), r.Role) {
+	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles, r.Target().Template.Weights), r.Role) {
 		return nil
 	}
 	return failures
@@ -78,21 +80,24 @@ func (e *Entry) count(failures []start.EngineFailure, countsFrom time.Time) {
 	e.Record.Nodes = nodes[max(0, len(nodes)-len(e.Replica.Pods)-maxEarlierNodes):]
 }
 
-// blame returns the failure on the node that failed first, once any of the replica's nodes has reached the limit. A node with a
-// single failure is passed over, because a worker often fails once when it starts before its entry.
-func blame(nodes []workloadv1alpha1.NodeFailuresStatus, failures []start.EngineFailure) *start.EngineFailure {
-	var first *start.EngineFailure
+// hasReachedLimit reports whether a replica has failed often enough on a node on which it still fails.
+func (e *Entry) hasReachedLimit(failures []start.EngineFailure) bool {
+	return slices.ContainsFunc(e.Record.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool {
+		return n.Count >= failedstarts.Limit && indexOn(n.Node, failures) >= 0
+	})
+}
+
+// Suspect returns the one of some failures, at least one, whose node has failed first. A node with a single failure is passed
+// over, because a worker often fails once when it starts before its entry.
+func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, failures []start.EngineFailure) start.EngineFailure {
 	for _, n := range nodes {
-		i := slices.IndexFunc(failures, func(f start.EngineFailure) bool { return f.Pod.Spec.NodeName == n.Node })
-		if i < 0 || n.Count <= 1 {
-			continue
-		}
-		if first == nil {
-			first = &failures[i]
-		}
-		if n.Count >= failedstarts.Limit {
-			return first
+		if i := indexOn(n.Node, failures); i >= 0 && n.Count > 1 {
+			return failures[i]
 		}
 	}
-	return nil
+	return failures[0]
+}
+
+func indexOn(node string, failures []start.EngineFailure) int {
+	return slices.IndexFunc(failures, func(f start.EngineFailure) bool { return f.Pod.Spec.NodeName == node })
 }

@@ -47,9 +47,17 @@ func Read(ctx context.Context, observer Observer, c client.Reader, obj client.Ob
 		if err != nil {
 			return m, err
 		}
+		s.Nodes, err = withNodesOf(ctx, c, s.Pods, s.Nodes)
+		if err != nil {
+			return m, err
+		}
 		m.ModelServing = &s
 	case *aiinfrav1alpha1.VLLMService:
 		s, err := observer.VLLMService(ctx, obj)
+		if err != nil {
+			return m, err
+		}
+		s.Nodes, err = withNodesOf(ctx, c, s.Pods, s.Nodes)
 		if err != nil {
 			return m, err
 		}

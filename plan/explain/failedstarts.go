@@ -1,0 +1,133 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/internal/moves"
+	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// nodesOfReplicas returns all findings about the nodes of some role replicas.
+func (x *explanation) nodesOfReplicas(replicas ...*state.Replica) []Finding {
+	findings := x.nodeFindings(podsOf(replicas...))
+	for _, r := range replicas {
+		if !r.Available {
+			findings = append(findings, x.failedStarts(r)...)
+		}
+	}
+	return findings
+}
+
+// nodesOfDeployment returns all findings about the nodes of some Pods of a VLLMService, which has the Pods in all.
+func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
+	findings := x.nodeFindings(pods)
+	for _, pod := range sorted(pods) {
+		p := &state.Pod{Pod: pod}
+		failures := start.EngineFailures([]*state.Pod{p})
+		if len(failures) > 0 && !p.IsFinished() && anyHasServed(all, pod, appsv1.DefaultDeploymentUniqueLabelKey) {
+			findings = append(findings, failingNode(failures[0]))
+		}
+	}
+	return findings
+}
+
+// anyHasServed reports whether a Pod that shares some labels with like is Ready, or has been.
+func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
+	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		differs := func(label string) bool { return pod.Labels[label] != like.Labels[label] }
+		return !slices.ContainsFunc(labels, differs) && (&state.Pod{Pod: pod, Ready: state.IsReady(pod)}).HasBeenReady()
+	})
+}
+
+// failedStarts explains a role replica by its stored record, because the user may not see the nodes that the manager sees.
+// No node is suspected for a revision that has never served.
+func (x *explanation) failedStarts(r *state.Replica) []Finding {
+	var record workloadv1alpha1.FailedStartsStatus
+	for _, stored := range x.ms.Status.FailedStarts {
+		if stored.Group == r.Group.Name && stored.RoleID == r.ID {
+			record = stored
+		}
+	}
+	findings, failures := x.pastMoves(&record), start.EngineFailures(r.Pods)
+	if len(failures) == 0 || !x.mayBeTheNode(r, &record) {
+		return findings
+	}
+	f := failingNode(moves.Suspect(record.Nodes, failures))
+	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
+	switch {
+	case !failedstarts.LeavesNodes(&x.ms.Spec):
+		f.Advice += "; with spec.template.leaveFailingNodes: true, Gangway moves it by itself"
+	case len(record.Nodes) == 0: // The manager counts nothing for a role without an engine.
+		return findings
+	case record.State == workloadv1alpha1.ReasonNoOtherNode:
+		f.Next = []Step{{Action: moveIt, WaitsFor: "another Ready node that matches its selectors, tolerations and devices"}}
+		f.Advice = "add such a node, or repair this one; kubectl gangway gpus -o wide lists the nodes"
+	case record.State == workloadv1alpha1.ReasonAnotherReplicaMoves:
+		f.Next = []Step{{Action: moveIt, WaitsFor: "the move of another replica, because one moves at a time"}}
+	default:
+		f.Next = []Step{{Action: fmt.Sprintf("%s after %d failed starts on this one", moveIt, failedstarts.Limit)}}
+	}
+	return append(findings, f)
+}
+
+func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
+	if record.State != "" {
+		return record.State != workloadv1alpha1.ReasonRevisionUnproven && len(record.Moves) < failedstarts.MaxMoves
+	}
+	servedLast := names.RevisionHash(x.ms.Name, x.ms.Status.LastServedRevision) == r.Revision
+	return servedLast || anyHasServed(x.snapshot.Pods, r.Pods[0].Pod, names.LabelRevision, names.LabelRole, names.LabelEntry)
+}
+
+func failingNode(failure start.EngineFailure) Finding {
+	pod, node := failure.Pod, failure.Pod.Spec.NodeName
+	return Finding{
+		Subject: "Node", Names: []string{node}, State: "failed starts",
+		Why:    []string{fmt.Sprintf("the engine of Pod %s fails to start there, although its revision has served before", pod.Name)},
+		Advice: fmt.Sprintf("if the node is at fault, run kubectl cordon %s, and then kubectl delete pod -n %s %s", node, pod.Namespace, pod.Name),
+	}
+}
+
+// pastMoves names the nodes that a replica has left since it last served.
+func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []Finding {
+	if len(record.Moves) == 0 {
+		return nil
+	}
+	replica, last := unit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
+	f := Finding{Subject: "Node", Names: moves.Nodes(record.Moves)}
+	if record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
+		f.State = "moving has not helped"
+		f.Why = []string{fmt.Sprintf("%s still fails to start after %s, so it stays where it is", replica, words.Count(len(record.Moves), "move"))}
+		f.Advice = "the cause is probably not a node, so read the engine's log: kubectl gangway debug ms/" + x.ms.Name
+		if len(f.Names) == 1 {
+			f.Advice = "the scheduler has chosen this node again; make room on other nodes, run kubectl cordon " + last.Node + ", and delete the replica's Pods"
+		}
+		return []Finding{f}
+	}
+	f.State = "left after failed starts"
+	f.Why = []string{fmt.Sprintf("%s was recreated %s ago, and prefers other nodes (move %d of at most %d)",
+		replica, duration.HumanDuration(x.Now.Sub(last.Time.Time)), len(record.Moves), failedstarts.MaxMoves)}
+	f.Advice = "if the replica starts elsewhere, keep other Pods off the node with kubectl cordon " + last.Node
+	return []Finding{f}
+}
+
+// avoidedNodes names the nodes that may still need a repair, although the model serves again.
+func (x *explanation) avoidedNodes() (findings []Finding) {
+	for _, move := range x.plan.Status.AvoidedNodes {
+		findings = append(findings, Finding{
+			Subject: "Node", Names: []string{move.Node}, State: "left after failed starts",
+			Why:    []string{fmt.Sprintf("a replica has left it %s ago, and new Pods of the model prefer other nodes for a day", duration.HumanDuration(x.Now.Sub(move.Time.Time)))},
+			Advice: "until its GPUs are checked, keep other Pods off the node with kubectl cordon " + move.Node,
+		})
+	}
+	return findings
+}

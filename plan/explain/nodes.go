@@ -1,0 +1,156 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// nodeFindings names the nodes of some Pods that are down, go away, or have an unhealthy device.
+func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
+	byNode := map[string][]*corev1.Pod{}
+	for _, pod := range sorted(pods) {
+		if pod.Spec.NodeName != "" && !(&state.Pod{Pod: pod}).IsFinished() {
+			byNode[pod.Spec.NodeName] = append(byNode[pod.Spec.NodeName], pod)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(byNode)) {
+		node, own := x.node(name), byNode[name]
+		f := cmp.Or(x.downNode(node, own), announcedEnd(node), unhealthyDevices(node, own))
+		if f == nil {
+			continue
+		}
+		var podNames []string
+		for _, pod := range own {
+			podNames = append(podNames, pod.Name)
+		}
+		f.Subject, f.Names = "Node", []string{name}
+		f.Why = append(f.Why, "it has "+words.Plural(len(own), "Pod ", "the Pods ")+list(podNames))
+		findings = append(findings, *f)
+	}
+	return findings
+}
+
+// node returns a Node with only a name if it does not exist, or the user may not read it.
+func (x *explanation) node(name string) *corev1.Node {
+	unknown := &corev1.Node{}
+	unknown.Name = name
+	return cmp.Or(x.nodes[name], unknown)
+}
+
+// downNode explains a node that is not Ready, and returns nil for any other.
+func (x *explanation) downNode(node *corev1.Node, pods []*corev1.Pod) *Finding {
+	describe := "kubectl describe node " + node.Name
+	switch ready := nodestate.ReadyCondition(node); {
+	case ready == nil && slices.ContainsFunc(pods, isMarkedForItsNode):
+		return &Finding{
+			State: "lost or not Ready", Why: []string{"Kubernetes has marked a Pod as not Ready, although its containers were Ready at the last report of the kubelet"},
+			Advice: "have an administrator look at the node: " + describe,
+		}
+	case ready == nil, ready.Status == corev1.ConditionTrue:
+		return nil
+	case nodestate.IsShuttingDown(node):
+		return &Finding{State: "shutting down", Why: []string{"its kubelet stops all Pods, because the machine shuts down"}, Advice: checkRoom}
+	case ready.Status == corev1.ConditionFalse:
+		return &Finding{State: "not Ready", Why: []string{"its kubelet reports: " + cmp.Or(ready.Message, ready.Reason)}, Advice: "look at the node: " + describe}
+	default:
+		return x.lostNode(node, ready)
+	}
+}
+
+func (x *explanation) lostNode(node *corev1.Node, ready *corev1.NodeCondition) *Finding {
+	f := &Finding{
+		State: "lost", Why: []string{"it has been unreachable for " + duration.HumanDuration(x.Now.Sub(ready.LastTransitionTime.Time))},
+		Advice: "if the machine is off and will not return, free its Pods with kubectl delete node " + node.Name,
+	}
+	// Only the snapshot of a ModelServing has all nodes of the cluster.
+	if x.ms != nil && nodestate.AreMostUnreachable(x.nodes) {
+		f.Why = append(f.Why, "most nodes are unreachable, so the fault may be the network's, and Gangway starts no stand-in")
+		f.Advice = "check the network between the nodes and the API server; kubectl get nodes lists the nodes that are affected"
+	}
+	return f
+}
+
+// isMarkedForItsNode reports whether the node controller has taken the readiness from a Pod. A kubelet would give a reason.
+func isMarkedForItsNode(pod *corev1.Pod) bool {
+	p := state.Pod{Pod: pod}
+	ready, containers := p.Condition(corev1.PodReady), p.Condition(corev1.ContainersReady)
+	isMarked := ready != nil && ready.Status == corev1.ConditionFalse && ready.Reason == ""
+	return isMarked && containers != nil && containers.Status == corev1.ConditionTrue
+}
+
+const checkRoom = "check that other nodes have room for the replacements: kubectl gangway gpus"
+
+func announcedEnd(node *corev1.Node) *Finding {
+	notice := nodestate.Notice(node)
+	if notice == nil {
+		return nil
+	}
+	return &Finding{State: "going away", Why: []string{"the taint " + notice.Key + " announces its end"}, Advice: checkRoom}
+}
+
+// unhealthyDevices only informs, because a device plugin can mark all GPUs of a node by mistake.
+func unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
+	var why []string
+	for _, pod := range pods {
+		why = append(why, unhealthyDevicesOf(pod)...)
+		// Without the feature gate ResourceHealthStatus, only the node shows such a device.
+		for _, name := range engine.Devices(engine.Read(&pod.Spec).Container()) {
+			if installed, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]; healthy.Cmp(installed) < 0 {
+				why = append(why, fmt.Sprintf("the node reports %d of its %d %s as unhealthy", installed.Value()-healthy.Value(), installed.Value(), name))
+			}
+		}
+	}
+	if len(why) == 0 {
+		return nil
+	}
+	slices.Sort(why)
+	return &Finding{
+		State: "unhealthy device", Why: slices.Compact(why),
+		Advice: "Gangway stops no Pod for this report; keep new Pods off the node until its repair with kubectl cordon " + node.Name,
+	}
+}
+
+func unhealthyDevicesOf(pod *corev1.Pod) (sentences []string) {
+	for i := range pod.Status.ContainerStatuses {
+		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
+			for _, device := range allocated.Resources {
+				if device.Health == corev1.ResourceHealthStatusUnhealthy {
+					sentences = append(sentences, fmt.Sprintf("device %s (%s) of Pod %s is unhealthy", device.ResourceID, allocated.Name, pod.Name))
+				}
+			}
+		}
+	}
+	return sentences
+}
+
+// waitFor returns what resolves a problem of some Pods without the user. No Pod loads or restarts on a node that is down.
+func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
+	for _, pod := range pods {
+		if name := pod.Spec.NodeName; name != "" && x.downNode(x.node(name), []*corev1.Pod{pod}) != nil {
+			return []Step{{WaitsFor: fmt.Sprintf("node %s to be Ready again, or for Pod %s to be replaced", name, pod.Name)}}
+		}
+	}
+	if problems[reason].waitsFor == "" {
+		return nil
+	}
+	return []Step{{WaitsFor: problems[reason].waitsFor}}
+}
+
+func podsOf(replicas ...*state.Replica) (pods []*corev1.Pod) {
+	for _, r := range replicas {
+		for _, p := range r.Pods {
+			pods = append(pods, p.Pod)
+		}
+	}
+	return pods
+}
