@@ -53,7 +53,7 @@ func failuresOf(r *target.Replica) []start.EngineFailure {
 		return nil
 	}
 	failures := start.EngineFailures(r.Pods)
-	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles, r.Target().Template.Weights), r.Role) {
+	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles, &workloadv1alpha1.WeightsSpec{}), r.Role) {
 		return nil
 	}
 	return failures
