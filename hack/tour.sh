@@ -14,6 +14,7 @@ start_volcano
 if [[ $serving == true ]]; then
   if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "The tour's models are tiny and generated, so they are fast, and answer with random letters."; fi
   source hack/tour/models.sh
+  source hack/tour/hold.sh
   source hack/tour/keys.sh
   if [[ ! -x bin/llama-server ]]; then
     say "Left out: a full model, since the fake engine answers at once."

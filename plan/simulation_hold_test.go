@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan"
 )
 
 // contradict reports enough evidence against the revision that the status asks the Gateway to judge.
@@ -132,6 +133,23 @@ func TestHoldMeetsOtherFeatures(t *testing.T) {
 		"an edit mends one of two roles": {pairs, "set image b 2; " + tryVersion + hold + "set image b 3; run; " + versions(0, 3, 2) + isNotHeld},
 	} {
 		t.Run(name, func(t *testing.T) { playHold(t, tc.header, tc.steps) })
+	}
+}
+
+func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
+	sim := newSimulation(makeModelServing("cluster route=30 minReady=60 replicas=4 roles=a:1:0"))
+	for _, step := range parseScript(strings.ReplaceAll("run; gateway; "+tryVersion+nextReplica+hold, ";", "\n")) {
+		sim.step(step)
+	}
+	s := sim.manager.snapshot(sim.modelServing())
+	for _, tc := range []struct {
+		pod     string
+		minimum int
+		want    bool
+	}{{"m-0-a-0-0", 1, true}, {"m-0-a-0-0", 2, false}, {"m-3-a-0-0", 3, true}, {"m-3-a-0-0", 4, false}} {
+		if got := plan.CheckEviction(s, tc.pod, plan.EvictionMinimum{Groups: tc.minimum}, sim.now); got.Allowed != tc.want {
+			t.Errorf("%s with two old groups and minAvailable %d: %+v", tc.pod, tc.minimum, got)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"time"
 
@@ -116,7 +117,7 @@ func (sim *simulation) reportRequests() {
 	}
 	report.Hung = sim.hungEngines()
 	report.Survey = sim.survey()
-	if !semanticallyEqual(report.Survey, g.report.Survey) {
+	if !reflect.DeepEqual(report.Survey, g.report.Survey) {
 		sim.manager.trigger()
 	}
 	isRenewed := len(report.Hung) > 0 && !report.Time.Equal(g.report.Time)

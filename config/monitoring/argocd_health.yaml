@@ -20,7 +20,7 @@ data:
     local degraded = {
       InvalidSpec = true, NameConflict = true, CreateFailed = true, ImagePullFailed = true,
       ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, NoPair = true, RolloutStalled = true,
-      QueueNotFound = true, QueueNotOpen = true, Overwritten = true, WeightsFailed = true,
+      QueueNotFound = true, QueueNotOpen = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true,
     }
     local conditions = {}
     for _, condition in ipairs(obj.status.conditions or {}) do
@@ -49,7 +49,7 @@ data:
     if obj.status == nil or obj.status.observedGeneration ~= obj.metadata.generation then
       return health
     end
-    local degraded = {ReplicaFailure = true, CreateFailed = true, Overwritten = true, WeightsFailed = true}
+    local degraded = {ReplicaFailure = true, CreateFailed = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true}
     for _, condition in ipairs(obj.status.conditions or {}) do
       if condition.type == "Ready" then
         health.message = condition.message

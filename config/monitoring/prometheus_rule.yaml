@@ -160,3 +160,13 @@ spec:
       annotations:
         summary: VLLMService {{ $labels.namespace }}/{{ $labels.name }} has no Pod that is Ready
         description: The model answers no requests, and is neither asleep nor scaled to zero.
+    - alert: ModelNewRevisionFails
+      expr: |
+        max by (namespace, name) (gangway_modelserving_new_revision_fails) == 1
+        or max by (namespace, name) (gangway_vllmservice_new_revision_fails) == 1
+      for: 1m
+      labels:
+        severity: warning
+      annotations:
+        summary: The new version of model {{ $labels.namespace }}/{{ $labels.name }} fails requests
+        description: Old Pods have answered the same requests. The rollout of a ModelServing is held, and a VLLMService rolls on.

@@ -171,6 +171,20 @@ tests:
     - {labels: 'ALERTS{alertname="ModelServingGangPending",alertstate="firing",name="ms",namespace="ns",severity="warning"}', value: 1}
     - {labels: 'ALERTS{alertname="ModelServingRecoveries",alertstate="firing",policy="RoleRecreate",severity="warning"}', value: 1}
 
+- name: ModelNewRevisionFails
+  interval: 1m
+  input_series:
+  - {series: 'gangway_webhook_certificate_expiry_timestamp_seconds{instance="a"}', values: "5000000x10"}
+  - {series: 'gangway_modelserving_new_revision_fails{namespace="ns",name="held"}', values: "0x4 1x5"}
+  - {series: 'gangway_vllmservice_new_revision_fails{namespace="ns",name="rolls"}', values: "0x4 1x5"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 7m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="ModelNewRevisionFails",alertstate="firing",name="held",namespace="ns",severity="warning"}', value: 1}
+    - {labels: 'ALERTS{alertname="ModelNewRevisionFails",alertstate="firing",name="rolls",namespace="ns",severity="warning"}', value: 1}
+
 - name: VLLMServiceDown, also after the leader has changed
   interval: 1m
   input_series:

@@ -50,6 +50,11 @@ var (
 		Help: "1 while a rollout is in progress or paused, otherwise 0.",
 	}, byModelServing)
 
+	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: prefix + "modelserving_new_revision_fails",
+		Help: "1 while the rollout is held because its new Pods fail requests, otherwise 0.",
+	}, byModelServing)
+
 	gangPendingSince = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_gang_pending_since_timestamp_seconds",
 		Help: "Unix time since when the scheduler cannot place a gang. There is no series if no gang is pending.",
@@ -94,7 +99,7 @@ var (
 
 func init() {
 	crmetrics.Registry.MustRegister(groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
-		gangPendingSince, drainingRequests, drainTimeouts, recoveries, writes, writeFailures, planDuration, passDuration)
+		revisionFails, gangPendingSince, drainingRequests, drainTimeouts, recoveries, writes, writeFailures, planDuration, passDuration)
 	// increase() does not count the first recovery of a series that starts with it.
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverServingGroup} {
 		recoveries.WithLabelValues(string(policy))
@@ -157,6 +162,12 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 	}
 	rolloutInProgress.WithLabelValues(values...).Set(rolling)
 
+	fails := 0.0
+	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionRolloutStalled) {
+		fails = 1
+	}
+	revisionFails.WithLabelValues(values...).Set(fails)
+
 	gang := meta.FindStatusCondition(status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
 	if gang != nil && (gang.Reason == workloadv1alpha1.ReasonGangPending || waitsForQueue(status)) {
 		gangPendingSince.WithLabelValues(values...).Set(float64(gang.LastTransitionTime.Unix()))
@@ -183,7 +194,7 @@ func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloa
 // DeleteModelServing deletes the series of a ModelServing.
 func DeleteModelServing(name types.NamespacedName) {
 	for _, gauge := range []*prometheus.GaugeVec{
-		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, gangPendingSince, drainingRequests,
+		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, revisionFails, gangPendingSince, drainingRequests,
 	} {
 		gauge.DeleteLabelValues(name.Namespace, name.Name)
 	}

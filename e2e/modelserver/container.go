@@ -99,6 +99,7 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 		return nil, err
 	}
 	c.options.ServedBy = getenv("HOSTNAME")
+	c.options.failsChats = getenv("MODELSERVER_FAIL_CHATS") == "1"
 	for name, d := range map[string]*time.Duration{
 		EnvStartDelay: &c.startDelay, EnvStopDelay: &c.stopDelay, EnvTokenInterval: &c.options.TokenInterval,
 	} {

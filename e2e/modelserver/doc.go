@@ -21,6 +21,7 @@
 //	MODELSERVER_STOP_DELAY      time that it continues to serve new requests after SIGTERM
 //	MODELSERVER_TOKEN_INTERVAL  time for each token
 //	MODELSERVER_EXIT_CODE       exit immediately with this code
+//	MODELSERVER_FAIL_CHATS      1: pass the probes, and answer each chat with 500
 //	MODELSERVER_VERSION         version of vLLM, for example v0.11.0; default: the latest
 //	MODELSERVER_STATE_DIR       volume that keeps the variables of POST /crash when the container restarts
 //

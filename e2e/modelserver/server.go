@@ -29,6 +29,9 @@ type Options struct {
 	ServedBy string
 	// TokenInterval is the time for each token. Default: 0.
 	TokenInterval time.Duration
+
+	// failsChats lets each valid chat completion fail with 500.
+	failsChats bool
 }
 
 type server struct {
@@ -119,6 +122,10 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 	words, prompt, err := parseMessages(req)
 	if err != nil {
 		writeError(w, http.StatusBadRequest, "messages", "%v", err)
+		return
+	}
+	if s.failsChats {
+		writeError(w, http.StatusInternalServerError, "", "this version fails each chat")
 		return
 	}
 	reason := "stop"

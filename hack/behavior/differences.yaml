@@ -9,3 +9,7 @@
   differences:
     - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":[""],"resources":["limitranges","resourcequotas"],"verbs":["list"]}'
     - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":["scheduling.volcano.sh"],"resources":["podgroups","queues"],"verbs":["list"]}'
+- release: 0.7.0
+  reason: The new alert fires only for a version that fails requests which the old version answers.
+  differences:
+    - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: adds {"alert":"ModelNewRevisionFails",*'

@@ -50,6 +50,8 @@ type Engine struct {
 	joinFlag []string
 	// numberFlags take a whole number, as do those for the port and the nodes.
 	numberFlags [][]string
+	// parserFlags turn on tool calls and the parsing of reasoning.
+	parserFlags []string
 	// repositoryFlags can name something else on the hub than the model.
 	repositoryFlags []string
 

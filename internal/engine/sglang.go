@@ -36,6 +36,7 @@ var SGLang = &Engine{
 	RankFlag:        []string{"--node-rank"},
 	TensorFlag:      sglangTensorSize,
 	PrefixFlag:      []string{"--fastapi-root-path"},
+	parserFlags:     []string{ToolParserFlag, ReasoningParserFlag},
 	adapterFlag:     []string{"--lora-paths"},
 	joinFlag:        []string{"--dist-init-addr", "--nccl-init-addr"},
 	numberFlags:     [][]string{sglangTensorSize, sglangPipelineSize, sglangDataSize, sglangAttentionSize},

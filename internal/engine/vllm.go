@@ -38,6 +38,7 @@ var VLLM = &Engine{
 	RankFlag:         vllmNodeRank,
 	TensorFlag:       vllmTensorSize,
 	PrefixFlag:       []string{"--root-path"},
+	parserFlags:      []string{VLLMAutoToolsFlag, ToolParserFlag, ReasoningParserFlag},
 	adapterFlag:      []string{vllmAdapterFlag},
 	joinFlag:         []string{vllmJoinFlag},
 	numberFlags:      [][]string{vllmTensorSize, vllmPipelineSize, vllmContextSize, vllmDataSize, vllmLocalSize, {VLLMShutdownFlag}},

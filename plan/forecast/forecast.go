@@ -13,7 +13,7 @@
 //   - The download of the weights succeeds, also if it has failed so far.
 //   - Gateway controllers accept the HTTPRoute.
 //   - Requests end within gatewayRef.drainSeconds.
-//   - All servers answer, and are equally busy.
+//   - All servers answer, and are equally busy. A rollout that is held stays so, and no other rollout is held.
 package forecast
 
 import (

@@ -73,3 +73,11 @@ func TestVersionsAreJudged(t *testing.T) {
 		}
 	}
 }
+
+func TestHoldRolloutOnReplacesNoPod(t *testing.T) {
+	s := readySnapshot()
+	s.VLLMService.Spec.GatewayRef.HoldRolloutOn = workloadv1alpha1.HoldOnAllErrors
+	if got := writes(Compute(s, woke)); len(got) > 0 {
+		t.Errorf("writes: %v", got)
+	}
+}

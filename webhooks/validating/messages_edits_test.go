@@ -68,7 +68,10 @@ func editMessages() []messageCase {
 	paused, atZero := first.DeepCopy(), first.DeepCopy()
 	paused.Spec.RolloutStrategy, atZero.Spec.Replicas = &workloadv1alpha1.RolloutStrategy{Paused: true}, new(int32(0))
 	paused.Status = workloadv1alpha1.ModelServingStatus{CurrentRevision: "a", UpdateRevision: "b", Replicas: 2, CurrentReplicas: 1, UpdatedReplicas: 1}
+	withTools, _ := bothKindsWith(toolFlags)
+	withoutTools, _ := bothKindsWith("")
 	return []messageCase{
+		edited("an edit drops the flags for tools", withTools, withoutTools, controlledBy(names.GatewayController)),
 		edited("a paused canary is scaled to zero", paused, atZero, controlledBy(names.GatewayController)),
 		edited("a rename drops a name", first, second, controlledBy(names.GatewayController)),
 		edited("a new name and a new port behind another Gateway", first, second, controlledBy(otherController)),

@@ -45,7 +45,7 @@ func modelServingEditWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterS
 		}
 		return o
 	}
-	return append(editWarnings(offerOf(ms), offerOf(old), s), unpairedWeightsWarnings(ms, old, s)...)
+	return slices.Concat(editWarnings(offerOf(ms), offerOf(old), s), unpairedWeightsWarnings(ms, old, s), roleParserWarnings(ms, old))
 }
 
 // vllmServiceEditWarnings does the same for a VLLMService.
@@ -56,7 +56,8 @@ func vllmServiceEditWarnings(v, old *aiinfrav1alpha1.VLLMService, s ClusterState
 		}
 		return o
 	}
-	return editWarnings(offerOf(v), offerOf(old), s)
+	now, before := vllmServer(&v.Spec), vllmServer(&old.Spec)
+	return append(editWarnings(offerOf(v), offerOf(old), s), parserWarnings(now.Server, before.Server, now.argsPath)...)
 }
 
 func editWarnings(now, before offer, s ClusterState) []Warning {

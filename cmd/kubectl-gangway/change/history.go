@@ -10,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -107,14 +108,42 @@ func (h *history) errNoRevisions() error {
 	return fmt.Errorf("ModelServing %q has no revisions: Gangway has not processed it yet; see kubectl gangway why %s", h.ms.Name, cli.ModelServing.Argument(h.ms.Name))
 }
 
-// previous returns the latest revision that is not the one of the spec; nil for none.
-func (h *history) previous() *appsv1.ControllerRevision {
+// previous returns the latest revision that is not the one of the spec; nil for none. For a held rollout it prefers the
+// version that works, because the revisions in between may have failed too.
+func (h *history) previous() (latest *appsv1.ControllerRevision) {
+	isHeld := meta.IsStatusConditionTrue(h.ms.Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
 	for _, r := range slices.Backward(h.revisions) {
-		if r != h.update {
+		if r == h.update {
+			continue
+		}
+		if !isHeld || h.hasFallbackTemplates(r) {
 			return r
 		}
+		latest = cmp.Or(latest, r)
 	}
-	return nil
+	return latest
+}
+
+// hasFallbackTemplates reports whether a revision has the templates with which the model recovers. The fallback of one role
+// can be older than the last edit of another role, so roles are compared by their templates.
+func (h *history) hasFallbackTemplates(r *appsv1.ControllerRevision) bool {
+	if !rollout.IsRoleRollingUpdate(&h.ms.Spec) {
+		return r.Name == h.ms.Status.FallbackRevision
+	}
+	return !slices.ContainsFunc(h.ms.Status.Roles, func(role workloadv1alpha1.RoleStatus) bool {
+		return role.FallbackRevision != "" && h.roleHash(role.FallbackRevision, role.Name) != h.roleHash(r.Name, role.Name)
+	})
+}
+
+// roleHash returns the hash of a role's template in the revision with a name, or "" if that revision cannot be read.
+func (h *history) roleHash(name, role string) string {
+	for _, r := range h.revisions {
+		if r.Name == name {
+			template, _ := revision.Decode(r)
+			return template.RoleHashes[role]
+		}
+	}
+	return ""
 }
 
 // describe returns the revisions with the Pods that have them.

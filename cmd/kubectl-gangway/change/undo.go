@@ -24,7 +24,7 @@ import (
 const undoLong = `Apply the template and the weights of an earlier revision to a ModelServing.
 
 The numbers of replicas, the gang policy and the rollout settings stay as they are. The rollout to the earlier revision
-has the same limits as any other.
+has the same limits as any other. A held rollout returns to the last version that has worked.
 
 The gatewayRef changes only if a name would otherwise be lost, if working Pods would be replaced, or if the revisions
 differ in nothing else. It then gets back its models and its port, and the newer name of the model becomes an alias.`

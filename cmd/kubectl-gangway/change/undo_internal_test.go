@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -95,4 +96,26 @@ func toUnstructured(t *testing.T, ms *workloadv1alpha1.ModelServing) *unstructur
 		t.Fatal(err)
 	}
 	return &unstructured.Unstructured{Object: content}
+}
+
+func TestUndoOfAHeldRolloutSkipsTheRevisionsThatFailed(t *testing.T) {
+	for rolloutType, fallback := range map[string]int{"group": 1, "role": 0} {
+		ms := ParseSpec("m", "roles=a:1:0,b:1:0 type="+rolloutType)
+		h := &history{ms: ms}
+		// The edit of role b has worked. In a rollout of roles, the Pods of role a still have the first revision.
+		for _, edit := range [][2]string{{"a", "1"}, {"b", "2"}, {"a", "fails"}, {"a", "fails-too"}} {
+			ChangeSpec(ms, "image", edit[0], edit[1])
+			rev, _, _, err := revision.Resolve(ms, h.revisions)
+			if err != nil {
+				t.Fatal(err)
+			}
+			h.revisions, h.update = append(h.revisions, rev), rev
+		}
+		ms.Status.FallbackRevision = h.revisions[fallback].Name
+		ms.Status.Roles = []workloadv1alpha1.RoleStatus{{Name: "a", FallbackRevision: ms.Status.FallbackRevision}, {Name: "b"}}
+		ms.Status.Conditions = []metav1.Condition{{Type: workloadv1alpha1.ConditionRolloutStalled, Status: metav1.ConditionTrue}}
+		if got := h.previous().Revision; got != 2 {
+			t.Errorf("%s: undo returns to revision %d, want 2", rolloutType, got)
+		}
+	}
 }

@@ -22,9 +22,14 @@ var (
 		Name: "gangway_vllmservice_replicas_ready",
 		Help: "Number of Pods that are Ready, of any revision.",
 	}, []string{"namespace", "name"})
+
+	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_vllmservice_new_revision_fails",
+		Help: "1 while the model has a version that has failed requests which the old Pods answered, otherwise 0.",
+	}, []string{"namespace", "name"})
 )
 
-func init() { crmetrics.Registry.MustRegister(replicasDesired, replicasReady) }
+func init() { crmetrics.Registry.MustRegister(replicasDesired, replicasReady, revisionFails) }
 
 // Report sets the series of a VLLMService from its status.
 func Report(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceStatus) {
@@ -34,10 +39,18 @@ func Report(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceS
 	}
 	replicasDesired.WithLabelValues(v.Namespace, v.Name).Set(float64(desired))
 	replicasReady.WithLabelValues(v.Namespace, v.Name).Set(float64(status.ReadyReplicas))
+
+	fails := 0.0
+	ready := meta.FindStatusCondition(status.Conditions, aiinfrav1alpha1.ConditionReady)
+	if ready != nil && ready.Reason == workloadv1alpha1.ReasonNewRevisionFails {
+		fails = 1
+	}
+	revisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)
 }
 
 // Delete deletes the series of a VLLMService.
 func Delete(name types.NamespacedName) {
 	replicasDesired.DeleteLabelValues(name.Namespace, name.Name)
+	revisionFails.DeleteLabelValues(name.Namespace, name.Name)
 	replicasReady.DeleteLabelValues(name.Namespace, name.Name)
 }

@@ -11,6 +11,7 @@ import (
 
 const (
 	rename     = `container.args.1: --served-model-name=qwen3, ref.models: [qwen3]`
+	withTools  = `spec.extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]`
 	newWeights = `container.args.0: Qwen/Qwen3-4B, container2.args.0: Qwen/Qwen3-4B`
 	oldWeights = `container.args.0: Qwen/Qwen3-8B, container2.args.0: Qwen/Qwen3-8B`
 )
@@ -32,6 +33,10 @@ var editEntries = []entry{
 		advice: ways{`list "qwen3" first in models, and keep "qwen" in aliases`: `ref.models: [qwen3], ref.aliases: [qwen]`},
 	},
 	{
+		rule: "edit-drops-parser", given: given(vllmService, withTools), update: `spec.extraArgs: []`, harm: refusesTools, because: "with 400",
+		advice: ways{`keep --enable-auto-tool-choice and --tool-call-parser`: withTools},
+	},
+	{
 		rule: "other-gateway-names", given: given(modelServing, otherGateway, `cluster.gatewayReadsBodies: true, ref.models: [qwen]`), update: rename,
 		harm: oldPodsFail, because: "does not know qwen3",
 		advice: ways{`first roll out both names in --served-model-name, then move the route and the clients to the new one, and only then drop the old one`: `
@@ -47,6 +52,15 @@ var editEntries = []entry{
 		rule: "other-gateway-weights", given: given(modelServing, twoRoles, connectors, byRoles), update: newWeights, harm: groupMixesWeights, because: "beside an old",
 		advice: ways{`first change the type to ServingGroupRollingUpdate, and then the weights`: `rollout.type: ServingGroupRollingUpdate, ` + oldWeights + then + newWeights},
 	},
+}
+
+// refusesTools is the harm that vLLM lacks one of its two flags for tools.
+func refusesTools(w *world) error {
+	p, err := w.start(w.deploy("model").pods[0])
+	if err != nil || p.has("--enable-auto-tool-choice") && p.has("--tool-call-parser") {
+		return err
+	}
+	return errors.New("the engine answers a request with tools with 400")
 }
 
 // oldPodsFail is the harm that the Pods from before an edit cannot answer all that the new route and Service send to them.

@@ -19,8 +19,8 @@ type Flags struct {
 }
 
 const (
-	toolFlag      = "--tool-call-parser"
-	reasoningFlag = "--reasoning-parser"
+	toolFlag      = engine.ToolParserFlag
+	reasoningFlag = engine.ReasoningParserFlag
 	noParser      = "none"
 )
 
@@ -158,7 +158,7 @@ func (c *Choices) addParsers() {
 	var args []string
 	if c.Tools != noParser {
 		if c.isVLLM() {
-			args = append(args, "--enable-auto-tool-choice")
+			args = append(args, engine.VLLMAutoToolsFlag)
 		}
 		args = append(args, toolFlag+"="+c.Tools)
 	}
