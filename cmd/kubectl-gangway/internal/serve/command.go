@@ -105,6 +105,9 @@ func splitAtDash(cmd *cobra.Command, args []string) (own, ofEngine []string) {
 
 func (r *runner) run(ctx context.Context, argument string) error {
 	d, err := r.decide(ctx, argument)
+	if err == nil && !r.dryRun {
+		err = r.readRoom(ctx, &d)
+	}
 	if ctx.Err() != nil {
 		fmt.Fprintln(r.ErrOut, "Interrupted. Nothing was changed.")
 		return interrupted
@@ -170,14 +173,6 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 		return decision{}, err
 	}
 	d.Notes = slices.Concat(d.Notes, ofAdditional, credentialNotes(r.wish.EngineArgs))
-	d.inventory, err = inventory.Read(ctx, r.client, d.Namespace)
-	if err != nil {
-		return decision{}, err
-	}
-	d.quotas, err = r.readQuotas(ctx, d)
-	if err != nil {
-		return decision{}, err
-	}
 	return d, r.checkAccess(ctx, d.Choices)
 }
 

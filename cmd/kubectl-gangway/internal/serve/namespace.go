@@ -8,14 +8,21 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
-func (r *runner) readQuotas(ctx context.Context, d decision) (tenancy.Quotas, error) {
+// readRoom completes a decision with the Pods and the quotas beside which the model must fit.
+func (r *runner) readRoom(ctx context.Context, d *decision) error {
 	config, err := r.Config.ToRESTConfig()
 	if err != nil {
-		return tenancy.Quotas{}, fmt.Errorf("read the kubeconfig: %w", err)
+		return fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	return tenancy.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
+	d.inventory, err = inventory.Read(ctx, r.client, d.Namespace)
+	if err != nil {
+		return err
+	}
+	d.quotas, err = tenancy.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
+	return err
 }
 
 // checkNamespace returns an error if the model would get no Pods, and a note if that stays unknown. before is nil for a new model.

@@ -192,3 +192,10 @@ func TestAdmissionThatNeverAnswersInTime(t *testing.T) {
 	w.serve(qwen, "--wait=false").succeeds("ms/qwen3-8b created", "gangway why ms/qwen3-8b",
 		"note: it is not known whether namespace "+w.namespace+" accepts the model's Pods: the API server or a webhook for Pods did not respond")
 }
+
+func TestADryRunNeedsNoListOfPods(t *testing.T) {
+	w := newWorld(t)
+	w.failingResource = "pods"
+	w.serve(qwen, "--dry-run").succeeds("it is not known whether the nodes have room").admitted()
+	w.serve(qwen, "--wait=false").fails("the API server is overloaded")
+}

@@ -60,6 +60,11 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 
 // notePods is checkPods for a dry run, which prints its manifest whatever it finds.
 func (r *runner) notePods(ctx context.Context, d decision) {
+	const unknown = "it is not known whether the nodes have room: "
+	if err := r.readRoom(ctx, &d); err != nil {
+		r.printNotes([]string{unknown + err.Error()})
+		return
+	}
 	var notes []string
 	before, after, err := r.withoutWriting(ctx, d)
 	r.noteNamespace(ctx, d, before)
@@ -69,7 +74,7 @@ func (r *runner) notePods(ctx context.Context, d decision) {
 	if refusal, isRefused := errors.AsType[waiting.Refusal](err); isRefused {
 		notes = []string{refusal.Error()}
 	} else if err := ifAllowed("the cluster", err); err != nil {
-		notes = []string{"it is not known whether the nodes have room: " + err.Error()}
+		notes = []string{unknown + err.Error()}
 	}
 	r.printNotes(notes)
 }

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -189,6 +190,8 @@ type world struct {
 	namespace, hubURL string
 	hub               *http.ServeMux
 	hubCalls          atomic.Int32
+	// failingResource is one for which each request to the API server fails, such as pods.
+	failingResource string
 }
 
 const internalGateway = `
@@ -280,12 +283,16 @@ type call struct {
 
 // recorder writes a line for each request.
 type recorder struct {
-	next  http.RoundTripper
-	lines *output
+	next            http.RoundTripper
+	lines           *output
+	failingResource string
 }
 
 func (r recorder) RoundTrip(request *http.Request) (*http.Response, error) {
 	fmt.Fprintln(r.lines, request.Method, request.URL.Path)
+	if path.Base(request.URL.Path) == r.failingResource {
+		return nil, errors.New("the API server is overloaded")
+	}
 	return r.next.RoundTrip(request)
 }
 
@@ -294,7 +301,7 @@ func (w *world) start(ctx context.Context, args ...string) *call {
 	o := cli.NewOptions(genericiooptions.IOStreams{Out: &c.stdout, ErrOut: &c.stderr})
 	wrap := o.Config.WrapConfigFn
 	o.Config.WrapConfigFn = func(config *rest.Config) *rest.Config {
-		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return recorder{next, &c.requests} })
+		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return recorder{next, &c.requests, w.failingResource} })
 		return wrap(config)
 	}
 	root := &cobra.Command{Use: "gangway", SilenceErrors: true, SilenceUsage: true}
