@@ -83,9 +83,12 @@ func TestNodesThatGoAway(t *testing.T) {
 		"a notice and a scale-up":       two + "notice node-0; run; set replicas 3; run; expect ready 4",
 		"a notice and a rollout":        two + "notice node-0; run; set image a 2; run; expect ready 2 llm:2; expect pods 2",
 		"a notice and a role rollout":   byRole + "set roleMaxUnavailable a 0; notice node-0; run; set image a 2; run; expect ready 2 llm:2; expect pods 2",
+		"a failure beside a stand-in":   byRole + "notice node-0; run; set image a 2; delete m-0-a-1-0; run; expect ready 2 llm:2",
 		"a rollout moves it first":      two + "set image a 2; round; notice node-0; hang m-0-a-0-0; run-now; expect pods 0 m-0; expect ready 1 m-1",
+		"a notice and a turn":           two + "set route 30; turn awake; run; notice node-0; turn withhold; run; expect ready 3; set replicas 0; run; expect pods 0",
+		"an eviction of a prefill":      "cluster type=role replicas=1 roles=a:2:0,b:1:0 prefill=b route=30; set roleMaxSurge b 1; run; evicted m-0-b-0-0; run-now; expect ready 3",
 		"a shutdown":                    two + "shut-down node-0; round; expect pods 3; fail m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",
-		"a lost node":                   two + "disconnect node-0; tick 55s; run-now; expect pods 2; tick 5s; run-now; expect ready 2; expect pods 0 m-0",
+		"a lost node":                   two + "disconnect node-0; tick 55s; run-now; expect pods 2; tick 5s; run-now; expect ready 2; expect pods 0 m-0; expect condition 1 Ready AllGroupsAvailable",
 		"a lost worker":                 workers + "disconnect node-1; run; expect ready 2 m-1; expect pods 2",
 		"two lost nodes":                two + "disconnect node-0; disconnect node-1; tick 1m; round; expect pods 3; run-now; expect ready 2",
 		"a lost node returns":           two + "disconnect node-0; tick 1m; round; sicken m-2-a-0-0; connect node-0; run-now; expect pods 2; expect ready 1 m-0",
@@ -121,7 +124,11 @@ func playSteps(t *testing.T, script string) *simulation {
 
 // TestDepartures lets nodes go away and return at random, also in a canary, a pause or a rollout, while the manager restarts.
 func TestDepartures(t *testing.T) {
-	for seed := range uint64(*seeds / 50) {
+	n := uint64(*seeds / 40)
+	if testing.Short() {
+		n /= 5
+	}
+	for seed := range n {
 		c := newStandInCluster(seed)
 		c.level = ""
 		if err := runGuarded(c.simulation, c.playDepartures); err != nil {
@@ -148,4 +155,19 @@ func (c *standInCluster) playDepartures() {
 		c.checkCapacity()
 	}
 	c.do("run", "connect node-0", "connect node-1", "converge")
+}
+
+func TestOnlyAStandInThatToleratesTheNoticeAvoidsTheNode(t *testing.T) {
+	for _, tolerations := range [][]corev1.Toleration{nil, {{Operator: corev1.TolerationOpExists}}} {
+		ms, gangs := makeModelServing("cluster type=group replicas=1 maxSurge=1 roles=a:1:0")
+		ms.Spec.Template.Roles[0].EntryTemplate.Spec.Tolerations = tolerations
+		sim := newSimulation(ms, gangs)
+		for _, step := range []string{"run", "notice node-0", "round"} {
+			sim.step(step)
+		}
+		affinity := sim.pod("m-1-a-0-0").Spec.Affinity.String()
+		if avoids := strings.Contains(affinity, "NotIn,Values:[node-0]"); avoids != (tolerations != nil) {
+			t.Errorf("with the tolerations %v, the stand-in has the affinity %s", tolerations, affinity)
+		}
+	}
 }

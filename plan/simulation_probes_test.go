@@ -167,7 +167,7 @@ func (sim *simulation) hasNoGrace(p *pass, pod *corev1.Pod) bool {
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
-// that serve or have only just failed a probe. A unit that does not answer the Gateway is neither.
+// that serve or have only just failed a probe. A unit that does not answer the Gateway, or fails requests, is neither.
 func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	isScaledDown := func(pod *corev1.Pod) bool {
 		r := removalOf(&p.plan.Status, pod)
@@ -184,7 +184,7 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 		}
 	}
 	isUnresponsive := func(pod *corev1.Pod) bool {
-		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
+		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
 	}
 	check("stable", sim.stableUnits(p, pool, time.Second, isUnresponsive), sim.stableUnits(p, pool, 0, isScaledDown))
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)

@@ -55,26 +55,18 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
-		if sim.isSurplusStandIn(ms, g, after) {
-			continue
-		}
 		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g)
-		if _, serves := after.serving[g]; !serves && !hasFailed && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
+		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
 	}
 }
 
-// isSurplusStandIn reports whether a group is a stand-in for a group that goes on serving. The two count as one.
-func (sim *simulation) isSurplusStandIn(ms *workloadv1alpha1.ModelServing, group int, after capacity) bool {
-	for _, s := range ms.Status.StandIns {
-		if s.Group != names.Group(modelServingName, group) || s.RoleID != "" || s.Node == "" {
-			continue
-		}
-		for other := range after.serving {
-			if other != group && sim.positionOf(other, "", other) == int(s.Position) {
-				return true
-			}
+// isPositionServed reports whether a group or its stand-in serves, or the group that it stands in for. The two count as one.
+func (sim *simulation) isPositionServed(group int, c capacity) bool {
+	for other := range c.serving {
+		if sim.positionOf(other, "", other) == sim.positionOf(group, "", group) {
+			return true
 		}
 	}
 	return false

@@ -124,6 +124,26 @@ func TestModelServing(t *testing.T) {
 				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most 8m more (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
 			`,
 		},
+		"a notice surges": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				gangwaytesting.ChangeSpec(f.ModelServing, "maxSurge", "1")
+				node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}}}}
+				node.Name = f.Pod("ms-0-a-0-0").Spec.NodeName
+				f.Nodes = map[string]*corev1.Node{node.Name: node}
+				f.Converge()
+			},
+			want: `
+				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
+				Node node-0: going away
+				  why: the taint karpenter.sh/disrupted announces its end
+				  why: it has the Pods ms-0-a-0-0 and ms-1-a-0-0
+				  advice: check that other nodes have room for the replacements: kubectl gangway gpus
+				ServingGroup ms-1: added as a stand-in
+				  why: node node-0 has the taint karpenter.sh/disrupted, and the model has a maxSurge
+				  next: waits for the stand-in to serve, and the replica on node node-0 to stop; if that replica keeps its node, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
+			`,
+		},
 		"a drain surges": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {

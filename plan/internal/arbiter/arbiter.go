@@ -40,7 +40,7 @@ const (
 // Reasons of proposals, and so of deletions. Package propose says when each applies.
 const (
 	ReasonScaleDown  = "ScaleDown"
-	ReasonStandIn    = facts.RemovedForStandIn
+	ReasonStandIn    = facts.ReasonStandIn
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = facts.ReasonRollout

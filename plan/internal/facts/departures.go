@@ -30,16 +30,15 @@ type Departure struct {
 
 // readDepartures finds the groups that lose a node. It reads no Pod of a model at rest.
 func (m *Model) readDepartures() {
-	var mayGoAway []string
 	for name, node := range m.View.Nodes {
 		if nodestate.MayGoAway(node) {
-			mayGoAway = append(mayGoAway, name)
+			m.troubledNodes = append(m.troubledNodes, name)
 		}
 	}
-	slices.Sort(mayGoAway)
-	m.troubledNodes, m.suspectsNetwork = mayGoAway, nodestate.AreMostUnreachable(m.View.Nodes)
+	slices.Sort(m.troubledNodes)
+	m.suspectsNetwork = nodestate.AreMostUnreachable(m.View.Nodes)
 	for _, g := range m.View.Groups {
-		if len(mayGoAway)+g.TerminatingPods+len(m.Status.Drains) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
+		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
 			m.DepartingGroups = append(m.DepartingGroups, g.Name)
 		}
 	}
@@ -135,4 +134,15 @@ func Repels(node *corev1.Node, pod *corev1.Pod) bool {
 	}
 	return taint != nil && taint.Effect != corev1.TaintEffectPreferNoSchedule &&
 		!corehelper.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, taint, true)
+}
+
+// NodesToAvoid returns the nodes that may go away, and whose taints a new Pod tolerates.
+func (m *Model) NodesToAvoid(pod *corev1.Pod) (nodes []string) {
+	const most = 16 // This limits the size of a Pod.
+	for _, name := range m.troubledNodes {
+		if len(nodes) < most && !Repels(m.View.Nodes[name], pod) {
+			nodes = append(nodes, name)
+		}
+	}
+	return nodes
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// RemovedForStandIn is the reason in status.removals of a unit that a stand-in has replaced, and of a stand-in that is not needed.
-const RemovedForStandIn = "StandIn"
+// ReasonStandIn is the reason in status.removals of a unit that a stand-in has replaced, and of a stand-in that is not needed.
+const ReasonStandIn = "StandIn"
 
 // isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or
 // status.standIns has recorded the node. The record keeps a stand-in loading when kubectl drain times out.
@@ -26,7 +26,7 @@ func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 // IsDismissed reports whether an earlier plan has begun to delete a unit because another unit has its position.
 func (m *Model) IsDismissed(name UnitName) bool {
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
-		return r.Reason == RemovedForStandIn && name == UnitName{r.Group, r.RoleID}
+		return r.Reason == ReasonStandIn && name == UnitName{r.Group, r.RoleID}
 	})
 }
 

@@ -95,14 +95,19 @@ func rankReplicas(f *facts.Model, g *Group) {
 		if f.View.NeedsRole(g.Observed, g.target, role.Role) {
 			essential = max(essential, 1)
 		}
-		for n, r := range slices.SortedStableFunc(slices.Values(role.Replicas), func(a, b *Replica) int { return progress(b) - progress(a) }) {
-			switch {
+		// A stand-in and the replica that it replaces count once, or they would make a third replica optional.
+		ranked := map[int]bool{}
+		for _, r := range slices.SortedStableFunc(slices.Values(role.Replicas), func(a, b *Replica) int { return progress(b) - progress(a) }) {
+			switch n := len(ranked); {
+			case ranked[r.Position]:
+				r.Priority = Optional
 			case n < role.Minimum:
 			case n < essential:
 				r.Priority = Needed
 			default:
 				r.Priority = Optional
 			}
+			ranked[r.Position] = true
 		}
 	}
 }
