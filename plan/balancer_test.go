@@ -44,3 +44,13 @@ func TestAFirstStartDoesNotWaitForMinReadySeconds(t *testing.T) {
 		t.Errorf("%v\n%s", err, replayLog(script))
 	}
 }
+
+func TestAnEditWithinMinReadySecondsKeepsTheOldReplica(t *testing.T) {
+	script := []string{
+		"cluster replicas=1 maxSurge=1 maxUnavailable=0 minReady=60 roles=a:1:0", "run-now", "set image a 2", "run-now", "expect serving 2",
+		"tick 2m", "run", "expect serving 1",
+	}
+	if err := replay(script); err != nil {
+		t.Errorf("%v\n%s", err, replayLog(script))
+	}
+}

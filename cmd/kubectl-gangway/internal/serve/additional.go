@@ -83,7 +83,7 @@ func (r *runner) readUse(ctx context.Context, m *model.Model, u use) error {
 	}
 	repository, err := r.hub.Read(ctx, u.Name)
 	if err != nil {
-		return fmt.Errorf("%w; the path of a folder begins with /", err)
+		return fmt.Errorf("%w; if you mean a folder, begin its path with /", err)
 	}
 	return u.add(repository)
 }

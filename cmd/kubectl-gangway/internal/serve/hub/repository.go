@@ -145,7 +145,7 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 		}
 		if h.token != "" && h.user == nil && !r.Info.Get("gated").Exists() {
 			// The summary of this mirror does not say whether the download needs the token, so only a try can tell.
-			anonymous := &Hub{Timeout: h.Timeout, endpoint: h.endpoint}
+			anonymous := &Hub{Timeout: h.Timeout, Transport: h.Transport, endpoint: h.endpoint}
 			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
 			if refused, _ := errors.AsType[refusal](err); !refused.isDenial() {
 				return inFile(file, err)

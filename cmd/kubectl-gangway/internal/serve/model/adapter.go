@@ -77,7 +77,7 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	return a, nil
 }
 
-// refusedSettings must be off or empty. vLLM checks the settings of the first line, and fails at the tensors that the last one adds.
+// refusedSettings must be off or empty. vLLM does not check trainable_token_indices, but fails at the tensors that it adds.
 var refusedSettings = []string{
 	"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora",
 	"trainable_token_indices",

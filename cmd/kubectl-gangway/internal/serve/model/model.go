@@ -38,7 +38,8 @@ type Model struct {
 	// Adapters has that adapter, or else the adapters that the engine's flags name on the hub.
 	Adapters []*Adapter
 	// Draft is nil unless the engine's flags name a draft on the hub.
-	Draft      *Draft
+	Draft *Draft
+	// Additional has the repositories of the adapters, of the draft and of another tokenizer.
 	Additional []Additional
 	Needs      Needs
 
