@@ -34,7 +34,7 @@ while ((answers < 5)); do
   fi
   if ((SECONDS >= limit)); then
     echo "error: Gangway is installed, but no model can be applied after ${limit}s: $out" >&2
-    echo "The API servers must reach port 9443 of Gangway's Pods in namespace $namespace: check firewalls and NetworkPolicies" >&2
+    echo "The API servers must reach port 9443 of Gangway's Pods in namespace $namespace: check firewalls and NetworkPolicies, or change the values webhooks.port and webhooks.hostNetwork" >&2
     exit 1
   fi
   [[ -n $announced ]] || echo "Waiting for the webhooks"

@@ -21,6 +21,13 @@ certificates:
   # Who issues the certificate: cert-manager, or Gangway itself (self-managed). auto: cert-manager if the cluster has its API cert-manager.io/v1.
   mode: auto
 
+# How the API servers reach the webhooks.
+webhooks:
+  # Port of the Pods. The firewall of a private cluster on GKE admits 10250 without a further rule.
+  port: 9443
+  # Run the Pods in the network of their nodes, for API servers that cannot reach Pods. Each replica needs its own node, with this port, 8080 and 8081 free.
+  hostNetwork: false
+
 # Gangway's own implementation of the Gateway API.
 gateway:
   # Run its control plane, and create the GatewayClass gangway. Requires the CRDs of the Gateway API.

@@ -66,6 +66,12 @@ func TestValues(t *testing.T) {
 		"gateway.store.storageClassName":   {values: withStore("storageClassName: fast"), object: storeClaim, path: "spec.storageClassName", want: "fast"},
 		"gateway.store.resources":          {values: withStore("resources: {limits: {memory: 2Gi}}"), object: store, path: container + "resources.limits.memory", want: "2Gi"},
 		"nodeSelector of the store":        {values: withStore("") + "\nnodeSelector: {role: system}", object: store, path: pod + "nodeSelector", want: "role: system"},
+		"webhooks.port":                    {values: "webhooks: {port: 10250}", path: container + "args.1", want: "--webhook-bind-address=:10250"},
+		"webhooks.port of the Pod":         {values: "webhooks: {port: 10250}", path: container + "ports.0", want: "containerPort: 10250\nname: webhook"},
+		"webhooks.port of the Service":     {values: "webhooks: {port: 10250}", object: "Service gangway-webhook", path: "spec.ports.0.targetPort", want: "webhook"},
+		"webhooks.hostNetwork":             {values: "webhooks: {hostNetwork: true}", path: pod + "hostNetwork", want: "true"},
+		"webhooks.hostNetwork, rollout":    {values: "webhooks: {hostNetwork: true}", path: "spec.strategy.rollingUpdate.maxUnavailable", want: "1"},
+		"webhooks, absent":                 {values: "webhooks: null", path: container + "ports.0.containerPort", want: "9443"},
 		"requireGateway":                   {values: "requireGateway: true", path: container + "args.1", want: "--require-gateway"},
 		"statusRevision":                   {values: "statusRevision: hash", path: container + "args.1", want: "--status-revision=hash"},
 		"completePods":                     {values: "completePods: true", path: container + "args.1", want: "--complete-pods"},
@@ -168,6 +174,8 @@ func withProxy(values string) string { return "gateway: {enabled: true, httpProx
 func TestWrongValuesAreRefused(t *testing.T) {
 	tests := map[string]struct{ values, want string }{
 		"unknown value":               {"replica: 3", "additional properties 'replica' not allowed"},
+		"port of the metrics":         {"webhooks: {port: 8080}", "serves the metrics or the probes"},
+		"port of the kubelet":         {"webhooks: {port: 10250, hostNetwork: true}", "which the kubelet has"},
 		"unknown value of image":      {"image: {name: x}", "at '/image': additional properties 'name' not allowed"},
 		"value removed with null":     {"logLevel: null", "missing property 'logLevel'"},
 		"image without repository":    {"image: {repository: null}", "at '/image': missing property 'repository'"},

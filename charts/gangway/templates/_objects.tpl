@@ -42,6 +42,18 @@ change only what depends on values, so that an installation with Helm equals one
 {{- include "gangway.object" (list $context (dict "apiVersion" "v1" "kind" "ConfigMap" "metadata" $metadata "data" $data)) }}
 {{- end }}
 
+{{/* gangway.webhookPort returns the port of the webhooks, or nothing for the default. After --reuse-values, the value can be absent. */}}
+{{- define "gangway.webhookPort" -}}
+{{- $port := int (.Values.webhooks).port -}}
+{{- if has $port (list 8080 8081) -}}
+{{- fail (printf "webhooks.port is %d, which serves the metrics or the probes: use another port, such as 9443" $port) -}}
+{{- else if and (.Values.webhooks).hostNetwork (eq $port 10250) -}}
+{{- fail "webhooks.port is 10250, which the kubelet has in the network of a node: use another port, or remove webhooks.hostNetwork" -}}
+{{- else if not (has $port (list 0 9443)) -}}
+{{- $port -}}
+{{- end -}}
+{{- end }}
+
 {{/* gangway.certificateMode returns the value of --cert-mode. */}}
 {{- define "gangway.certificateMode" -}}
 {{- if ne .Values.certificates.mode "auto" -}}

@@ -18,8 +18,20 @@
 {{- if eq (.Values.statusRevision | default "name") "hash" }}{{ $args = append $args "--status-revision=hash" }}{{ end }}
 {{- if .Values.completePods }}{{ $args = append $args "--complete-pods" }}{{ end }}
 {{- with .Values.watchNamespaces }}{{ $args = append $args (printf "--watch-namespaces=%s" (join "," .)) }}{{ end }}
+{{- with include "gangway.webhookPort" . }}
+{{- $args = append $args (printf "--webhook-bind-address=:%s" .) }}
+{{- $port := int . }}
+{{- range $container.ports }}{{ if eq .name "webhook" }}{{ $_ := set . "containerPort" $port }}{{ end }}{{ end }}
+{{- end }}
 {{- $_ := set $container "args" (concat $args .Values.extraArgs) }}
 {{- $_ := set $container "resources" .Values.resources }}
+
+{{- if (.Values.webhooks).hostNetwork }}
+{{- $_ := set $pod "hostNetwork" true }}
+{{- $_ := set $pod "dnsPolicy" "ClusterFirstWithHostNet" }}
+{{- /* Without a spare node, a new Pod gets the ports only after an old Pod has gone. */}}
+{{- $_ := set $deployment.spec.strategy.rollingUpdate "maxUnavailable" 1 }}
+{{- end }}
 
 {{- with .Values.priorityClassName }}{{ $_ := set $pod "priorityClassName" . }}{{ end }}
 {{- $default := omit (index $pod.topologySpreadConstraints 0) "topologyKey" "maxSkew" "whenUnsatisfiable" }}
