@@ -66,9 +66,10 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	}
 	a.Summary += whyAwake(x.plan.Status.Conditions)
 	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
-	a.Findings = append(a.Findings, missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
+	a.Findings = append(a.Findings, x.missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
 	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
 	a.Findings = merge(slices.Concat(a.Findings, x.groups(), x.avoidedNodes()))
+	x.nameFaults(a.Findings, s.Pods)
 	a.Findings = append(a.Findings, otherModels("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
 	return a
 }

@@ -43,6 +43,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 	switch {
 	case pod != nil:
 		answer = x.existingPod(p, pod)
+		x.nameFaults(answer.Findings, s.Pods)
 		answer.Findings = append(x.nodesOfReplicas(x.groupOf(p).Replica(p.role, p.replica)), answer.Findings...)
 		if f := x.recreated(p, pod, past); f != nil {
 			answer.Findings = append(answer.Findings, *f)
@@ -54,6 +55,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 		return Answer{}, false
 	default:
 		answer = x.missingPod(p, len(past) > 0)
+		x.nameFaults(answer.Findings, s.Pods)
 	}
 	answer.History = entries(x.history(p))
 	return answer, true

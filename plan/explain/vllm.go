@@ -52,7 +52,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	a.Summary += whyAwake(p.Status.Conditions)
 	a.Findings = append(operator(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
 	a.Findings = append(a.Findings, hungEngines("VLLMService", v.Name, p.Status.Conditions, describeSequence(p.Sequences, "recovery"))...)
-	a.Findings = append(a.Findings, missingWeights("VLLMService", v.Name, p.Status.Conditions, s.Weights)...)
+	a.Findings = append(a.Findings, x.missingWeights("VLLMService", v.Name, p.Status.Conditions, s.Weights)...)
 	a.Findings = append(a.Findings, failingDeployment(v, &p.Status, o.Now)...)
 	a.Findings = append(a.Findings, x.nodesOfDeployment(s.Pods, s.Pods)...)
 	seen := map[string]bool{}
@@ -78,6 +78,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		a.Findings = append(a.Findings, f)
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
+	x.nameFaults(a.Findings, s.Pods)
 	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
 }
@@ -134,6 +135,7 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
 		}
 	}
+	x.nameFaults(answer.Findings, s.Pods)
 	named := slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool { return pod.Name != name })
 	answer.Findings = append(x.nodesOfDeployment(named, s.Pods), answer.Findings...)
 	if !exists {

@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -12,7 +13,7 @@ import (
 )
 
 // missingWeights explains a download that runs or has failed. The message of the condition has the progress or the way out.
-func missingWeights(kind, name string, conditions []metav1.Condition, observed weightsjob.Observed) []Finding {
+func (x *explanation) missingWeights(kind, name string, conditions []metav1.Condition, observed weightsjob.Observed) []Finding {
 	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || c.Status == metav1.ConditionTrue {
 		return nil
@@ -24,5 +25,12 @@ func missingWeights(kind, name string, conditions []metav1.Condition, observed w
 	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs()) == 0 && weights.IsFailureOfJob(c.Reason) {
 		f.Advice = fmt.Sprintf("read the log of the download: kubectl logs -n %s %s", pod.Namespace, pod.Name)
 	}
+	var pods []*corev1.Pod
+	for _, job := range append([]weightsjob.Observed{observed}, observed.NodeJobs()...) {
+		if job.JobPod != nil {
+			pods = append(pods, job.JobPod)
+		}
+	}
+	nameFault(&f, pods, x.podWarnings())
 	return []Finding{f}
 }

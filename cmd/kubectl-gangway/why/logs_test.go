@@ -57,6 +57,15 @@ func withLogs(t *testing.T, status int, previousLog string) string {
 // createExited creates a model of each kind with a Pod whose container has restarted.
 func createExited(t *testing.T, exit corev1.ContainerStateTerminated) (namespace string) {
 	t.Helper()
+	return createWithPods(t, func(pod *corev1.Pod) {
+		exit.FinishedAt = metav1.Now()
+		pod.Status.ContainerStatuses[0].LastTerminationState.Terminated = &exit
+	})
+}
+
+// createWithPods creates a model of each kind with a Pod on a node.
+func createWithPods(t *testing.T, setStatus func(*corev1.Pod)) (namespace string) {
+	t.Helper()
 	namespace = server.Namespace(t, nil)
 	ms := newModel().(*workloadv1alpha1.ModelServing)
 	create(t, namespace, ms, &aiinfrav1alpha1.VLLMService{
@@ -67,9 +76,8 @@ func createExited(t *testing.T, exit corev1.ContainerStateTerminated) (namespace
 	for _, pod := range []*corev1.Pod{entry, {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qwen-a", Labels: map[string]string{names.LabelVLLMService: "qwen"}}, Spec: entry.Spec,
 	}} {
-		exit.FinishedAt = metav1.Now()
 		pod = gangwaytesting.WrapPod(pod, time.Now()).Starting(time.Now()).Restarted(time.Now()).Obj()
-		pod.Status.ContainerStatuses[0].LastTerminationState.Terminated = &exit
+		setStatus(pod)
 		server.Store(t, pod)
 	}
 	return namespace

@@ -1,0 +1,96 @@
+package realnodes
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Fault is a message about a Pod, with parts of the cause and the way out that a user must be told.
+type Fault struct {
+	// Reason is the kubelet's, and decides where the Message appears.
+	Reason, Message string
+	Cause, WayOut   string
+}
+
+// Faults are named after the program that prints the message.
+var Faults = map[string]Fault{
+	"toolkit-old-driver": {
+		"StartError", "failed to create containerd task: OCI runtime create failed: error running hook: exit status 1, stdout: , stderr: Auto-detected mode as 'legacy'\n" +
+			"nvidia-container-cli: requirement error: unsatisfied condition: cuda>=13.2, please update your driver to a newer version, or use an earlier cuda container: unknown",
+		"too old for the image", "v0.32.0-cu129",
+	},
+	"torch-old-driver": {
+		"Error", "(EngineCore pid=7) RuntimeError: The NVIDIA driver on your system is too old (found version 12040).\n" +
+			"(APIServer pid=1) RuntimeError: Engine core initialization failed. See root cause above.\n",
+		"too old for the image", "needs 580 or later",
+	},
+	"torch-warning": {
+		"Error", "UserWarning: CUDA initialization: The NVIDIA driver on your system is too old (found version 12040).\nRuntimeError: No CUDA GPUs are available\n",
+		"too old for the image", "upgrade the driver",
+	},
+	"toolkit-no-driver": {
+		"RunContainerError", "nvidia-container-cli: initialization error: load library failed: libnvidia-ml.so.1: cannot open shared object file",
+		"does not work on the node", "nvidia-smi",
+	},
+	"vllm-no-gpu": {
+		"Error", "RuntimeError: Failed to infer device type, please set the environment variable `VLLM_LOGGING_LEVEL=DEBUG`\n",
+		"has no GPU, or no driver", "runtimeClassName: nvidia",
+	},
+	"containerd-no-runtime": {
+		"FailedCreatePodSandBox", `Failed to create pod sandbox: rpc error: code = Unknown desc = no runtime for "nvidia" is configured`,
+		"lacks the container runtime", "install that runtime",
+	},
+	"containerd-full-disk": {
+		"ErrImagePull", `failed to pull and unpack image "vllm/vllm-openai:v0.36.0": write /var/lib/containerd/data: no space left on device`,
+		"no room for the image", "a larger disk",
+	},
+	"kubelet-full-disk": {
+		"Evicted", "The node was low on resource: ephemeral-storage. Threshold quantity: 2139512454, available: 1864Mi. ",
+		"disk has run full", "weights.claimName",
+	},
+	"kubelet-limit": {
+		"Evicted", "Pod ephemeral local storage usage exceeds the total limit of containers 1Gi. ",
+		"its own limit", "raise the limit",
+	},
+	"kubelet-read-only": {
+		"FailedMount", `MountVolume.SetUp failed for volume "models" : mkdir /mnt/models: read-only file system`,
+		"read-only part of the node", "/var/lib/models",
+	},
+	"containerd-read-only": {
+		"CreateContainerError", `failed to generate spec: failed to mkdir "/mnt/models/team": mkdir /mnt/models: read-only file system`,
+		"read-only part of the node", "/var/lib/models",
+	},
+	"python-read-only": {
+		"Error", "OSError: [Errno 30] Read-only file system: '/root/.cache'\n",
+		"writes to a path that is read-only", "a writable volume",
+	},
+	"python-strict": {
+		"Error", "httpx.ConnectError: [SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: CA cert does not include key usage extension (_ssl.c:1032)\n" +
+			"OSError: We couldn't connect to the hub to load the files\n",
+		"the strict check", "keyUsage",
+	},
+}
+
+// Strike gives a Pod the status that the fault leaves, and returns the kubelet's Event if only that has the message.
+func (f Fault) Strike(pod *corev1.Pod) *corev1.Event {
+	pod.Status = corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: pod.Spec.Containers[0].Name}}}
+	c := &pod.Status.ContainerStatuses[0]
+	switch f.Reason {
+	case "Evicted":
+		pod.Status = corev1.PodStatus{Phase: corev1.PodFailed, Reason: f.Reason, Message: f.Message}
+	case "Error", "StartError":
+		pod.Status.Phase, c.RestartCount = corev1.PodRunning, 1
+		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}
+		c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, Reason: f.Reason, Message: f.Message, FinishedAt: metav1.Now()}
+	case "FailedMount", "FailedCreatePodSandBox":
+		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}
+		return &corev1.Event{
+			ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
+			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name},
+			Type:           corev1.EventTypeWarning, Reason: f.Reason, Message: f.Message, LastTimestamp: metav1.Now(),
+		}
+	default:
+		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: f.Reason, Message: f.Message}
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package explain
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine/images"
+	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// fault is a flaw of a node or a network that other programs report in their own words.
+type fault struct {
+	message       *regexp.Regexp
+	cause, advice string
+}
+
+func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(strings.Join(patterns, "|")) }
+
+// faults has the old driver first, since that also makes an engine report that it has no GPU.
+var faults = []fault{
+	{
+		message: anyOf(
+			`unsatisfied condition: cuda ?>=`,                                                       // NVIDIA's container toolkit
+			`NVIDIA driver on your system is too old`,                                               // PyTorch
+			`CUDA driver version is insufficient`, `PTX was compiled with an unsupported toolchain`, // CUDA
+			`forward compatibility was attempted on non supported HW`, `unsupported display driver / cuda driver combination`,
+		),
+		cause: "NVIDIA's driver on the node is too old for the image, or does not fit its CUDA",
+		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one: CUDA 13 needs %d or later; or use an image for an earlier CUDA, such as %s from driver %d on",
+			images.VLLM.Driver, images.VLLMForCUDA12.Name, images.VLLMForCUDA12.Driver),
+	},
+	{
+		message: anyOf(`nvidia-container-cli: initialization error`),
+		cause:   "NVIDIA's driver does not work on the node",
+		advice:  "install or repair the driver until nvidia-smi works there; after an upgrade of the driver, restart the node",
+	},
+	{
+		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd
+		cause:   "the node lacks the container runtime of the Pod's RuntimeClass",
+		advice:  "install that runtime on the node, as NVIDIA's container toolkit does, and restart containerd or k3s; or correct runtimeClassName",
+	},
+	{
+		message: anyOf(
+			`Failed to infer device type`,                          // vLLM
+			`No accelerator \(CUDA`,                                // SGLang
+			`Found no NVIDIA driver`, `No CUDA GPUs are available`, // PyTorch
+			`lib(cuda|nvidia-ml)\.so\.1: cannot open shared object file`, `NVML Shared Library Not Found`, // the dynamic linker and pynvml
+		),
+		cause: "the container has no GPU, or no driver for it",
+		advice: "request a GPU in resources.limits, and check the node's driver; where NVIDIA's runtime is not the default, as on k3s and Talos, " +
+			"set runtimeClassName: nvidia, or give serve --runtime-class=nvidia",
+	},
+	{
+		message: anyOf(`(?i)(pull|unpack|extract).*no space left on device`), // containerd, after the kubelet's words
+		cause:   "the node's disk has no room for the image",
+		advice:  fmt.Sprintf("use nodes with a larger disk, or free some of it: an engine's image for GPUs can take %d GB", images.VLLM.DiskBytes/1e9),
+	},
+	{
+		message: anyOf(`low on resource: ephemeral-storage`, `node had condition: \[[^\]]*DiskPressure`), // the kubelet
+		cause:   "the node's disk has run full, so the kubelet has evicted the Pod",
+		advice:  "use nodes with a larger disk, which must hold the image beside the weights, or keep the weights on a volume with weights.claimName",
+	},
+	{
+		message: anyOf(`exceeded its local ephemeral storage limit`, `ephemeral local storage usage exceeds`, `Usage of EmptyDir volume .* exceeds`), // the kubelet
+		cause:   "the Pod has written more to the disk or an emptyDir than its own limit allows",
+		advice:  "raise the limit of ephemeral-storage or the emptyDir's sizeLimit, or keep the weights on a volume with weights.claimName",
+	},
+	{
+		message: anyOf(`mkdir /[^:]*: read-only file system`), // the kubelet and containerd
+		cause:   "the folder of a hostPath is in a read-only part of the node, as /mnt is on GKE and Talos",
+		advice:  "use a hostPath below /var, such as /var/lib/models, or keep the weights on a volume with weights.claimName",
+	},
+	{
+		message: anyOf(`OSError: \[Errno 30\] Read-only file system`), // Python
+		cause:   "the container writes to a path that is read-only",
+		advice:  "mount a writable volume at that path, such as an emptyDir, or give the program another path",
+	},
+	{
+		message: anyOf( // OpenSSL, with X509_V_FLAG_X509_STRICT
+			`CA cert does not include key usage extension`, `Basic Constraints of CA cert not marked critical`, `Missing (Authority|Subject) Key Identifier`,
+		),
+		cause: "a certificate fails the strict check of Python 3.13 and later, although curl may accept it",
+		advice: "let spec.weights download the model, and name the authority in SSL_CERT_FILE, as serve --ca-bundle does; " +
+			"or have the certificates issued again with keyUsage, critical basicConstraints and key identifiers",
+	},
+}
+
+// nameFaults completes the findings about Pods and ServingGroups.
+func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
+	type subject struct{ kind, name string }
+	unready := map[subject][]*corev1.Pod{}
+	for _, pod := range sorted(pods) {
+		if !state.IsReady(pod) {
+			for _, s := range []subject{{"Pod", pod.Name}, {"ServingGroup", pod.Labels[names.LabelGroup]}} {
+				unready[s] = append(unready[s], pod)
+			}
+		}
+	}
+	warnings := x.podWarnings()
+	for i, f := range findings {
+		if f.Subject != "Pod" && f.Subject != "ServingGroup" {
+			continue
+		}
+		var own []*corev1.Pod
+		for _, name := range f.Names {
+			own = append(own, unready[subject{f.Subject, name}]...)
+		}
+		nameFault(&findings[i], own, warnings)
+	}
+}
+
+// podWarnings returns the recent warnings by the name of their Pod.
+func (x *explanation) podWarnings() map[string][]*corev1.Event {
+	isRecentWarning := func(e *corev1.Event) bool {
+		return e.InvolvedObject.Kind == "Pod" && e.Type == corev1.EventTypeWarning && x.Now.Sub(lastTime(e)) < replaceTime
+	}
+	byPod := map[string][]*corev1.Event{}
+	for _, e := range selectEvents(x.Events, isRecentWarning) {
+		byPod[e.InvolvedObject.Name] = append(byPod[e.InvolvedObject.Name], e)
+	}
+	return byPod
+}
+
+// nameFault adds the cause to a finding and replaces its advice, if the messages about its Pods show a known fault.
+func nameFault(f *Finding, pods []*corev1.Pod, warnings map[string][]*corev1.Event) {
+	var messages []string
+	past := slices.Clone(f.Why)
+	for _, pod := range pods {
+		messages = append(messages, failuresOf(pod)...)
+		for _, e := range warnings[pod.Name] {
+			switch {
+			case e.Reason == "Evicted":
+				past = append(past, e.Message)
+			case isAbout(e, pod) && waitsForKubelet(pod) && e.Reason != "FailedScheduling":
+				messages = append(messages, e.Message)
+			}
+		}
+	}
+	if len(messages) == 0 { // A new Pod has not failed yet, so the end of the Pod before it is all that is known.
+		messages = past
+	}
+	for _, fault := range faults {
+		i := slices.IndexFunc(messages, fault.message.MatchString)
+		if i < 0 {
+			continue
+		}
+		cause := fault.cause
+		if !slices.ContainsFunc(f.Why, fault.message.MatchString) {
+			cause += ": " + words.Printable(messages[i])
+		}
+		f.Why, f.Advice = append(slices.Clip(f.Why), cause), fault.advice
+		return
+	}
+}
+
+// waitsForKubelet reports whether a Pod is still being set up. The kubelet reports a failed mount or sandbox only in Events,
+// which stay after it has succeeded.
+func waitsForKubelet(pod *corev1.Pod) bool {
+	isPastSetUp := func(c corev1.ContainerStatus) bool { return c.State.Running != nil || c.RestartCount > 0 }
+	return pod.Status.Phase == corev1.PodPending && !slices.ContainsFunc(pod.Status.InitContainerStatuses, isPastSetUp)
+}
+
+// failuresOf returns what the status of a Pod says of its failures.
+func failuresOf(pod *corev1.Pod) (messages []string) {
+	if pod.Status.Message != "" {
+		messages = append(messages, pod.Status.Message)
+	}
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if waiting := c.State.Waiting; waiting != nil && waiting.Message != "" {
+			messages = append(messages, waiting.Reason+": "+waiting.Message)
+		}
+		if exit := exitlog.Last(&c); exit != nil && !c.Ready {
+			messages = append(messages, exitlog.Describe(exit))
+			messages = append(messages, hiddenCause.FindAllString(exit.Message, -1)...)
+		}
+	}
+	return messages
+}
+
+// hiddenCause matches lines that name the cause of an exit without being its last error: PyTorch only warns of an old driver, the
+// container runtime quotes NVIDIA's hook below its own error, and the hub's client reports a refused certificate as a lost
+// connection. No other line of a log counts, since engines warn of much that does no harm.
+var hiddenCause = regexp.MustCompile(`(CUDA initialization|nvidia-container-cli|certificate verify failed): .{1,400}`)
