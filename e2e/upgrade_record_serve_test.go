@@ -77,7 +77,7 @@ func TestRecordModelsOfServe(t *testing.T) {
 	recordNamespace(t, ns, "models-of-serve.yaml")
 }
 
-// startHubOfServe returns the URL of a hub with what serve reads of the models in formsOfServe.
+// startHubOfServe returns the URL of a hub with what serve reads of the models in formsOfServe, and of org/8b.
 func startHubOfServe(t *testing.T) string {
 	t.Helper()
 	const (
@@ -86,8 +86,8 @@ func startHubOfServe(t *testing.T) string {
 		tokenizer = `{"chat_template": "<tool_call> </think> add_generation_prompt enable_thinking <think> </think>"}`
 	)
 	mux := http.NewServeMux()
-	add := func(model, weightsFile, configFile, config string) {
-		siblings := []any{map[string]any{"rfilename": weightsFile, "size": 1 << 30}}
+	add := func(model string, bytes int64, weightsFile, configFile, config string) {
+		siblings := []any{map[string]any{"rfilename": weightsFile, "size": bytes}}
 		for file, content := range map[string]string{configFile: config, "tokenizer_config.json": tokenizer} {
 			siblings = append(siblings, map[string]any{"rfilename": file, "size": len(content)})
 			mux.HandleFunc("/"+model+"/resolve/"+firstCommit+"/"+file, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, content) })
@@ -96,10 +96,12 @@ func startHubOfServe(t *testing.T) string {
 			_ = json.NewEncoder(w).Encode(map[string]any{"sha": firstCommit, "pipeline_tag": "text-generation", "siblings": siblings})
 		})
 	}
-	add("org/dense", "model.safetensors", "config.json", `{"model_type": "qwen3", "architectures": ["Qwen3ForCausalLM"], `+dimensions+`}`)
-	add("org/experts", "model.safetensors", "config.json",
+	dense := `{"model_type": "qwen3", "architectures": ["Qwen3ForCausalLM"], ` + dimensions + `}`
+	add("org/8b", 16.4e9, "model.safetensors", "config.json", dense)
+	add("org/dense", 1<<30, "model.safetensors", "config.json", dense)
+	add("org/experts", 1<<30, "model.safetensors", "config.json",
 		`{"model_type": "qwen3_moe", "architectures": ["Qwen3MoeForCausalLM"], "moe_intermediate_size": 768, `+dimensions+`}`)
-	add("org/adapter", "adapter_model.safetensors", "adapter_config.json", `{"peft_type": "LORA", "base_model_name_or_path": "org/dense", "r": 16}`)
+	add("org/adapter", 1<<30, "adapter_model.safetensors", "adapter_config.json", `{"peft_type": "LORA", "base_model_name_or_path": "org/dense", "r": 16}`)
 	hub := httptest.NewServer(mux)
 	t.Cleanup(hub.Close)
 	return hub.URL

@@ -24,7 +24,7 @@ var (
 		ID: "weights-host-path", Effect: Rejects, Field: "spec.weights.hostPath",
 		Requirement: `must be an absolute path without ".." or ":", of a folder that is only for models`,
 		Example:     "hostPath: /mnt/../etc, or /var",
-		Fix:         "use for example /mnt/models or /var/lib/gangway",
+		Fix:         "use for example /var/lib/models or /var/lib/gangway",
 	})
 	warnWeightsPodSecurity = newRule(Rule{
 		ID: "weights-pod-security", Effect: Warns, Field: "spec.weights.hostPath",

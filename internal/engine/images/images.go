@@ -30,6 +30,14 @@ var (
 // VLLMForCUDA12 is the last release of vLLM for older drivers. Its NVIDIA_REQUIRE_CUDA lists the drivers from 535 on.
 var VLLMForCUDA12 = Image{Name: "vllm/vllm-openai:v0.32.0-cu129", Driver: 535, DiskBytes: gpuImageBytes}
 
+// CompatibilityVariable makes vLLM load the compatibility libraries of its image, which work only on GPUs for data centers.
+const CompatibilityVariable = "VLLM_ENABLE_CUDA_COMPATIBILITY"
+
+// HasCompatibilityWith reports whether CompatibilityVariable lets the image start on a driver that is otherwise too old.
+func (i Image) HasCompatibilityWith(driver int) bool {
+	return i == VLLM && (driver == 535 || driver == 570)
+}
+
 // Find returns the facts of a container's image, which may be in a mirror or have a digest after its tag. It returns the zero
 // Image for an unknown one.
 func Find(reference string) Image {

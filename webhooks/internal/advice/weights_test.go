@@ -59,7 +59,7 @@ var weightsEntries = []entry{
 	},
 	{
 		rule: "weights-host-path", given: given(modelServing, weights, weightsOnNodes, `spec.weights.hostPath: /mnt/../etc`), harm: doesNotRun, because: "must not contain '..'",
-		advice: ways{`use for example /mnt/models`: `spec.weights.hostPath: /mnt/models`, `/var/lib/gangway`: `spec.weights.hostPath: /var/lib/gangway`},
+		advice: ways{`use for example /var/lib/models`: `spec.weights.hostPath: /var/lib/models`, `/var/lib/gangway`: `spec.weights.hostPath: /var/lib/gangway`},
 	},
 	{
 		rule: "weights-pod-security", given: given(modelServing, weights, weightsOnNodes, dryRunsOn, `cluster.enforcesBaseline: true`), harm: doesNotRun, because: "PodSecurity",

@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/realnodes"
 )
 
 func TestAllPodsAreReadOnceAndOnlyIfNeeded(t *testing.T) {
@@ -41,4 +42,14 @@ func TestAllPodsAreReadOnceAndOnlyIfNeeded(t *testing.T) {
 	if n := requests.take()[allPods]; n > 2 {
 		t.Errorf("why and the view of GPUs have caused %d requests for all Pods, want one list and one watch", n)
 	}
+}
+
+func TestGPUsThatOnlyDRAOffers(t *testing.T) {
+	if err := server.Client.DeleteAllOf(t.Context(), &corev1.Node{}); err != nil {
+		t.Fatal(err)
+	}
+	server.Store(t, realnodes.Node(t, "dra"))
+	server.Store(t, realnodes.Slice("dra"))
+	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir())
+	c.await(t, "/gpus", "DRA offers the GPUs")
 }

@@ -17,6 +17,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/dra"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
@@ -91,6 +92,9 @@ func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 		return errors.New("you may not list the nodes, so their GPUs are unknown: add the memory of one, as in --gpu-memory=80Gi, or --cpu")
 	}
 	c.Nodes = nodes.Items
+	if err == nil && !r.wish.CPU && !r.wish.Hardware.FindsGPUs(c.Nodes) {
+		c.DRA = dra.Explain(ctx, r.client)
+	}
 	return ifAllowed("the nodes", err)
 }
 

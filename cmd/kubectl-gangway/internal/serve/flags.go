@@ -54,6 +54,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	cli.AddChoiceFlag(cmd, &vendor, "gpu-vendor", "", "nvidia or amd. Default: what the nodes have.", "nvidia", "amd")
 	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only the nodes with these labels, as KEY=VALUE.")
 	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of further taints that the Pods tolerate.")
+	flags.StringVar(&w.RuntimeClass, "runtime-class", "", "RuntimeClass of the Pods, such as nvidia on k3s and Talos. Default: the runtime of the nodes.")
 	flags.StringToStringVar(&w.Requests, "requests", nil, "Requests of each Pod, such as cpu=4,memory=32Gi.")
 	flags.StringToStringVar(&w.Limits, "limits", nil, "Limits of each Pod, in the same form, for a quota or a LimitRange. Default: only the GPUs.")
 	flags.BoolVar(&w.Restricted, "restricted", false, "Run without root, as Pod Security's level restricted asks. Default: if the namespace has that label.")
@@ -130,6 +131,17 @@ func (r *runner) checkFlags() error {
 	case len(w.EngineArgs) > 0 && !strings.HasPrefix(w.EngineArgs[0], "-"):
 		return fmt.Errorf("%+.100q is no flag: after --, write only flags of the engine, such as --kv-cache-dtype=fp8", w.EngineArgs[0])
 	}
+	if err := r.checkNodeFlags(); err != nil {
+		return err
+	}
+	return checkResources(w.Requests, w.Limits)
+}
+
+func (r *runner) checkNodeFlags() error {
+	w := &r.wish
+	if w.RuntimeClass != "" && len(validation.IsDNS1123Subdomain(w.RuntimeClass)) > 0 {
+		return fmt.Errorf("--runtime-class=%+.100q is invalid: use a name from kubectl get runtimeclasses, such as nvidia", w.RuntimeClass)
+	}
 	if _, err := labels.ValidatedSelectorFromSet(w.Hardware.NodeSelector); err != nil {
 		return fmt.Errorf("--node-selector=%+q is invalid: use labels of nodes, such as pool=h100", labels.Set(w.Hardware.NodeSelector).String())
 	}
@@ -138,7 +150,7 @@ func (r *runner) checkFlags() error {
 			return fmt.Errorf("--tolerate=%+q is invalid: use only the key of a taint, such as dedicated", key)
 		}
 	}
-	return checkResources(w.Requests, w.Limits)
+	return nil
 }
 
 func checkResources(requests, limits map[string]string) error {

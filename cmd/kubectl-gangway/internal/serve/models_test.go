@@ -154,7 +154,7 @@ func TestNotes(t *testing.T) {
 		"openai/gpt-oss-20b --engine=sglang":                                         {"TIKTOKEN_ENCODINGS_BASE", "each new Pod downloads"},
 		"openai/gpt-oss-120b":                                                        {"each new Pod downloads 60.7 GiB", "claimName"},
 		"openai/gpt-oss-120b --host-path=/var/models":                                {"hostPath: /var/models", "each new Pod downloads"},
-		"deepseek-ai/DeepSeek-V3.2":                                                  {"the weights have 642.1 GiB, and the nodes offer at most 500 GiB", "each new Pod downloads"},
+		"deepseek-ai/DeepSeek-V3.2":                                                  {"the weights have 642.1 GiB, and the disk of node gpu-141-0 offers 500 GiB", "each new Pod downloads"},
 		"openai/gpt-oss-120b --share-gpus":                                           {"on the nodes or on a claim, or the model downloads 60.7 GiB each time it wakes", "each new Pod downloads"},
 		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "each time it wakes"},
 		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"give way to only one of the 3 replicas", "maxSurge"},

@@ -73,6 +73,8 @@ func (r *runner) readNetwork(ctx context.Context) error {
 		}
 		ofSecret := string(secret.Data[manifest.ProxyVariable])
 		n.SecretHasProxy, r.network.Proxy = ofSecret != "", cmp.Or(ofSecret, n.Proxy)
+		n.IsSecretUnread, n.HasEscapedLogin = err != nil, strings.Contains(ofSecret, "%")
+		n.BucketEndpoint = strings.TrimSpace(string(secret.Data[manifest.EndpointVariable]))
 	}
 	if n.Bundle == "" {
 		return nil

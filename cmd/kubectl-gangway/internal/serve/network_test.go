@@ -132,3 +132,21 @@ func TestBadFlagsForTheNetwork(t *testing.T) {
 	}
 	w.serve(qwen, "--dry-run", "--ca-bundle=absent").succeeds(`note: the namespace ` + w.namespace + ` has no ConfigMap "absent"`).admitted()
 }
+
+func TestANearBucketIsReadWithoutTheProxy(t *testing.T) {
+	w := newWorld(t)
+	w.create(object("Secret", "near", "stringData", "AWS_ENDPOINT_URL", "https://minio.minio.svc:9000"))
+	w.create(`{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {AWS_ACCESS_KEY_ID: a, HTTPS_PROXY: "http://me:hunter%232@127.0.0.1:1"}}`)
+	serve := func(flags string) *call {
+		return w.serve(strings.Fields("s3://models/support --dry-run --proxy=http://127.0.0.1:1 --like=" + qwen + " " + flags)...).lacks("hunter")
+	}
+	const proxy, endpoint = "name: HTTPS_PROXY", "--env=AWS_ENDPOINT_URL=https://"
+	for _, flags := range []string{"--secret=near", endpoint + "minio:9000", endpoint + "10.96.0.7", endpoint + "s3.corp.example --env=NO_PROXY=.corp.example"} {
+		serve(flags).succeeds("the engine gets no proxy").lacks(proxy)
+	}
+	serve(endpoint + "s3.example.com").succeeds(proxy).lacks("streamer")
+	serve(endpoint + "minio --secret=login").succeeds(proxy + `, value: ""`).lacks("escapes").admitted()
+	serve("--secret=login").succeeds(proxy, "does not decode escapes")
+	serve("--secret=absent").succeeds(proxy, "leave out --proxy")
+	serve("--secret=near -- --tokenizer="+qwen).succeeds(proxy, "the proxy must also reach the bucket")
+}

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
@@ -36,12 +37,12 @@ type Wish struct {
 	// ToolParser and ReasoningParser can also be "none".
 	ToolParser, ReasoningParser string
 
-	CPU       bool
-	Size      sizing.Wish
-	Hardware  sizing.Hardware
-	Requests  map[string]string
-	Limits    map[string]string
-	Scheduler string
+	CPU                     bool
+	Size                    sizing.Wish
+	Hardware                sizing.Hardware
+	Requests                map[string]string
+	Limits                  map[string]string
+	Scheduler, RuntimeClass string
 	// Restricted runs the Pods as the level of Pod Security with that name asks.
 	Restricted bool
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
@@ -70,6 +71,8 @@ func (w *Wish) EngineFlags(m *model.Model) *engine.Server {
 type Cluster struct {
 	listener.Cluster
 	Nodes []corev1.Node
+	// DRA is a sentence with the way out if only Dynamic Resource Allocation offers GPUs.
+	DRA string
 	// User is one other than root that the namespace admits.
 	User poduser.User
 	// ClaimModes are those of the claim with the user's own weights, if they are known.
@@ -104,6 +107,8 @@ type Choices struct {
 	// LacksNodes says that even empty nodes do not hold all replicas, as a note tells.
 	LacksNodes bool
 
+	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
+	allowsHost bool
 	// sequences is how many requests of a model with a state have room at once, or 0.
 	sequences int
 	// written has the EngineArgs.
@@ -114,7 +119,7 @@ type Choices struct {
 
 // Choose returns the choices, or why the model cannot be served.
 func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
-	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace}
+	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)
 	if c.Endpoint != "" {
 		c.setEnv("HF_ENDPOINT", c.Endpoint, "The download uses it too.")
@@ -126,12 +131,13 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
-	if err := c.chooseSize(cluster.Nodes); err != nil {
+	if err := c.chooseSize(cluster); err != nil {
 		return nil, err
 	}
 	if err := c.chooseImage(); err != nil {
 		return nil, err
 	}
+	c.noteObstacles(cluster.Nodes)
 	var err error
 	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)
 	if err != nil {
@@ -186,29 +192,29 @@ func objectName(repository string) string {
 	return name
 }
 
-// The images are those of the versions whose flags and parsers are tested.
-const (
-	vllmVersion = "v0.36.0"
-	cpuImage    = "vllm/vllm-openai-cpu:" + vllmVersion
-	sglangImage = "lmsysorg/sglang:v1.0.1"
-)
-
 func (c *Choices) chooseImage() error {
-	isNVIDIA := c.Layout.Pool.Vendor() == sizing.NVIDIA
-	switch {
-	case c.Image != "":
-	case !c.isVLLM() && !isNVIDIA:
+	c.Image = c.imageFor(c.Layout.Pool.Vendor())
+	if c.Image == "" {
 		return errors.New("SGLang has a separate image for each generation of AMD's GPUs: name yours with --image, or leave out --engine")
-	case !c.isVLLM():
-		c.Image = sglangImage
-	case c.CPU:
-		c.Image = cpuImage
-	case isNVIDIA:
-		c.Image = "vllm/vllm-openai:" + vllmVersion
-	default:
-		c.Image = "vllm/vllm-openai-rocm:" + vllmVersion
 	}
 	return nil
+}
+
+// imageFor returns the image for the GPUs of a vendor, or "" if the user must name one.
+func (c *Choices) imageFor(vendor corev1.ResourceName) string {
+	switch {
+	case c.Image != "":
+		return c.Image
+	case c.CPU:
+		return images.VLLMForCPU.Name
+	case c.isVLLM() && vendor == sizing.NVIDIA:
+		return images.VLLM.Name
+	case c.isVLLM():
+		return images.VLLMForAMD.Name
+	case vendor == sizing.NVIDIA:
+		return images.SGLang.Name
+	}
+	return ""
 }
 
 func (c *Choices) chooseScheduler(cluster Cluster) {

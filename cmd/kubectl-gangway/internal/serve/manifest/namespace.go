@@ -8,6 +8,11 @@ import (
 
 const enforcedLevel = "pod-security.kubernetes.io/enforce"
 
+func allowsHost(cluster Cluster, wish Wish) bool {
+	level := cluster.NamespaceLabels[enforcedLevel]
+	return !wish.Restricted && level != "restricted" && level != "baseline"
+}
+
 // fitNamespace adapts the Pods to the level of Pod Security, and to the limits that a quota or a LimitRange may ask for.
 func (c *Choices) fitNamespace(cluster Cluster) {
 	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User

@@ -13,6 +13,12 @@ type Network struct {
 	Proxy string
 	// SecretHasProxy is true if the Secret is known to have HTTPS_PROXY, which may have a password.
 	SecretHasProxy bool
+	// HasEscapedLogin says that the user or the password in that URL has escapes such as %23.
+	HasEscapedLogin bool
+	// IsSecretUnread says that the Secret does not exist yet, or that the user may not read it.
+	IsSecretUnread bool
+	// BucketEndpoint is the Secret's EndpointVariable.
+	BucketEndpoint string
 	// Bundle is a ConfigMap, and BundleKey its key with the authorities.
 	Bundle, BundleKey string
 	// Hub is the URL of the hub, if the Pods call one.
@@ -37,10 +43,15 @@ func (c *Choices) chooseNetwork() error {
 	if slices.ContainsFunc(c.Env, func(v Variable) bool { return strings.EqualFold(v.Name, ProxyVariable) }) {
 		return fmt.Errorf("--proxy sets %s, and so does --env: remove one of them", ProxyVariable)
 	}
+	engineCallsHub := len(c.downloadsOfEngine()) > 0
+	isSkipped := c.skipProxyForBucket(engineCallsHub)
+	if isSkipped {
+		return nil
+	}
 	// The Pods of a model talk to each other by address, in plain HTTP and in gRPC, and httpx knows no ranges in NO_PROXY. So
 	// they get no HTTP_PROXY unless they need it, and no variables in lowercase, which are the ones that gRPC reads.
 	c.setEnv(ProxyVariable, c.Network.Proxy, "The download prefers this key of its Secret, which can have a password.")
-	if c.Source.IsBucket() || len(c.downloadsOfEngine()) > 0 {
+	if c.Source.IsBucket() || engineCallsHub {
 		c.Env = c.withProxyPassword(c.Env) // The engine itself leaves the company.
 	}
 	direct := inCluster

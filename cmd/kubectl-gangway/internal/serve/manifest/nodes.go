@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,30 +10,38 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // chooseNodes returns the best layout that the nodes allow.
-func (c *Choices) chooseNodes(nodes []corev1.Node, size sizing.Wish) (l sizing.Layout, err error) {
+func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layout, err error) {
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
-	l, c.terms, err = sizing.Place(c.Model, nodes, hardware, size)
+	hardware.HasObstacle = c.hasObstacle
+	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
+	if errors.Is(err, sizing.ErrNoGPUs) && cluster.DRA != "" {
+		return l, fmt.Errorf("%s; or, if a DeviceClass has an extendedResourceName, add the memory of one GPU, as in --gpu-memory=80Gi", cluster.DRA)
+	}
 	if err != nil {
 		return l, err
 	}
 	c.HasSurge = l.HasRoomForSurge(c.replicas())
-	c.explainNodes(l)
+	c.explainNodes(l, cluster.DRA)
 	c.explainGeneration(l.Pool)
 	c.adaptToSharedGPU(l.Pool, size.Settings.Share)
 	return l, nil
 }
 
-func (c *Choices) explainNodes(l sizing.Layout) {
+func (c *Choices) explainNodes(l sizing.Layout, dra string) {
 	p := l.Pool
 	switch {
+	case p.IsAssumed && dra != "":
+		c.note("the Pods start only if a DeviceClass has the extendedResourceName %s, since %s", p.Resource, dra)
 	case p.IsAssumed:
 		c.note("no node with such GPUs is known, so this assumes nodes with up to %d x %s, as an autoscaler would add them; "+
 			"--node-selector, --gpu-vendor, --gpus and --nodes change that", p.GPUsPerNode, p.Resource)
+		c.noteNeedsOfImage(images.Find(c.imageFor(p.Vendor())))
 	case p.IsClosed:
 		c.note("the model must wait, because nodes that it needs are cordoned or not Ready")
 	case l.Replicas() < c.replicas():
@@ -41,6 +50,13 @@ func (c *Choices) explainNodes(l sizing.Layout) {
 	c.LacksNodes = l.Replicas() < c.replicas()
 	if p.GPU.MiB == 0 && !p.IsAssumed && len(c.Hardware.NodeSelector) == 0 {
 		c.note("the nodes do not state the memory of their GPUs; if some have less than %s, choose the others with --node-selector", sizing.Size(c.Hardware.GPUMemory))
+	}
+}
+
+// noteNeedsOfImage is for nodes that cannot be checked, since they do not exist yet.
+func (c *Choices) noteNeedsOfImage(image images.Image) {
+	if image.Driver > 0 {
+		c.note("such nodes need NVIDIA's driver %d or later, and about %s of free disk", image.Driver, sizing.Size(c.bytesOnDisk(image.DiskBytes)))
 	}
 }
 
@@ -73,6 +89,10 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 		c.note("the model will probably not start: MPS gives a Pod 1/%d of a GPU's memory; lower %s to %g", gpu.Shares, flag, p.ShareUnderMPS())
 	}
 }
+
+// HostIPC reports whether the Pods share their node's IPC, which MPS needs. GKE's daemon for MPS is reached only in that way.
+// NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, the engine's plugin would mount its own over it.
+func (c *Choices) HostIPC() bool { return c.Layout.Pool.GPU.Sharing == gpulabels.MPS && c.allowsHost }
 
 // NodeSelector returns the user's labels, and those that all chosen nodes have.
 func (c *Choices) NodeSelector() map[string]string {

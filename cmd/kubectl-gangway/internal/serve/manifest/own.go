@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
 // This file has the choices for a user's own weights. Gangway downloads nothing for them: the engine streams a bucket, and the
@@ -110,7 +111,7 @@ func (c *Choices) chooseBucket() {
 	if c.Source.Scheme == source.Azure && c.Secret == "" && !c.hasEnv("AZURE_STORAGE_ACCOUNT_NAME") {
 		c.note("the engine will not start without the name of the storage account: add --env=AZURE_STORAGE_ACCOUNT_NAME=NAME")
 	}
-	if c.Image == cpuImage {
+	if c.Image == images.VLLMForCPU.Name {
 		c.note("vLLM's image for the CPU may lack the packages of vllm[runai], which read a bucket; if the engine says so, name an image that has them with --image")
 	}
 	if c.ShareGPUs {

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -24,9 +25,9 @@ func (c *Choices) chooseSharing() error {
 	}
 	// No model gives way to the further replica of a rollout, and a model whose rollout waits for GPUs does not give way either.
 	c.HasSurge = false
-	if c.Claim == "" && c.HostPath == "" && !c.Source.IsOwn() {
+	if c.downloadsIntoPods() {
 		c.note("the weights should be on the nodes or on a claim, or the model downloads %s each time it wakes, while requests wait; "+
-			"add --host-path=/mnt/models, or --claim", sizing.Size(c.Model.FileBytes))
+			"add --host-path=%s, or --claim", sizing.Size(c.Model.FileBytes), platform.UsualFolder)
 	}
 	if c.replicas() > 1 {
 		c.note("other models give way to only one of the %d replicas; the others start if GPUs are free", c.replicas())

@@ -26,7 +26,7 @@ const (
 )
 
 // chooseSize lets the user's flags of the engine enter the estimate.
-func (c *Choices) chooseSize(nodes []corev1.Node) (err error) {
+func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	c.addKernelNeeds()
 	c.noteArchitecture()
 	size := c.Size
@@ -39,12 +39,12 @@ func (c *Choices) chooseSize(nodes []corev1.Node) (err error) {
 		return err
 	}
 	if c.CPU {
-		return c.chooseCPU(nodes, size)
+		return c.chooseCPU(cluster.Nodes, size)
 	}
-	return c.chooseGPUs(nodes, size)
+	return c.chooseGPUs(cluster, size)
 }
 
-func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
+func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
 	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
 		ranks, _ := sizes.Product()
 		size.GPUs = cmp.Or(size.GPUs, ranks)
@@ -52,7 +52,7 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 	m := c.Model
 	tablesOffGPUs, tablesOnHost := c.placeTables()
 	size.Settings.TableBytes = tablesOffGPUs
-	l, err := c.chooseLayout(nodes, size)
+	l, err := c.chooseLayout(cluster, size)
 	if err != nil {
 		return err
 	}
@@ -66,20 +66,20 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 }
 
 // chooseLayout takes a pipeline for an architecture that vLLM does not list only as the last resort, and with a note.
-func (c *Choices) chooseLayout(nodes []corev1.Node, size sizing.Wish) (sizing.Layout, error) {
+func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout, error) {
 	m := c.Model
 	if m.Shape.Support.IsListed || m.Architecture == "" || !c.isVLLM() {
-		return c.chooseNodes(nodes, size)
+		return c.chooseNodes(cluster, size)
 	}
 	withoutPipeline := size
 	withoutPipeline.NoPipeline = true
-	l, err := c.chooseNodes(nodes, withoutPipeline)
+	l, err := c.chooseNodes(cluster, withoutPipeline)
 	if err == nil {
 		return l, nil
 	}
 	c.note("the model fits only as a pipeline, and it is not known whether vLLM has one for the architecture %s; "+
 		"if the engine exits, use larger GPUs or a quantized model", m.Architecture)
-	return c.chooseNodes(nodes, size)
+	return c.chooseNodes(cluster, size)
 }
 
 // explainEstimate has a note for what the estimate does not know, and one for what has no room.

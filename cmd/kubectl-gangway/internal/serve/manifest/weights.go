@@ -1,8 +1,9 @@
 package manifest
 
 import (
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 )
@@ -35,24 +36,10 @@ func (c *Choices) explainDownload(nodes []corev1.Node) {
 		c.WeightsReason = size + ", downloaded once for each node"
 	default:
 		c.WeightsReason = size + ", downloaded into each Pod"
-		if disk := c.largestDisk(nodes); disk > 0 && disk < c.Model.FileBytes {
-			c.note("the Pods will stay Pending, because the weights have %s, and the nodes offer at most %s of ephemeral storage; "+
-				"add --claim, or --host-path with a folder on a larger disk", size, sizing.Size(disk))
-		} else if c.Model.FileBytes > costlyDownload && !c.ShareGPUs { // That flag has its own note.
+		hasOtherNote := c.ShareGPUs || slices.ContainsFunc(c.sites(nodes), func(s site) bool { return !c.Layout.Pool.IsAssumed && c.smallDisk(s) != "" })
+		if c.Model.FileBytes > costlyDownload && !hasOtherNote {
 			c.note("each new Pod downloads %s to its node's disk, and holds its GPUs meanwhile (%.0f minutes at 100 MB/s); "+
 				"--claim or --host-path keeps the files", size, c.Model.FileBytes/100e6/60)
 		}
 	}
-}
-
-// largestDisk returns the most room that a Pod of the model can request, or 0 if that is not known.
-func (c *Choices) largestDisk(nodes []corev1.Node) (bytes float64) {
-	selector := labels.SelectorFromSet(c.NodeSelector())
-	for i := range nodes {
-		offers := nodes[i].Status.Allocatable
-		if _, hasGPUs := offers[c.Layout.Pool.Resource]; (hasGPUs || c.CPU) && selector.Matches(labels.Set(nodes[i].Labels)) {
-			bytes = max(bytes, offers.StorageEphemeral().AsApproximateFloat64())
-		}
-	}
-	return bytes
 }

@@ -1,6 +1,7 @@
 package sizing
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -34,16 +35,40 @@ type Hardware struct {
 	Tolerated []string
 	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
 	HasOwnShare bool
+	// HasObstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs. It may be nil.
+	HasObstacle func(corev1.ResourceName, *corev1.Node) bool
 }
 
-// vendorOf returns NVIDIA or AMD for a resource that counts their GPUs or parts of them, and "" for other resources.
-func vendorOf(resource corev1.ResourceName) corev1.ResourceName {
+// VendorOf returns NVIDIA or AMD for a resource that counts their GPUs or parts of them, and "" for other resources.
+func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	domain, name, _ := strings.Cut(string(resource), "/")
 	vendor := corev1.ResourceName(domain + "/gpu")
 	if vendor != NVIDIA && vendor != AMD || !capacity.IsGPU(resource) || strings.HasPrefix(name, "vgpu") {
 		return ""
 	}
 	return vendor
+}
+
+// Allows reports whether the user's selector and tolerations let a Pod use a node.
+func (h Hardware) Allows(node *corev1.Node) bool { return h.selects(node) && h.untolerated(node) == "" }
+
+// FindsGPUs reports whether a node that the user has selected offers GPUs as a resource.
+func (h Hardware) FindsGPUs(nodes []corev1.Node) bool {
+	return slices.ContainsFunc(nodes, func(node corev1.Node) bool { return len(h.resourcesOf(&node)) > 0 })
+}
+
+// resourcesOf returns the GPUs that a node offers, if the user has selected the node and their vendor.
+func (h Hardware) resourcesOf(node *corev1.Node) (resources []corev1.ResourceName) {
+	for resource, units := range node.Status.Allocatable {
+		if vendor := VendorOf(resource); vendor != "" && vendor == cmp.Or(h.Resource, vendor) && units.Sign() > 0 && h.selects(node) {
+			resources = append(resources, resource)
+		}
+	}
+	return resources
+}
+
+func (h Hardware) avoids(resource corev1.ResourceName, node *corev1.Node) bool {
+	return h.HasObstacle != nil && h.HasObstacle(resource, node)
 }
 
 func (h Hardware) selects(node *corev1.Node) bool {
@@ -61,7 +86,7 @@ func (h Hardware) untolerated(node *corev1.Node) string {
 	return ""
 }
 
-func isForGPUs(taint corev1.Taint) bool { return vendorOf(corev1.ResourceName(taint.Key)) != "" }
+func isForGPUs(taint corev1.Taint) bool { return VendorOf(corev1.ResourceName(taint.Key)) != "" }
 
 // isOpen reports whether a node takes new Pods: it is Ready, and neither cordoned nor about to be removed.
 func isOpen(node *corev1.Node) bool {

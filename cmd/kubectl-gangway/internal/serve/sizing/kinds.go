@@ -59,7 +59,7 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 		for _, resource := range s.resourcesOf(node) {
 			k := s.kindOf(resource, node)
 			switch taint := s.untolerated(node); {
-			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory:
+			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(resource, node):
 			case taint != "":
 				hint = fmt.Errorf("nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
 			case k.gpu.MiB == 0 && s.GPUMemory == 0:
@@ -77,16 +77,6 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 	}
 	slices.SortStableFunc(kinds, func(a, b *kind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	return kinds, hint
-}
-
-// resourcesOf returns the GPUs that a node offers, if the user has selected the node and their vendor.
-func (s survey) resourcesOf(node *corev1.Node) (resources []corev1.ResourceName) {
-	for resource, units := range node.Status.Allocatable {
-		if vendor := vendorOf(resource); vendor != "" && vendor == cmp.Or(s.Resource, vendor) && units.Sign() > 0 && s.selects(node) {
-			resources = append(resources, resource)
-		}
-	}
-	return resources
 }
 
 func (s survey) kindOf(resource corev1.ResourceName, node *corev1.Node) *kind {
@@ -117,7 +107,7 @@ func (s survey) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool
 	if cmp.Or(float64(gpu.MiB)*mib, s.GPUMemory) > largestOutdated {
 		certain = modernCapability
 	}
-	return s.needs.Capability > certain && vendorOf(resource) == NVIDIA && gpu.Capability == 0
+	return s.needs.Capability > certain && VendorOf(resource) == NVIDIA && gpu.Capability == 0
 }
 
 func isOutdated(gpu gpulabels.GPU) bool {

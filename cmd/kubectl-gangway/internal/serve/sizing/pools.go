@@ -34,7 +34,7 @@ type Pool struct {
 }
 
 // Vendor returns NVIDIA or AMD, also for a part of a GPU.
-func (p Pool) Vendor() corev1.ResourceName { return vendorOf(p.Resource) }
+func (p Pool) Vendor() corev1.ResourceName { return VendorOf(p.Resource) }
 
 // ShareUnderMPS returns the part of a GPU's whole memory that vLLM may ask for, so that it stays within the limit of a Pod.
 func (p Pool) ShareUnderMPS() float64 {
@@ -60,9 +60,18 @@ func (p Pool) Taints() (keys []string) {
 }
 
 // Place returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
-// looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow.
+// looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow. Nodes with an obstacle
+// count only if the other nodes cannot run the model.
 func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
-	s := newSurvey(m, nodes, h)
+	l, terms, err := newSurvey(m, nodes, h).place(m, wish)
+	if err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.Holds(m, cmp.Or(wish.Context, leastContext)) {
+		return l, terms, nil
+	}
+	h.HasObstacle = nil
+	return newSurvey(m, nodes, h).place(m, wish)
+}
+
+func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, error) {
 	kinds, hint := s.kinds()
 	kinds = s.withoutSmallShares(m, kinds, wish)
 	if len(kinds) == 0 && hint != nil {
@@ -119,9 +128,11 @@ func (s survey) assume() (*kind, error) {
 	if len(selector) > 0 {
 		which += " with " + selector.String()
 	}
-	return nil, fmt.Errorf("%s offers %s: add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes",
-		which, cmp.Or(s.Resource, NVIDIA+" or "+AMD))
+	return nil, fmt.Errorf("%s offers %s: %w", which, cmp.Or(s.Resource, NVIDIA+" or "+AMD), ErrNoGPUs)
 }
+
+// ErrNoGPUs ends the error for a cluster in which no GPUs are known.
+var ErrNoGPUs = errors.New("add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes")
 
 // pools returns those of each kind alone, and those in which larger kinds help a kind to hold many replicas.
 func (s survey) pools(kinds []*kind) (pools []Pool) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
 )
 
 // selector returns terms that admit all nodes of the layout's pool, and no GPU that is known to be worse. There are terms also
@@ -48,21 +49,26 @@ func (s survey) leastStated(m *model.Model, l Layout, wish Wish) int {
 	})
 }
 
-// withoutWorse narrows the term of a kind until it admits no node with a worse GPU. Nodes that are cordoned or tainted count
-// too, as do those whose device plugin is down, since all that can end.
+// withoutWorse narrows the term of a kind until it admits no node with a worse GPU or an obstacle. Nodes that are cordoned or
+// tainted count too, as do those whose device plugin is down, since all that can end.
 func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
 	for i := range s.nodes {
 		node := &s.nodes[i]
-		if _, offers := node.Status.Allocatable[k.resource]; offers && s.selects(node) && isWorse(gpulabels.OfNode(k.resource, node)) && term.Admits(node) {
-			term = k.excluding(node, term)
+		_, offers := node.Status.Allocatable[k.resource]
+		switch {
+		case !offers || !s.selects(node) || !term.Admits(node):
+		case isWorse(gpulabels.OfNode(k.resource, node)):
+			term = k.excluding(node, term, gpulabels.Traits(k.resource))
+		case s.avoids(k.resource, node):
+			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, platform.PoolLabels, gpulabels.Traits(k.resource)))
 		}
 	}
 	return term
 }
 
-// excluding adds a requirement that all nodes of the kind meet, and another node does not.
-func (k *kind) excluding(other *corev1.Node, term gpulabels.Term) gpulabels.Term {
-	for _, key := range gpulabels.Traits(k.resource) {
+// excluding adds a requirement that all nodes of the kind meet, and another node does not. It takes the first key that serves.
+func (k *kind) excluding(other *corev1.Node, term gpulabels.Term, keys []string) gpulabels.Term {
+	for _, key := range keys {
 		narrower := term.With(key, corev1.NodeSelectorOpExists)
 		if value, has := other.Labels[key]; has {
 			narrower = term.Without(key, value)

@@ -62,6 +62,10 @@ func wayPast(why string) string {
 	switch {
 	case has("hostPath"):
 		return "use --claim in place of --host-path, or another namespace"
+	case has("hostIPC"):
+		return "MPS needs hostIPC, so use another namespace, or choose GPUs without MPS with --node-selector"
+	case has("RuntimeClass"):
+		return "create the RuntimeClass, or give --runtime-class a name from kubectl get runtimeclasses"
 	case has("runAsNonRoot", "allowPrivilegeEscalation"):
 		return "add --restricted"
 	case has("ephemeral-storage"):

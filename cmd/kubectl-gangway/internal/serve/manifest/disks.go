@@ -1,0 +1,86 @@
+package manifest
+
+import (
+	"fmt"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+)
+
+func (c *Choices) downloadsIntoPods() bool {
+	return c.Claim == "" && c.HostPath == "" && !c.Source.IsOwn()
+}
+
+// bytesOnDisk returns what the image takes of a node's disk, with the weights if they are certain to be on that disk too.
+func (c *Choices) bytesOnDisk(imageBytes int64) float64 {
+	if c.downloadsIntoPods() || c.Source.Scheme == source.Image {
+		return float64(imageBytes) + c.Model.FileBytes
+	}
+	return float64(imageBytes)
+}
+
+func (c *Choices) exceedsEphemeralStorage(s site) bool {
+	offered := s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()
+	return c.downloadsIntoPods() && offered > 0 && offered < c.Model.FileBytes
+}
+
+func (c *Choices) smallDisk(s site) string {
+	room, image := platform.DiskBytes(s.Node), float64(s.image.DiskBytes)
+	needed := c.bytesOnDisk(s.image.DiskBytes)
+	way := "keep the weights on a volume with --claim=NAME, or use nodes with a larger disk; if they have a second disk, --host-path can use it"
+	if c.Source.IsOwn() {
+		way = "serve the weights from a bucket or a claim, or use nodes with a larger disk"
+	}
+	switch {
+	case room == 0:
+	case room < image:
+		return fmt.Sprintf("the model will probably not start: the image takes about %s, and the disk of node %s has room for %s; use nodes with a disk that has %s free",
+			sizing.Size(image), s.Name, sizing.Size(room), sizing.Size(needed))
+	case c.exceedsEphemeralStorage(s):
+		return fmt.Sprintf("the Pods will stay Pending, because the weights have %s, and the disk of node %s offers %s of ephemeral storage; %s",
+			sizing.Size(c.Model.FileBytes), s.Name, sizing.Size(s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()), way)
+	case room < needed:
+		return "the model will probably not start: " + c.describeDisk(s) + "; " + way
+	}
+	return ""
+}
+
+func (c *Choices) readOnlyFolder(s site) string {
+	system := platform.Of(s.Node)
+	if c.HostPath == "" || system.CanKeep(c.HostPath) {
+		return ""
+	}
+	way := "--host-path=" + platform.Folder(s.Node)
+	if c.overfillsDisk(s) && !c.Layout.Pool.IsAssumed {
+		way = "--claim=NAME instead, since the disk is also too small for the weights"
+	}
+	return fmt.Sprintf("the model will probably not start: the nodes run %s, whose root is read-only, so %s is on no writable disk; use %s", system.Name, c.HostPath, way)
+}
+
+// smallFolder is a doubt, since the folder can have a disk of its own.
+func (c *Choices) smallFolder(s site) string {
+	switch {
+	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":
+	case c.overfillsDisk(s):
+		return fmt.Sprintf("%s; unless %s is on another disk, use --claim=NAME instead, or nodes with a larger disk", c.describeDisk(s), c.HostPath)
+	case platform.MissesLocalSSD(s.Node, c.HostPath) && c.Model.FileBytes > costlyDownload:
+		return fmt.Sprintf("%s is on the boot disk of node %s, which may be too small for %s; for its local SSDs, use --host-path=%s",
+			c.HostPath, s.Name, sizing.Size(c.Model.FileBytes), platform.Folder(s.Node))
+	}
+	return ""
+}
+
+// overfillsDisk reports whether the image and the weights together are known to be too large for a node's disk.
+func (c *Choices) overfillsDisk(s site) bool {
+	room := platform.DiskBytes(s.Node)
+	return room > 0 && room < float64(s.image.DiskBytes)+c.Model.FileBytes
+}
+
+func (c *Choices) describeDisk(s site) string {
+	needs := "the weights take " + sizing.Size(c.Model.FileBytes)
+	if s.image.DiskBytes > 0 {
+		needs += " beside about " + sizing.Size(float64(s.image.DiskBytes)) + " for the image"
+	}
+	return fmt.Sprintf("%s, and the disk of node %s has room for %s", needs, s.Name, sizing.Size(platform.DiskBytes(s.Node)))
+}

@@ -1,0 +1,118 @@
+package manifest
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine/images"
+)
+
+// site is a node, with the resource and the image that a Pod would have there.
+type site struct {
+	*corev1.Node
+	resource corev1.ResourceName
+	image    images.Image
+}
+
+// siteCheck returns a note with the way out, or "".
+type siteCheck func(*Choices, site) string
+
+var (
+	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others are too few.
+	obstacles = []siteCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
+	// doubts depend on what no node states, so they have no effect on the choice.
+	doubts = []siteCheck{(*Choices).smallFolder, (*Choices).missingRuntime}
+)
+
+func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) site {
+	return site{Node: node, resource: resource, image: images.Find(c.imageFor(sizing.VendorOf(resource)))}
+}
+
+func (c *Choices) hasObstacle(resource corev1.ResourceName, node *corev1.Node) bool {
+	s := c.siteOf(resource, node)
+	return slices.ContainsFunc(obstacles, func(check siteCheck) bool { return check(c, s) != "" })
+}
+
+// noteObstacles has one note for each kind of obstacle or doubt that a Pod can meet.
+func (c *Choices) noteObstacles(nodes []corev1.Node) {
+	checks := slices.Concat(obstacles, doubts)
+	if c.Layout.Pool.IsAssumed {
+		// Future nodes probably have the system of the present ones, but other disks and drivers.
+		checks = []siteCheck{(*Choices).readOnlyFolder, (*Choices).missingRuntime}
+	}
+	sites := c.sites(nodes)
+	for _, check := range checks {
+		for _, s := range sites {
+			if note := check(c, s); note != "" {
+				c.Notes = append(c.Notes, note)
+				break
+			}
+		}
+	}
+}
+
+// sites returns the nodes on which a Pod can land. All nodes stand in for a pool that has none yet.
+func (c *Choices) sites(nodes []corev1.Node) (sites []site) {
+	for i := range nodes {
+		if c.Layout.Pool.IsAssumed || c.admits(&nodes[i]) {
+			sites = append(sites, c.siteOf(c.Layout.Pool.Resource, &nodes[i]))
+		}
+	}
+	// The scheduler keeps the Pods off disks that are smaller than their request.
+	if large := slices.DeleteFunc(slices.Clone(sites), c.exceedsEphemeralStorage); len(large) > 0 {
+		return large
+	}
+	return sites
+}
+
+func (c *Choices) admits(node *corev1.Node) bool {
+	if c.CPU {
+		return c.Hardware.Allows(node)
+	}
+	gpus := node.Status.Allocatable[c.Layout.Pool.Resource]
+	isSelected := slices.ContainsFunc(c.terms, func(t gpulabels.Term) bool { return t.Admits(node) })
+	return c.Hardware.Allows(node) && isSelected && gpus.Value() >= int64(c.GPUsOfPod())
+}
+
+func (c *Choices) oldDriver(s site) string {
+	driver := gpulabels.Driver(s.Node)
+	usesCompatibility, _ := strconv.ParseBool(c.envValue(images.CompatibilityVariable))
+	if c.CPU || driver == 0 || driver >= s.image.Driver || usesCompatibility && s.image.HasCompatibilityWith(driver) {
+		return ""
+	}
+	note := fmt.Sprintf("the model will probably not start: %s needs NVIDIA's driver %d or later, and node %s has %d; upgrade the driver",
+		s.image.Name, s.image.Driver, s.Name, driver)
+	if older := images.VLLMForCUDA12; driver >= older.Driver {
+		flags := "--image=" + older.Name
+		if !c.isVLLM() {
+			flags = "--engine=vllm " + flags
+		}
+		note += ", or use an earlier vLLM, which lacks the newest models, with " + flags
+	}
+	if s.image.HasCompatibilityWith(driver) {
+		note += "; on a GPU for data centers, --env=" + images.CompatibilityVariable + "=1 works too"
+	}
+	return note
+}
+
+func (c *Choices) unreachableMPS(s site) string {
+	if c.allowsHost || c.CPU || gpulabels.OfNode(s.resource, s.Node).Sharing != gpulabels.MPS {
+		return ""
+	}
+	return fmt.Sprintf("the model will probably not start: node %s shares its GPUs with MPS, for which the Pods need hostIPC, and Pod Security forbids that; "+
+		"use a namespace with the level privileged and leave out --restricted, or use GPUs without MPS", s.Name)
+}
+
+func (c *Choices) missingRuntime(s site) string {
+	system := platform.Of(s.Node)
+	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || sizing.VendorOf(s.resource) != sizing.NVIDIA {
+		return ""
+	}
+	return fmt.Sprintf("on %s, a Pod finds its GPUs only with a RuntimeClass, unless you have made NVIDIA's runtime the default; add --runtime-class=nvidia", system.Name)
+}

@@ -1,0 +1,54 @@
+package manifest
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+
+	"golang.org/x/net/http/httpproxy"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+)
+
+// EndpointVariable has the URL of an S3 server that is not Amazon's.
+const EndpointVariable = "AWS_ENDPOINT_URL"
+
+// skipProxyForBucket reports whether the engine does without the proxy. The engines' streamer for S3, as of version 0.17.1,
+// sends all HTTPS to HTTPS_PROXY whatever NO_PROXY says, so that is the only way to read a near bucket directly. It also passes
+// the proxy's password on without decoding it.
+func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
+	endpoint, err := url.Parse(cmp.Or(c.envValue(EndpointVariable), c.Network.BucketEndpoint))
+	if c.Source.Scheme != source.S3 || err != nil || endpoint.Scheme == "http" {
+		return false
+	}
+	isNear := c.bypassesProxy(endpoint)
+	switch {
+	case isNear && !engineCallsHub:
+		c.note("the engine gets no proxy, so that it reads the bucket at %s directly: its streamer ignores NO_PROXY", endpoint.Host)
+		if c.Network.SecretHasProxy || c.Network.IsSecretUnread {
+			c.setEnv(ProxyVariable, "", "It overrides this key of the Secret.")
+		}
+		return true
+	case isNear:
+		c.note("the engine needs the proxy for the hub, and its streamer ignores NO_PROXY, so the proxy must also reach the bucket at %s; "+
+			"otherwise serve the weights from pvc:// or oci://", endpoint.Host)
+	case endpoint.Host == "" && c.Network.IsSecretUnread:
+		c.note("the engine's streamer ignores NO_PROXY; if the bucket is in the cluster or the company, leave out --proxy")
+	}
+	if c.Network.HasEscapedLogin {
+		c.note("the proxy will probably refuse the engine's streamer, which does not decode escapes such as %%23 in the Secret's %s; "+
+			"use a user and a password that need no escapes, or serve the weights from pvc:// or oci://", ProxyVariable)
+	}
+	return false
+}
+
+// bypassesProxy reports whether a server is in the cluster, or in the user's NO_PROXY.
+func (c *Choices) bypassesProxy(server *url.URL) bool {
+	if !strings.ContainsAny(server.Hostname(), ".:") {
+		return server.Host != "" // A Service of the namespace.
+	}
+	direct := []string{inCluster, "." + c.Namespace, c.envValue("NO_PROXY"), c.envValue("no_proxy")}
+	config := httpproxy.Config{HTTPSProxy: c.Network.Proxy, NoProxy: strings.Join(direct, ",")}
+	proxy, err := config.ProxyFunc()(server)
+	return err == nil && proxy == nil
+}

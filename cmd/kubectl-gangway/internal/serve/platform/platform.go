@@ -1,0 +1,88 @@
+// Package platform says how the systems of nodes differ for a model: in their folders, disks and container runtimes. The facts
+// are from the documentation of their makers, and have not been run.
+package platform
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+const (
+	// UsualFolder can be created on all known systems.
+	UsualFolder = "/var/lib/models"
+	// gkeLocalSSD is where GKE mounts local SSDs that have the ephemeral storage. /var is then on the far smaller boot disk.
+	gkeLocalSSD = "/mnt/stateful_partition/kube-ephemeral-ssd"
+	// fillableShare is the part of a disk from which the kubelet evicts Pods by default.
+	fillableShare = 0.85
+)
+
+// PoolLabels name the pool of a node, whose nodes have the same disk and driver.
+var PoolLabels = []string{
+	"cloud.google.com/gke-nodepool", "eks.amazonaws.com/nodegroup", "alpha.eksctl.io/nodegroup-name", "karpenter.sh/nodepool", "kubernetes.azure.com/agentpool",
+}
+
+// System is what runs on a node. It is zero for an ordinary Linux.
+type System struct {
+	Name string
+	// NeedsRuntimeClass says that NVIDIA's container runtime is not the default, unless an administrator has made it so.
+	NeedsRuntimeClass bool
+	// writable are the trees with disks in a root that is read-only. It is empty if the root is writable.
+	writable []string
+}
+
+// Of returns the system of a node.
+func Of(node *corev1.Node) System {
+	info := node.Status.NodeInfo
+	switch {
+	case node.Labels["cloud.google.com/gke-os-distribution"] == "cos", strings.HasPrefix(info.OSImage, "Container-Optimized OS"):
+		return System{Name: "Container-Optimized OS", writable: []string{"/var", "/home", "/mnt/stateful_partition", "/mnt/disks"}}
+	case strings.HasPrefix(info.OSImage, "Talos"), hasTalosExtension(node):
+		return System{Name: "Talos", NeedsRuntimeClass: true, writable: []string{"/var"}}
+	case node.Labels[corev1.LabelInstanceTypeStable] == "k3s", strings.Contains(info.KubeletVersion, "+k3s"):
+		return System{Name: "k3s", NeedsRuntimeClass: true}
+	}
+	return System{}
+}
+
+// CanKeep reports whether a folder can be created on a disk.
+func (s System) CanKeep(folder string) bool {
+	return len(s.writable) == 0 || slices.ContainsFunc(s.writable, func(tree string) bool { return isIn(tree, folder) })
+}
+
+// Folder returns a folder for weights on the disk that has a node's ephemeral storage.
+func Folder(node *corev1.Node) string {
+	if hasLocalSSD(node) {
+		return gkeLocalSSD + "/models"
+	}
+	return UsualFolder
+}
+
+// MissesLocalSSD reports whether a folder is on the boot disk of a node whose ephemeral storage is elsewhere.
+func MissesLocalSSD(node *corev1.Node, folder string) bool {
+	return hasLocalSSD(node) && !isIn(gkeLocalSSD, folder) && !isIn("/mnt/disks", folder)
+}
+
+// DiskBytes returns the room for images and files together, or 0 if the node does not state it. That can be more than Pods may
+// request, since GKE keeps about half of a boot disk for the system and the images.
+func DiskBytes(node *corev1.Node) float64 {
+	whole, forPods := node.Status.Capacity.StorageEphemeral(), node.Status.Allocatable.StorageEphemeral()
+	return max(fillableShare*whole.AsApproximateFloat64(), forPods.AsApproximateFloat64())
+}
+
+func hasTalosExtension(node *corev1.Node) bool {
+	for key := range node.Labels {
+		if strings.HasPrefix(key, "extensions.talos.dev/") {
+			return true
+		}
+	}
+	return false
+}
+
+func hasLocalSSD(node *corev1.Node) bool {
+	return node.Labels["cloud.google.com/gke-ephemeral-storage-local-ssd"] == "true"
+}
+
+func isIn(tree, folder string) bool { return strings.HasPrefix(path.Clean(folder)+"/", tree+"/") }

@@ -1,0 +1,49 @@
+package explain_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+func wantFault(t *testing.T, f *fixture.Fixture, fault realnodes.Fault) {
+	t.Helper()
+	got := format(explain.ModelServing(f.Snapshot, f.Observed))
+	if !strings.Contains(got, fault.Cause) || !strings.Contains(got, fault.WayOut) {
+		t.Errorf("want %q and %q:\n%s", fault.Cause, fault.WayOut, got)
+	}
+}
+
+func TestAFaultIsStillNamedAfterARecovery(t *testing.T) {
+	for _, name := range []string{"kubelet-full-disk", "torch-old-driver"} {
+		f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults[name]
+		failed := &f.Pod("ms-0-a-0-0").Pod
+		fault.Strike(failed)
+		for range 3 {
+			f.Reconcile()
+			f.Now = f.Now.Add(10 * time.Second)
+		}
+		if f.Pod("ms-0-a-0-0").UID == failed.UID {
+			t.Fatalf("%s: the Pod was not recreated", name)
+		}
+		wantFault(t, f, fault)
+	}
+}
+
+func TestAFaultOfTheDownloadJob(t *testing.T) {
+	f, fault := fixture.New(t, model(1, 1)), realnodes.Faults["containerd-full-disk"]
+	f.ChangeSpec(func(spec *workloadv1alpha1.ModelServingSpec) {
+		spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B"}
+	})
+	f.Reconcile()
+	f.Weights.JobPod = &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "download"}}}}
+	fault.Strike(f.Weights.JobPod)
+	wantFault(t, f, fault)
+}
