@@ -21,20 +21,33 @@ func wantFault(t *testing.T, f *fixture.Fixture, fault realnodes.Fault) {
 	}
 }
 
-func TestAFaultIsStillNamedAfterARecovery(t *testing.T) {
-	for _, name := range []string{"kubelet-full-disk", "torch-old-driver"} {
-		f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults[name]
-		failed := &f.Pod("ms-0-a-0-0").Pod
-		fault.Strike(failed)
-		for range 3 {
-			f.Reconcile()
-			f.Now = f.Now.Add(10 * time.Second)
-		}
-		if f.Pod("ms-0-a-0-0").UID == failed.UID {
-			t.Fatalf("%s: the Pod was not recreated", name)
-		}
-		wantFault(t, f, fault)
+// recreate lets the recovery replace the only Pod.
+func recreate(t *testing.T, f *fixture.Fixture) {
+	t.Helper()
+	failed := f.Pods[0].UID
+	for range 3 {
+		f.Reconcile()
+		f.Now = f.Now.Add(10 * time.Second)
 	}
+	if f.Pods[0].UID == failed {
+		t.Fatal("the Pod was not recreated")
+	}
+}
+
+func TestAnEvictionIsStillNamedAfterItsRecovery(t *testing.T) {
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["kubelet-full-disk"]
+	event := fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+	event.LastTimestamp.Time = f.Now
+	f.Events = append(f.Events, *event)
+	recreate(t, f)
+	wantFault(t, f, fault)
+}
+
+func TestACrashIsStillNamedAfterItsRecovery(t *testing.T) {
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["torch-old-driver"]
+	f.Pod("ms-0-a-0-0").Restarted(f.Now).Status.ContainerStatuses[0].LastTerminationState.Terminated.Message = fault.Message
+	recreate(t, f)
+	wantFault(t, f, fault)
 }
 
 func TestAFaultOfTheDownloadJob(t *testing.T) {

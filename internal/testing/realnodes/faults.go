@@ -71,26 +71,31 @@ var Faults = map[string]Fault{
 	},
 }
 
-// Strike gives a Pod the status that the fault leaves, and returns the kubelet's Event if only that has the message.
+// Strike gives a Pod the status that the fault leaves, and returns the kubelet's Event with the message, or nil.
 func (f Fault) Strike(pod *corev1.Pod) *corev1.Event {
 	pod.Status = corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: pod.Spec.Containers[0].Name}}}
 	c := &pod.Status.ContainerStatuses[0]
 	switch f.Reason {
 	case "Evicted":
 		pod.Status = corev1.PodStatus{Phase: corev1.PodFailed, Reason: f.Reason, Message: f.Message}
+		return f.event(pod)
 	case "Error", "StartError":
 		pod.Status.Phase, c.RestartCount = corev1.PodRunning, 1
 		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}
 		c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, Reason: f.Reason, Message: f.Message, FinishedAt: metav1.Now()}
 	case "FailedMount", "FailedCreatePodSandBox":
 		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}
-		return &corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
-			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name},
-			Type:           corev1.EventTypeWarning, Reason: f.Reason, Message: f.Message, LastTimestamp: metav1.Now(),
-		}
+		return f.event(pod)
 	default:
 		c.State.Waiting = &corev1.ContainerStateWaiting{Reason: f.Reason, Message: f.Message}
 	}
 	return nil
+}
+
+func (f Fault) event(pod *corev1.Pod) *corev1.Event {
+	return &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
+		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name},
+		Type:           corev1.EventTypeWarning, Reason: f.Reason, Message: f.Message, LastTimestamp: metav1.Now(),
+	}
 }
