@@ -43,7 +43,7 @@ const (
 	ReasonStandIn    = facts.ReasonStandIn
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
-	ReasonRollout    = facts.ReasonRollout
+	ReasonRollout    = facts.RemovedForRollout
 	ReasonMakeRoom   = "MakeRoom"
 	ReasonWithheld   = "Withheld"
 	ReasonRegroup    = "Regroup"
