@@ -229,6 +229,13 @@ func TestFailuresThatMoveNothing(t *testing.T) {
 			f.pod("ms-0-a-0-1").NotReady(f.now).Waiting("PodInitializing", "")
 			f.crash(1, failingPod)
 		},
+		"the node of a worker is lost": func(f movingFixture) {
+			f.Nodes["of-ms-0-a-0-1"] = &corev1.Node{
+				Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: corev1.TaintNodeUnreachable}}},
+				Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown}}},
+			}
+			f.crash(1, failingPod)
+		},
 		"a download fails": func(f movingFixture) {
 			f.exit(failingPod)
 			st := &f.pod(failingPod).Status
@@ -262,6 +269,12 @@ func TestFailuresThatMoveNothing(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestARouterDoesNotMove(t *testing.T) {
+	f := newMovingFixture(t, likeServe(oneRole(1).Role(gangwaytesting.MakeRole("engine").Limit("nvidia.com/gpu", "1").Obj())))
+	f.crash(6, failingPod)
+	f.expectMoves("")
 }
 
 func TestOnlyARevisionThatHasServedMoves(t *testing.T) {

@@ -98,16 +98,20 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if err := g.addMissingRevisions(ctx, &s, unread.MissingRevisions()); err != nil {
 		return s, err
 	}
-	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread.Pods, drain.Nodes(&ms.Status))
-	if err != nil {
-		return s, err
-	}
-	err = g.addNodesThatMayGoAway(ctx, &s)
-	if err != nil {
-		return s, err
-	}
-	err = g.addOtherNodes(ctx, &s)
+	err = g.addNodes(ctx, &s, unread.Pods)
 	return s, err
+}
+
+// addNodes adds the few Nodes that bear on the plan. unread are the Pods of the groups that are not at rest.
+func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread []*corev1.Pod) (err error) {
+	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread, drain.Nodes(&s.ModelServing.Status))
+	if err != nil {
+		return err
+	}
+	if err := g.addNodesThatMayGoAway(ctx, s); err != nil {
+		return err
+	}
+	return g.addOtherNodes(ctx, s)
 }
 
 // addMissingRevisions reads the ControllerRevisions that are in use but not in the cache: another client

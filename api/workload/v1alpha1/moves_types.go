@@ -7,7 +7,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // Since: Gangway 0.7.0.
 const ConditionStartsFailing = "StartsFailing"
 
-// Values of FailedStartsStatus.State. All but ReasonRevisionUnproven are also reasons of ConditionStartsFailing.
+// Values of FailedStartsStatus.State. Moving, NoOtherNode and MovingHasNotHelped are also reasons of ConditionStartsFailing.
 const (
 	// ReasonMoving: the replica was recreated, and its new Pods prefer other nodes.
 	ReasonMoving = "Moving"

@@ -9,8 +9,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Only the failures that a plan has seen count. The kubelet's count of restarts includes crashes under requests and failures from
@@ -30,7 +32,7 @@ func (l *Ledger) countFailures(m *target.Model) {
 			continue
 		}
 		for r := range g.WantedReplicas() {
-			failures := failuresOf(r)
+			failures := failuresOf(m, r)
 			if len(failures) == 0 {
 				continue
 			}
@@ -47,13 +49,22 @@ func (l *Ledger) countFailures(m *target.Model) {
 	}
 }
 
-// failuresOf returns nothing for a role without an engine. A router can fail to start only because its engines are down.
-func failuresOf(r *target.Replica) []start.EngineFailure {
+// failuresOf leaves out the failures that have a cause elsewhere. A router fails while its engines are down, and an entry fails
+// while the node of its worker is lost.
+func failuresOf(m *target.Model, r *target.Replica) []start.EngineFailure {
 	if r.Available || !r.Complete || r.Target() == nil {
 		return nil
 	}
 	failures := start.EngineFailures(r.Pods)
-	if len(failures) > 0 && slices.Contains(weightsfetch.RolesWithoutFiles(r.Target().Template.Roles, &workloadv1alpha1.WeightsSpec{}), r.Role) {
+	if len(failures) == 0 {
+		return nil
+	}
+	isLost := func(p *state.Pod) bool {
+		node := m.View.Nodes[p.Spec.NodeName]
+		return node != nil && nodestate.IsUnreachable(node)
+	}
+	withoutEngines := weightsfetch.RolesWithoutFiles(r.Target().Template.Roles, &workloadv1alpha1.WeightsSpec{})
+	if slices.Contains(withoutEngines, r.Role) || slices.ContainsFunc(r.Pods, isLost) {
 		return nil
 	}
 	return failures
@@ -87,7 +98,7 @@ func (e *Entry) hasReachedLimit(failures []start.EngineFailure) bool {
 	})
 }
 
-// Suspect returns the one of some failures, at least one, whose node has failed first. A node with a single failure is passed
+// Suspect returns the failure whose node has failed first. There must be a failure. A node that has failed only once is passed
 // over, because a worker often fails once when it starts before its entry.
 func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, failures []start.EngineFailure) start.EngineFailure {
 	for _, n := range nodes {

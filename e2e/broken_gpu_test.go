@@ -1,0 +1,159 @@
+//go:build !kind
+
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/e2e/cluster"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// fragileModel is a model whose engines the test runs, because the simulated nodes cannot tell one node from another.
+type fragileModel struct {
+	*pool
+	ms *workloadv1alpha1.ModelServing
+	// broken are the nodes on which each start fails.
+	broken sets.Set[string]
+	// seen has each Pod that the model has had.
+	seen sets.Set[types.UID]
+}
+
+// serveFragileModel returns a Ready model on the first of three nodes, which its template prefers as much as it can.
+func serveFragileModel(t *testing.T, scheduler string, size int32) *fragileModel {
+	t.Helper()
+	p := newPool(t)
+	p.addNodes(3, "gpu=1")
+	m := &fragileModel{pool: p, ms: p.model("llm", size, p.spec("gpu=1")), broken: sets.New[string](), seen: sets.New[types.UID]()}
+	m.ms.Spec.SchedulerName = scheduler
+	if size == 1 { // As kubectl gangway serve writes it.
+		m.ms.Spec.RecoveryPolicy, m.ms.Spec.Template.LeaveFailingNodes = workloadv1alpha1.RecoverNone, new(true)
+	}
+	prefer(m.ms, p.nodes[0].Name)
+	for _, template := range templates(&m.ms.Spec.Template.Roles[0]) {
+		template.Metadata = &workloadv1alpha1.PodMetadata{Annotations: map[string]string{cluster.BehaviorAnnotation: cluster.BehaviorNeverReady}}
+	}
+	create(t, m.ms)
+	m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
+	return m
+}
+
+func (m *fragileModel) runUntil(kind, reason string) {
+	m.Helper()
+	gangwaytesting.Eventually(m, kind+" with "+reason, func(ctx context.Context) error {
+		if err := m.runEngines(ctx); err != nil {
+			return err
+		}
+		return condition(ctx, m.ms, kind, metav1.ConditionTrue, reason)
+	})
+}
+
+// runEngines lets each engine that has run for two seconds become Ready, or crash and restart.
+func (m *fragileModel) runEngines(ctx context.Context) error {
+	list, err := pods(ctx, m.ms, nil)
+	if err != nil {
+		return err
+	}
+	for i := range list {
+		pod := &list[i]
+		m.seen.Insert(pod.UID)
+		works := !m.broken.Has(pod.Spec.NodeName)
+		if pod.Status.Phase != corev1.PodRunning || pod.DeletionTimestamp != nil || works && podReady(pod) {
+			continue
+		}
+		if time.Since(pod.Status.ContainerStatuses[0].State.Running.StartedAt.Time) < 2*time.Second {
+			continue
+		}
+		endStart(&pod.Status, works)
+		// The next call repeats a write that has lost against another.
+		_ = k8s.Status().Update(ctx, pod)
+	}
+	return nil
+}
+
+func endStart(st *corev1.PodStatus, works bool) {
+	engine, ready, now := &st.ContainerStatuses[0], corev1.ConditionTrue, metav1.Now()
+	engine.Ready = works
+	if !works {
+		engine.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{
+			ExitCode: 1, Message: "RuntimeError: CUDA error: uncorrectable ECC error encountered", StartedAt: engine.State.Running.StartedAt, FinishedAt: now,
+		}
+		engine.RestartCount++
+		engine.State.Running.StartedAt, ready = now, corev1.ConditionFalse
+	}
+	for i, c := range st.Conditions {
+		if (c.Type == corev1.PodReady || c.Type == corev1.ContainersReady) && c.Status != ready {
+			st.Conditions[i] = corev1.PodCondition{Type: c.Type, Status: ready, LastTransitionTime: now}
+		}
+	}
+}
+
+func TestAModelLeavesABrokenGPU(t *testing.T) {
+	t.Parallel()
+	for _, scheduler := range []string{"volcano", corev1.DefaultSchedulerName} {
+		for _, size := range []int32{1, 2} {
+			t.Run(fmt.Sprintf("%s with %d Pods", scheduler, size), func(t *testing.T) {
+				if size > 1 || scheduler != "volcano" {
+					gangwaytesting.Variant(t)
+				}
+				t.Parallel()
+				m := serveFragileModel(t, scheduler, size)
+				node, revision := m.nodes[0].Name, m.ms.Status.UpdateRevision
+				m.broken.Insert(node)
+				m.runUntil(workloadv1alpha1.ConditionStartsFailing, workloadv1alpha1.ReasonMoving)
+				m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
+				if slices.ContainsFunc(mustPods(t, m.ms, nil), func(p corev1.Pod) bool { return p.Spec.NodeName == node }) || m.ms.Status.UpdateRevision != revision {
+					t.Errorf("the model has not left node %s with revision %s: %+v", node, revision, m.ms.Status)
+				}
+				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "left after failed starts", node)
+			})
+		}
+	}
+}
+
+func TestACrashThatFollowsTheModelEndsItsMoves(t *testing.T) {
+	gangwaytesting.Variant(t)
+	t.Parallel()
+	m := serveFragileModel(t, "volcano", 1)
+	for _, node := range m.nodes {
+		m.broken.Insert(node.Name)
+	}
+	m.runUntil(workloadv1alpha1.ConditionStartsFailing, workloadv1alpha1.ReasonMovingHasNotHelped)
+	gangwaytesting.Consistently(t, 10*time.Second, "the first Pod and three more", func(ctx context.Context) error {
+		if err := m.runEngines(ctx); err != nil {
+			return err
+		}
+		return gangwaytesting.Equal(4, m.seen.Len())
+	})
+	mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), append(sets.List(m.broken), "moving has not helped")...)
+}
+
+func TestLeaveFailingNodesIsABooleanThatReplacesNoPod(t *testing.T) {
+	t.Parallel()
+	ms := singleRole(t, 1, 0)
+	create(t, ms)
+	waitReady(t, ms)
+	before := uids(mustPods(t, ms, nil))
+	set := func(value string) error {
+		return k8s.Patch(t.Context(), ms, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"template": {"leaveFailingNodes": `+value+`}}}`)))
+	}
+	mustContain(t, fmt.Sprint(set(`"Always"`)), "spec.template.leaveFailingNodes", "must be of type boolean")
+	for _, value := range []string{"false", "true"} {
+		if err := set(value); err != nil {
+			t.Fatal(err)
+		}
+		waitReady(t, ms)
+	}
+	keepsPods(t, ms, before, time.Second)
+}
