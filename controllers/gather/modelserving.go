@@ -87,7 +87,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Route, err = g.Route(ctx, ms); err != nil {
 		return s, err
 	}
-	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, ms, ms.Spec.Weights, ms.Status.Weights, s.Pods)
+	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, ms, ms.Spec.Weights, weightsStatus{ms.Status.Weights, ms.Status.Conditions}, s.Pods)
 	if err != nil {
 		return s, err
 	}

@@ -54,7 +54,7 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
-	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, v, v.Spec.Weights, v.Status.Weights, s.Pods)
+	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, v, v.Spec.Weights, weightsStatus{v.Status.Weights, v.Status.Conditions}, s.Pods)
 	if err != nil {
 		return fail(err)
 	}

@@ -9,6 +9,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,15 +26,30 @@ type logReader interface {
 // weightsReader reads the download of a model. downloads may be nil.
 type weightsReader struct{ cache, live, downloads client.Reader }
 
+// weightsStatus is what the status of either kind of model says about its weights.
+type weightsStatus struct {
+	records    []workloadv1alpha1.WeightsStatus
+	conditions []metav1.Condition
+}
+
+// mayNeedJob is false for a model that is at rest without a Job.
+func (s weightsStatus) mayNeedJob(generation int64) bool {
+	c := meta.FindStatusCondition(s.conditions, workloadv1alpha1.ConditionWeightsReady)
+	if c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != generation || len(s.records) == 0 {
+		return true
+	}
+	return s.records[0].ClaimName != "" && !s.records[0].JobRemoved
+}
+
 // read costs nothing for a model that never had weights. A missing permission is no error, because the model must
 // still scale and recover.
-func (r weightsReader) read(ctx context.Context, model client.Object, spec *workloadv1alpha1.WeightsSpec, records []workloadv1alpha1.WeightsStatus, pods []*corev1.Pod) (weightsjob.Observed, error) {
-	if spec == nil && len(records) == 0 {
+func (r weightsReader) read(ctx context.Context, model client.Object, spec *workloadv1alpha1.WeightsSpec, status weightsStatus, pods []*corev1.Pod) (weightsjob.Observed, error) {
+	if spec == nil && len(status.records) == 0 {
 		return weightsjob.Observed{}, nil
 	}
 	from := cmp.Or(r.downloads, r.live)
 	hasHostPath := func(r workloadv1alpha1.WeightsStatus) bool { return r.HostPath != "" }
-	o, err := readJobs(ctx, from, model, slices.ContainsFunc(records, hasHostPath))
+	o, err := readJobs(ctx, from, model, slices.ContainsFunc(status.records, hasHostPath))
 	if logs, ok := from.(logReader); ok && err == nil {
 		readLogs(ctx, logs, &o, pods)
 	}
@@ -45,7 +61,7 @@ func (r weightsReader) read(ctx context.Context, model client.Object, spec *work
 		return weightsjob.Observed{Forbidden: err.Error()}, nil
 	}
 	if err == nil && spec != nil {
-		r.addCluster(ctx, &o)
+		r.addCluster(ctx, &o, spec, status.mayNeedJob(model.GetGeneration()))
 	}
 	return o, err
 }

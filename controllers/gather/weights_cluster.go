@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -22,13 +23,11 @@ type quotaReader interface {
 	IsQuotaFull(ctx context.Context, namespace string) bool
 }
 
-// addCluster reads what only an unusual download needs: one that binds its claim, or does not start. The plan can do
-// without any of it, so an error is only logged.
-func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed) {
+// addCluster reads what a download needs only before it starts: the nodes for its Job, or why that Job is late. The plan
+// can do without any of it, so an error is only logged.
+func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, mayNeedJob bool) {
 	if o.Job == nil {
-		if weightsjob.BindsToANode(o.Claim) {
-			o.SetNodes(r.readNodes(ctx))
-		}
+		r.addNodes(ctx, o, spec, mayNeedJob)
 		return
 	}
 	if quotas, ok := r.downloads.(quotaReader); ok {
@@ -48,10 +47,19 @@ func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed) {
 	}
 }
 
-func (r weightsReader) readNodes(ctx context.Context) (nodes []weightsjob.Node) {
+func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, mayNeedJob bool) {
+	switch {
+	case weightsjob.BindsToANode(o.Claim):
+		o.SetNodes(r.readNodes(ctx, maxNodesWithPods))
+	case mayNeedJob && (spec.ClaimName == "" || weightsjob.IsShared(o.Claim)):
+		o.SetNodes(r.readNodes(ctx, 0)) // Only their disks count.
+	}
+}
+
+// readNodes also reads the Pods of as many nodes with GPUs as the budget allows.
+func (r weightsReader) readNodes(ctx context.Context, budget int) (nodes []weightsjob.Node) {
 	var all corev1.NodeList
 	r.list(ctx, &all, fromWatchCache())
-	budget := maxNodesWithPods
 	for i := range all.Items {
 		node := weightsjob.Node{Node: &all.Items[i]}
 		if hasDevices(node.Node) && budget > 0 {

@@ -20,10 +20,14 @@ func IsUnbound(claim *corev1.PersistentVolumeClaim) bool {
 
 // BindsToANode reports whether the first Pod of a claim, which may be nil, can decide where all later ones must run.
 func BindsToANode(claim *corev1.PersistentVolumeClaim) bool {
-	isShared := func(mode corev1.PersistentVolumeAccessMode) bool {
+	return IsUnbound(claim) && claim.Spec.VolumeName == "" && !IsShared(claim)
+}
+
+// IsShared reports whether several nodes can mount a claim, which may be nil.
+func IsShared(claim *corev1.PersistentVolumeClaim) bool {
+	return claim != nil && slices.ContainsFunc(claim.Spec.AccessModes, func(mode corev1.PersistentVolumeAccessMode) bool {
 		return mode == corev1.ReadWriteMany || mode == corev1.ReadOnlyMany
-	}
-	return IsUnbound(claim) && claim.Spec.VolumeName == "" && !slices.ContainsFunc(claim.Spec.AccessModes, isShared)
+	})
 }
 
 // IsFull reports whether a quota has no place left of those that a finished Job and its Pod take.

@@ -14,7 +14,7 @@ func (o *Observed) NodeJobs() []Observed {
 	return o.PerNode.Jobs
 }
 
-// Nodes are those of the cluster, while a Job is due whose Claim BindsToANode.
+// Nodes are those of the cluster, while a Job is due that has a choice of nodes.
 func (o *Observed) Nodes() []Node {
 	if o.PerNode == nil {
 		return nil

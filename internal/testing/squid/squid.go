@@ -71,7 +71,7 @@ func Start(t testing.TB, o Options) *Proxy {
 	t.Helper()
 	_, port, _ := net.SplitHostPort(gangwaytesting.FreeAddress(t))
 	secret := rand.Text()
-	p := &Proxy{User: "gangway", Password: "p@ss/" + secret, secret: secret, options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
+	p := &Proxy{User: "gangway", Password: "p#@ss/" + secret, secret: secret, options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
 	p.URL, p.service = "http://"+p.address, rand.Text()
 
 	// A squid that root starts becomes another user, who cannot enter a TempDir.

@@ -108,6 +108,9 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	case o.JobPod == nil:
 		return attempt{phase: blocked, detail: fmt.Sprintf(
 			detailNoPod+", which a quota, a policy or a missing ServiceAccount can cause; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}
+	case schedulingProblem(o.JobPod) != "" && o.Job.Annotations[annotationAvoidsDisks] != "" && !isAboutVolume(o.JobPod):
+		return attempt{phase: blocked, detail: detailNoNode + " whose disk can hold its image: " + schedulingProblem(o.JobPod) +
+			"; add a node for the engine unless an autoscaler does, or set weights.image to a small image with huggingface_hub"}
 	case schedulingProblem(o.JobPod) != "":
 		return attempt{phase: blocked, detail: detailNoNode + " that suits both the engine's Pods and the claim: " + schedulingProblem(o.JobPod)}
 	}

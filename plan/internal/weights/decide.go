@@ -236,7 +236,8 @@ func followStart(in *Input) (actions []action.Action, requeueAt time.Time) {
 		}
 	}
 	isRefused := in.JobPod == nil && in.Warning != ""
-	lacksNamedNodes := in.JobPod != nil && in.Job.Annotations[annotationBinds] != "" && schedulingProblem(in.JobPod) != "" && !isAboutVolume(in.JobPod)
+	hasChosenNodes := in.Job.Annotations[annotationBinds] != "" || in.Job.Annotations[annotationAvoidsDisks] != ""
+	lacksNamedNodes := in.JobPod != nil && hasChosenNodes && schedulingProblem(in.JobPod) != "" && !isAboutVolume(in.JobPod)
 	if isRefused || lacksNamedNodes {
 		return deleteJob(in.Job), time.Time{}
 	}

@@ -71,6 +71,9 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	if weightsjob.BindsToANode(in.Claim) {
 		job.Annotations[annotationBinds] = "true"
 	}
+	if len(smallHosts(in)) > 0 {
+		job.Annotations[annotationAvoidsDisks] = "true"
+	}
 	weightsjob.SetOtherForms(job, forms[1:])
 	return job
 }
@@ -78,7 +81,7 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 // settingsHash covers all that the user has set for the Job, and nothing that depends on the state of the cluster.
 func settingsHash(in *Input) string {
 	settings := *in
-	settings.Claim = nil
+	settings.Claim, settings.PerNode = nil, nil
 	return hash(jobTemplate(&settings, form{size: ofEngine, asEngine: true}))
 }
 
@@ -109,6 +112,7 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	if weightsjob.BindsToANode(in.Claim) {
 		bindForEngine(pod, in, !f.offGPUs)
 	}
+	avoidSmallDisks(pod, in, !f.offGPUs)
 	if in.node.name != "" {
 		pinToNode(pod, in.node.name)
 	}
@@ -122,7 +126,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	server := engine.Read(from).Container()
 	c := corev1.Container{
 		Name:            weightsjob.Container,
-		Image:           cmp.Or(in.Spec.Image, server.Image),
+		Image:           jobImage(in),
 		SecurityContext: server.SecurityContext,
 		VolumeMounts:    []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}},
 	}
@@ -155,6 +159,10 @@ func jobPod(in *Input) corev1.PodSpec {
 		shareVolume(&pod, &pod.Containers[0].VolumeMounts[i], from)
 	}
 	return pod
+}
+
+func jobImage(in *Input) string {
+	return cmp.Or(in.Spec.Image, engine.Read(&in.Pod.Spec).Container().Image)
 }
 
 func nodeAffinityOf(pod *corev1.PodSpec) *corev1.NodeAffinity {

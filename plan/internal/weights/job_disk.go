@@ -1,0 +1,73 @@
+package weights
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+
+	"github.com/gangway-serving/gangway/internal/engine/images"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+)
+
+// A Job needs no GPU, so the scheduler may put it on a system node, whose disk the engine's image would fill. The Job therefore
+// excludes such nodes by name. If no other node is left, as beside a pool at zero, it goes where the engine would.
+//
+// A request of ephemeral storage would not do: LimitRanges and quotas refuse it, and it also counts on a node that has the image.
+
+// annotationAvoidsDisks marks a Job whose nodes were chosen for their disks.
+const annotationAvoidsDisks = "gangway.dev/weights-avoids-small-disks"
+
+// avoidSmallDisks changes nothing for an unknown image, or where all nodes can hold the image.
+func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
+	small := smallHosts(in)
+	if len(small) == 0 || pod.NodeName != "" {
+		return
+	}
+	affinity := nodeaffinity.GetRequiredNodeAffinity(&corev1.Pod{Spec: *pod})
+	var selectsSmall, selectsLarge bool
+	for _, node := range in.Nodes() {
+		isSelected, _ := affinity.Match(node.Node) // An invalid selector selects nothing.
+		if isSelected && isOpenTo(node.Node, pod.Tolerations) {
+			_, isSmall := slices.BinarySearch(small, node.Labels[corev1.LabelHostname])
+			selectsSmall, selectsLarge = selectsSmall || isSmall, selectsLarge || !isSmall
+		}
+	}
+	hasOwnNodes := in.Spec.JobPod != nil && len(in.Spec.JobPod.NodeSelector) > 0
+	switch {
+	case !selectsSmall:
+	case selectsLarge:
+		excludeHosts(pod.Affinity, small)
+	case !hasOwnNodes:
+		bindForEngine(pod, in, mayTolerate)
+	}
+}
+
+// smallHosts returns the sorted host names of the nodes that cannot hold the Job's image. A Job that must run beside its volume
+// has no choice, and gets none.
+func smallHosts(in *Input) (hosts []string) {
+	if !in.onlyResolves() && !weightsjob.IsShared(in.Claim) {
+		return nil
+	}
+	needed := images.Find(jobImage(in)).DiskBytes
+	for _, node := range in.Nodes() {
+		host, disk := node.Labels[corev1.LabelHostname], node.Status.Allocatable.StorageEphemeral().Value()
+		if host != "" && disk > 0 && disk < needed {
+			hosts = append(hosts, host)
+		}
+	}
+	slices.Sort(hosts)
+	return hosts
+}
+
+// excludeHosts adds to each required term, since a node needs to match only one of them.
+func excludeHosts(affinity *corev1.Affinity, hosts []string) {
+	affinity.NodeAffinity = cmp.Or(affinity.NodeAffinity, &corev1.NodeAffinity{})
+	required := cmp.Or(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}})
+	for i := range required.NodeSelectorTerms {
+		term := &required.NodeSelectorTerms[i]
+		term.MatchExpressions = append(term.MatchExpressions, corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpNotIn, Values: hosts})
+	}
+	affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution = required
+}
