@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	_ "embed" // For the plugin.
 	"errors"
 	"fmt"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -23,6 +25,9 @@ import (
 
 const hubDraft = "org/draft"
 
+//go:embed testdata/read_draft.py
+var readDraft string
+
 func TestVLLMFindsADraftOffline(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
@@ -30,18 +35,19 @@ func TestVLLMFindsADraftOffline(t *testing.T) {
 		"claim": {"ModelServing", "models", ""}, "node": {"ModelServing", "", onNode}, "Pod": {"VLLMService", "", inPod},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			ns := newWeightsNamespace(t, "64Mi")
 			m := ns.withRandomModel(t, c.kind, 1)
 			m.weights().ClaimName, m.weights().HostPath = c.claim, c.hostPath
 			ns.hub.Push(hubDraft, hubtest.ReadFiles(t, filepath.Join(requiresVLLM(t), realengine.RandomModel)))
-			m.addDraft()
+			m.addDraft(t)
 			create(t, ns.gateway, m.Object)
-			pod := m.waitSpeculates(t, "")
+			pod := m.waitReadsDraft(t, "")
 
 			// From here on, a Pod that followed the draft's branch could not start.
 			broken := ns.hub.Push(hubDraft, filesOf("no model", 1))
 			remove(t, &listPods(t, m.pods...)[0])
-			pod = m.waitSpeculates(t, pod)
+			pod = m.waitReadsDraft(t, pod)
 
 			ns.hub.Recover()
 			m.patch(t, fmt.Sprintf("weights: {additional: [{model: %s, revision: %q}]}", hubDraft, broken))
@@ -53,19 +59,27 @@ func TestVLLMFindsADraftOffline(t *testing.T) {
 			} else {
 				m.patch(t, "weights: {additional: [{model: "+hubDraft+"}]}")
 			}
-			m.waitSpeculates(t, pod)
+			m.waitReadsDraft(t, pod)
 		})
 	}
 }
 
-func (m *downloadedModel) addDraft() {
+// addDraft names the draft's repository as the tokenizer. vLLM cannot speculate on a CPU without Triton, so a file that it imports
+// as a plugin reads the draft's weights.
+func (m *downloadedModel) addDraft(t *testing.T) {
+	t.Helper()
 	m.weights().Additional = []workloadv1alpha1.AdditionalWeights{{Model: hubDraft}}
-	args := []string{`--speculative-config={"model": "` + hubDraft + `", "method": "draft_model", "num_speculative_tokens": 2}`}
+	create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: m.ns.name, Name: "plugin"}, Data: map[string]string{"read_draft.py": readDraft}})
+	source := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: "plugin"}}
+	volumes := []corev1.Volume{{Name: "plugin", VolumeSource: corev1.VolumeSource{ConfigMap: source}}}
+	mounts := []corev1.VolumeMount{{Name: "plugin", MountPath: "/plugin"}}
+	args := []string{"--tokenizer=" + hubDraft, "--tool-parser-plugin=/plugin/read_draft.py"}
 	switch model := m.Object.(type) {
 	case *aiinfrav1alpha1.VLLMService:
-		model.Spec.ExtraArgs = args
+		model.Spec.Volumes, model.Spec.VolumeMounts, model.Spec.ExtraArgs = volumes, mounts, args
 	case *workloadv1alpha1.ModelServing:
-		model.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Args = args
+		pod := &model.Spec.Template.Roles[0].EntryTemplate.Spec
+		pod.Volumes, pod.Containers[0].VolumeMounts, pod.Containers[0].Args = volumes, mounts, args
 	}
 }
 
@@ -94,17 +108,14 @@ func hasLinked(c corev1.ContainerStatus) bool {
 	return c.Name == weightsfetch.LinksContainer && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
 }
 
-// waitSpeculates waits until the Pod that replaces an earlier Pod answers chats with the help of its draft.
-func (m *downloadedModel) waitSpeculates(t *testing.T, earlier types.UID) types.UID {
+// waitReadsDraft waits until the Pod that replaces an earlier Pod answers chats, and checks that it has read the draft.
+func (m *downloadedModel) waitReadsDraft(t *testing.T, earlier types.UID) types.UID {
 	t.Helper()
 	uid := m.waitHasFiles(t, earlier)
 	m.waitAnswers(t)
-	gangwaytesting.EventuallyWithin(t, weightsWaitLimit, "vLLM reports drafted tokens", func(ctx context.Context) error {
-		log, err := m.run(ctx, "bin/assets/kubectl", "logs", listPods(t, m.pods...)[0].Name)
-		if !strings.Contains(log, "SpecDecoding metrics") {
-			return errors.Join(err, errors.New(log))
-		}
-		return nil
-	})
+	log, err := m.run(t.Context(), "bin/assets/kubectl", "logs", listPods(t, m.pods...)[0].Name)
+	if !strings.Contains(log, "The draft has 27 tensors") {
+		t.Fatalf("vLLM has not read the draft (%v):\n%s", err, log)
+	}
 	return uid
 }

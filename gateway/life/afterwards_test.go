@@ -79,6 +79,9 @@ func (m manifest) mend() {
 	for _, c := range m.containers {
 		*c.image = failingTags.ReplaceAllString(*c.image, "")
 	}
+	if m.lacksDraft() {
+		m.setDraft("")
+	}
 	if m.lacksWeights() {
 		m.setWeights("Org/a")
 	}

@@ -110,7 +110,7 @@ func aspectsOf(pod *corev1.PodSpec, annotations map[string]string) aspects {
 	a := aspects{image: pod.Containers[0].Image, engine: fmt.Sprint(engineOf(pod)), restartedAt: annotations["kubectl.kubernetes.io/restartedAt"]}
 	for _, v := range pod.Containers[0].Env {
 		if v.Name == "MODEL_PATH" {
-			a.weights = v.Value
+			a.weights = fmt.Sprint(v.Value, hubLinksOf(pod))
 		}
 	}
 	return a

@@ -41,11 +41,13 @@ type judge struct {
 	replaced sets.Set[types.UID]
 	// wereLeaving are the ServingGroups whose removal had begun when the spec changed again. It is not called off.
 	wereLeaving sets.Set[string]
+	// pinned has the commit that Pods get for each additional repository, by NAME@REVISION.
+	pinned map[string]string
 }
 
 func newJudge() judge {
 	return judge{
-		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{},
+		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
 	}
 }

@@ -2,7 +2,6 @@ package life_test
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"reflect"
@@ -195,13 +194,9 @@ func (c *cluster) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	var request download.Request
 	command := job.Spec.Template.Spec.Containers[0].Command
 	check(json.Unmarshal([]byte(command[len(command)-1]), &request))
-	report, phase := download.Report{Complete: true, Commit: request.Revision, Bytes: 1 << 30, Total: 1 << 30}, corev1.PodSucceeded
-	if !download.IsCommit(report.Commit) {
-		// The branch has moved before each download.
-		report.Commit = fmt.Sprintf("%.20x", sha256.Sum256([]byte(job.UID)))
-	}
-	if request.Model == missingWeights {
-		report, phase = download.Report{Reason: "ModelNotFound", Message: "the hub has no such model"}, corev1.PodFailed
+	report, phase := download.Report{Reason: "ModelNotFound", Message: "the hub has no such model"}, corev1.PodFailed
+	if commits := resolveOnHub(job, request); commits != nil {
+		report, phase = download.Report{Complete: true, Commit: commits[0], Additional: commits[1:], Bytes: 1 << 30, Total: 1 << 30}, corev1.PodSucceeded
 	}
 	ended := &corev1.ContainerStateTerminated{Message: string(must(json.Marshal(report))), FinishedAt: metav1.NewTime(c.now)}
 	return &corev1.Pod{

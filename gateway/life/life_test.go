@@ -14,6 +14,7 @@
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
+//  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. team_steps_test.go has both for
 // models that share GPUs. Stale caches and failed writes are left to the simulation in package plan.

@@ -127,7 +127,7 @@ func (m manifest) neverStarts() bool {
 }
 
 func (m manifest) lacksWeights() bool {
-	return *m.weights != nil && (*m.weights).Model == missingWeights
+	return *m.weights != nil && (*m.weights).Model == missingWeights || m.lacksDraft()
 }
 
 func (m manifest) hasFlag(flag string) bool { return m.containers[0].indexOf(flag) >= 0 }

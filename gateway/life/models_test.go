@@ -84,6 +84,7 @@ var features = []feature{
 	{"weights-in-pods", "", 10, withWeights(workloadv1alpha1.WeightsSpec{})},
 	{"weights-on-nodes", "", 10, withWeights(workloadv1alpha1.WeightsSpec{HostPath: "/var/lib/models"})},
 	{"weights-on-a-claim", "", 12, withWeights(workloadv1alpha1.WeightsSpec{ClaimName: "models"})},
+	{"draft", "", 30, func(m manifest) { m.setDraft("Org/draft") }},
 	{"written-name", modelServing, 20, func(m manifest) { m.setFlag("--served-model-name", "first") }},
 	{"no-plugin", modelServing, 25, func(m manifest) {
 		m.ms.Spec.Plugins = nil

@@ -45,6 +45,7 @@ var edits = map[string]func(m manifest, argument string){
 		}
 	},
 	"weights":           manifest.setWeights,
+	"draft":             manifest.setDraft,
 	"port":              func(m manifest, port string) { m.setPort(number(port)) },
 	"rename":            func(m manifest, name string) { m.rename(name, false) },
 	"rename-with-alias": func(m manifest, name string) { m.rename(name, true) },
@@ -128,6 +129,7 @@ func steps() []step {
 			"rename=second,weights=Org/b", "rename-with-alias=second,weights=Org/b,port=8001", "rename-with-alias=third,image=v0.36.1",
 		}, (*world).edit},
 		{"edit", 7, []string{"partition=0", "partition=1", "partition=3", "partition=50%", "partition=75%", "partition=75%,rename=second", "partition=1,rename=second"}, (*world).edit},
+		{"edit", 3, []string{"draft=Org/draft", "draft=Org/draft@v2", "draft=Org/small,rename=second", "draft=Org/missing", "draft="}, (*world).edit},
 		{"edit", 3, brokenVersions, (*world).edit},
 		{"gangway", 5, []string{"undo", "undo", "undo --to-revision=1", "restart", "pause", "pause", "resume"}, (*world).command},
 		{"scale", 3, []string{"0", "1", "2", "3", "4"}, (*world).scale},

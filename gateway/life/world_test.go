@@ -186,6 +186,7 @@ func (w *world) publish() {
 		w.checkNames()
 		w.checkSharedNames()
 		w.checkServers()
+		w.checkDrafts()
 	}
 }
 

@@ -133,7 +133,7 @@ var (
 	}
 	weightsFaults = []string{
 		"ModelNotFound", "RevisionNotFound", "ModelGated", "AccessDenied", "InvalidSecret", "NoWeights", "ClaimNotFound",
-		"VolumeFull", "VolumeNotWritable", "ClientMissing",
+		"VolumeFull", "VolumeNotWritable", "ClientMissing", "SeveralQuantizations",
 	}
 	routeFaults = []string{workloadv1alpha1.ReasonHostConflict, workloadv1alpha1.ReasonRouteShadowed, workloadv1alpha1.ReasonClosedByPolicy}
 )
