@@ -44,3 +44,28 @@ spec:
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestWhichPodsFindAdditionalWeights(t *testing.T) {
+	ms := &workloadv1alpha1.ModelServing{}
+	err := yaml.UnmarshalStrict([]byte(`
+spec:
+  weights: {model: org/model, claimName: models, image: python, additional: [{model: org/tokenizer}]}
+  template:
+    roles:
+    - {name: proxy, entryTemplate: {spec: {containers: [{name: a, image: nginx}]}}}
+    - {name: router, entryTemplate: {spec: {containers: [{name: a, image: router, args: [--tokenizer-path=org/tokenizer]}]}}}
+    - {name: server, entryTemplate: {spec: {containers: [{name: vllm, image: "vllm/vllm-openai:v1"}]}}}`), ms)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[string]string{}
+	for _, role := range ms.Spec.Template.Roles {
+		for _, c := range children.Pod(ms, revision.TemplateOf(ms), "hash", children.PodID{Role: role.Name}).Spec.InitContainers {
+			got[role.Name] = c.Name + " in " + c.Image
+		}
+	}
+	want := map[string]string{"router": "gangway-links in python", "server": "gangway-links in vllm/vllm-openai:v1"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

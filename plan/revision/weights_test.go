@@ -1,6 +1,7 @@
 package revision_test
 
 import (
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -21,6 +22,8 @@ func TestOnlyOtherFilesAreAnotherRevision(t *testing.T) {
 		"revision":         {func(w *weights) { w.Revision = "v2" }, true},
 		"claimName":        {func(w *weights) { w.ClaimName = "other" }, true},
 		"include":          {func(w *weights) { w.Include = nil }, true},
+		"additional":       {func(w *weights) { w.Additional = []workloadv1alpha1.AdditionalWeights{{Model: "org/draft"}} }, true},
+		"no additional":    {func(w *weights) { w.Additional = []workloadv1alpha1.AdditionalWeights{} }, false},
 		"default revision": {func(w *weights) { w.Revision = "main" }, false},
 		"order of include": {func(w *weights) { w.Include = []string{"b", "a"} }, false},
 		"secretName":       {func(w *weights) { w.SecretName = "token" }, false},
@@ -52,5 +55,21 @@ func TestAnnotationThatIsNoCommitIsIgnored(t *testing.T) {
 	stored.Annotations[names.AnnotationWeightsCommit] = "../other"
 	if got, err := revision.Decode(stored); err != nil || got.Commit != "" {
 		t.Errorf("commit %q, error %v", got.Commit, err)
+	}
+}
+
+func TestARevisionHasAllOfItsCommitsOrNone(t *testing.T) {
+	ms, commit := gangwaytesting.ParseSpec("m", "roles=a:1:0 weights=x"), strings.Repeat("a", 40)
+	ms.Spec.Weights.Additional = []workloadv1alpha1.AdditionalWeights{{Model: "org/draft"}}
+	stored, _, _, err := revision.Resolve(ms, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored.Annotations[names.AnnotationWeightsCommit] = commit
+	for annotation, want := range map[string]string{"org/draft@" + commit: commit, "org/draft@../other": "", "": ""} {
+		stored.Annotations["gangway.dev/weights-additional"] = annotation
+		if got, err := revision.Decode(stored); err != nil || got.Commit != want || got.Choice.Additional.Of("org/draft") != want {
+			t.Errorf("%q: commit %q with %q, error %v", annotation, got.Commit, got.Choice.Additional, err)
+		}
 	}
 }

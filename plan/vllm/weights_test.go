@@ -86,6 +86,24 @@ func TestModelWhoseWeightsAreGoneStaysAwake(t *testing.T) {
 	}
 }
 
+func TestARestoredDeploymentKeepsItsAdditionalCommits(t *testing.T) {
+	s := downloadedSnapshot()
+	v := s.VLLMService
+	want := []workloadv1alpha1.AdditionalWeightsStatus{
+		{Model: "org/adapter", Revision: "v1", Commit: strings.Repeat("b", 40)}, {Model: "org/draft", Revision: "main", Commit: strings.Repeat("c", 40)},
+	}
+	v.Spec.Weights.Additional = []workloadv1alpha1.AdditionalWeights{{Model: "org/draft"}, {Model: "org/adapter", Revision: "v1"}}
+	v.Status.Weights[0].Additional = want
+	s.Deployment, _ = deploymentUpdate(withWeights(s, nil, now))
+
+	v.Status.Weights, s.Weights.Job = nil, nil
+	slices.Reverse(v.Spec.Weights.Additional)
+	p := Compute(s, now)
+	if diff := cmp.Diff(want, p.Status.Weights[0].Additional); diff != "" || writes(p)["workload"] != nil {
+		t.Errorf("writes %v, commits (-want +got):\n%s", writes(p), diff)
+	}
+}
+
 func TestLostStatusKeepsTheCommitOfTheDeployment(t *testing.T) {
 	s := downloadedSnapshot()
 	records := s.VLLMService.Status.Weights
