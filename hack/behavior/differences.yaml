@@ -13,3 +13,8 @@
   reason: The new alert fires only for a version that fails requests which the old version answers.
   differences:
     - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: adds {"alert":"ModelNewRevisionFails",*'
+- release: 0.7.0
+  reason: The download's script fetches additional repositories, and trusts authorities as curl does. Existing Pods and Deployments keep their script.
+  differences:
+    - '*: objects: Job *: containers: download: command: * "a long text with the hash *"'
+    - '*: objects: *: initContainers: gangway-weights: command: * "a long text with the hash *"'
