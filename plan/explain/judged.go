@@ -26,7 +26,7 @@ func (x *explanation) heldRollout() []Finding {
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "rollout held, because revision " + st.UpdateRevision + " fails requests",
 		Why:    describeFailure(failure, x.Now),
 		Next:   []Step{{Action: "keeps the old Pods, and sends the new Pods only the requests that no old Pod can take"}},
-		Advice: fmt.Sprintf("to go back: kubectl gangway undo %s; to go on: %s", object, acceptCommand(object)),
+		Advice: fmt.Sprintf("go back with kubectl gangway undo %s, or go on with %s", object, acceptCommand(object)),
 	}}
 }
 
@@ -39,7 +39,7 @@ func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMS
 	deployed := st.JudgedRevisions[len(st.JudgedRevisions)-1]
 	return []Finding{{
 		Subject: "VLLMService", Names: []string{v.Name}, State: "its new version fails requests", Why: describeFailure(deployed.Failure, now),
-		Advice: "to go back, apply the earlier manifest; to accept the version: " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
+		Advice: "apply the earlier manifest, or accept the version with " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
 	}}
 }
 
