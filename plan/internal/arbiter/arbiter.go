@@ -43,7 +43,7 @@ const (
 	ReasonStandIn    = facts.ReasonStandIn
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
-	ReasonRollout    = facts.RemovedForRollout
+	ReasonRollout    = facts.ReasonRollout
 	ReasonMakeRoom   = "MakeRoom"
 	ReasonWithheld   = "Withheld"
 	ReasonRegroup    = "Regroup"

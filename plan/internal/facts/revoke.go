@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// RemovedForRollout is the reason that status.removals has for a step of a rollout.
-const RemovedForRollout = "Rollout"
+// ReasonRollout is the reason that status.removals has for a step of a rollout.
+const ReasonRollout = "Rollout"
 
 // withoutRevocableSteps returns a copy of a held model whose status lacks the steps of the rollout that have only begun to
 // drain an old unit. Such a unit is then read like any other, and gets requests again. The result is nil without such steps.
@@ -19,7 +19,7 @@ func (m *Model) withoutRevocableSteps() *workloadv1alpha1.ModelServing {
 		return nil
 	}
 	removals := slices.DeleteFunc(slices.Clone(m.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
-		return r.Reason == RemovedForRollout && m.canServeAgain(UnitName{Group: r.Group, RoleID: r.RoleID})
+		return r.Reason == ReasonRollout && m.canServeAgain(UnitName{Group: r.Group, RoleID: r.RoleID})
 	})
 	updates := slices.DeleteFunc(slices.Clone(m.Status.InPlaceUpdates), func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
 		return !slices.ContainsFunc(u.RoleIDs, func(id string) bool { return !m.canServeAgain(UnitName{Group: u.Group, RoleID: id}) })
