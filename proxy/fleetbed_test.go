@@ -35,7 +35,8 @@ func (r *replica) exit() {
 // fleet is a model with several servers, for the clients alice and bob.
 type fleet struct {
 	*engines
-	mu sync.Mutex
+	snapshot *ir.Snapshot
+	mu       sync.Mutex
 	// reached has the number of the replica of each call so far.
 	reached []int
 }
@@ -79,7 +80,23 @@ func newFleetWith(t *testing.T, option func(*Options), replicas int, serve func(
 	for _, change := range changes {
 		change(s)
 	}
+	b.snapshot = s
 	b.observed = newObserved(t, s, option, func(o *Options) { o.Registry = b.registry })
+	return b
+}
+
+// orderTurns lets the replicas take their next turns by their numbers. The first turns of a data plane are random.
+func (b *fleet) orderTurns(t *testing.T) *fleet {
+	t.Helper()
+	servers := b.snapshot.Endpoints[0].Addresses
+	for next := range servers {
+		for i := range servers {
+			servers[i].Draining = i > next
+		}
+		b.apply(t, b.snapshot)
+		do(t, b.client(t), "GET http://llm:80/health", asAlice)
+		<-b.records
+	}
 	return b
 }
 

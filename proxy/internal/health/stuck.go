@@ -30,3 +30,12 @@ func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	hasOutput := slices.ContainsFunc(ranks, func(rank *Server) bool { return checkedServer{rank}.HeardSince(began) })
 	return !hasOutput && (slices.Contains(found, tokencheck.Frozen) || slices.Contains(found, tokencheck.Unknown))
 }
+
+// EjectPort is for a port that is stuck. New requests would otherwise wait there until the next examination has ended.
+func (s *Server) EjectPort() {
+	s.group.mu.Lock()
+	defer s.group.mu.Unlock()
+	for _, rank := range s.port.servers {
+		rank.noteNoWork()
+	}
+}

@@ -164,7 +164,7 @@ func (w *watch) stall(isFrozen bool) {
 	s := w.server
 	w.stalls++
 	if w.stalls == 1 {
-		(&Call{server: s, draining: s.retired, awaitsEngine: true}).countFailure(Silent)
+		s.noteNoWork()
 		for _, call := range w.calls {
 			call.keepAlives.Close()
 		}
@@ -181,6 +181,11 @@ func (w *watch) stall(isFrozen bool) {
 			call.end(engine.ErrFrozen)
 		}
 	}
+}
+
+// noteNoWork ejects the server as Silent, if it can be spared. The caller holds the mutex.
+func (s *Server) noteNoWork() {
+	(&Call{server: s, draining: s.retired, awaitsEngine: true}).countFailure(Silent)
 }
 
 // hasSubstitute reports whether another server could take a request from this server. The caller holds the mutex.

@@ -97,7 +97,7 @@ func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destinat
 	a.Decompress, a.Sequences, a.Name = earlier.Decompress, earlier.Sequences, earlier.Name
 	if c := earlier.Call; c != nil {
 		a.Call = &engine.Call{
-			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens,
+			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens, HasAddedOption: c.HasAddedOption,
 			HoldsUntilOutput: c.HoldsUntilOutput, HasStandIn: c.HasStandIn, Client: c.Client, Quarantine: c.Quarantine,
 		}
 	}

@@ -53,7 +53,9 @@ func (p *port) endRequestsIfStuck(pause time.Duration) {
 	defer p.isWatched.Store(false)
 	hasLostWorker := func() bool { return p.shared.lostWorkers.Load().Has(p.address) }
 	for hasLostWorker() {
-		if p.pool.IsInUse() && p.records[0].Health.IsPortStuck(pause) && hasLostWorker() {
+		isStuck := p.pool.IsInUse() && p.records[0].Health.IsPortStuck(pause)
+		if isStuck && hasLostWorker() {
+			p.records[0].Health.EjectPort()
 			p.pool.Abort(engine.ErrFrozen)
 		}
 		time.Sleep(pause)

@@ -3,6 +3,7 @@ package upstream
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -38,18 +39,24 @@ func (d *round) versions() *balancing.Versions { return d.cluster.settings.Balan
 // isComparable reports whether the request runs a model during a rollout, and may go to a second server.
 func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harmless && d.runsEngine() }
 
-// leaseByVersion is leaseNext, among the old servers if the request wants an old server and can get one.
+// leaseByVersion is leaseNext without the unwanted versions, and notes the version that the request gets.
 func (d *round) leaseByVersion(first uint64) (*lease, error) {
-	if d.wantsOld && d.hasOldServer() {
-		restore := d.skip(d.cluster.allButOld(), d.cluster.prefill.allButOld())
-		defer restore()
-	}
+	restore := d.skipUnwantedVersions()
+	defer restore()
 	l, err := d.leaseNext(d.sender, first)
 	d.version = balancing.OldVersion
 	for each := l; each != nil; each = each.prefill {
 		d.version = max(d.version, each.Version)
 	}
 	return l, err
+}
+
+// skipUnwantedVersions leaves only the old servers, if the request wants an old server and can get one.
+func (d *round) skipUnwantedVersions() (restore func()) {
+	if !d.wantsOld || !d.hasOldServer() {
+		return func() {}
+	}
+	return d.skip(d.cluster.allButOld(), d.cluster.prefill.allButOld())
 }
 
 func (d *round) hasOldServer() bool {
@@ -73,33 +80,35 @@ func (d *round) mayBeRefusedByVersion(r result) bool {
 	if d.version == balancing.OldVersion || !d.isComparable() || !d.versions().AllErrors {
 		return false
 	}
-	f := r.failure()
-	return f != nil && resend.ToOldVersion(f) && d.hasOldServer()
+	f := d.failureOf(r)
+	return f != nil && resend.ToOldVersion(f.Status) && d.hasOldServer()
 }
 
-// failure returns the error that a server has sent in place of any output, or nil.
-func (r result) failure() *inference.Failure {
-	if r.lease.answer.HasOutput() {
+// failureOf returns the error that a server has sent in place of any output, or nil. A refusal of the data plane's own option for
+// usage does not count, since the client's request works without that option.
+func (d *round) failureOf(r result) *inference.Failure {
+	f := r.lease.failure
+	if f == nil || r.lease.answer.HasOutput() || d.request.Call.HasAddedOption && resend.NamesUsageOption(f.Message) {
 		return nil
 	}
-	return r.lease.failure
+	return f
 }
 
 // compareFailure notes that the present server has not answered.
 func (d *round) compareFailure(r result, e resend.Ending) {
-	d.wantsOld = d.wantsOld || d.version != balancing.OldVersion && (e == resend.Refused || e.MayBeCausedByRequest())
+	d.wantsOld = d.wantsOld || d.version != balancing.OldVersion && e != resend.Unsent && e != resend.Full
 	if e != resend.Refused && e != resend.Errored || !d.isCounted() {
 		return
 	}
 	d.countRequest()
-	if f := r.failure(); f != nil && isEvidence(f) && !r.lease.Draining && !d.mayFetchURL() {
+	if f := d.failureOf(r); f != nil && isEvidence(f) && !r.lease.Draining && !d.mayFetchURL() {
 		d.failures = append(slices.Clip(d.failures), versionFailure{d.version, r.lease.Health, f.Status})
 	}
 }
 
 func isEvidence(f *inference.Failure) bool {
 	isServerError := f.Status == http.StatusInternalServerError || f.Status == http.StatusBadGateway
-	return (isServerError || resend.ToOldVersion(f)) && !f.LacksModel() && !f.Aborted()
+	return (isServerError || resend.ToOldVersion(f.Status)) && !f.LacksModel() && !f.Aborted()
 }
 
 // mayFetchURL reports whether the client could steer the outcome, with a URL that fails only the first time.
@@ -160,7 +169,7 @@ func (d *round) countContradictions() {
 			}
 			fact, shown = engine.FailedAtNewVersion, contradiction.Evidence{
 				New:      contradiction.Counts{Contradictions: 1},
-				Statuses: []int32{int32(f.status)}, Clients: []string{call.Client}, RequestIDs: []string{d.message.Header.Get(idHeader)},
+				Statuses: []int32{int32(f.status)}, Clients: []string{asInAccessLog(call.Client)}, RequestIDs: []string{d.message.Header.Get(idHeader)},
 			}
 		}
 		isFirst := call.Note(fact)
@@ -170,9 +179,18 @@ func (d *round) countContradictions() {
 	}
 }
 
+// asInAccessLog leaves out the policy of a client. The client is an address, or has the form NAMESPACE/POLICY:NAME.
+func asInAccessLog(client string) string {
+	if policy, name, _ := strings.Cut(client, ":"); strings.Contains(policy, "/") {
+		return name
+	}
+	return client
+}
+
 // addUnlessDead asks the server first, since an engine that dies can answer all its open requests with a plain 500.
 func (c *Cluster) addUnlessDead(s *health.Server, shown *contradiction.Evidence) {
-	if !s.HasDied() {
+	hasDied := s.HasDied()
+	if !hasDied {
 		c.addEvidence(shown)
 	}
 }

@@ -42,6 +42,8 @@ type Call struct {
 	// facts has a bit for each Fact that was noted.
 	facts uint32
 
+	// HasAddedOption says that the data plane has added an option for usage, and will take it out if the server refuses it.
+	HasAddedOption bool
 	// Corrected says that the request goes back to its last server, which has refused only its form.
 	Corrected bool
 	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.

@@ -52,14 +52,16 @@ func asking(ask option) link.Func {
 			if changed == nil {
 				return next(req, attempt, r)
 			}
-			hiddenBefore := attempt.HiddenUsage
+			hiddenBefore, addedBefore := attempt.HiddenUsage, attempt.Call.HasAddedOption
 			return backends.Send(attempt.Backend(), attempt.Call, func(asks bool) (*http.Response, string, error) {
 				message := r
 				attempt.HiddenUsage = hiddenBefore
 				if asks {
 					message, attempt.HiddenUsage = changed, hiddenBefore|hidden
 				}
+				attempt.Call.HasAddedOption = addedBefore || asks
 				response, err := next(req, attempt, message)
+				attempt.Call.HasAddedOption = addedBefore
 				_, server := attempt.Sent()
 				return response, server, err
 			})

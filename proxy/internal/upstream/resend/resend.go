@@ -116,17 +116,19 @@ func WithoutRank(wasSentSo bool, content *body.Body) bool { return !wasSentSo &&
 // WithoutUsageOption reports whether a request to which the data plane has added stream_options goes again as its client has sent
 // it. text is that of the error, if there is one, and acceptedBefore says that this server has taken the option in the past.
 func WithoutUsageOption(status int, text string, acceptedBefore bool) bool {
-	named := strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage") || strings.Contains(text, "continuous_usage_stats")
 	// Not every server says which member it refuses.
 	invalid := status == http.StatusBadRequest || status == http.StatusUnprocessableEntity
-	return named || invalid && !acceptedBefore
+	return NamesUsageOption(text) || invalid && !acceptedBefore
 }
 
-// ToOldVersion reports whether an error of a new version counts as Refused, for a model with holdRolloutOn: AllErrors. A refusal
-// of the option for usage does not, since the data plane corrects that request.
-func ToOldVersion(f *inference.Failure) bool {
-	isRefusal := f.Status == http.StatusBadRequest || f.Status == http.StatusNotFound || f.Status == http.StatusUnprocessableEntity
-	return isRefusal && !WithoutUsageOption(f.Status, f.Message, true)
+// NamesUsageOption reports whether the text of an error is about stream_options.
+func NamesUsageOption(text string) bool {
+	return strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage") || strings.Contains(text, "continuous_usage_stats")
+}
+
+// ToOldVersion reports whether a status of a new version counts as Refused, for a model with holdRolloutOn: AllErrors.
+func ToOldVersion(status int) bool {
+	return status == http.StatusBadRequest || status == http.StatusNotFound || status == http.StatusUnprocessableEntity
 }
 
 // Note counts an Ending other than Answered. The caller does that before it asks ToAnotherServer.
