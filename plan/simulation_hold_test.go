@@ -13,6 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // contradict reports enough evidence against the revision that the status asks the Gateway to judge.
@@ -137,11 +138,29 @@ func TestHoldMeetsOtherFeatures(t *testing.T) {
 	}
 }
 
-func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
+// fourGroupsAfter returns a simulation that has taken some steps.
+func fourGroupsAfter(t *testing.T, steps string) *simulation {
+	t.Helper()
 	sim := newSimulation(makeModelServing("cluster route=30 minReady=60 replicas=4 roles=a:1:0"))
-	for _, step := range parseScript(strings.ReplaceAll("run; gateway; "+tryVersion+nextReplica+hold, ";", "\n")) {
+	for _, step := range parseScript(strings.ReplaceAll(steps, ";", "\n")) {
 		sim.step(step)
 	}
+	if sim.violation != nil {
+		t.Fatal(sim.violation)
+	}
+	return sim
+}
+
+func TestHeldRenameKeepsTheOldNameThroughZero(t *testing.T) {
+	sim := fourGroupsAfter(t, "listen "+names.GatewayController+"; set model x; set name first; run; gateway; set name second; "+tryVersion+hold+
+		"set replicas 0; run-now; set replicas 2; run; "+versions(2, 0))
+	if !sim.isRouted("first") {
+		t.Error("the route has lost the only name that the Pods know")
+	}
+}
+
+func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
+	sim := fourGroupsAfter(t, "run; gateway; "+tryVersion+nextReplica+hold)
 	s := sim.manager.snapshot(sim.modelServing())
 	for _, tc := range []struct {
 		pod     string

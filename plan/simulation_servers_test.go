@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -103,6 +104,10 @@ func (sim *simulation) observeGateway(s *state.Snapshot) {
 		return
 	}
 	s.Route.Installed, s.Route.ControllerName, s.Route.HTTPRoute = true, sim.controller, sim.httpRoute
+	if report := sim.gateway.report; report != nil && sim.httpRoute != nil {
+		s.Route.HTTPRoute = sim.httpRoute.DeepCopy()
+		s.Route.HTTPRoute.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: sim.httpRoute.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.Condition()}}}
+	}
 	s.Route.Gateway = &gatewayv1.Gateway{Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}}}
 	s.Route.Gateway.Namespace, s.Route.Gateway.Name = namespace, "gateway"
 }
@@ -158,6 +163,9 @@ func (sim *simulation) checkNamesAtRest() {
 		}
 	}
 	ms := sim.modelServing()
+	if sim.isHeld() && len(served) == 0 {
+		return // The model comes back with its old version, and needs the old name then.
+	}
 	for _, name := range servedNames {
 		isWanted := ms.Spec.GatewayRef.Models == nil || slices.Contains(*ms.Spec.GatewayRef.Models, name)
 		if sim.isRouted(name) && !isWanted && !served[name] && sim.volume.has(ms.Spec.Weights) {

@@ -58,10 +58,11 @@ func (m *Model) RevisionsFromZero(role string) []*state.Revision {
 }
 
 // FallbackFromZero returns the revision that some replicas of a role get in place of an unproven one if the model starts without
-// Pods, or nil. Only a model with yieldSeconds falls asleep during such a trial.
+// Pods, or nil. Only a model with yieldSeconds falls asleep during such a trial. In a held rollout, all replicas get the fallback.
 func (m *Model) FallbackFromZero(role string) *state.Revision {
 	c := newColdStart(m.Model, m.Strategy, role, m.NextCurrent)
-	if !facts.TakesTurns(&m.View.Route) || c.others <= c.trial {
+	wakesOnFallback := facts.TakesTurns(&m.View.Route) && c.others > c.trial
+	if !wakesOnFallback && !m.Held {
 		return nil
 	}
 	return cmp.Or(m.Trial.byRole[""], m.Trial.byRole[role])

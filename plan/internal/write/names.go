@@ -76,7 +76,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
 		add(rev, o.View.RequestRole, served.Replica[server]{IsWanted: sleeps})
 	}
-	if sleeps {
+	if sleeps || o.Held {
 		add(o.FallbackFromZero(o.View.RequestRole), o.View.RequestRole, served.Replica[server]{IsWanted: true})
 	}
 	return replicas, newestServes
