@@ -5,7 +5,9 @@ package e2e
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -13,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -52,6 +55,52 @@ func TestGangOfAStoppedNodeFormsOnAnotherNode(t *testing.T) {
 			checkWebhooksAfterReturn(t, node, stopped)
 		})
 	}
+}
+
+// Nothing is shortened here, so the test waits for Kubernetes to notice the silence, and then for a minute.
+func TestReplicaOfAStoppedNodeGetsAStandIn(t *testing.T) {
+	node := workerNodes(t)[0]
+	survive(t, node)
+	ms := singleRole(t, 1, 1)
+	gangwaytesting.ChangeSpec(ms, "maxSurge", "1")
+	prefer(ms, node)
+	create(t, ms)
+	waitReady(t, ms)
+	before := mustPods(t, ms, nil)
+	checkNode(t, before, node)
+
+	start := stopNode(t, node)
+	stopped := time.Now()
+	var standIn corev1.Pod
+	gangwaytesting.EventuallyWithin(t, 4*time.Minute, "the stand-in serves", func(ctx context.Context) error {
+		list, err := pods(ctx, ms, nil)
+		i := slices.IndexFunc(list, inGroup("single-1"))
+		if i < 0 {
+			return errors.Join(errors.New("it has no Pod"), err)
+		}
+		standIn = list[i]
+		err = k8s.Get(ctx, client.ObjectKeyFromObject(ms), ms)
+		return errors.Join(err, gangwaytesting.Equal(int32(1), ms.Status.AvailableReplicas))
+	})
+	var lost corev1.Node
+	if err := k8s.Get(t.Context(), client.ObjectKey{Name: node}, &lost); err != nil {
+		t.Fatal(err)
+	}
+	since, _ := nodestate.UnreachableSince(&lost)
+	if delay := standIn.CreationTimestamp.Sub(since); delay < time.Minute || delay > time.Minute+5*time.Second {
+		t.Errorf("the stand-in was created after the node had been unreachable for %s, want 60 to 65 seconds", delay)
+	}
+	if old := slices.DeleteFunc(mustPods(t, ms, nil), inGroup("single-1")); len(old) != len(before) {
+		t.Errorf("%d of the %d Pods of the lost node are left, want no force deletion yet", len(old), len(before))
+	}
+
+	start()
+	gangwaytesting.Eventually(t, "only the stand-in is left", func(ctx context.Context) error {
+		list, err := pods(ctx, ms, nil)
+		return errors.Join(err, gangwaytesting.Equal(0, len(slices.DeleteFunc(list, inGroup("single-1")))))
+	})
+	waitReady(t, ms)
+	checkWebhooksAfterReturn(t, node, stopped)
 }
 
 // moveUnreachableTaint changes since when a node is unreachable.

@@ -10,6 +10,7 @@ spec:
     matchExpressions:
     - {key: '.metadata.annotations["test.gangway.dev/lost"]', operator: DoesNotExist}
     - {key: '.status.conditions[]? | select(.type == "Ready") | .status', operator: NotIn, values: ["True"]}
+    - {key: '.status.conditions[]? | select(.type == "Ready") | .message', operator: NotIn, values: ["node is shutting down"]}
   next:
     patches:
     - subresource: status
