@@ -138,6 +138,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.noteObstacles(cluster.Nodes)
+	c.noteHostIPC()
 	var err error
 	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)
 	if err != nil {

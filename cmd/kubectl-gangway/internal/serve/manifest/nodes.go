@@ -94,6 +94,12 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 // NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, the engine's plugin would mount its own over it.
 func (c *Choices) HostIPC() bool { return c.Layout.Pool.GPU.Sharing == gpulabels.MPS && c.allowsHost }
 
+func (c *Choices) noteHostIPC() {
+	if c.HostIPC() {
+		c.note("the Pods get hostIPC for MPS, so they share /dev/shm with other Pods of their node")
+	}
+}
+
 // NodeSelector returns the user's labels, and those that all chosen nodes have.
 func (c *Choices) NodeSelector() map[string]string {
 	selector := map[string]string{}
