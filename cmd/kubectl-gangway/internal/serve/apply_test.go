@@ -144,7 +144,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 	w.serve(qwen, "--share-gpus").fails("its last start has failed: the engine exits", "kubectl gangway why")
 
 	mended := w.start(t.Context(), qwen, "--share-gpus", "--context-length=8192", "--overwrite")
-	mended.await("configured")
+	mended.await("has not processed the model yet")
 	w.report(asleep...)
 	mended.succeeds("Try it")
 }
