@@ -75,8 +75,8 @@ type GatewayReference struct {
 	// HoldRolloutOn says for which errors a new version is reported as failing, if old Pods then answer the same requests.
 	// The Deployment rolls on nevertheless.
 	// ServerErrors are 500, 502 and an error event before the first token. AllErrors adds 400, 404 and 422, and sends such a
-	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane. Default: ServerErrors.
-	// Since: Gangway 0.7.0.
+	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane.
+	// Since: Gangway 0.7.0. Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`

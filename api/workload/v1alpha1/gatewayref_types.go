@@ -74,8 +74,8 @@ type GatewayReference struct {
 
 	// HoldRolloutOn says which errors of a new version stop its rollout, if old Pods then answer the same requests.
 	// ServerErrors are 500, 502 and an error event before the first token. AllErrors adds 400, 404 and 422, and sends such a
-	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane. Default: ServerErrors.
-	// Since: Gangway 0.7.0.
+	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane.
+	// Since: Gangway 0.7.0. Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`

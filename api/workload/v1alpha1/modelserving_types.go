@@ -139,8 +139,8 @@ type ServingGroup struct {
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
 	// LeaveFailingNodes moves a replica whose engine has failed to start three times on a node, if its revision has served
-	// before. Default: true, except with recoveryPolicy None.
-	// Since: Gangway 0.7.0.
+	// before.
+	// Since: Gangway 0.7.0. Default: true, except with recoveryPolicy None.
 	// +optional
 	LeaveFailingNodes *bool `json:"leaveFailingNodes,omitempty"`
 

@@ -35,7 +35,7 @@ type WeightsSpec struct {
 	// has the name of the namespace.
 	// Since: Gangway 0.5.0.
 	// +optional
-	// +kubebuilder:example=/mnt/models
+	// +kubebuilder:example=/var/lib/models
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	HostPath string `json:"hostPath,omitempty"`
@@ -85,8 +85,8 @@ type AdditionalWeights struct {
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model"`
 
-	// Revision is a branch, a tag or a commit. It is resolved once, and status.weights has the commit. Default: main.
-	// Since: Gangway 0.7.0.
+	// Revision is a branch, a tag or a commit. It is resolved once, and status.weights has the commit.
+	// Since: Gangway 0.7.0. Default: main.
 	// +optional
 	// +kubebuilder:example=main
 	// +kubebuilder:validation:MaxLength=255

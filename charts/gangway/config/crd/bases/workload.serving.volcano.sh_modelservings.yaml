@@ -200,7 +200,7 @@ spec:
                       ServerErrors are 500, 502 and an error event before the first
                       token. AllErrors adds 400, 404 and 422, and sends such a request
                       once more, to an old Pod. Never counts none. It needs Gangway''s
-                      own data plane. Default: ServerErrors. Since: Gangway 0.7.0.'
+                      own data plane. Since: Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
@@ -597,8 +597,8 @@ spec:
                   leaveFailingNodes:
                     description: 'LeaveFailingNodes moves a replica whose engine has
                       failed to start three times on a node, if its revision has served
-                      before. Default: true, except with recoveryPolicy None. Since:
-                      Gangway 0.7.0.'
+                      before. Since: Gangway 0.7.0. Default: true, except with recoveryPolicy
+                      None.'
                     type: boolean
                   networkTopology:
                     description: NetworkTopology constrains how far apart in the network
@@ -8652,8 +8652,8 @@ spec:
                           type: string
                         revision:
                           description: 'Revision is a branch, a tag or a commit. It
-                            is resolved once, and status.weights has the commit. Default:
-                            main. Since: Gangway 0.7.0. Limits: up to 255 characters.
+                            is resolved once, and status.weights has the commit. Since:
+                            Gangway 0.7.0. Default: main. Limits: up to 255 characters.
                             Example: main'
                           example: main
                           maxLength: 255
@@ -8677,8 +8677,8 @@ spec:
                     description: 'HostPath is a folder of the nodes, in place of a
                       claim. Each node downloads the files once, to a folder in it
                       that has the name of the namespace. Since: Gangway 0.5.0. Limits:
-                      1 to 1024 characters. Example: /mnt/models'
-                    example: /mnt/models
+                      1 to 1024 characters. Example: /var/lib/models'
+                    example: /var/lib/models
                     maxLength: 1024
                     minLength: 1
                     type: string
