@@ -16,5 +16,7 @@
 - release: 0.7.0
   reason: The download's script fetches additional repositories, and trusts authorities as curl does. Existing Pods and Deployments keep their script.
   differences:
-    - '*: objects: Job *: containers: download: command: * "a long text with the hash *"'
-    - '*: objects: *: initContainers: gangway-weights: command: * "a long text with the hash *"'
+    - '*: objects: Job *: containers: download: command: drops "a long text with the hash *"'
+    - '*: objects: Job *: containers: download: command: adds "a long text with the hash *"'
+    - '*: objects: *: initContainers: gangway-weights: command: drops "a long text with the hash *"'
+    - '*: objects: *: initContainers: gangway-weights: command: adds "a long text with the hash *"'
