@@ -147,7 +147,7 @@ type ModelServingStatus struct {
 	Drains []DrainStatus `json:"drains,omitempty"`
 
 	// StandIns lists the ServingGroups and role replicas that replace one of another ordinal, because its node was
-	// drained or its Pod could not stop.
+	// drained or going away, or its Pod could not stop.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -467,7 +467,7 @@ type StandInStatus struct {
 	// Position is the ordinal that partitions and scaling take it to have.
 	Position int32 `json:"position"`
 
-	// Node is the drained node of the one that it replaces, as long as that one exists.
+	// Node is the node that the replaced replica loses. It is empty once the stand-in has taken over.
 	// +optional
 	Node string `json:"node,omitempty"`
 }

@@ -10431,7 +10431,7 @@ spec:
               standIns:
                 description: 'StandIns lists the ServingGroups and role replicas that
                   replace one of another ordinal, because its node was drained or
-                  its Pod could not stop. Since: Gangway 0.3.0.'
+                  going away, or its Pod could not stop. Since: Gangway 0.3.0.'
                 items:
                   description: StandInStatus records a ServingGroup or role replica
                     that has the position of another ordinal.
@@ -10440,8 +10440,8 @@ spec:
                       description: Group is the name of the ServingGroup.
                       type: string
                     node:
-                      description: Node is the drained node of the one that it replaces,
-                        as long as that one exists.
+                      description: Node is the node that the replaced replica loses.
+                        It is empty once the stand-in has taken over.
                       type: string
                     position:
                       description: Position is the ordinal that partitions and scaling
