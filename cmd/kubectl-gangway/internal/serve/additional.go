@@ -76,7 +76,7 @@ func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 
 func (r *runner) readUse(ctx context.Context, m *model.Model, u use) error {
 	if !r.wish.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
-		return fmt.Errorf("%s is the model itself, which is downloaded only once: write $(MODEL_PATH) in place of that name, within single quotes", u.Model)
+		return nil // weights.additional cannot have the model itself, so the engine downloads it, and the manifest gets a note.
 	}
 	if err := r.openHub(); err != nil {
 		return err

@@ -89,7 +89,6 @@ func TestRepositoriesThatCannotBeAdded(t *testing.T) {
 		"--spec-model=org/gone":                      "has no model org/gone that you may read: correct the name",
 		"--spec-model=org/gated":                     "the download of org/gated needs your access to the hub",
 		"--spec-model=org/sql":                       "the draft in the engine's flags: org/sql is a LoRA adapter",
-		"--spec-model=" + qwen:                       "write $(MODEL_PATH) in place of that name",
 		"--spec-model=org/d -sc.model=org/d":         "named twice: remove --spec-model",
 		"--lora-modules a=org/sql b=org/SQL":         "named twice, also as org/SQL: use one spelling",
 		"--lora-modules a=org/gone":                  "an adapter in the engine's flags: ",
@@ -99,6 +98,7 @@ func TestRepositoriesThatCannotBeAdded(t *testing.T) {
 	} {
 		w.serve(append([]string{qwen, "--wait=false", "--"}, strings.Fields(flags)...)...).fails(want)
 	}
+	w.serve(qwen, "--dry-run", "--", "--tokenizer="+qwen).succeeds("write $(MODEL_PATH) in place of that name", "HF_HUB_OFFLINE")
 	w.serve("org/d", "--dry-run").fails("is a draft", "-- --spec-model=org/d")
 	w.serve(qwen, "--wait=false", "--", "--spec-model=$(MODEL_PATH)").succeeds("created").lacks("Warning: spec.template")
 	t.Setenv("HF_TOKEN", "another-token")

@@ -1,6 +1,9 @@
 package manifest
 
 import (
+	"slices"
+	"strings"
+
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -35,9 +38,18 @@ func (c *Choices) downloadsOfEngine() []string {
 	return sets.List(names)
 }
 
+func (c *Choices) namesModelTwice() bool {
+	isModel := func(name string) bool { return strings.EqualFold(name, c.Model.Model) }
+	return !c.Source.IsOwn() && slices.ContainsFunc(engine.OtherRepositories(c.written.Arguments()), isModel)
+}
+
 // provideAdditional lets the engine find the repositories that the user's flags name, or notes why it will not.
 func (c *Choices) provideAdditional() {
 	switch downloads := c.downloadsOfEngine(); {
+	case c.namesModelTwice() && !c.hasEnv(OfflineVariable):
+		c.setEnv(OfflineVariable, "0", "The engine downloads what your flags name.")
+		c.note("your flags name the model itself, so the engine downloads it again at each start, and without a token; " +
+			"write $(MODEL_PATH) in place of that name, within single quotes")
 	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
 		c.setEnv(OfflineVariable, "0", "The engine downloads what your flags name.")
 		c.note("the engine downloads %s at each start, and without a token, so it needs the hub also after a crash; "+
