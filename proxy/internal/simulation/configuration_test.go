@@ -43,10 +43,23 @@ func (w *world) configuration() *ir.Snapshot {
 			s.Filters = append(s.Filters, d.tokenPolicy(w.KeepsUsage))
 		}
 		d.addRoutes(s)
-		s.Backends = append(s.Backends, d.withPods(d.withSizing(d.backend(w.WithoutRules))))
-		s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: d.backendName(), Addresses: d.endpoints()})
+		b := d.withPods(d.withSizing(d.backend(w.WithoutRules)))
+		b.Balancing.Versions, b.Balancing.LostWorkers = d.published.versions, d.published.lostWorkers
+		s.Backends = append(s.Backends, b)
+		s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: d.backendName(), Addresses: d.published.endpoints})
 	}
 	return s
+}
+
+// standing is the part of a configuration that changes during a run.
+type standing struct {
+	endpoints   []ir.Endpoint
+	versions    *balancing.Versions
+	lostWorkers *balancing.LostWorkers
+}
+
+func (d *deployment) standing(now time.Duration) standing {
+	return standing{d.endpoints(), d.versions(now), d.lostWorkers(now)}
 }
 
 func (d *deployment) endpoints() (all []ir.Endpoint) {

@@ -13,6 +13,11 @@ type deployment struct {
 	provider *engine
 	firstIP  int
 	replicas
+	hold
+	// withoutWorker is the Pod that the WorkerLoss has hit, or nil.
+	withoutWorker *engine
+	// published is what the data planes know of the engines.
+	published standing
 	// lastRestart is when the last engine that has crashed is back.
 	lastRestart time.Duration
 	// deaths counts the engines that the requests of each data plane have crashed.

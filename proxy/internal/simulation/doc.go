@@ -26,6 +26,9 @@
 //  10. A refusal is final. No fallback or alias carries a request on that a limit, an engine or the quarantine has refused.
 //  11. A further model takes nothing away. Once an outage is noticed, the canary or the fallback answers all but the probes, and
 //     no more requests are lost than in the twin without either model.
+//  12. A bad version costs no request that can be repeated. Its rollout is held, and it then gets a request only if no old server
+//     has room. A good version is not blamed.
+//  13. No request waits for a lost worker for more than half a minute after its node is known to be unreachable.
 //
 // An exception stands beside its check, with the page of the manual that states the limit.
 //
@@ -39,6 +42,7 @@
 //     promises_test.go after each step.
 //   - The ordinary days in days_test.go add an autoscaler. They compare the same traffic with and without the rules that adapt to
 //     trouble. jobs_test.go has the days on which a job with long prompts shares a queue.
+//   - rollouts_test.go counts how often a bad version is held too late, or a good version at all.
 //
 // # Seeds
 //

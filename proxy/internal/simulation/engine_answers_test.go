@@ -119,10 +119,13 @@ func (a *answer) end() {
 }
 
 // fail reports an error of the engine before the first token, in a stream after its opening.
-func (a *answer) fail() {
-	const details = `"error":{"code":"server_error","type":"server_error","message":"The engine has failed."}`
-	if !a.stream || a.api == ollamaAPI {
-		refuse(a.w, http.StatusInternalServerError, "The engine has failed.")
+func (a *answer) fail(d defect) {
+	details := `"error":{"code":"server_error","type":"server_error","message":"The engine has failed."}`
+	if d.Status != http.StatusInternalServerError {
+		details = fmt.Sprintf(`"error":{"code":%d,"type":"BadRequestError","message":"The engine has failed."}`, d.Status)
+	}
+	if !d.InEvent || !a.stream || a.api == ollamaAPI {
+		refuse(a.w, d.Status, "The engine has failed.")
 		return
 	}
 	a.begin()

@@ -92,8 +92,10 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	case sender != nil && sender.IsRefusedByEngines:
 		refuse(w, http.StatusBadRequest, "The prompt is not allowed.")
 		return
-	case api.isFailing():
-		a.fail()
+	}
+	found := api.world.meet(api.engine, sender)
+	if found.Status != 0 {
+		a.fail(found)
 		return
 	}
 	jobs, end := api.world.receive(ranks, sender, body)
@@ -128,11 +130,6 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	a.end()
-}
-
-func (api engineAPI) isFailing() (isFailing bool) {
-	api.world.locked(func() { isFailing = api.engine.Outage.Kind == fails && api.engine.Outage.isAt(api.world.now) })
-	return isFailing
 }
 
 // senderOf returns the request of a client, or nil for a health check.

@@ -21,6 +21,7 @@ type engine struct {
 	name, ip string
 	listener *listener
 	freezes  []freeze
+	defect   defect
 	replica
 	pod
 

@@ -35,6 +35,7 @@ func (r *record) endTrouble(t *testing.T) {
 			d.heal(w.now)
 		}
 	})
+	w.publish(t)
 	for end := w.now + logTime; w.hasWork() && w.now < end; { // Engines that were frozen finish what they have kept.
 		w.generate()
 	}

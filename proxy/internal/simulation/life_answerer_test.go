@@ -63,7 +63,9 @@ func (j *judge) answersNameTheirModel() {
 func (j *judge) bodiesNameTheirModel() {
 	for r := range j.requests {
 		want, fallbacks := r.way().name, j.fallbacksAt(r.way())
-		if want != j.Alias && fallbacks != nil && r.jobs != nil && r.lastEngine().model.name() != want {
+		// A stream that a defect ends has named its model in its opening, without any job.
+		isFromOtherModel := r.jobs != nil && r.lastEngine().model.name() != want || r.jobs == nil && r.metDefect && want != modelName
+		if want != j.Alias && fallbacks != nil && isFromOtherModel {
 			want = fallbacks[0]
 		}
 		if want == providerName { // Its route has no alias, so the provider names its own model.
@@ -128,7 +130,7 @@ func (j *judge) storedResponsesAreFound() {
 		}
 		// A response ends with its engine.
 		e := r.lastEngine()
-		if e.lastCut == 0 && e.Rollout == 0 && !e.isProvider {
+		if e.lastCut == 0 && e.Rollout == 0 && !e.WorkerLoss.LeavesEndpoints && !e.isProvider {
 			j.violate(violation{kind: "a stored response is not found", detail: fmt.Sprintf("%v is stored at %s", r, e.name)}, r)
 		}
 	}

@@ -75,10 +75,13 @@ func (j *judge) usageIsBilledExactly() {
 	}
 }
 
+// generated leaves out the one token with which the data plane frees a hand-over that decode has refused.
 func (r *request) generated() (tokens int64) {
 	for _, j := range r.jobs {
 		for _, s := range j.sequences {
-			tokens += int64(s.generated)
+			if s.answerTokens == r.tokens {
+				tokens += int64(s.generated)
+			}
 		}
 	}
 	return tokens

@@ -14,7 +14,7 @@ const aliasName, canaryName, spareName, retiredName = "assistant", "canary", "sp
 // enginesOfStandIn have room for all calls during an outage.
 const enginesOfStandIn = 4
 
-// shareAlias adds a canary, which has the trouble of the first model.
+// shareAlias adds a canary, which has the trouble of the first model. But its new version is good, and it loses no worker.
 func shareAlias(s *setup, random *rand.Rand) {
 	s.Alias, s.SharesAlias, s.Weight = aliasName, true, 60
 	canary := s.addModel(canaryName)
@@ -25,7 +25,7 @@ func shareAlias(s *setup, random *rand.Rand) {
 		canary.FallsBackTo = providerName
 	}
 	if s.Outage.Kind == "" {
-		s.before("Do to the canary all that the steps do to the model.")
+		s.before("Do to the canary all that the steps do to the model, but give it no bad image and switch off none of its nodes.")
 	} else {
 		prepareForOutage(s, canary, random)
 	}
@@ -75,6 +75,7 @@ func (s *setup) addModel(name string) *model {
 	m.Name, m.Engines, m.Clients = name, max(1, s.Engines/2), nil
 	m.Alias, m.SharesAlias, m.Weight, m.Fallback = "", false, 0, false
 	m.Freezes, m.MeshRestarts, m.Rollout, m.Outage = nil, nil, 0, outage{}
+	m.Defect, m.WorkerLoss = defect{}, workerLoss{}
 	s.models = append(s.models, &m)
 	return &m
 }

@@ -3,6 +3,7 @@ package simulation
 import (
 	"cmp"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 )
@@ -85,8 +86,7 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
-			isOnTrial := j.request.wasCut && j.request.Prompts > 0 // After a death, a list may reach only one server.
-			n.waitsSince[j], n.isExcused[j] = now, isOnTrial || j.waitsBehindUnknownWork()
+			n.waitsSince[j], n.isExcused[j] = now, j.request.isListOnTrial() || j.waitsBehindUnknownWork()
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
@@ -122,6 +122,12 @@ func (j *job) waitsBehindUnknownWork() bool {
 	}
 	own, ofPeer := atOnce[j.request.plane], atOnce[1-j.request.plane]
 	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
+}
+
+// isListOnTrial is an exception that docs/engines.md states. After a death or a server's error, a list may reach only one server.
+func (r *request) isListOnTrial() bool {
+	metServerError := r.metDefect && r.deployment.Defect.Status >= http.StatusInternalServerError
+	return r.Prompts > 0 && (r.wasCut || metServerError)
 }
 
 func (r *request) isTooShortForNotice() bool {
@@ -196,14 +202,14 @@ func (e *engine) couldBeginAtOnce() bool {
 }
 
 func (e *engine) mayBeAvoided(now time.Duration) bool {
-	return !e.isHealthy(now) || e.lastCut > 0 && now < e.lastCut+recoveryTime
+	return !e.isHealthy(now) || e.Defect.Status != 0 && e.isNew() || e.lastCut > 0 && now < e.lastCut+recoveryTime
 }
 
 // holds reports whether a data plane holds back a request that may use any server. A suspect of the quarantine may not, nor may
 // a priority that has to leave a reserve.
 func (d *deployment) holds(r *request) bool {
 	leavesReserve := d.ReservedPercent > 0 && !r.mayUseReserve()
-	return r.undelivered() > 0 && !r.wasCut && !leavesReserve
+	return r.undelivered() > 0 && !r.wasCut && !r.isListOnTrial() && !leavesReserve
 }
 
 // waitingJobs returns the jobs of clients of which a working engine has not begun any sequence. Without a queue, a list is not

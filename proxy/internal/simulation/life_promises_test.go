@@ -29,6 +29,10 @@ var lifePromises = []struct {
 	{"Afterwards, all is as before", []func(*judge){(*judge).allIsAsBefore}},
 	{"A refusal is final", []func(*judge){(*judge).refusalsCauseNoFallback, (*judge).quarantinedRequestsReachNoEngine}},
 	{"A further model takes nothing away", []func(*judge){(*judge).standInsAnswer, (*judge).furtherModelsLoseNothing}},
+	{"A bad version costs no request", []func(*judge){
+		(*judge).oldVersionAnswers, (*judge).failedVersionComesLast, (*judge).onlyBadVersionsAreBlamed, (*judge).badVersionsAreHeld,
+	}},
+	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},
 }
 
 const (
@@ -140,7 +144,7 @@ func (r *record) wasRefusedOnPurpose(try *request) bool {
 func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	for _, bystander := range bystanders {
 		for _, c := range r.callsOf(bystander.Name) {
-			isExcused := c.began < r.noticed || c.hasNoStandIn() || r.wasRefusedOnPurpose(c.last)
+			isExcused := c.began < r.noticed || c.hasNoStandIn() || c.last.hasNoSecondTry() || r.wasRefusedOnPurpose(c.last)
 			if !c.succeeded() && !isExcused && !slices.Contains(r.hanging, c) {
 				failed = append(failed, c)
 			}

@@ -62,8 +62,13 @@ var troubles = []trouble{
 		workers := pick(random, 24*s.Engines, 100)
 		s.addTroubleClient(&client{Name: "job", Workers: workers, PromptBytes: 8000, Tokens: 1, Forms: chats()})
 	}},
-	{name: "a rollout", cause: func(s *setup, _ *rand.Rand) {
+	{name: "a rollout", cause: func(s *setup, random *rand.Rand) {
 		s.Rollout = s.troubleBegins
+		if oneIn(random, 2) {
+			s.holdOnAllErrors()
+		}
 		s.at(s.Rollout, "kubectl gangway restart ms/%s", modelName)
 	}},
+	{name: "a new version that fails requests", cause: rollOutBadVersion},
+	{name: "a lost worker", cause: loseWorker},
 }

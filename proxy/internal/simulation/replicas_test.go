@@ -75,7 +75,9 @@ func (d *deployment) autoscale(total demand.Total) {
 // manage does the work of the manager for one second, and returns the engines to start.
 func (d *deployment) manage(now time.Duration) (added []*engine) {
 	isOld := func(e *engine) bool { return e.created < d.Rollout && d.Rollout <= now }
-	if staying := d.staying(); len(d.routed()) > d.wanted && isOld(staying[0]) {
+	loading := cmp.Or(d.LoadingTime, loadingTime)
+	available := slices.DeleteFunc(d.routed(), func(e *engine) bool { return e.isNew() && now < e.created+loading+d.MinReady })
+	if staying := d.staying(); len(available) > d.wanted && isOld(staying[0]) && !d.isHeld(now) {
 		staying[0].isLeaving = true
 	}
 	count, staying := d.wanted, d.staying()
@@ -90,7 +92,7 @@ func (d *deployment) manage(now time.Duration) (added []*engine) {
 	}
 	d.engines = slices.DeleteFunc(d.engines, func(e *engine) bool { return e.isLeaving && !e.isRouted && e.isIdle() })
 	for _, e := range d.engines {
-		e.isRouted = !e.isLeaving && (e.isRouted || now >= e.created+cmp.Or(d.LoadingTime, loadingTime))
+		e.isRouted = !e.isLeaving && (e.isRouted || now >= e.created+loading)
 	}
 	return added
 }
@@ -99,6 +101,9 @@ func (d *deployment) addEngine(now time.Duration) *engine {
 	e := &engine{
 		model: d.model, name: fmt.Sprint(cmp.Or(d.Name, "engine"), " ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
 		replica: replica{created: now}, cached: map[uint64]bool{},
+	}
+	if e.isNew() {
+		e.defect = d.Defect
 	}
 	d.equip(e)
 	d.created++

@@ -31,7 +31,7 @@ const (
 type request struct {
 	*call
 	number, plane int
-	sent          time.Duration
+	sent, closed  time.Duration
 	conn          net.Conn
 	// delivered is the number of its sequences that have reached an engine.
 	delivered int
@@ -47,6 +47,9 @@ type request struct {
 	// seenBy are the Pods that have got any of it, also for prefill.
 	seenBy []*engine
 	told   told
+	// atBadVersion has the times at which it has come to an engine with a defect. metDefect says that it has failed there.
+	atBadVersion []time.Duration
+	metDefect    bool
 	// wasNotFound says that a fetch of its stored response has got status 404.
 	wasNotFound bool
 	// result is nil while the request is open.
@@ -98,6 +101,9 @@ func (c *call) body() []byte {
 	fields := object{"model": c.way().name, "stream": c.Stream}
 	if c.Tenants > 0 {
 		fields["cache_salt"] = fmt.Sprint("tenant-", c.tenant)
+	}
+	if c.UsesTools && c.api() == chatAPI {
+		fields["tools"] = []object{{"type": "function", "function": object{"name": "search"}}}
 	}
 	switch c.api() {
 	case responsesAPI:

@@ -72,6 +72,13 @@ type model struct {
 	LosesNode, Rollout time.Duration
 	MeshRestarts       []time.Duration
 	Outage             outage
+	WorkerLoss         workerLoss
+	// MinReady, HoldsOnAllErrors and the Defect of the new version are for the Rollout.
+	MinReady         time.Duration
+	HoldsOnAllErrors bool
+	Defect           defect
+	// FlakyShare of the requests fail at random, at any engine.
+	FlakyShare float64
 
 	NoQueue         bool
 	ReservedPercent int
@@ -167,6 +174,7 @@ type client struct {
 	PopularShare float64
 	Tenants      int
 	SendsPhoto   bool
+	UsesTools    bool
 	// RepeatsItself makes each of the Workers ask the same again and again.
 	RepeatsItself  bool
 	CrashesEngines bool

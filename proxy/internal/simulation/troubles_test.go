@@ -38,6 +38,7 @@ func (d *deployment) causeTroubles(now time.Duration) {
 			e.stop()
 		}
 	}
+	d.causeWorkerLoss(now)
 	if d.LosesNode == 0 {
 		return
 	}
@@ -54,10 +55,10 @@ func (d *deployment) causeTroubles(now time.Duration) {
 
 // heal lets all engines that are left work again.
 func (d *deployment) heal(now time.Duration) {
-	d.Outage.Until = now
+	d.Outage.Until, d.isLifted = now, true
 	for _, e := range d.engines {
 		for _, server := range e.servers() {
-			server.freezes = nil
+			server.freezes, server.defect = nil, defect{}
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"reflect"
 	"runtime"
 	"slices"
 	"sync"
@@ -99,6 +100,7 @@ func run(t *testing.T, s *scenario, seed uint64) *world {
 func (w *world) start(t *testing.T, random *rand.Rand) {
 	for i, m := range w.Models {
 		d := newDeployment(m, 10*i+1)
+		d.published = d.standing(0)
 		w.deployments = append(w.deployments, d)
 		for _, e := range d.engines {
 			w.startEngine(t, e)
@@ -140,12 +142,12 @@ func (w *world) wake(d *deployment) {
 // manage lets engines come and go, and tells the data planes. It is for each second.
 func (w *world) manage(t *testing.T) {
 	w.order.settle()
-	hasChanged := false
 	w.locked(func() {
 		for _, d := range w.deployments {
-			before, existing := d.endpoints(), slices.Clone(d.engines)
+			existing := slices.Clone(d.engines)
 			w.wake(d)
 			d.autoscale(w.controlPlane.total(d.model))
+			d.judgeVersion(w.controlPlane.evidence(d.model), w.now)
 			for _, e := range d.manage(w.now) {
 				w.startEngine(t, e)
 			}
@@ -154,7 +156,19 @@ func (w *world) manage(t *testing.T) {
 					e.stop()
 				}
 			}
-			hasChanged = hasChanged || !slices.Equal(before, d.endpoints())
+		}
+	})
+	w.publish(t)
+}
+
+// publish gives the data planes a new configuration if the standing of a model has changed.
+func (w *world) publish(t *testing.T) {
+	hasChanged := false
+	w.locked(func() {
+		for _, d := range w.deployments {
+			next := d.standing(w.now)
+			hasChanged = hasChanged || !reflect.DeepEqual(next, d.published)
+			d.published = next
 		}
 	})
 	if !hasChanged {
@@ -205,7 +219,7 @@ func (w *world) send(t *testing.T, c *call) {
 	go func() {
 		result := r.exchange()
 		w.locked(func() {
-			r.result, c.ended = result, w.now
+			r.result, r.closed, c.ended = result, w.now, w.now
 			d.story.note(w.now, "%v %s %s", r, result.outcome, result.code)
 		})
 	}()

@@ -1,0 +1,98 @@
+package simulation
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"time"
+)
+
+// This file has the trouble of a bad version, and judges all rollouts.
+
+func rollOutBadVersion(s *setup, random *rand.Rand) {
+	// A model that sleeps has woken by then. Unless the rollout is held early, a request can meet two new replicas.
+	s.troubleBegins, s.duration = 6*time.Second, 35*time.Second
+	s.Rollout, s.MinReady = s.troubleBegins, 7*time.Second
+	status := pick(random, http.StatusInternalServerError, http.StatusBadGateway, http.StatusBadRequest, http.StatusUnprocessableEntity)
+	s.Defect = defect{Status: status, InEvent: oneIn(random, 2), OnlyWithTools: oneIn(random, 2)}
+	if status < http.StatusInternalServerError || oneIn(random, 2) {
+		s.holdOnAllErrors()
+	}
+	s.addTroubleClient(&client{Name: "agent", PerSecond: 3, Tokens: 5, UsesTools: true, SystemBytes: pick(random, 0, 2000), Forms: chats()})
+	// The old replicas have no room for all of these calls.
+	s.addTroubleClient(&client{Name: "agent", From: s.duration - 2*time.Second, AtOnce: 18, Tokens: 5, UsesTools: true})
+	s.at(s.Rollout, "With minReadySeconds: %.0f, roll out an image of %s that fails requests: %+v", s.MinReady.Seconds(), modelName, s.Defect)
+}
+
+func (s *setup) holdOnAllErrors() {
+	s.HoldsOnAllErrors = true
+	s.set(gatewayRef, "holdRolloutOn: AllErrors")
+}
+
+// hasNoSecondTry is the exception that docs/engines.md states: the engine may have stored a response before it has failed.
+func (r *request) hasNoSecondTry() bool { return r.metDefect && r.api() == responsesAPI }
+
+// oldVersionAnswers needs no twin, since this trouble leaves a healthy old server until the end of a life.
+func (j *judge) oldVersionAnswers() {
+	for r := range j.requests {
+		hasFailed := r.result.outcome == refused || r.result.outcome == broken
+		if hasFailed && r.metDefect && !r.hasNoSecondTry() && !j.wasRefusedOnPurpose(r) {
+			j.violate(violation{kind: "a request is lost beside an old server", detail: fmt.Sprintf("%v: %s", r, r.result.detail)}, r)
+		}
+	}
+}
+
+// watchOldServers notes for each step since when an old server has had room. A queue and a second data plane have reasons to
+// count a free slot as taken, so with either only an empty server counts.
+func (r *record) watchOldServers(d *deployment, now time.Duration) {
+	if !d.isHeld(now) {
+		return
+	}
+	vacant := r.neglect.empty
+	if d.NoQueue && len(r.client("app").Planes) < planes && d.Ranks == 0 {
+		vacant = r.neglect.withRoom
+	}
+	server, since := vacant.longest(d, now)
+	r.oldVacancies[now] = vacancy{server, since}
+}
+
+func (j *judge) failedVersionComesLast() {
+	// A slot of decode is taken before its request arrives there, so the room has to last for a while.
+	const prefillTime = time.Second
+	for r := range j.requests {
+		if !j.isHeldAt(r.sent) {
+			continue
+		}
+		for _, arrival := range r.atBadVersion {
+			if v := j.oldVacancies[arrival+prefillTime]; v.server != nil && v.since < r.sent-step {
+				detail := fmt.Sprintf("%v is there at %v, and %s has had room since %v", r, arrival, v.server.name, v.since)
+				j.violate(violation{kind: "the failed version gets a request beside an old server with room", detail: detail}, r)
+			}
+		}
+	}
+}
+
+func (r *record) isHeldAt(now time.Duration) bool {
+	_, isHeld := r.oldVacancies[now]
+	return isHeld
+}
+
+func (j *judge) onlyBadVersionsAreBlamed() {
+	for _, d := range j.world.deployments {
+		if d.isBlamed && d.Defect.Status == 0 {
+			j.violate(violation{kind: "a good version is blamed", detail: "a data plane reports a contradiction of " + d.name()}, nil)
+		}
+	}
+}
+
+// badVersionsAreHeld allows three times the evidence that a hold needs at least. The last requests are reported too late.
+func (j *judge) badVersionsAreHeld() {
+	const plenty = 15
+	contradictions := slices.DeleteFunc(slices.Collect(j.requests), func(r *request) bool {
+		return !r.metDefect || r.hasNoSecondTry() || r.result.outcome != answered || r.sent > j.duration-sharesMove
+	})
+	if len(contradictions) >= plenty && j.world.deployments[0].evidence == nil {
+		j.violate(violation{kind: "a bad version is not held", detail: fmt.Sprintf("it has failed %d requests", len(contradictions))}, nil)
+	}
+}

@@ -1,0 +1,72 @@
+package simulation
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+)
+
+// This file has the trouble of a replica that has lost the node of a worker. Its API server keeps all requests open.
+
+const (
+	// workerTimeout takes the place of nodeTimeout, so that clients still send when the node is known to be unreachable.
+	workerTimeout = 8 * time.Second
+	// rescueTime covers the pause between two examinations, one examination, and the answer of another server.
+	rescueTime = 2*health.MinWatchPeriod + 10*time.Second
+)
+
+// workerLoss happens to the first replica of a model, unless From is 0.
+type workerLoss struct {
+	From      time.Duration
+	OfPrefill bool
+	// LeavesEndpoints says that the replica is taken out and replaced as soon as its node is known to be unreachable.
+	LeavesEndpoints bool
+}
+
+func (l workerLoss) known() time.Duration { return l.From + workerTimeout }
+
+func loseWorker(s *setup, random *rand.Rand) {
+	s.WorkerLoss = workerLoss{From: 8 * time.Second, OfPrefill: oneIn(random, 2), LeavesEndpoints: oneIn(random, 2)}
+	s.troubleBegins, s.ListsDraining = s.WorkerLoss.From, false
+	s.before("Give each role a worker on another node.")
+	s.at(s.troubleBegins, "Switch off the node of one worker of %s: %+v", modelName, s.WorkerLoss)
+}
+
+// causeWorkerLoss is for each step.
+func (d *deployment) causeWorkerLoss(now time.Duration) {
+	switch loss := d.WorkerLoss; {
+	case loss.From == 0, len(d.engines) == 0:
+	case now == loss.From:
+		d.withoutWorker = d.engines[0]
+		if loss.OfPrefill && d.PrefillDecode {
+			d.withoutWorker = d.engines[0].prefill
+		}
+		for _, rank := range d.withoutWorker.ranks() {
+			rank.freezes = []freeze{{From: now, Until: time.Hour}}
+		}
+	case now == loss.known():
+		d.engines[0].isLeaving = loss.LeavesEndpoints
+	}
+}
+
+func (d *deployment) lostWorkers(now time.Duration) *balancing.LostWorkers {
+	if d.withoutWorker == nil || now < d.WorkerLoss.known() || !d.withoutWorker.isFrozen(now) {
+		return nil
+	}
+	return &balancing.LostWorkers{Servers: []string{d.withoutWorker.address()}}
+}
+
+// noRequestWaitsForLostWorker leaves out responses in the background, which have no open request that a data plane could end.
+func (j *judge) noRequestWaitsForLostWorker() {
+	lost := j.world.deployments[0].withoutWorker
+	for r := range j.requests {
+		hasMetLoss := lost != nil && slices.ContainsFunc(r.seenBy, func(e *engine) bool { return e.ip == lost.ip })
+		if hasMetLoss && !r.InBackground && r.closed > max(r.sent, j.WorkerLoss.known())+rescueTime {
+			j.violate(violation{kind: "a request waits for a lost worker", detail: fmt.Sprintf("%v is open until %v", r, r.closed)}, r)
+		}
+	}
+}

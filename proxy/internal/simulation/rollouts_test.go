@@ -1,0 +1,102 @@
+package simulation
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// These tests count how often the rule for evidence errs, in whole rollouts with little traffic.
+
+// rolloutWith returns four replicas with minReadySeconds: 60, at 4 requests a second. A tenth of these requests are the agent's.
+// The engines load quickly, which leaves the least time for evidence.
+func rolloutWith(change func(m *model, agent *client)) *model {
+	m := &model{
+		Team: "a", Engines: 4, Slots: 32, StatedSlots: 32, NoQueue: true, PrefixAware: true, PromptsTakeTime: true, StreamInterval: 20,
+		ListsDraining: true, LoadingTime: 3 * time.Second, Rollout: 10 * time.Second, MinReady: time.Minute,
+		Clients: []*client{{Name: "chat", PerSecond: 3.6}, {Name: "agent", PerSecond: 0.4, UsesTools: true, Stream: true}},
+	}
+	for _, c := range m.Clients {
+		c.AtRandom, c.Planes, c.PromptBytes, c.Tokens, c.ExtraTokens = true, bothPlanes, 400, 10, 10
+	}
+	change(m, m.Clients[1])
+	return m
+}
+
+// rollOut runs until the rollout is held, or has replaced all old replicas.
+func rollOut(t *testing.T, m *model, seed uint64) *world {
+	return simulate(t, &scenario{Duration: time.Hour, Models: []*model{m}, SharesPrompts: true}, seed, func(t *testing.T, w *world) {
+		for d := w.deployments[0]; !d.isHeld(w.now) && len(d.oldEngines()) > 0; w.generate() {
+			if w.now%time.Second == 0 {
+				w.manage(t)
+			}
+			w.sendRequests(t)
+		}
+		w.letClientsLeave()
+	})
+}
+
+// rolloutsToRun leaves the hundred to make test-all.
+func rolloutsToRun() uint64 {
+	if gangwaytesting.AllVariants() && !hasRaceDetector {
+		return 100
+	}
+	return 2
+}
+
+func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
+	withTools := defect{Status: http.StatusInternalServerError, OnlyWithTools: true}
+	for name, change := range map[string]func(*model, *client){
+		"all requests":                 func(m *model, _ *client) { m.Defect = engineError },
+		"a tenth":                      func(m *model, _ *client) { m.Defect = withTools },
+		"a tenth with a cached prefix": func(m *model, agent *client) { m.Defect, agent.SystemBytes = withTools, 20_000 },
+		"a tenth is refused behind a queue": func(m *model, agent *client) {
+			m.Defect, m.HoldsOnAllErrors = defect{Status: http.StatusBadRequest, OnlyWithTools: true}, true
+			m.NoQueue, agent.SystemBytes = false, 20_000
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			byOldReplicas := map[int]int{}
+			for seed := range seedsFor(1, rolloutsToRun()) {
+				w := rollOut(t, rolloutWith(change), seed)
+				d := w.deployments[0]
+				old := len(d.oldEngines())
+				byOldReplicas[old]++
+				if old < 3 {
+					t.Errorf("seed %d: %d old replicas are left, with the evidence %+v", seed, old, d.evidence)
+				}
+				for _, r := range w.requests {
+					if r.result.outcome == refused || r.result.outcome == broken {
+						t.Fatalf("seed %d: %s\n%s", seed, r.result.detail, r.events())
+					}
+				}
+			}
+			t.Logf("rollouts by the old replicas that are left: %v", byOldReplicas)
+		})
+	}
+}
+
+func TestAGoodVersionIsHardlyEverHeld(t *testing.T) {
+	for name, change := range map[string]func(*model, *client){
+		"mistakes of a client":    func(m *model, agent *client) { m.HoldsOnAllErrors, agent.IsRefusedByEngines = true, true },
+		"both versions fail some": func(m *model, _ *client) { m.FlakyShare = 0.01 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			all, held := 0, 0
+			for seed := range seedsFor(1, rolloutsToRun()) {
+				all++
+				d := rollOut(t, rolloutWith(change), seed).deployments[0]
+				if d.evidence != nil {
+					held++
+					t.Logf("seed %d has the evidence %+v", seed, d.evidence)
+				}
+			}
+			t.Logf("%d of %d rollouts are held", held, all)
+			if 100*held > all {
+				t.Error("that is more than 1 of 100")
+			}
+		})
+	}
+}

@@ -1,0 +1,110 @@
+package simulation
+
+import (
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+)
+
+// This file has the versions of a rollout: how their engines fail, and what the control plane and the manager make of that.
+
+const (
+	comparisonKey = "new"
+	// verdictDelay is how long a verdict takes through the manager and back to the data planes.
+	verdictDelay = 2 * time.Second
+)
+
+// defect says how an engine fails requests before their first token. Status is 0 for an engine that works.
+type defect struct {
+	Status int
+	// InEvent lets a stream begin with status 200.
+	InEvent bool
+	// OnlyWithTools spares the requests without tools.
+	OnlyWithTools bool
+}
+
+var engineError = defect{Status: http.StatusInternalServerError, InEvent: true}
+
+// hold is the verdict on the new version of a deployment.
+type hold struct {
+	// evidence is nil until there is enough. The rollout is held from heldSince on.
+	evidence  *contradiction.Evidence
+	heldSince time.Duration
+	// isBlamed says that there has been any evidence.
+	isBlamed bool
+	// isLifted stands for holdRolloutOn: Never.
+	isLifted bool
+}
+
+func (h *hold) isHeld(now time.Duration) bool {
+	return h.evidence != nil && now >= h.heldSince && !h.isLifted
+}
+
+func (e *engine) isNew() bool { return e.Rollout > 0 && e.created >= e.Rollout }
+
+func (d *deployment) oldEngines() []*engine { return slices.DeleteFunc(d.routed(), (*engine).isNew) }
+
+// judgeVersion is for each second. The evidence can be nil.
+func (d *deployment) judgeVersion(e *contradiction.Evidence, now time.Duration) {
+	d.isBlamed = d.isBlamed || e != nil && e.New.Contradictions > 0
+	if d.evidence == nil && e.IsEnough() {
+		d.evidence, d.heldSince = e, now+verdictDelay
+	}
+}
+
+func (c *controlPlane) evidence(m *model) (sum *contradiction.Evidence) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range c.leases {
+		sum = contradiction.Sum(comparisonKey, sum, p.Report[m.backendName()].Evidence)
+	}
+	return sum
+}
+
+// versions returns nil outside a rollout.
+func (d *deployment) versions(now time.Duration) *balancing.Versions {
+	var addresses []string
+	for _, e := range d.engines {
+		for _, p := range e.pods() {
+			if p.isNew() {
+				addresses = append(addresses, p.address())
+			}
+		}
+	}
+	slices.Sort(addresses)
+	switch {
+	case d.isHeld(now):
+		return &balancing.Versions{AllErrors: d.HoldsOnAllErrors, Failed: addresses}
+	case d.isLifted, addresses == nil, d.engines[0].isNew():
+		return nil
+	}
+	return &balancing.Versions{AllErrors: d.HoldsOnAllErrors, New: addresses, Comparison: comparisonKey}
+}
+
+// meet notes that a request has come to an engine, and returns how the engine fails it. r is nil for a health check.
+func (w *world) meet(e *engine, r *request) defect {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if e.Outage.Kind == fails && e.Outage.isAt(w.now) {
+		return engineError
+	}
+	if r == nil {
+		return defect{}
+	}
+	if e.FlakyShare > 0 && r.random.Float64() < e.FlakyShare {
+		return engineError
+	}
+	if e.defect.Status == 0 {
+		return defect{}
+	}
+	r.atBadVersion = append(r.atBadVersion, w.now)
+	if e.defect.OnlyWithTools && !r.UsesTools {
+		return defect{}
+	}
+	r.metDefect = true
+	r.deployment.story.note(w.now, "%v fails at %s", r, e.name)
+	return e.defect
+}
