@@ -74,6 +74,7 @@ func TestNodesThatGoAway(t *testing.T) {
 		"a plain cordon":                two + "cordon node-0; run; expect pods 2",
 		"a notice deletes nothing":      two + "notice node-0; round; expect pods 3; run; tick 1h; run; expect ready 3; expect events 1 karpenter",
 		"a notice and its eviction":     two + "notice node-0; run; evicted m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",
+		"a notice and the node's end":   two + "notice node-0; run; disconnect node-0; run; expect ready 2; expect pods 0 m-0",
 		"a notice is withdrawn":         two + "notice node-0; run; connect node-0; run; expect pods 2; expect ready 1 m-0",
 		"two notices share a surge":     two + "notice node-0; notice node-1; run; expect pods 3; evicted m-0-a-0-0; run-now; expect ready 3",
 		"a notice for the stand-in":     two + "notice node-0; rounds 1; sicken m-2-a-0-0; notice node-2; run-now; expect ready 3",

@@ -78,6 +78,7 @@ func TestHeldRollouts(t *testing.T) {
 		"the first step":     withSurge + tryVersion + hold + versions(4, 1) + "expect events 1 NewRevisionFails",
 		"a later step":       tryVersion + nextReplica + hold + versions(2, 2),
 		"an eviction":        withSurge + tryVersion + hold + "evicted POD0; run-now; " + isHeld + versions(4, 0),
+		"a spot node ends":   withSurge + tryVersion + hold + "notice node-0; run; disconnect node-0; run; " + isHeld + versions(4, 0),
 		"a new leader":       tryVersion + hold + "gateway; crash; tick 2h; run; " + isHeld + versions(3, 1) + "expect events 1 NewRevisionFails",
 		"recovery":           tryVersion + nextReplica + hold + "delete POD0; run; " + versions(2, 2),
 		"all old Pods lost":  tryVersion + nextReplica + hold + "delete POD0; delete POD1; run; " + versions(2, 2),

@@ -373,9 +373,9 @@ func (sim *simulation) changeNode(verb, name string) {
 		delete(sim.nodes, name)
 	case verb == "connect" && (n == nil || len(n.Spec.Taints) > 0):
 		sim.nodes[name] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
-	case verb == "disconnect" && n != nil && len(n.Spec.Taints) == 0:
+	case verb == "disconnect" && n != nil && !nodestate.IsUnreachable(n):
 		c := n.DeepCopy()
-		c.Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: ptr.To(sim.timestamp())}}
+		c.Spec.Taints = append(c.Spec.Taints, corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: ptr.To(sim.timestamp())})
 		c.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: sim.timestamp()}}
 		sim.nodes[name] = c
 		for _, p := range sim.ownedPods() {

@@ -230,7 +230,7 @@ func (x *call) unanswered(err error) error {
 	case tcp.IsLost(x.writeErr):
 		// The kernel reports an error once, to the reader or to the writer.
 		return x.writeErr
-	case x.conn.list == nil, x.ctx.Err() != nil, tcp.IsLost(err):
+	case x.conn.list == nil, x.ctx.Err() != nil, x.conn.aborted.Load() != nil, tcp.IsLost(err):
 		return err
 	}
 	x.conn.pool.closedInUse(x.conn)
