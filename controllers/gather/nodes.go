@@ -22,7 +22,7 @@ func mayGoAway(obj client.Object) []string {
 	return nil
 }
 
-// addNodesThatMayGoAway adds such Nodes if they have Pods of the snapshot. If one is unreachable, it adds all Nodes of the
+// addNodesThatMayGoAway adds only Nodes with Pods of the snapshot. If such a Node is unreachable, it adds all Nodes of the
 // cluster, which show whether the network may be at fault.
 func (g *ModelServings) addNodesThatMayGoAway(ctx context.Context, s *state.Snapshot) error {
 	if len(s.Pods) == 0 {

@@ -28,7 +28,7 @@ func (x *explanation) nodesOfReplicas(replicas ...*state.Replica) []Finding {
 	return findings
 }
 
-// nodesOfDeployment returns all findings about the nodes of some Pods of a VLLMService, which has the Pods in all.
+// nodesOfDeployment returns all findings about the nodes of some Pods of a VLLMService. all has every Pod of that model.
 func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	findings := x.nodeFindings(pods)
 	for _, pod := range sorted(pods) {
@@ -41,7 +41,7 @@ func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	return findings
 }
 
-// anyHasServed reports whether a Pod that shares some labels with like is Ready, or has been.
+// anyHasServed reports whether any Pod is Ready, or has been, that has the same values for some labels as the Pod like.
 func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		differs := func(label string) bool { return pod.Labels[label] != like.Labels[label] }

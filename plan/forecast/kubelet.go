@@ -100,7 +100,7 @@ func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 	return nil
 }
 
-// stayingNode returns a name for the node of new Pods. A real node of that name must not go away, or they would get stand-ins.
+// stayingNode returns a name for the node of new Pods. It skips real nodes that go away, where the Pods would get stand-ins.
 func (c *cluster) stayingNode() string {
 	for i := 0; ; i++ {
 		name := "node-" + strconv.Itoa(i)

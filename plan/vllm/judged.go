@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// A Deployment rolls on whatever its new Pods answer. So a VLLMService only reports a version that fails requests, and does
+// A Deployment keeps rolling if its new Pods fail. So a VLLMService only reports a version that fails requests, and does
 // so for as long as the Deployment has that template.
 
 // judgedRevisions returns the new status.judgedRevisions. The entry of the Deployment's template, if there is one, comes last.
@@ -34,7 +34,7 @@ func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
 	if i := slices.IndexFunc(failed, func(e judged.Entry) bool { return e.Revision == deployed }); i >= 0 {
 		return slices.Concat(failed[:i], failed[i+1:], failed[i:i+1])
 	}
-	// Pods that fail requests are no standard for other Pods, so the return to an earlier manifest is not judged by them.
+	// No version is compared with Pods that fail requests, or the return to an earlier manifest could be blamed.
 	if !judge.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
 		return failed
 	}

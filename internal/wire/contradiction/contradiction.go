@@ -56,7 +56,7 @@ type Evidence struct {
 	RequestIDs []string `json:"requestIDs,omitempty"`
 }
 
-// Sum adds up the parts that belong to a comparison. Parts can be nil, and the sum is nil without any.
+// Sum adds up the parts that belong to a comparison. Parts can be nil. The sum is nil if no part belongs to the comparison.
 func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
 	for _, part := range parts {
 		if part != nil && part.Comparison == comparison {

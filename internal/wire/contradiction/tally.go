@@ -27,7 +27,7 @@ type period struct {
 	Evidence
 }
 
-// Follow forgets all but the evidence for a comparison, which can be empty.
+// Follow sets the comparison that counts, and forgets the evidence of any other. With "", the Tally counts nothing.
 func (t *Tally) Follow(comparison string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -56,7 +56,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 }
 
 // uncountedFor returns the role replicas that count toward no minimum when a victim is evicted. Replicas that fail requests
-// make up only for each other. If they did not, several such replicas could block their own evictions.
+// count only if the victim fails requests too. Otherwise the minimum could forbid the eviction of any failing replica.
 func uncountedFor(m *facts.Model, victim *state.Replica, doomed map[*state.Replica]bool) map[*state.Replica]bool {
 	uncounted := m.UncountedReplicas(doomed)
 	costsOnlyFailing := m.FailsRequests(victim) && (!m.RecreatesGroups() || m.GroupFailsRequests(victim.Group))

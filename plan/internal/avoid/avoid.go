@@ -21,11 +21,11 @@ const (
 	annotation = "gangway.dev/avoided-nodes"
 	// maxWeight is the API server's limit for one term.
 	maxWeight = 100
-	// volcanoTerms give 1,000 points, which is the most that the plugin binpack gives with a weight of 10.
+	// volcanoTerms give 1,000 points, since Volcano doubles each weight. Its plugin binpack gives at most as many with a weight of 10.
 	volcanoTerms = 5
 )
 
-// Nodes must follow all other preferences. After two calls, the Pod avoids the nodes of the second call most.
+// Nodes makes a Pod avoid some nodes. It edits the Pod's preferences, so call it last. The nodes of a later call are avoided more.
 func Nodes(pod *corev1.Pod, nodes []string) {
 	if len(nodes) == 0 {
 		return

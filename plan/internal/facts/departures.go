@@ -80,7 +80,7 @@ func (m *Model) departureOfPod(p *state.Pod, recorded string) Departure {
 	}
 }
 
-// isNodeLost reports whether a node has been unreachable for long enough. Doubts only keep a new stand-in from starting.
+// isNodeLost reports whether a node has been unreachable for long enough. A suspected network fault ends no existing stand-in.
 func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 	since, isUnreachable := nodestate.UnreachableSince(node)
 	switch {

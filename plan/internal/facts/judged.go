@@ -64,7 +64,7 @@ func (m *Model) readJudged(byRole bool) {
 	m.Judged = m.lastingFailures(failed, outdated, byRole)
 	m.failing, m.Held = judged.PodsOf(m.Judged...), judged.FailureOf(m.Judged, m.Update.Name) != nil
 
-	// Pods that fail requests are no standard for other Pods, so an undo is not judged by them.
+	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
 	successors := m.successorsOf(old, byRole)
 	if m.Held || !judge.Compares() || len(successors) == 0 {
@@ -160,7 +160,7 @@ func (m *Model) GroupFailsRequests(g *Observed) bool {
 	return len(m.failing) > 0 && slices.ContainsFunc(g.Replicas, m.FailsRequests) && !m.IsGroupLoaded(g, m.FailsRequests)
 }
 
-// WouldFailRequests reports whether the Pods of a role or, with "", of any role fail requests with a revision, which may be nil.
+// WouldFailRequests reports whether Pods of a role would fail requests with a revision, which may be nil. "" means any role.
 func (m *Model) WouldFailRequests(role string, rev *state.Revision) bool {
 	return len(m.failing) > 0 && rev != nil && slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return (role == "" || r.Name == role) && versionIn(rev, r.Name).isAmong(m.failing)

@@ -51,7 +51,7 @@ type Entry struct {
 	// IsDue is true if the replica may move now.
 	IsDue bool
 
-	// hasSearched is true if the snapshot has another node for the replica, provided that one exists.
+	// hasSearched is true if the manager has looked for another node. If the snapshot then has no such node, none exists.
 	hasSearched bool
 }
 

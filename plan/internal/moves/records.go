@@ -60,7 +60,7 @@ func wantedReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus)
 }
 
 // passToSuccessor gives a record to a replica that is about to be created. A replica that has lost its Pods comes back with the
-// lowest free ordinal, or with another one if its Pod cannot stop.
+// lowest free ordinal, or with a new ordinal if its Pod cannot stop.
 func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {

@@ -42,7 +42,7 @@ func findReservation(o *outcome) reservation {
 // failed since the claim frees the nodes that it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
 	if g.StandsInFor.IsLost || r.StandsInFor.IsLost {
-		return false // It is itself the replacement after a failure.
+		return false // The stand-in for a lost unit is a recovery too, and so need not yield.
 	}
 	yieldsAsOptional := r.Priority == target.Optional && !lastRecovery(g, r).After(res.since)
 	yieldsAsUnproven := res.forProven && o.Trial.IsAtRisk(g.Group)

@@ -227,7 +227,7 @@ func usableFallback(f *facts.Model, role string, rev *state.Revision) *state.Rev
 	return rev
 }
 
-// isAlternative reports whether a revision has another template for a role than the update revision, which fails no requests.
+// isAlternative reports whether a revision has a template for a role that differs from the update revision's and fails no requests.
 func isAlternative(f *facts.Model, role string, rev *state.Revision) bool {
 	return hasRole(rev, role) && !version.SameTemplate(role, rev, f.Update) && !f.WouldFailRequests(role, rev)
 }

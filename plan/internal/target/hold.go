@@ -15,7 +15,7 @@ import (
 //   - No unit without Pods gets a revision that fails, also after the spec has moved on (this file).
 //   - The failing units stay, but a scale-down takes them first, and a stand-in takes their surge (size/held.go).
 
-// avoidFailingGroup gives a group without Pods another revision than one that fails requests.
+// avoidFailingGroup gives a group without Pods the fallback, if the group would otherwise get a revision that fails requests.
 func avoidFailingGroup(in *input, g *Group) {
 	replacesGroups := len(in.strategy.rolledRoles(in.Model)) == 0
 	if !replacesGroups || g.origin.Pinned || !in.WouldFailRequests("", g.target) {
@@ -26,7 +26,7 @@ func avoidFailingGroup(in *input, g *Group) {
 	g.Due = g.Outdated && !in.Paused && !g.Protected
 }
 
-// avoidFailingReplicas does the same for role replicas that are rolled out one by one.
+// avoidFailingReplicas is avoidFailingGroup for role replicas that are rolled out one by one.
 func avoidFailingReplicas(in *input, g *Group, role *Role) {
 	if role.Policy == followsGroup {
 		return

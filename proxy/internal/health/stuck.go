@@ -31,7 +31,7 @@ func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	return !hasOutput && (slices.Contains(found, tokencheck.Frozen) || slices.Contains(found, tokencheck.Unknown))
 }
 
-// EjectPort is for a port that is stuck. New requests would otherwise wait there until the next examination has ended.
+// EjectPort ejects all ranks of a stuck port. New requests would otherwise wait there until the next examination has ended.
 func (s *Server) EjectPort() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()

@@ -52,8 +52,8 @@ func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candi
 	return slices.DeleteFunc(candidates, hasFailedVersion)
 }
 
-// trusted is withoutFailedVersion by the room in the engines. slotsAt is Request.SlotsAt. If the queue has chosen the failed
-// version, the other servers had no slot.
+// trusted leaves out the servers of a failed version while another engine has room. They stay if the queue has given the request
+// a slot at such a server (slotsAt), because the other servers then had no slot.
 func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) []Candidate {
 	if p.config.Settings.Versions == nil {
 		return candidates

@@ -38,7 +38,7 @@ type Cluster struct {
 	servers []server
 	// unrouted are the servers that are not Ready. No request can select them, but they may hang, so they are still checked.
 	unrouted []server
-	// departed are the ports of earlier versions that still had requests when this version was made.
+	// departed are the ports that have left the endpoints, and still had connections when this Cluster was made.
 	departed []*port
 	metrics  *Metrics
 	picker   *picking.Picker
@@ -57,7 +57,7 @@ type shared struct {
 	transport   *http.Transport
 	// filter is the filter of the latest version, or nil. It can change without the Cluster.
 	filter atomic.Pointer[routing.Filter]
-	// lostWorkers belongs to the latest version, and can be nil.
+	// lostWorkers comes from the latest Cluster, and can be nil.
 	lostWorkers atomic.Pointer[balancing.LostWorkers]
 	// questions has an element for each open request of Ask.
 	questions chan struct{}

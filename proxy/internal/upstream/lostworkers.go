@@ -22,7 +22,7 @@ func (c *Cluster) ports() []*port {
 	return all
 }
 
-// departedSince returns the ports of the last version that the Cluster lacks, and that still have requests.
+// departedSince returns the ports of the previous Cluster that this Cluster lacks, and that still have connections.
 func (c *Cluster) departedSince(last *Cluster) []*port {
 	stays := map[*port]bool{}
 	for _, s := range c.checked() {

@@ -59,7 +59,7 @@ func (d *round) leaseApart(first uint64) (*lease, error) {
 	if keepsSlot && slices.ContainsFunc(barred, func(s *picking.Record) bool { return s.ID == d.request.Ticket.Server() }) {
 		return nil, errBarred
 	}
-	// If the trial has only new servers, a second try waits for an old server. A further failure would be its last.
+	// If the trial has only new servers, a second try waits for an old server. After a further failure, the request gets no more tries.
 	restoreVersions := d.skipUnwantedVersions()
 	defer restoreVersions()
 	restore := d.skip(barred, barredPrefill)

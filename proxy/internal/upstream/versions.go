@@ -22,7 +22,7 @@ import (
 type comparison struct {
 	// version belongs to the server that has the request now. Of a pair, the less trusted server counts.
 	version balancing.Version
-	// wantsOld says that a server of another version has failed the request.
+	// wantsOld says that a server of a new or failed version has failed the request.
 	wantsOld bool
 	// failures become contradictions if a later server answers.
 	failures []versionFailure
@@ -75,7 +75,7 @@ func (c *Cluster) allButOld() (records []*picking.Record) {
 	return records
 }
 
-// mayBeRefusedByVersion reports whether an old server should get a request that another version has called bad.
+// mayBeRefusedByVersion reports whether an old server should get a request that a new or failed version has refused.
 func (d *round) mayBeRefusedByVersion(r result) bool {
 	if d.version == balancing.OldVersion || !d.isComparable() || !d.versions().AllErrors {
 		return false

@@ -31,7 +31,7 @@ func podEndpoints(pods []*corev1.Pod, ports []int32) []ir.Endpoint {
 	return all.list()
 }
 
-// byPrecedence returns each Pod once, and before any other Pod with less right to its address. With the network of the host, a Pod
+// byPrecedence returns each Pod once. Of two Pods with one address, its owner comes first. With the network of the host, a Pod
 // that terminates can have the address of its successor.
 func byPrecedence(pods []*corev1.Pod) []*corev1.Pod {
 	pods = models.Newest(pods)

@@ -19,7 +19,7 @@ import (
 // A Ready Pod can still be a bad choice, because of its version or because of the nodes of its role replica. No EndpointSlice
 // shows either.
 
-// standing has these facts for the servers of a model. It is zero for a model at rest.
+// standing says which servers of a model are new, have failed, have lost a worker or will stop. It is zero for a model at rest.
 type standing struct {
 	versions    *balancing.Versions
 	lostWorkers *balancing.LostWorkers

@@ -143,7 +143,7 @@ func (t *Table) addStandIns(room int) {
 	}
 }
 
-// hasStandIn also counts a stand-in that is being deleted, unless that would take minutes because its own node is lost.
+// hasStandIn also counts a stand-in that is being deleted, unless the deletion takes minutes because the stand-in's node is lost.
 func (t *Table) hasStandIn(position int) bool {
 	for ordinal, record := range t.records {
 		if record.Position != position || record.Node == "" {

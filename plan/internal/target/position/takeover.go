@@ -47,7 +47,7 @@ func (t *Table) compare(standIn, holder *Unit, departure facts.Departure) (waits
 		// An evicted Pod still holds its GPUs, so a stand-in that loads beside it counts toward maxSurge.
 		return departure, false
 	case hasLeft && holder.Health == facts.Down:
-		// Both would have to load, and the stand-in is ahead. Without room, it is no reason to delete what the holder has left.
+		// Both would have to load, and the stand-in is ahead. But the holder's other Pods stay if the stand-in cannot start.
 		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(standIn.Ordinal)
 	case hasLeft && (t.cluster.CanStart(standIn.Ordinal) || !t.cluster.IsAsStrong(holder.Ordinal, standIn.Ordinal)):
 		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica has lost node " + node}, false
@@ -69,7 +69,7 @@ func (t *Table) isBetter(standIn, holder *Unit, isLost bool) bool {
 }
 
 // loadsInVain reports whether a stand-in that does not serve loses a node too, and another stand-in would get other nodes. Spot nodes
-// often go together. A stand-in on a node of the holder may be bound to that node, as its successor would be.
+// often go together. A stand-in that shares the node with the holder stays, since a volume or a selector may allow no other node.
 func (t *Table) loadsInVain(standIn, holder *Unit) bool {
 	node := t.cluster.Departure(standIn.Ordinal, "").Node
 	return standIn.Health == facts.Down && node != "" && t.cluster.IsRepelledBy(standIn.Ordinal, node) &&

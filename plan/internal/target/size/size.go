@@ -36,7 +36,7 @@ type Unit struct {
 	Health facts.Health
 	// Unresponsive is true if the Gateway gets no answers from it. It then goes right after the units that are down.
 	Unresponsive bool
-	// FailsRequests is true if its version has failed requests that an older version answered. It goes just as early.
+	// FailsRequests is true if its version has failed requests that an older version answered. It goes as early as an Unresponsive unit.
 	FailsRequests bool
 	// Work is the number of sequences that the Gateway has open on it.
 	Work int
