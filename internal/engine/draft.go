@@ -18,7 +18,8 @@ type Draft struct {
 func (s *Server) Draft() (Draft, error) {
 	if s.Engine == SGLang {
 		model, _ := s.Value("--speculative-draft-model-path")
-		revision, _ := s.Arguments().Value("--speculative-draft-model-revision") // Its start is the other name of the first flag.
+		// s.Value would take --speculative-draft-model, which names the draft, for an abbreviation of this flag.
+		revision, _ := s.Arguments().Value("--speculative-draft-model-revision")
 		return Draft{Model: model, Revision: revision}, nil
 	}
 	settings := s.Object("--speculative-config", "-sc")

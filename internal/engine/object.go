@@ -15,13 +15,13 @@ func (s *Server) Object(names ...string) (object map[string]any) {
 			continue
 		}
 		var value any = flag.Value
-		_ = json.Unmarshal([]byte(flag.Value), &value) // A text needs no quotes.
+		_ = json.Unmarshal([]byte(flag.Value), &value) // A value that is not JSON stays a string.
 		members[strings.ReplaceAll(key, "-", "_")] = value
 	}
 	if len(members) > 0 {
 		return members
 	}
 	whole, _ := s.Value(names...)
-	_ = json.Unmarshal([]byte(whole), &object) // The object stays nil.
+	_ = json.Unmarshal([]byte(whole), &object) // After an error, the object stays nil.
 	return object
 }

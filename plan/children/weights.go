@@ -21,13 +21,13 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	}
 	spec := *t.Weights
 	if spec.ClaimName != "" && ms.Spec.Weights != nil {
-		spec.Image = ms.Spec.Weights.Image // With a claim, it is no part of the revision.
+		spec.Image = ms.Spec.Weights.Image // With a claim, the image is no part of the revision.
 	}
 	if slices.Contains(weightsfetch.RolesWithoutFiles(t.Roles, &spec), id.Role) {
 		if spec.ClaimName == "" {
 			return
 		}
-		spec.Additional = nil // Their init container would pull the engine's image onto the node of a router.
+		spec.Additional = nil // The init container for the links would pull the engine's image onto the node of a router.
 	}
 	files := weightsmount.Files{Spec: &spec, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found, Additional: t.Choice.Additional}
 	weightsfetch.Give(&pod.Spec, files, engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image)

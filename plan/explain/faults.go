@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -83,6 +84,11 @@ var faults = []fault{
 		advice:  "mount a writable volume at that path, such as an emptyDir, or give the program another path",
 	},
 	{
+		message: anyOf(weightsmount.CachesPath + `/\S+: failed to map segment from shared object`), // the dynamic linker
+		cause:   "the engine cannot load the code that it has compiled beside the weights, probably because that disk has noexec, as /var has on GKE",
+		advice:  "set VLLM_CACHE_ROOT, TRITON_CACHE_DIR and TORCHINDUCTOR_CACHE_DIR to folders below /tmp, or keep the weights on another volume",
+	},
+	{
 		message: anyOf( // OpenSSL, with X509_V_FLAG_X509_STRICT
 			`CA cert does not include key usage extension`, `Basic Constraints of CA cert not marked critical`, `Missing (Authority|Subject) Key Identifier`,
 		),
@@ -92,7 +98,7 @@ var faults = []fault{
 	},
 }
 
-// nameFaults completes the findings about Pods and ServingGroups.
+// nameFaults adds the known faults of unready Pods to the findings about these Pods and their ServingGroups.
 func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}

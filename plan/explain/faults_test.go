@@ -60,3 +60,9 @@ func TestAFaultOfTheDownloadJob(t *testing.T) {
 	fault.Strike(f.Weights.JobPod)
 	wantFault(t, f, fault)
 }
+
+func TestCompiledCodeOnADiskWithNoexec(t *testing.T) {
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["linker-noexec"]
+	fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+	wantFault(t, f, fault)
+}

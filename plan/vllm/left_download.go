@@ -13,7 +13,8 @@ import (
 )
 
 // A Deployment keeps the download's script of an earlier release until the user edits its Pods. This release cannot write that
-// script. So an edit that is taken back would lead to a third template, and each Pod would download the weights again.
+// script, so an annotation saves it. Otherwise an edit that is taken back would lead to a third template, and each Pod would
+// download the weights again.
 
 const (
 	// annotationLeftPod has, in JSON, the spec of the Pods with the earlier script.
@@ -55,7 +56,7 @@ func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
 		return weightsfetch.Of(&left).Command
 	}
 	if _, returns := returnsToLeftDefaults(s.Deployment, s.VLLMService); returns {
-		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftDownload]), &command) // Without the annotation, there is none.
+		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftDownload]), &command) // Without the annotation, the command stays nil.
 	}
 	return command
 }

@@ -67,7 +67,7 @@ func linksArgument(files weightsmount.Files) string {
 	return download.Argument(links)
 }
 
-// HasAdditional reports whether a Pod gets the additional repositories of some files, or whether these have none.
+// HasAdditional reports whether a Pod gets the commits in files.Additional. It is true for a spec without additional repositories.
 func HasAdditional(pod *corev1.PodSpec, files weightsmount.Files) bool {
 	return len(files.Spec.Additional) == 0 || slices.ContainsFunc(pod.InitContainers, func(c corev1.Container) bool {
 		return c.Name == LinksContainer && slices.Contains(c.Command, linksArgument(files))

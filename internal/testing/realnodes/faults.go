@@ -36,6 +36,10 @@ var Faults = map[string]Fault{
 		"Error", "RuntimeError: Failed to infer device type, please set the environment variable `VLLM_LOGGING_LEVEL=DEBUG`\n",
 		"has no GPU, or no driver", "runtimeClassName: nvidia",
 	},
+	"linker-noexec": {
+		"Error", "ImportError: /gangway/caches/Qwen--Qwen3-8B/triton/A/cuda_utils.so: failed to map segment from shared object\n",
+		"that disk has noexec", "TRITON_CACHE_DIR",
+	},
 	"containerd-no-runtime": {
 		"FailedCreatePodSandBox", `Failed to create pod sandbox: rpc error: code = Unknown desc = no runtime for "nvidia" is configured`,
 		"lacks the container runtime", "install that runtime",

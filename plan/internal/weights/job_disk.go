@@ -19,7 +19,7 @@ import (
 // annotationAvoidsDisks marks a Job whose nodes were chosen for their disks.
 const annotationAvoidsDisks = "gangway.dev/weights-avoids-small-disks"
 
-// avoidSmallDisks changes nothing for an unknown image, or where all nodes can hold the image.
+// avoidSmallDisks keeps a Job's Pod off the nodes that cannot hold its image. It changes nothing for an image of unknown size.
 func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	small := smallHosts(in)
 	if len(small) == 0 || pod.NodeName != "" {
@@ -44,8 +44,8 @@ func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	}
 }
 
-// smallHosts returns the sorted host names of the nodes that cannot hold the Job's image. A Job that must run beside its volume
-// has no choice, and gets none.
+// smallHosts returns the sorted host names of the nodes that cannot hold the Job's image. It returns nil for a Job that must run
+// beside its volume, since that Job has no choice of nodes.
 func smallHosts(in *Input) (hosts []string) {
 	if !in.onlyResolves() && !weightsjob.IsShared(in.Claim) {
 		return nil
@@ -61,7 +61,7 @@ func smallHosts(in *Input) (hosts []string) {
 	return hosts
 }
 
-// excludeHosts adds to each required term, since a node needs to match only one of them.
+// excludeHosts excludes the hosts in each required term, since a node needs to match only one of them.
 func excludeHosts(affinity *corev1.Affinity, hosts []string) {
 	affinity.NodeAffinity = cmp.Or(affinity.NodeAffinity, &corev1.NodeAffinity{})
 	required := cmp.Or(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}})

@@ -16,8 +16,8 @@ import (
 
 const page = "https://github.com/gangway-serving/gangway/blob/main/docs/gpus.md#dra"
 
-// Explain returns a sentence with the way to such GPUs, or "" if none are known. An error counts as none, since the sentence
-// only improves a message.
+// Explain returns a sentence on how to use the GPUs that DRA offers, or "" if it finds no such GPUs. It ignores errors, since the
+// sentence only improves a message.
 func Explain(ctx context.Context, c client.Reader) string {
 	for _, slice := range listSlices(ctx, c) {
 		// The vendors call their drivers gpu.nvidia.com, gpu.amd.com and gpu.intel.com.

@@ -36,7 +36,7 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 // use is a repository in the engine's flags.
 type use struct {
 	hub.Name
-	// role is as in "the draft".
+	// role names the use in messages, such as "the draft".
 	role string
 	// add adds the repository to the model, or returns why it does not fit its role.
 	add func(*hub.Repository) error
@@ -61,7 +61,7 @@ func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []us
 	return uses
 }
 
-// addAdapter checks the settings only for vLLM, and only if they could be read.
+// addAdapter adds an adapter to the model. It checks the adapter's settings only for vLLM, and only if the hub has shown them.
 func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 	describe := model.UncheckedAdapter
 	if e == engine.VLLM && r.IsAdapter() && !r.IsLocked {

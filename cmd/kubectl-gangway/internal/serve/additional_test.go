@@ -104,3 +104,11 @@ func TestRepositoriesThatCannotBeAdded(t *testing.T) {
 	t.Setenv("HF_TOKEN", "another-token")
 	w.serve(qwen, "--dry-run", "--", "--spec-model=org/gated").fails("accept its terms at " + w.hubURL + "/org/gated")
 }
+
+func TestTwoUsesOfARepositoryShareOneEntry(t *testing.T) {
+	w := newWorld(t)
+	w.serveAdapter("org/sql", nil)
+	ms := w.serve(qwen, "--dry-run", "--", "--tokenizer=Qwen/QwQ-32B", "--hf-config-path=Qwen/QwQ-32B").succeeds().admitted()
+	w.must(gangwaytesting.Equal(1, strings.Count(strings.Join(additionalOf(ms)[0].Include, " "), "*.json")))
+	w.serve("org/sql", "--dry-run", "--", "--tokenizer=org/sql", "--tokenizer-revision=v2").fails("org/sql is named with two revisions")
+}

@@ -14,7 +14,8 @@ import (
 )
 
 // keepEarlierChoices lets a command that has created a model with an earlier release still find it unchanged. Without --overwrite,
-// such a model keeps what serve now chooses differently, and a note says so. kubectl's record tells which release has written it.
+// such a model keeps what serve now chooses differently, and a note says so. The fields in kubectl's record of the last applied
+// manifest tell which release has written the model.
 func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1.ModelServing) {
 	record := before.Annotations[corev1.LastAppliedConfigAnnotation]
 	if r.overwrite || record == "" || strings.Contains(record, `"leaveFailingNodes"`) || len(before.Spec.Template.Roles) != 1 {
@@ -26,6 +27,9 @@ func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1
 		after.Spec.RecoveryPolicy, pod.Affinity, pod.NodeSelector = before.Spec.RecoveryPolicy, earlier.Affinity, map[string]string{}
 		maps.Copy(pod.NodeSelector, earlier.NodeSelector)
 		maps.Copy(pod.NodeSelector, r.wish.Hardware.NodeSelector)
+	}
+	if d.HasObstacles { // Earlier releases did not exclude nodes for their drivers or disks.
+		pod.Affinity = earlier.Affinity
 	}
 	if len(additionalOf(after)) > 0 && len(additionalOf(before)) == 0 {
 		after.Spec.Weights.Additional = nil // The engine's flags name the same repositories, and are still compared.
@@ -42,11 +46,17 @@ func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.Addition
 	return ms.Spec.Weights.Additional
 }
 
-// keepEngineDownloads keeps the variable with which Gangway 0.6.0 let the engine download what its flags name.
+// keepEngineDownloads keeps the variables with which Gangway 0.6.0 let the engine download what its flags name.
 func keepEngineDownloads(earlier, engine *corev1.Container) {
 	online := corev1.EnvVar{Name: manifest.OfflineVariable, Value: "0"}
 	if i := slices.Index(earlier.Env, online); i >= 0 && !slices.Contains(engine.Env, online) {
 		engine.Env = slices.Insert(engine.Env, min(i, len(engine.Env)), online)
+	}
+	// That engine also took the proxy from the Secret, which has the password.
+	isProxy := func(v corev1.EnvVar) bool { return v.Name == manifest.ProxyVariable }
+	was, is := slices.IndexFunc(earlier.Env, isProxy), slices.IndexFunc(engine.Env, isProxy)
+	if was >= 0 && is >= 0 && earlier.Env[was].ValueFrom != nil {
+		engine.Env[is] = earlier.Env[was]
 	}
 }
 

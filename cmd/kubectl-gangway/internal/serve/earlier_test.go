@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/realnodes"
 )
 
 func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
@@ -31,6 +32,43 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 	serve(nodes, "--overwrite").succeeds("configured")
 	w.must(gangwaytesting.Equal(workloadv1alpha1.RecoverNone, w.model().Spec.RecoveryPolicy))
 	serve(nodes).succeeds("unchanged").lacks("earlier serve")
+}
+
+func TestAnEarlierModelStaysUnchangedBesideAnOldDriver(t *testing.T) {
+	w := newWorld(t)
+	w.addRealNode(realnodes.Node(t, "operator-580"))
+	w.createAsEarlier(w.onOwnNodes(quickStart).succeeds().stdout.String())
+	old := realnodes.Node(t, "operator-580")
+	old.Name, old.Labels["nvidia.com/cuda.driver-version.major"] = "old", "550"
+	w.addRealNode(old)
+
+	w.onOwnNodes(qwen + " --wait=false").succeeds("unchanged")
+	w.onOwnNodes(qwen + " --wait=false --overwrite").succeeds("configured")
+	if w.model().Spec.Template.Roles[0].EntryTemplate.Spec.Affinity == nil {
+		t.Error("--overwrite does not exclude the node with the old driver")
+	}
+}
+
+func TestAnEarlierDraftKeepsThePasswordOfItsProxy(t *testing.T) {
+	w := newWorld(t)
+	w.serveDraft("org/draft", false)
+	w.createProxyObjects()
+	serve := func(flag string) *call {
+		return w.serve(qwen, flag, "--secret=download", "--proxy=http://127.0.0.1:1", "--", "--spec-model=org/draft")
+	}
+	written := regexp.MustCompile(`(?m)^ *additional:.*\n.*\n`).ReplaceAllString(serve("--dry-run").succeeds("{name: HTTPS_PROXY").stdout.String(), "")
+	const fromSecret = "{name: HTTPS_PROXY, valueFrom: {secretKeyRef: {name: download, key: HTTPS_PROXY}}}"
+	w.createAsEarlier(regexp.MustCompile(`\{name: HTTPS_PROXY.*`).ReplaceAllString(written, fromSecret))
+
+	serve("--wait=false").succeeds("unchanged")
+}
+
+// createAsEarlier creates the model of a manifest, without the fields that serve of Gangway 0.6.0 never wrote.
+func (w *world) createAsEarlier(written string) {
+	newLines := regexp.MustCompile(`(?m)^ *(minReadySeconds|leaveFailingNodes): .*\n`)
+	record, err := yaml.YAMLToJSON([]byte(newLines.ReplaceAllString(written, "")))
+	w.must(err)
+	w.createAsRecorded(string(record))
 }
 
 // createAsRecorded creates the model of kubectl's record.

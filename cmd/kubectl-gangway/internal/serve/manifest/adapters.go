@@ -17,7 +17,7 @@ import (
 const (
 	adapterFlag = "--lora-modules"
 	rankFlag    = "--max-lora-rank"
-	// defaultRank is vLLM's value without that flag.
+	// defaultRank is vLLM's value without rankFlag.
 	defaultRank = 16
 )
 
@@ -71,7 +71,7 @@ func (c *Choices) serveAdapter(a *model.Adapter) error {
 	return nil
 }
 
-// addAdapterEmbeddings names the layers that vLLM would otherwise leave out, and still answer.
+// addAdapterEmbeddings lets adapters change the first and the last layer. Without the flag, vLLM silently ignores these changes.
 func (c *Choices) addAdapterEmbeddings() {
 	if slices.ContainsFunc(c.Model.Adapters, func(a *model.Adapter) bool { return a.ChangesEmbeddings }) && c.runsKnownCode() {
 		c.add("An adapter also changes the first or the last layer.", "--enable-lora-embedding-modules")

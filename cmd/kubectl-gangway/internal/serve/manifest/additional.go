@@ -13,7 +13,7 @@ import (
 // OfflineVariable keeps the engine from calling the hub.
 const OfflineVariable = "HF_HUB_OFFLINE"
 
-// countAdditionalFiles replaces the Model with one whose FileBytes are all that Gangway downloads.
+// countAdditionalFiles replaces the Model with a copy whose FileBytes include the additional repositories.
 func (c *Choices) countAdditionalFiles() {
 	if c.Source.IsOwn() {
 		return

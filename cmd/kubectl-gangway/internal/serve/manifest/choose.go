@@ -106,6 +106,8 @@ type Choices struct {
 	HasGang, HasSurge bool
 	// LacksNodes says that even empty nodes do not hold all replicas, as a note tells.
 	LacksNodes bool
+	// HasObstacles says that the Pods would not start on some nodes with GPUs, which NodeAffinity may therefore exclude.
+	HasObstacles bool
 
 	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
 	allowsHost bool

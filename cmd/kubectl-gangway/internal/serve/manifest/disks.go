@@ -58,7 +58,7 @@ func (c *Choices) readOnlyFolder(s site) string {
 	return fmt.Sprintf("the model will probably not start: the nodes run %s, whose root is read-only, so %s is on no writable disk; use %s", system.Name, c.HostPath, way)
 }
 
-// smallFolder is a doubt, since the folder can have a disk of its own.
+// smallFolder notes that --host-path may lack room. That is not certain, since the folder can be on a second disk.
 func (c *Choices) smallFolder(s site) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":

@@ -176,7 +176,8 @@ func (c *Choices) addParsers() {
 	c.noteGuessedParsers(f, known)
 }
 
-// noteGuessedParsers leaves out the parsers that the user has named. f is nil for an unknown family.
+// noteGuessedParsers notes the parsers that only the chat template suggests, unless the user has chosen them. f is nil for an
+// unknown family.
 func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 	if f == nil || !f.IsGuessFor(c.Model) {
 		return

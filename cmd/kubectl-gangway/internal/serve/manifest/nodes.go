@@ -19,6 +19,7 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
 	hardware.HasObstacle = c.hasObstacle
+	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
 	if errors.Is(err, sizing.ErrNoGPUs) && cluster.DRA != "" {
 		return l, fmt.Errorf("%s; or, if a DeviceClass has an extendedResourceName, add the memory of one GPU, as in --gpu-memory=80Gi", cluster.DRA)
@@ -91,7 +92,7 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 }
 
 // HostIPC reports whether the Pods share their node's IPC, which MPS needs. GKE's daemon for MPS is reached only in that way.
-// NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, the engine's plugin would mount its own over it.
+// NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, Gangway would mount an emptyDir over that folder.
 func (c *Choices) HostIPC() bool { return c.Layout.Pool.GPU.Sharing == gpulabels.MPS && c.allowsHost }
 
 func (c *Choices) noteHostIPC() {

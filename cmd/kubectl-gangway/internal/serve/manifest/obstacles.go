@@ -24,9 +24,9 @@ type site struct {
 type siteCheck func(*Choices, site) string
 
 var (
-	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others are too few.
+	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others hold no replica.
 	obstacles = []siteCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
-	// doubts depend on what no node states, so they have no effect on the choice.
+	// doubts may keep a Pod from starting, but a Node does not tell. So they get a note, and do not affect the choice of nodes.
 	doubts = []siteCheck{(*Choices).smallFolder, (*Choices).missingRuntime}
 )
 
@@ -57,7 +57,7 @@ func (c *Choices) noteObstacles(nodes []corev1.Node) {
 	}
 }
 
-// sites returns the nodes on which a Pod can land. All nodes stand in for a pool that has none yet.
+// sites returns the nodes on which a Pod can land. For a pool at zero, it returns all nodes as examples of the future nodes.
 func (c *Choices) sites(nodes []corev1.Node) (sites []site) {
 	for i := range nodes {
 		if c.Layout.Pool.IsAssumed || c.admits(&nodes[i]) {

@@ -14,8 +14,8 @@ import (
 const EndpointVariable = "AWS_ENDPOINT_URL"
 
 // skipProxyForBucket reports whether the engine does without the proxy. The engines' streamer for S3, as of version 0.17.1,
-// sends all HTTPS to HTTPS_PROXY whatever NO_PROXY says, so that is the only way to read a near bucket directly. It also passes
-// the proxy's password on without decoding it.
+// sends all HTTPS to HTTPS_PROXY whatever NO_PROXY says, so it reads a bucket in the cluster directly only without that variable.
+// The streamer also passes the proxy's password on without decoding it.
 func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
 	endpoint, err := url.Parse(cmp.Or(c.envValue(EndpointVariable), c.Network.BucketEndpoint))
 	if c.Source.Scheme != source.S3 || err != nil || endpoint.Scheme == "http" {

@@ -70,16 +70,22 @@ func (m *Model) AddTokenizer(r *hub.Repository) error {
 
 var tokenizerFiles = []string{"*.json", "*.jinja", "*.txt", "*.model*", "*.tiktoken", "*.py"}
 
-// add joins two uses of one repository, such as an adapter that brings its tokenizer.
+// add lists a repository for the download. Two uses of a repository, as for an adapter and its tokenizer, share one entry.
 func (m *Model) add(a Additional) error {
 	i := slices.IndexFunc(m.Additional, func(b Additional) bool { return strings.EqualFold(a.Model, b.Model) })
-	switch {
-	case i < 0:
+	if i < 0 {
 		m.Additional = append(m.Additional, a)
-	case m.Additional[i].Model != a.Model:
-		return fmt.Errorf("%s is named twice, also as %s: use one spelling", a.Model, m.Additional[i].Model)
-	case m.Additional[i].Include != nil:
-		m.Additional[i].Include = slices.Concat(m.Additional[i].Include, a.Include)
+		return nil
+	}
+	first := &m.Additional[i]
+	switch {
+	case first.Model != a.Model:
+		return fmt.Errorf("%s is named twice, also as %s: use one spelling", a.Model, first.Model)
+	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's cache knows only main and the entry's revision.
+		return fmt.Errorf("%s is named with two revisions, and is downloaded only once: remove the flag with the revision %+.100q", a.Model, a.Revision)
+	case first.Include != nil:
+		isIncluded := func(pattern string) bool { return slices.Contains(first.Include, pattern) }
+		first.Include = slices.Concat(first.Include, slices.DeleteFunc(slices.Clone(a.Include), isIncluded))
 	}
 	return nil
 }

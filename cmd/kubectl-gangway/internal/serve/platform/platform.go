@@ -15,7 +15,7 @@ const (
 	UsualFolder = "/var/lib/models"
 	// gkeLocalSSD is where GKE mounts local SSDs that have the ephemeral storage. /var is then on the far smaller boot disk.
 	gkeLocalSSD = "/mnt/stateful_partition/kube-ephemeral-ssd"
-	// fillableShare is the part of a disk from which the kubelet evicts Pods by default.
+	// fillableShare is how full a disk may get before the kubelet evicts Pods, with its default settings.
 	fillableShare = 0.85
 )
 
@@ -29,7 +29,7 @@ type System struct {
 	Name string
 	// NeedsRuntimeClass says that NVIDIA's container runtime is not the default, unless an administrator has made it so.
 	NeedsRuntimeClass bool
-	// writable are the trees with disks in a root that is read-only. It is empty if the root is writable.
+	// writable has the folders below which files can be kept although the root is read-only. It is empty if the root is writable.
 	writable []string
 }
 
@@ -47,7 +47,7 @@ func Of(node *corev1.Node) System {
 	return System{}
 }
 
-// CanKeep reports whether a folder can be created on a disk.
+// CanKeep reports whether a folder is in a writable part of the system.
 func (s System) CanKeep(folder string) bool {
 	return len(s.writable) == 0 || slices.ContainsFunc(s.writable, func(tree string) bool { return isIn(tree, folder) })
 }

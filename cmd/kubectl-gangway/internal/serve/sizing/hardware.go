@@ -57,6 +57,13 @@ func (h Hardware) FindsGPUs(nodes []corev1.Node) bool {
 	return slices.ContainsFunc(nodes, func(node corev1.Node) bool { return len(h.resourcesOf(&node)) > 0 })
 }
 
+// FindsObstacle reports whether a node that the user has selected offers GPUs, and has an obstacle.
+func (h Hardware) FindsObstacle(nodes []corev1.Node) bool {
+	return slices.ContainsFunc(nodes, func(node corev1.Node) bool {
+		return slices.ContainsFunc(h.resourcesOf(&node), func(resource corev1.ResourceName) bool { return h.avoids(resource, &node) })
+	})
+}
+
 // resourcesOf returns the GPUs that a node offers, if the user has selected the node and their vendor.
 func (h Hardware) resourcesOf(node *corev1.Node) (resources []corev1.ResourceName) {
 	for resource, units := range node.Status.Allocatable {

@@ -131,7 +131,7 @@ func (s survey) assume() (*kind, error) {
 	return nil, fmt.Errorf("%s offers %s: %w", which, cmp.Or(s.Resource, NVIDIA+" or "+AMD), ErrNoGPUs)
 }
 
-// ErrNoGPUs ends the error for a cluster in which no GPUs are known.
+// ErrNoGPUs is wrapped by the error for a cluster without known GPUs. Its text is the advice at the end of that error.
 var ErrNoGPUs = errors.New("add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes")
 
 // pools returns those of each kind alone, and those in which larger kinds help a kind to hold many replicas.

@@ -66,7 +66,8 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 	return term
 }
 
-// excluding adds a requirement that all nodes of the kind meet, and another node does not. It takes the first key that serves.
+// excluding adds a requirement that all nodes of the kind meet, and another node does not. It uses the first of the keys
+// that tells the nodes apart.
 func (k *kind) excluding(other *corev1.Node, term gpulabels.Term, keys []string) gpulabels.Term {
 	for _, key := range keys {
 		narrower := term.With(key, corev1.NodeSelectorOpExists)
