@@ -97,10 +97,8 @@ func queuePredicate() predicate.Predicate {
 }
 
 func readiness(node *corev1.Node) corev1.ConditionStatus {
-	for _, c := range node.Status.Conditions {
-		if c.Type == corev1.NodeReady {
-			return c.Status
-		}
+	if c := nodestate.ReadyCondition(node); c != nil {
+		return c.Status
 	}
 	return corev1.ConditionUnknown
 }

@@ -54,7 +54,7 @@ func deployedRevision(d *appsv1.Deployment) string {
 }
 
 func belongsTo(entries ...judged.Entry) func(*corev1.Pod) bool {
-	pods := judged.PodsOf(entries...)
+	pods := servers.PodsOf(entries...)
 	return func(p *corev1.Pod) bool { return pods.Include(p.Labels) }
 }
 

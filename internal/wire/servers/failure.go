@@ -2,6 +2,9 @@ package servers
 
 import (
 	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
@@ -35,4 +38,22 @@ func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *workloadv1a
 		return nil
 	}
 	return r.Failure.Evidence.DeepCopy()
+}
+
+// JudgedPods selects the Pods of some judged revisions.
+type JudgedPods []labels.Selector
+
+// PodsOf ignores a selector that another client has damaged.
+func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods JudgedPods) {
+	for _, j := range judged {
+		if selector, err := labels.Parse(j.PodSelector); err == nil && !selector.Empty() {
+			pods = append(pods, selector)
+		}
+	}
+	return pods
+}
+
+// Include reports whether a Pod with these labels has one of the revisions.
+func (p JudgedPods) Include(pod labels.Set) bool {
+	return slices.ContainsFunc(p, func(s labels.Selector) bool { return s.Matches(pod) })
 }

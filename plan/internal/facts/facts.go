@@ -72,7 +72,7 @@ type Model struct {
 	Held   bool
 
 	// failing are the Pods of the entries of Judged that have a failure.
-	failing    judged.Pods
+	failing    servers.JudgedPods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
 	// troubledNodes are the names of the nodes that may go away. suspectsNetwork is true if most nodes are unreachable.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/internal/judged"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -31,7 +32,7 @@ func runningVersion(r *state.Replica) podVersion {
 	return podVersion{r.Revision, r.Role, r.RoleHash}
 }
 
-func (v podVersion) isAmong(pods judged.Pods) bool {
+func (v podVersion) isAmong(pods servers.JudgedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
@@ -62,7 +63,7 @@ func (m *Model) readJudged(byRole bool) {
 	failed, open := judge.Review(m.Status.JudgedRevisions)
 	outdated := m.outdatedVersions(byRole)
 	m.Judged = m.lastingFailures(failed, outdated, byRole)
-	m.failing, m.Held = judged.PodsOf(m.Judged...), judged.FailureOf(m.Judged, m.Update.Name) != nil
+	m.failing, m.Held = servers.PodsOf(m.Judged...), judged.FailureOf(m.Judged, m.Update.Name) != nil
 
 	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
@@ -100,7 +101,7 @@ func (m *Model) outdatedVersions(byRole bool) (outdated []podVersion) {
 // recover with them. If the spec has kept the template of one role, that role leaves the entry and is judged anew.
 func (m *Model) lastingFailures(failed []judged.Entry, outdated []podVersion, byRole bool) (lasting []judged.Entry) {
 	for _, e := range failed {
-		pods := judged.PodsOf(e)
+		pods := servers.PodsOf(e)
 		left := slices.DeleteFunc(slices.Concat(outdated, m.recoveringVersions()), func(v podVersion) bool {
 			return !v.isAmong(pods) || !m.isOutdated(v, byRole)
 		})

@@ -8,12 +8,10 @@ package judged
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -69,24 +67,6 @@ func FailureOf(entries []Entry, revision string) *workloadv1alpha1.RevisionFailu
 		}
 	}
 	return nil
-}
-
-// Pods are the Pods of some entries.
-type Pods []labels.Selector
-
-// PodsOf ignores a selector that another client has damaged.
-func PodsOf(entries ...Entry) (pods Pods) {
-	for _, e := range entries {
-		if selector, err := labels.Parse(e.PodSelector); err == nil && !selector.Empty() {
-			pods = append(pods, selector)
-		}
-	}
-	return pods
-}
-
-// Include reports whether a Pod with these labels belongs to one of the entries.
-func (p Pods) Include(pod labels.Set) bool {
-	return slices.ContainsFunc(p, func(s labels.Selector) bool { return s.Matches(pod) })
 }
 
 // Describe returns the evidence as a part of a message.

@@ -79,7 +79,7 @@ func (j *judge) usageIsBilledExactly() {
 func (r *request) generated() (tokens int64) {
 	for _, j := range r.jobs {
 		for _, s := range j.sequences {
-			if s.answerTokens == r.tokens {
+			if isRelease := s.answerTokens == 1 && r.tokens > 1; !isRelease {
 				tokens += int64(s.generated)
 			}
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
@@ -67,25 +66,18 @@ func judgedRevisions(c *cluster.Cluster, model cluster.Ref) []workloadv1alpha1.J
 	return nil
 }
 
-// versionsOfPods returns a function for the version of a Pod. A selector that is empty or invalid selects no Pod.
+// versionsOfPods returns a function for the version of a Pod.
 func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) balancing.Version {
-	selectors := map[balancing.Version][]labels.Selector{}
-	for _, j := range judged {
-		version := balancing.NewVersion
-		if j.Failure != nil {
-			version = balancing.FailedVersion
+	isOpen := func(j workloadv1alpha1.JudgedRevision) bool { return j.Failure == nil }
+	all, failed := wire.PodsOf(judged...), wire.PodsOf(slices.DeleteFunc(slices.Clone(judged), isOpen)...)
+	return func(pod *corev1.Pod) balancing.Version {
+		switch {
+		case failed.Include(pod.Labels):
+			return balancing.FailedVersion
+		case all.Include(pod.Labels):
+			return balancing.NewVersion
 		}
-		if selector, err := labels.Parse(j.PodSelector); err == nil && !selector.Empty() {
-			selectors[version] = append(selectors[version], selector)
-		}
-	}
-	return func(pod *corev1.Pod) (worst balancing.Version) {
-		for version, all := range selectors {
-			if slices.ContainsFunc(all, func(s labels.Selector) bool { return s.Matches(labels.Set(pod.Labels)) }) {
-				worst = max(worst, version)
-			}
-		}
-		return worst
+		return balancing.OldVersion
 	}
 }
 
