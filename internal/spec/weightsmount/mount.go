@@ -40,17 +40,24 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		AddMounts(c, files, caches, corev1.VolumeMount{Name: ScratchVolume, MountPath: ScratchPath})
-		cache := CacheFolder(pod, c, weights.Spec.Model)
-		PrependEnv(c, modelPath,
-			corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"},
+		env := []corev1.EnvVar{
+			modelPath,
+			{Name: "HF_HUB_OFFLINE", Value: "1"},
 			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
-			corev1.EnvVar{Name: "HF_MODULES_CACHE", Value: ScratchPath + "/modules"},
-			corev1.EnvVar{Name: "VLLM_CACHE_ROOT", Value: cache + "/vllm"},
-			// Not SGLANG_CACHE_DIR, which also has files that two servers must not share.
-			corev1.EnvVar{Name: "SGLANG_DG_CACHE_DIR", Value: cache + "/deep_gemm"},
-			corev1.EnvVar{Name: "TORCHINDUCTOR_CACHE_DIR", Value: cache + "/inductor"},
-			corev1.EnvVar{Name: "TRITON_CACHE_DIR", Value: cache + "/triton"},
-		)
+			{Name: "HF_MODULES_CACHE", Value: ScratchPath + "/modules"},
+		}
+		PrependEnv(c, slices.Concat(env, CachesIn(CacheFolder(pod, c, weights.Spec.Model)))...)
+	}
+}
+
+// CachesIn returns the variables that make an engine keep its compiled code in a folder.
+func CachesIn(folder string) []corev1.EnvVar {
+	return []corev1.EnvVar{
+		{Name: "VLLM_CACHE_ROOT", Value: folder + "/vllm"},
+		// Not SGLANG_CACHE_DIR, which also has files that two servers must not share.
+		{Name: "SGLANG_DG_CACHE_DIR", Value: folder + "/deep_gemm"},
+		{Name: "TORCHINDUCTOR_CACHE_DIR", Value: folder + "/inductor"},
+		{Name: "TRITON_CACHE_DIR", Value: folder + "/triton"},
 	}
 }
 

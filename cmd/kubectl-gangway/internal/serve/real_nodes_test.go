@@ -38,6 +38,7 @@ func TestRealNodesGetAManifestOrAWayOut(t *testing.T) {
 		{"gke", largeGuide, "offers 43.8 GiB of ephemeral storage; keep the weights on a volume with --claim", "--claim=models"},
 		{"gke", largeGuide + "--host-path=/mnt/models ", "use --claim=NAME instead", "--host-path= --claim=models"},
 		{"gke", largeGuide + "--host-path=/var/lib/models ", "131.4 GiB beside about 23.3 GiB for the image", "--host-path= --claim=models"},
+		{"gke", quickStart + "--host-path=/mnt/disks/a ", "is in the memory of node gke", "--host-path=/var/lib/models"},
 		{"gke-local-ssd", largeGuide, "", ""},
 		{"gke-local-ssd", largeGuide + "--host-path=/var/lib/models ", localSSD, localSSD},
 		{"gke-mps", quickStart + "--restricted ", "the Pods need hostIPC", "--restricted=false"},
@@ -97,6 +98,22 @@ func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
 			w.onOwnNodes(quickStart + tt.flag + " --nodes=2").succeeds(tt.note)
 		})
 	}
+}
+
+func TestAWrongFolderIsALesserObstacleThanAnOldDriver(t *testing.T) {
+	w := newWorld(t)
+	old, talos := w.addRealNode(realnodes.Node(t, "operator-550")), w.addRealNode(realnodes.Node(t, "talos"))
+	c := w.onOwnNodes(quickStart + "--host-path=/mnt/models").succeeds("read-only").lacks("has 550")
+	if c.admits(old) || !c.admits(talos) {
+		t.Errorf("want only the node with the new driver:\n%s", c.stdout.String())
+	}
+}
+
+func TestCompiledCodeStaysOutOfAFolderWithNoexec(t *testing.T) {
+	w := newWorld(t)
+	w.addRealNode(realnodes.Node(t, "gke-local-ssd"))
+	w.onOwnNodes(quickStart+"--host-path=/var/lib/models").succeeds("TRITON_CACHE_DIR", "noexec").admitted()
+	w.onOwnNodes(quickStart + localSSD).succeeds().lacks("TRITON_CACHE_DIR")
 }
 
 func TestCompatibilityLibraries(t *testing.T) {

@@ -140,6 +140,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.noteObstacles(cluster.Nodes)
+	c.placeCompiledCode(cluster.Nodes)
 	c.noteHostIPC()
 	var err error
 	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)

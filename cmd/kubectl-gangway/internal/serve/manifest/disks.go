@@ -2,10 +2,14 @@ package manifest
 
 import (
 	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 func (c *Choices) downloadsIntoPods() bool {
@@ -58,10 +62,23 @@ func (c *Choices) readOnlyFolder(s site) string {
 	return fmt.Sprintf("the model will probably not start: the nodes run %s, whose root is read-only, so %s is on no writable disk; use %s", system.Name, c.HostPath, way)
 }
 
+// placeCompiledCode keeps what the engine compiles in its Pod, if a node would not let the engine load that code from --host-path.
+func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
+	forbidsCode := func(s site) bool { return !platform.Of(s.Node).CanExecute(c.HostPath) }
+	if c.HostPath == "" || !slices.ContainsFunc(c.sites(nodes), forbidsCode) {
+		return
+	}
+	for _, v := range weightsmount.CachesIn(weightsmount.ScratchPath) {
+		c.setEnv(v.Name, v.Value, "The nodes mount the folder of the weights with noexec.")
+	}
+}
+
 // smallFolder notes that --host-path may lack room. That is not certain, since the folder can be on a second disk.
 func (c *Choices) smallFolder(s site) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":
+	case platform.Of(s.Node).MayBeInMemory(c.HostPath):
+		return fmt.Sprintf("unless a disk is mounted there, %s is in the memory of node %s; without such a disk, use --host-path=%s", c.HostPath, s.Name, platform.Folder(s.Node))
 	case c.overfillsDisk(s):
 		return fmt.Sprintf("%s; unless %s is on another disk, use --claim=NAME instead, or nodes with a larger disk", c.describeDisk(s), c.HostPath)
 	case platform.MissesLocalSSD(s.Node, c.HostPath) && c.Model.FileBytes > costlyDownload:

@@ -18,7 +18,7 @@ import (
 func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layout, err error) {
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
-	hardware.HasObstacle = c.hasObstacle
+	hardware.Obstacles = c.obstacles()
 	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
 	if errors.Is(err, sizing.ErrNoGPUs) && cluster.DRA != "" {

@@ -34,9 +34,13 @@ func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) site {
 	return site{Node: node, resource: resource, image: images.Find(c.imageFor(sizing.VendorOf(resource)))}
 }
 
-func (c *Choices) hasObstacle(resource corev1.ResourceName, node *corev1.Node) bool {
-	s := c.siteOf(resource, node)
-	return slices.ContainsFunc(obstacles, func(check siteCheck) bool { return check(c, s) != "" })
+func (c *Choices) obstacles() (all []sizing.Obstacle) {
+	for _, check := range obstacles {
+		all = append(all, func(resource corev1.ResourceName, node *corev1.Node) bool {
+			return check(c, c.siteOf(resource, node)) != ""
+		})
+	}
+	return all
 }
 
 // noteObstacles has one note for each kind of obstacle or doubt that a Pod can meet.

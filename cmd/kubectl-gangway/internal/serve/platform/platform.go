@@ -15,6 +15,8 @@ const (
 	UsualFolder = "/var/lib/models"
 	// gkeLocalSSD is where GKE mounts local SSDs that have the ephemeral storage. /var is then on the far smaller boot disk.
 	gkeLocalSSD = "/mnt/stateful_partition/kube-ephemeral-ssd"
+	// cosDisks is where Container-Optimized OS expects further disks. The folder itself is in memory.
+	cosDisks = "/mnt/disks"
 	// fillableShare is how full a disk may get before the kubelet evicts Pods, with its default settings.
 	fillableShare = 0.85
 )
@@ -31,6 +33,10 @@ type System struct {
 	NeedsRuntimeClass bool
 	// writable has the folders below which files can be kept although the root is read-only. It is empty if the root is writable.
 	writable []string
+	// executable has the writable folders from which code can be loaded. It is empty if code can be loaded from all.
+	executable []string
+	// inMemory is empty, or a folder that is in memory except where a disk is mounted.
+	inMemory string
 }
 
 // Of returns the system of a node.
@@ -38,7 +44,10 @@ func Of(node *corev1.Node) System {
 	info := node.Status.NodeInfo
 	switch {
 	case node.Labels["cloud.google.com/gke-os-distribution"] == "cos", strings.HasPrefix(info.OSImage, "Container-Optimized OS"):
-		return System{Name: "Container-Optimized OS", writable: []string{"/var", "/home", "/mnt/stateful_partition", "/mnt/disks"}}
+		return System{
+			Name: "Container-Optimized OS", writable: []string{"/var", "/home", "/mnt/stateful_partition", cosDisks},
+			executable: []string{gkeLocalSSD, cosDisks}, inMemory: cosDisks,
+		}
 	case strings.HasPrefix(info.OSImage, "Talos"), hasTalosExtension(node):
 		return System{Name: "Talos", NeedsRuntimeClass: true, writable: []string{"/var"}}
 	case node.Labels[corev1.LabelInstanceTypeStable] == "k3s", strings.Contains(info.KubeletVersion, "+k3s"):
@@ -52,6 +61,16 @@ func (s System) CanKeep(folder string) bool {
 	return len(s.writable) == 0 || slices.ContainsFunc(s.writable, func(tree string) bool { return isIn(tree, folder) })
 }
 
+// CanExecute reports whether an engine can load the code that it compiles into a folder.
+func (s System) CanExecute(folder string) bool {
+	return len(s.executable) == 0 || slices.ContainsFunc(s.executable, func(tree string) bool { return isIn(tree, folder) })
+}
+
+// MayBeInMemory reports whether a folder is in the node's memory unless a disk is mounted there.
+func (s System) MayBeInMemory(folder string) bool {
+	return s.inMemory != "" && isIn(s.inMemory, folder)
+}
+
 // Folder returns a folder for weights on the disk that has a node's ephemeral storage.
 func Folder(node *corev1.Node) string {
 	if hasLocalSSD(node) {
@@ -62,7 +81,7 @@ func Folder(node *corev1.Node) string {
 
 // MissesLocalSSD reports whether a folder is on the boot disk of a node whose ephemeral storage is elsewhere.
 func MissesLocalSSD(node *corev1.Node, folder string) bool {
-	return hasLocalSSD(node) && !isIn(gkeLocalSSD, folder) && !isIn("/mnt/disks", folder)
+	return hasLocalSSD(node) && !isIn(gkeLocalSSD, folder) && !isIn(cosDisks, folder)
 }
 
 // DiskBytes returns the room for images and files together, or 0 if the node does not state it. That can be more than Pods may

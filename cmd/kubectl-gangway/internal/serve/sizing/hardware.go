@@ -35,9 +35,12 @@ type Hardware struct {
 	Tolerated []string
 	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
 	HasOwnShare bool
-	// HasObstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs. It may be nil.
-	HasObstacle func(corev1.ResourceName, *corev1.Node) bool
+	// Obstacles has the obstacle first that is hardest to remove.
+	Obstacles []Obstacle
 }
+
+// Obstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs.
+type Obstacle func(corev1.ResourceName, *corev1.Node) bool
 
 // VendorOf returns NVIDIA or AMD for a resource that counts their GPUs or parts of them, and "" for other resources.
 func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
@@ -75,7 +78,7 @@ func (h Hardware) resourcesOf(node *corev1.Node) (resources []corev1.ResourceNam
 }
 
 func (h Hardware) avoids(resource corev1.ResourceName, node *corev1.Node) bool {
-	return h.HasObstacle != nil && h.HasObstacle(resource, node)
+	return slices.ContainsFunc(h.Obstacles, func(stops Obstacle) bool { return stops(resource, node) })
 }
 
 func (h Hardware) selects(node *corev1.Node) bool {

@@ -61,14 +61,16 @@ func (p Pool) Taints() (keys []string) {
 
 // Place returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
 // looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow. Nodes with an obstacle
-// count only if the other nodes cannot run the model.
+// count only if the other nodes cannot run the model, and the nodes with the easiest obstacle count first.
 func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
-	l, terms, err := newSurvey(m, nodes, h).place(m, wish)
-	if err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.Holds(m, cmp.Or(wish.Context, leastContext)) {
-		return l, terms, nil
+	for {
+		l, terms, err := newSurvey(m, nodes, h).place(m, wish)
+		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.Holds(m, cmp.Or(wish.Context, leastContext))
+		if canRun || !h.FindsObstacle(nodes) {
+			return l, terms, err
+		}
+		h.Obstacles = h.Obstacles[:len(h.Obstacles)-1]
 	}
-	h.HasObstacle = nil
-	return newSurvey(m, nodes, h).place(m, wish)
 }
 
 func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, error) {
