@@ -176,7 +176,7 @@ func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
 
 // TestSimulationWithFailingVersions adds evidence at any moment to the clusters of TestSimulationWithOtherServers.
 func TestSimulationWithFailingVersions(t *testing.T) {
-	first, last := uint64(1), uint64(*seeds/50)
+	first, last := uint64(1), uint64(*seeds/20)
 	if testing.Short() {
 		last /= 5
 	}

@@ -29,6 +29,13 @@ func decideSize(p size.Pool, units []size.Unit) sizing {
 	return sizing{surge, positions, p.ChoosesAmongLoaded(units, positions)}
 }
 
+// withSurgeLimited limits a pool to the surge that it has without the Gateway's answer. That answer chooses which units go,
+// but must not keep more of them: the next plan no longer has it, and would ask again for the same scale-down.
+func withSurgeLimited(p size.Pool, unsurveyed []size.Unit) size.Pool {
+	p.MaxSurge, _ = size.Decide(p, unsurveyed)
+	return p
+}
+
 // groupsSize decides on the size of the pool of groups.
 func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	existing := slices.DeleteFunc(holders(observed), func(g *Group) bool { return !g.HasPods() })
@@ -55,10 +62,13 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 		if slices.Contains(in.DepartingGroups, g.Name) {
 			u.Cost = costOfDeparting
 		}
-		if in.KnowsServers() {
-			u = withServerStates(in.Model, g, u)
-		}
 		units[i] = u
+	}
+	if in.KnowsServers() {
+		p = withSurgeLimited(p, units)
+		for i, g := range existing {
+			units[i] = withServerStates(in.Model, g, units[i])
+		}
 	}
 	return decideSize(p, units)
 }
@@ -90,15 +100,19 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 		if in.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
 			u.Cost = costOfDeparting
 		}
-		if in.KnowsServers() {
-			u.Unresponsive, u.Work = in.IsUnresponsive(r.Replica), in.OpenWork(r.Replica)
-		}
 		if facts.IsScheduled(r.Replica) {
 			u.Progress = 1
 		}
 		units[i] = u
 	}
 	withPartners(in.Model, g, existing, units)
+	if in.KnowsServers() {
+		p = withSurgeLimited(p, units)
+		for i, r := range existing {
+			units[i].Unresponsive = units[i].Unresponsive || in.IsUnresponsive(r.Replica)
+			units[i].Work = in.OpenWork(r.Replica)
+		}
+	}
 	return decideSize(p, units)
 }
 
