@@ -205,6 +205,12 @@ func TestDrainEndsByItsTimerBehindOldDataPlanes(t *testing.T) {
 // classOfRelease creates a GatewayClass whose data planes are those of an earlier commit.
 func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
 	t.Helper()
+	return classWith(t, name, map[string]string{"image": dataPlaneImage(t, commit)})
+}
+
+// dataPlaneImage gives the node the data plane of an earlier commit, and returns the name of its image.
+func dataPlaneImage(t *testing.T, commit string) string {
+	t.Helper()
 	lines := strings.Split(strings.TrimSpace(command(t, "hack/build-release.sh", commit, "gangway-proxy")), "\n")
 	program, err := os.ReadFile(filepath.Join(lines[len(lines)-1], "gangway-proxy"))
 	tag := "release-" + commit
@@ -212,7 +218,7 @@ func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
 	if err := errors.Join(err, os.RemoveAll(dir), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "gangway-proxy"), program, 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	return classWith(t, name, map[string]string{"image": "gangway:" + tag})
+	return "gangway:" + tag
 }
 
 // classWith creates a GatewayClass of Gangway with parameters.
