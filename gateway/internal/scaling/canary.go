@@ -47,6 +47,21 @@ func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled
 	return canaries{exist: growsOnOldRevision(ms, t.subject.Role), unscheduled: replicas.Len()}, others, nil
 }
 
+// heldGroups returns how many replicas of a target are ServingGroups with the failing version of a held rollout.
+func heldGroups(t target) int {
+	ms := t.modelServing
+	if ms == nil || t.subject.Role != "" || !growsOnOldRevision(ms, "") {
+		return 0
+	}
+	for _, judged := range ms.Status.JudgedRevisions {
+		if judged.Revision == ms.Status.UpdateRevision && judged.Failure != nil {
+			// A surge is not among the replicas that were asked for.
+			return int(max(0, ms.Status.UpdatedReplicas-ms.Status.SurgeReplicas))
+		}
+	}
+	return 0
+}
+
 // rolesGrowOnlyInUpdatedGroups reports whether an added role replica gets the revision of its ServingGroup, and none is old.
 func rolesGrowOnlyInUpdatedGroups(ms *workloadv1alpha1.ModelServing) bool {
 	strategy := ms.Spec.RolloutStrategy

@@ -68,6 +68,34 @@ func TestGrowsBesideACanaryThatAQuotaRefuses(t *testing.T) {
 	b.expect("a", 10, 4, "ReplicasLoading")
 }
 
+func TestGrowsBesideGroupsThatFailRequests(t *testing.T) {
+	const (
+		judged  = `status: {judgedRevisions: [{revision: %s, podSelector: a=b, holdRolloutOn: ServerErrors, since: "2026-01-01T00:00:00Z", failure: %s}]}`
+		failure = `{time: "2026-01-01T00:01:00Z", requests: 5, contradictions: 5}`
+	)
+	for name, tc := range map[string]struct {
+		revision, failure string
+		surge             int
+		replicas          int64
+	}{
+		// The load needs 4 replicas that answer.
+		"held":              {"qwen-new", failure, 0, 6},
+		"held with a surge": {"qwen-new", failure, 1, 5},
+		"no evidence":       {"qwen-new", "null", 0, 4},
+		"mended":            {"qwen-earlier", failure, 0, 4},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBed(t)
+			b.patch(modelServing, "spec: {replicas: 3}")
+			b.patch(modelServing, fmt.Sprintf("status: {fallbackRevision: qwen-old, updateRevision: qwen-new, updatedReplicas: 2, surgeReplicas: %d}", tc.surge))
+			b.patch(modelServing, fmt.Sprintf(judged, tc.revision, tc.failure))
+			b.autoscale("a", modelServing)
+			b.load(40, 0, "")
+			b.expect("a", 10, tc.replicas, "ReplicasLoading")
+		})
+	}
+}
+
 func TestAddsNothingWhileReplicasAreWithheld(t *testing.T) {
 	b := newBed(t)
 	b.patch(modelServing, "spec: {replicas: 2}")

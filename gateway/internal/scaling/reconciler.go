@@ -140,7 +140,7 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], p.seen)
 	policy = p.goal.applyTo(policy, p.replicas)
-	policy.Unusable, policy.Split = p.unscheduledCanaries, p.split.Split
+	policy.Unusable, policy.Split = p.unusable, p.split.Split
 	p.decision = r.decide(a, policy, p.seen)
 	if p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)

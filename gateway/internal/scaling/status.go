@@ -39,7 +39,7 @@ func failing(reason, format string, args ...any) *state {
 // state returns the first of the things that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	d, noSide := p.decision, [autoscale.Sides]bool{}
-	enough := (d.Replicas - p.unscheduledCanaries) * p.goal.requests
+	enough := (d.Replicas - p.unusable) * p.goal.requests
 	switch {
 	case p.inactive != nil:
 		return p.inactive

@@ -27,8 +27,8 @@ type target struct {
 	// only is set for the prefill or the decode role, which follow their own requests.
 	only              *demand.Role
 	replicas, serving int
-	// unscheduledCanaries are among the replicas, but will not serve.
-	unscheduledCanaries int
+	// unusable counts the replicas of a new version that will not serve, because they fit no node or fail requests.
+	unusable int
 	// least is the lowest number that the model accepts.
 	least int
 	// conditions are those of the model.
@@ -84,8 +84,9 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 	case t.replicas == 0:
 		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which turns autoscaling off: scale it to 1 or more")
 	case t.noRoom == nil && t.serving < t.replicas:
-		t.noRoom, t.unscheduledCanaries, err = findNoRoom(ctx, from, t, now)
+		t.noRoom, t.unusable, err = findNoRoom(ctx, from, t, now)
 	}
+	t.unusable = max(t.unusable, heldGroups(t))
 	return t, err
 }
 
