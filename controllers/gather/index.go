@@ -13,9 +13,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 )
 
-// IndexOwner finds objects by the UID of the ModelServing that controls them. The UID differs from
-// that of a deleted ModelServing of the same name.
-const IndexOwner = ownerindex.Field
+const (
+	// IndexOwner finds objects by the UID of the ModelServing that controls them. The UID differs from
+	// that of a deleted ModelServing of the same name.
+	IndexOwner = ownerindex.Field
+	// IndexTerminatingOnNode finds terminating Pods by their Node. It stays for programs written against earlier releases.
+	IndexTerminatingOnNode = "gangway.terminatingOnNode"
+)
 
 // Index registers the indexes that Snapshot needs, without the index of PodGroups.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
@@ -23,6 +27,9 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 		if err := ownerindex.Add(ctx, indexer, obj); err != nil {
 			return err
 		}
+	}
+	if err := indexer.IndexField(ctx, &corev1.Pod{}, IndexTerminatingOnNode, terminatingOn); err != nil {
+		return fmt.Errorf("index terminating Pods by node: %w", err)
 	}
 	if err := indexer.IndexField(ctx, &corev1.Node{}, indexMayGoAway, mayGoAway); err != nil {
 		return fmt.Errorf("index the Nodes that may go away: %w", err)
@@ -38,3 +45,11 @@ func IndexPodGroups(ctx context.Context, indexer client.FieldIndexer) error {
 
 // Owner returns the reference to the ModelServing that controls obj; nil when none does.
 func Owner(obj metav1.Object) *metav1.OwnerReference { return ownerindex.Owner(obj) }
+
+func terminatingOn(obj client.Object) []string {
+	pod := obj.(*corev1.Pod)
+	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" {
+		return nil
+	}
+	return []string{pod.Spec.NodeName}
+}
