@@ -1,4 +1,4 @@
 package controllers
 
-// KeepStatus is for the tests with an API server.
-var KeepStatus = keepStatus
+// KeepSpecAndStatus is for the tests with an API server.
+var KeepSpecAndStatus = keepSpecAndStatus

@@ -17,31 +17,31 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// vllmPods returns a cache of the Pods of VLLMServices that keeps their status. The manager's cache holds
+// vllmPods returns a cache of the Pods of VLLMServices. The manager's cache holds
 // the Pods of ModelServings, and a cache has one label selector for each kind.
 func vllmPods(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	return addCache(mgr, namespaces, cache.Options{ByObject: map[client.Object]cache.ByObject{
-		&corev1.Pod{}: {Label: gather.HasLabel(names.LabelVLLMService), Transform: keepStatus},
+		&corev1.Pod{}: {Label: gather.HasLabel(names.LabelVLLMService), Transform: keepSpecAndStatus},
 	}})
 }
 
-// keepStatus drops most of the spec and the metadata of a Pod.
-func keepStatus(obj any) (any, error) {
+// keepSpecAndStatus drops most of the metadata of a Pod. Only the spec shows the names, the port and the weights of an old Pod.
+func keepSpecAndStatus(obj any) (any, error) {
 	pod, ok := obj.(*corev1.Pod)
 	if !ok {
 		return obj, nil
 	}
-	kept := &corev1.Pod{TypeMeta: pod.TypeMeta, Status: pod.Status}
+	kept := &corev1.Pod{TypeMeta: pod.TypeMeta, Spec: pod.Spec, Status: pod.Status}
 	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = pod.Namespace, pod.Name, pod.UID, pod.ResourceVersion
 	kept.Labels, kept.OwnerReferences = map[string]string{}, pod.OwnerReferences
 	for _, key := range []string{names.LabelVLLMService, appsv1.DefaultDeploymentUniqueLabelKey} {
 		kept.Labels[key] = pod.Labels[key]
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
-	kept.DeletionGracePeriodSeconds, kept.Spec.NodeName = pod.DeletionGracePeriodSeconds, pod.Spec.NodeName
+	kept.DeletionGracePeriodSeconds = pod.DeletionGracePeriodSeconds
 	deletioncost.Copy(kept, pod)
-	if pod.Spec.NodeName == "" { // Its gang and its requests say why it waits.
-		kept.Annotations, kept.Spec = pod.Annotations, pod.Spec
+	if pod.Spec.NodeName == "" { // Its gang says why it waits.
+		kept.Annotations = pod.Annotations
 	}
 	return kept, nil
 }

@@ -2,6 +2,7 @@ package controllers_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -36,7 +37,7 @@ func TestAVLLMServiceDeletesOnlyThePodsOfItsDeployment(t *testing.T) {
 		if err := c.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)
 		}
-		cached, _ := controllers.KeepStatus(pod)
+		cached, _ := controllers.KeepSpecAndStatus(pod)
 		stages := action.Stages([]action.Action{{Verb: action.Delete, Object: cached.(*corev1.Pod)}})
 		faults := (&apply.Writer{Client: c}).Do(t.Context(), v, apply.Work{Sequences: []action.Sequence{{Stages: stages}}}).Faults
 		left := &corev1.PodList{}
@@ -85,4 +86,40 @@ func TestAVLLMServiceRemovesRejectedAndLostPods(t *testing.T) {
 		return nil
 	})
 	r.waitForCondition(v, "Available", metav1.ConditionFalse, "ReplicasNotReady", `Pod "loading": its containers have not started yet`)
+}
+
+func TestAnOldPodOnANodeKeepsItsNameAndPort(t *testing.T) {
+	t.Parallel()
+	r := newRouteEnv(t)
+	r.createBoundPVC()
+	v := vllmService("qwen", r.routedTo("llm", r.infra+".example.com"))
+	v.Spec.GatewayRef.Models = &[]string{"qwen"}
+	r.create(r.gateway("llm"), v)
+	d := deploymentOf(v)
+	r.waitForObject(d)
+	route, service := routeOf(v), serviceOf(v)
+	r.waitForObject(route)
+	pod := podOfReplicaSet(v.Namespace, "old", "qwen-abc")
+	pod.Spec = d.Spec.Template.Spec
+	pod.Spec.NodeName = "node"
+	r.create(pod)
+	r.waitForCondition(v, "Available", metav1.ConditionFalse, "ReplicasNotReady", `Pod "old"`)
+
+	change(r, v, func(v *aiinfrav1alpha1.VLLMService) {
+		v.Spec.ModelName, v.Spec.Port, v.Spec.GatewayRef.Models = "next", 9000, &[]string{"next"}
+	})
+	gangwaytesting.Eventually(r, "the route has both names, and the Service reaches both ports", func(ctx context.Context) error {
+		key := client.ObjectKeyFromObject(v)
+		if err := errors.Join(r.client.Get(ctx, key, route), r.client.Get(ctx, key, service)); err != nil {
+			return err
+		}
+		var routed []string
+		for _, match := range route.Spec.Rules[0].Matches {
+			routed = append(routed, match.Headers[0].Value)
+		}
+		return errors.Join(
+			gangwaytesting.Equal([]string{"next", "qwen"}, routed),
+			gangwaytesting.Equal(names.PortHTTP, service.Spec.Ports[0].TargetPort.String()),
+		)
+	})
 }
