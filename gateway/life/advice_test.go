@@ -18,11 +18,11 @@ func (m *member) waitsForRoom() bool {
 	return slices.ContainsFunc(m.pods(), isPending) || len(m.faults) > 0 || m.deployment.refusal != nil
 }
 
-func (m *member) why() string {
-	output, succeeded := m.kubectl.run(m.world, "why", m.argument())
-	m.tell("kubectl gangway why %s\n# %s", m.argument(), strings.ReplaceAll(output, "\n", "\n# "))
+func (w *world) why() string {
+	output, succeeded := w.kubectl.run(w, "why", w.argument())
+	w.tell("kubectl gangway why %s\n# %s", w.argument(), strings.ReplaceAll(output, "\n", "\n# "))
 	if !succeeded {
-		m.violate("why fails: %s", output)
+		w.violate("why fails: %s", output)
 	}
 	return strings.Join(strings.Fields(output), " ")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -47,10 +48,14 @@ func (w *world) endTroubles() {
 	w.tell("# All troubles end, and a request comes.")
 	w.wake()
 	w.setRoom("has-room")
+	w.repairNodes()
 	w.finishNodeDrains()
 	w.apply(manifest.mend)
 	if **editable(w.model()).replicas == 0 {
 		w.scale("1")
+	}
+	if len(w.failing) > 0 {
+		w.play("hour") // The back-offs of the crashes are longer than a rest.
 	}
 	w.play("rest", "hour", "rest")
 	w.checkPodsFollowSpec()
@@ -65,7 +70,7 @@ func (w *world) finishNodeDrains() {
 	}
 	for _, standIn := range ms.Status.StandIns {
 		for _, p := range w.pods() {
-			if standIn.Node != "" && p.Spec.NodeName == standIn.Node {
+			if standIn.Node != "" && named[*corev1.Node](w.store, standIn.Node).Spec.Unschedulable && p.Spec.NodeName == standIn.Node {
 				w.tell("kubectl delete pod %s", p.Name)
 				w.noteFailure([]*corev1.Pod{p})
 				w.delete(p)
@@ -77,7 +82,7 @@ func (w *world) finishNodeDrains() {
 // mend lets a model start, and lets its rollout end.
 func (m manifest) mend() {
 	for _, c := range m.containers {
-		*c.image = failingTags.ReplaceAllString(*c.image, "")
+		*c.image = strings.TrimSuffix(failingTags.ReplaceAllString(*c.image, ""), flawOf(*c.image).tag)
 	}
 	if m.lacksDraft() {
 		m.setDraft("")
@@ -118,6 +123,7 @@ func (w *world) checkNoRecordIsLeft() {
 		Recoveries: s.Recoveries, Removals: s.Removals, InPlaceUpdates: s.InPlaceUpdates, OpenRequests: s.OpenRequests,
 		UndrainablePods: s.UndrainablePods, Evictions: s.Evictions, Drains: s.Drains, Groups: s.Groups,
 		SurgeReplicas: s.SurgeReplicas, NameSplit: s.NameSplit, FallbackRevision: s.FallbackRevision, RolloutResumeTime: s.RolloutResumeTime,
+		JudgedRevisions: s.JudgedRevisions, FailedStarts: s.FailedStarts,
 	}
 	if !equality.Semantic.DeepEqual(left, workloadv1alpha1.ModelServingStatus{}) {
 		w.violate("record left: the status still has %s", must(json.Marshal(left)))

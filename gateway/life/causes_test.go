@@ -33,7 +33,7 @@ func (w *world) checkCause(a action.Action, stored client.Object) {
 			if w.deleted[old.Name] == "" {
 				w.deleted[old.Name] = a.Reason
 			}
-			if why := w.whyNeedless(ms, old, a.Reason); why != "" {
+			if why := w.whyNeedless(ms, old, a.Reason); why != "" && !w.isExtra(old) {
 				w.violate("needless deletion: %s, but %s", describeAction(a), why)
 			}
 		}
@@ -47,6 +47,9 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		w.replaced.Insert(pod.UID)
 		return w.whyNoRollout(ms, pod)
 	case "ScaleDown":
+		if !w.isIdle && *ms.Spec.Replicas > 0 {
+			delete(w.failing, roleReplicaOf(pod))
+		}
 		if w.isScaled || w.isRolling || w.isIdle || w.isStarting || w.autoscaler != nil {
 			return ""
 		}

@@ -115,7 +115,7 @@ func (c *deployment) count(pods []*corev1.Pod) {
 	for _, set := range c.sets {
 		set.pods, set.ready = nil, 0
 		for _, p := range pods {
-			if p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != set.hash || p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed {
+			if p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != set.hash || p.DeletionTimestamp != nil || hasEnded(p) {
 				continue
 			}
 			set.pods = append(set.pods, p)
@@ -136,7 +136,7 @@ func (c *deployment) recreate(pods []*corev1.Pod) {
 		set.replicas = 0
 	}
 	isOld := func(p *corev1.Pod) bool {
-		return p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != c.newest.hash && p.Status.Phase != corev1.PodFailed
+		return p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != c.newest.hash && !hasEnded(p)
 	}
 	if !slices.ContainsFunc(pods, isOld) {
 		c.newest.replicas = c.replicas

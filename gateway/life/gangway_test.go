@@ -77,6 +77,7 @@ func (w *world) runManager() (hasPlanned bool) {
 		if !equality.Semantic.DeepEqual(ms.Status, p.Status) {
 			w.put(&workloadv1alpha1.ModelServing{TypeMeta: ms.TypeMeta, ObjectMeta: ms.ObjectMeta, Spec: ms.Spec, Status: p.Status})
 		}
+		w.checkMoves()
 		requeueAfter = p.RequeueAfter
 	} else {
 		v := w.vllmService()
@@ -151,6 +152,8 @@ func (w *world) carryOut(actions []action.Action) (isDone bool) {
 		w.lastWrite = a
 		w.checkCause(a, stored)
 		w.checkOpenRequests(a, stored)
+		w.checkDeletionOnNode(a, stored)
+		w.checkActionInHold(a, stored)
 		if _, isPod := o.(*corev1.Pod); isPod && a.Verb == action.Create {
 			isDone = w.createPodOf(a) && isDone
 			continue
@@ -176,7 +179,7 @@ func (c *cluster) runControlPlane(models []*world) {
 		GatewayClasses: all[*gatewayv1.GatewayClass](cached), Gateways: all[*gatewayv1.Gateway](cached), HTTPRoutes: all[*gatewayv1.HTTPRoute](cached),
 		Services: all[*corev1.Service](cached), EndpointSlices: all[*discoveryv1.EndpointSlice](cached), Pods: all[*corev1.Pod](cached),
 		ModelServings: all[*workloadv1alpha1.ModelServing](cached), VLLMServices: all[*aiinfrav1alpha1.VLLMService](cached),
-		Revisions: all[*appsv1.ControllerRevision](cached),
+		Revisions: all[*appsv1.ControllerRevision](cached), Nodes: all[*corev1.Node](cached),
 	})
 	c.dataPlane.configure(c.translation.Snapshots[client.ObjectKeyFromObject(first[*gatewayv1.Gateway](c.store))])
 	for _, m := range models {
@@ -213,9 +216,9 @@ func (w *world) sleepConditions() []metav1.Condition {
 	return []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
 }
 
-// report says which drains have ended, and how the load is spread if the manager asks.
+// report says which drains have ended, whether a new version fails, and how the load is spread if the manager asks.
 func (w *world) report() *servers.Report {
-	report := &servers.Report{Draining: map[string]int{}}
+	report := &servers.Report{Draining: map[string]int{}, Failure: w.failure()}
 	for _, p := range w.pods() {
 		if key := servers.DrainKey(p); key != "" {
 			report.Draining[key] = 0

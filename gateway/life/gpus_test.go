@@ -40,7 +40,7 @@ func hasNode(p *corev1.Pod) bool       { return p.Spec.NodeName != "" }
 func isPending(p *corev1.Pod) bool     { return !hasNode(p) }
 func isTerminating(p *corev1.Pod) bool { return p.DeletionTimestamp != nil }
 func isPlaced(p *corev1.Pod) bool {
-	return hasNode(p) && !isTerminating(p) && p.Status.Phase != corev1.PodFailed
+	return hasNode(p) && !isTerminating(p) && !hasEnded(p)
 }
 
 func only(pods []*corev1.Pod, holds func(*corev1.Pod) bool) []*corev1.Pod {
@@ -69,7 +69,7 @@ type vacancy struct {
 func (c *cluster) vacancyBeside(pods []*corev1.Pod) vacancy {
 	sum := func(counts func(*corev1.Pod) bool) (n int) {
 		for _, p := range pods {
-			if p.Status.Phase != corev1.PodFailed && counts(p) {
+			if !hasEnded(p) && counts(p) {
 				n += gpusOf(p)
 			}
 		}
@@ -179,24 +179,28 @@ func (t *team) lacksForGang(pod *corev1.Pod) int {
 }
 
 func (t *team) bind(p *gangwaytesting.PodWrapper) {
-	nodes := t.vacancyBeside(t.allPods()).nodes
-	best := slices.Max(nodes)
-	if t.packs {
-		best = slices.Min(slices.DeleteFunc(slices.Clone(nodes), func(free int) bool { return free < gpusOf(p.Obj()) }))
+	free, nodes := map[*corev1.Node]int{}, all[*corev1.Node](t.store)
+	for i, gpus := range t.vacancyBeside(t.allPods()).nodes {
+		free[nodes[i]] = gpus
 	}
+	nodes = slices.DeleteFunc(nodes, func(node *corev1.Node) bool { return free[node] < gpusOf(p.Obj()) })
+	best := slices.MaxFunc(nodes, func(a, b *corev1.Node) int {
+		byRoom := free[a] - free[b]
+		if t.packs {
+			byRoom = -byRoom
+		}
+		return cmp.Or(cmp.Compare(preference(p.Obj(), a), preference(p.Obj(), b)), byRoom)
+	})
 	p.Status.Conditions = nil
-	p.Scheduled(t.now, fmt.Sprint("node-", slices.Index(nodes, best)))
+	p.Scheduled(t.now, best.Name)
 }
 
 // setNodes gets the GPUs of each node, as in 2+1.
 func (t *team) setNodes(text string) {
 	t.tell("# The nodes have %s GPUs.", text)
 	for i, gpus := range strings.Split(text, "+") {
-		node := clone(first[*corev1.Node](t.store))
-		node.Name, node.Status.Allocatable = fmt.Sprint("node-", i), amount(gpu, int(number(gpus)))
-		for _, plenty := range []corev1.ResourceName{corev1.ResourcePods, corev1.ResourceCPU, corev1.ResourceMemory, corev1.ResourceEphemeralStorage} {
-			node.Status.Allocatable[plenty] = resource.MustParse("100T")
-		}
+		node := newNode(nodeName(i))
+		node.Status.Allocatable[gpu] = resource.MustParse(gpus)
 		t.put(node)
 	}
 }

@@ -43,12 +43,26 @@ type judge struct {
 	wereLeaving sets.Set[string]
 	// pinned has the commit that Pods get for each additional repository, by NAME@REVISION.
 	pinned map[string]string
+
+	trial rolloutTrial
+	// lastResorts are the Pods of versions that were held.
+	lastResorts           map[types.UID]bool
+	holds, failedRequests int
+	starts
+	// lateRounds is for how long a stand-in has been due.
+	lateRounds int
+	// hasDepartures says that the node of some Pod has been going away.
+	hasDepartures bool
+	// expectedAt is the version of the store when a script last stated results.
+	expectedAt int
 }
 
 func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
+		lastResorts: map[types.UID]bool{},
+		starts:      starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }
 

@@ -57,6 +57,10 @@ func isReady(p *corev1.Pod) bool {
 	})
 }
 
+func hasEnded(p *corev1.Pod) bool {
+	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+}
+
 func (c *cluster) changePod(p *corev1.Pod, change func(*gangwaytesting.PodWrapper)) {
 	changed := &gangwaytesting.PodWrapper{Pod: *p.DeepCopy()}
 	change(changed)
@@ -67,15 +71,18 @@ func (w *world) runKubelets() {
 	for _, p := range w.pods() {
 		image := p.Spec.Containers[0].Image
 		switch {
+		case w.machineOf(p).isSilent():
 		case p.DeletionTimestamp != nil:
 			if w.hasStopped(p) {
 				w.remove(p)
 			}
-		case p.Spec.NodeName == "", p.Status.Phase == corev1.PodFailed:
+		case p.Spec.NodeName == "", hasEnded(p), w.machineOf(p).shutsDown():
 		case len(p.Status.ContainerStatuses) == 0, p.Status.ContainerStatuses[0].Image != image:
 			w.changePod(p, w.startContainers)
-		case strings.Contains(image, crashingTag):
+		case w.isInCrashLoop(p):
 			w.runCrashLoop(p)
+		case len(w.brokenWorkersOf(p)) > 0:
+			w.followWorkers(p)
 		case !isReady(p) && w.hasLoaded(p):
 			w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Ready(w.now) })
 		}
@@ -84,36 +91,17 @@ func (w *world) runKubelets() {
 
 func (w *world) hasStopped(p *corev1.Pod) bool {
 	if w.team == nil {
-		return true
+		// An evicted Pod has a long answer to finish.
+		return !isEvicted(p) || !isReady(p) || !w.now.Before(p.DeletionTimestamp.Time)
 	}
+	deletedAt := p.DeletionTimestamp.Add(-time.Duration(*p.DeletionGracePeriodSeconds) * time.Second)
 	isDraining := drain.HasHook(p) && w.hasOpenRequest(p)
-	return !isDraining && w.Since(p.DeletionTimestamp.Add(-gracePeriod)) >= w.pace.stop
+	return !isDraining && w.Since(deletedAt) >= w.pace.stop
 }
 
 func (w *world) hasLoaded(p *corev1.Pod) bool {
 	running := p.Status.ContainerStatuses[0].State.Running
 	return !failingTags.MatchString(p.Spec.Containers[0].Image) && (running == nil || w.Since(running.StartedAt.Time) >= w.pace.load)
-}
-
-// runCrashLoop restarts an engine at once after its first exit, and then with a back-off that doubles.
-func (w *world) runCrashLoop(p *corev1.Pod) {
-	s := p.Status.ContainerStatuses[0]
-	backOff := min(5*time.Minute, 5*time.Second<<min(s.RestartCount, 6))
-	switch {
-	case s.State.Running != nil && w.Since(s.State.Running.StartedAt.Time) >= crashTime:
-		w.crashes[p.Name]++
-		w.noteFailure([]*corev1.Pod{p})
-		w.changePod(p, func(p *gangwaytesting.PodWrapper) {
-			p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState.Terminated.StartedAt = s.State.Running.StartedAt
-			if s.RestartCount > 0 {
-				p.Waiting("CrashLoopBackOff", "back-off restarting failed container").Status.ContainerStatuses[0].RestartCount--
-			}
-		})
-	case s.State.Running == nil && w.Since(s.LastTerminationState.Terminated.FinishedAt.Time) >= backOff:
-		w.changePod(p, func(p *gangwaytesting.PodWrapper) {
-			p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState = s.LastTerminationState
-		})
-	}
 }
 
 // startContainers is also for a Pod whose image was changed in place.
@@ -147,7 +135,7 @@ func (w *world) giveAddress(p *gangwaytesting.PodWrapper) {
 
 func (w *world) usedRoom() (n int) {
 	for _, p := range w.pods() {
-		if p.Spec.NodeName != "" && p.Status.Phase != corev1.PodFailed {
+		if p.Spec.NodeName != "" && !hasEnded(p) {
 			n++
 		}
 	}
@@ -161,11 +149,14 @@ func (w *world) schedule() {
 		name := replicaOf(waiting[0])
 		gang := slices.DeleteFunc(slices.Clone(waiting), func(p *corev1.Pod) bool { return replicaOf(p) != name })
 		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return replicaOf(p) == name })
-		fits := !w.isFull || w.usedRoom()+len(gang) <= w.room
+		fits := len(w.openNodes()) > 0 && (!w.isFull || w.usedRoom()+len(gang) <= w.room)
 		for _, p := range gang {
 			switch {
 			case fits:
-				w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Status.Conditions = nil; p.Scheduled(w.now, "node-0") })
+				w.changePod(p, func(p *gangwaytesting.PodWrapper) {
+					p.Status.Conditions = nil
+					p.Scheduled(w.now, w.chooseNode(p.Obj()))
+				})
 			case len(p.Status.Conditions) == 0:
 				w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Unschedulable(w.now, "Insufficient nvidia.com/gpu") })
 			}
@@ -178,8 +169,7 @@ func (c *cluster) runDownloads() {
 	jobs := all[*batchv1.Job](c.store)
 	for _, p := range all[*corev1.Pod](c.store) {
 		ownsIt := func(job *batchv1.Job) bool { return metav1.IsControlledBy(p, job) }
-		hasEnded := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
-		if p.Labels[weightsjob.Label] != "" && (!hasEnded || !slices.ContainsFunc(jobs, ownsIt)) {
+		if p.Labels[weightsjob.Label] != "" && (!hasEnded(p) || !slices.ContainsFunc(jobs, ownsIt)) {
 			c.remove(p)
 		}
 	}
@@ -221,7 +211,7 @@ func (c *cluster) publishEndpoints(models []*world) {
 		}
 		selector := labels.SelectorFromValidatedSet(service.Spec.Selector)
 		for _, p := range m.pods() {
-			if selector.Matches(labels.Set(p.Labels)) && len(p.Status.PodIPs) > 0 && p.Status.Phase != corev1.PodFailed {
+			if selector.Matches(labels.Set(p.Labels)) && len(p.Status.PodIPs) > 0 && !hasEnded(p) {
 				wanted = append(wanted, sliceOf(service, p))
 			}
 		}
@@ -256,6 +246,8 @@ func sliceOf(service *corev1.Service, p *corev1.Pod) *discoveryv1.EndpointSlice 
 		Ports:       []discoveryv1.EndpointPort{{Name: &port.Name, Port: &number}},
 		Endpoints: []discoveryv1.Endpoint{{
 			Addresses:  []string{p.Status.PodIPs[0].IP},
+			NodeName:   &p.Spec.NodeName,
+			TargetRef:  &corev1.ObjectReference{Kind: "Pod", Namespace: p.Namespace, Name: p.Name, UID: p.UID},
 			Conditions: discoveryv1.EndpointConditions{Ready: new(isReady(p) && !terminates), Serving: new(isReady(p)), Terminating: &terminates},
 		}},
 	}

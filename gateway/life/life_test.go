@@ -14,10 +14,14 @@
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
+//  9. A version that fails requests which the old version answers is held, and no other version is (holds_test.go).
+//  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go).
+//  11. A replica whose node is going away gets its stand-in at once, within maxSurge (stand_ins_test.go).
 //  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. team_steps_test.go has both for
-// models that share GPUs. Stale caches and failed writes are left to the simulation in package plan.
+// models that share GPUs, and failure_steps_test.go for failing versions, GPUs and nodes. Stale caches and failed writes are left
+// to the simulation in package plan.
 package life_test
 
 import (
@@ -37,11 +41,12 @@ import (
 )
 
 var (
-	seed  = flag.Uint64("seed", 1, "the first seed")
-	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a twentieth with -short")
-	peers = flag.Int("peers", 15, "how many percent of the lives have a second model")
-	teams = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
-	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
+	seed     = flag.Uint64("seed", 1, "the first seed")
+	seeds    = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a twentieth with -short")
+	peers    = flag.Int("peers", 15, "how many percent of the lives have a second model")
+	failures = flag.Int("failures", 30, "how many percent of the lives of one model have failing versions, GPUs and nodes")
+	teams    = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
+	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
 
 const (
@@ -173,6 +178,9 @@ func (l lives) drawModel(random *rand.Rand) life {
 	if random.IntN(100) < *peers {
 		return withPeer(script, random)
 	}
+	if random.IntN(100) < *failures {
+		return withFailures(script, random)
+	}
 	return script
 }
 
@@ -222,10 +230,12 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 	case teamOfModels:
 		return w, newTeam(w.cluster, header[1:]).live(script[1:])
 	case stored:
+		w.addNodes()
 		w.upgrade(header[1], l.records[header[1]])
 	default:
+		w.addNodes()
 		w.addGateway("llm")
-		isAccepted = w.create(newModel(header[0], header[1:], features))
+		isAccepted = w.create(newModel(header[0], header[1:], slices.Concat(features, failureFeatures(w))))
 		if !isAccepted {
 			return w, false
 		}
@@ -236,7 +246,7 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 }
 
 func (w *world) play(lines ...string) {
-	known := append(steps(), peerSteps()...)
+	known := slices.Concat(steps(), peerSteps(), failureSteps())
 	for _, line := range lines {
 		name, argument, _ := strings.Cut(line, " ")
 		if w.violation == nil {

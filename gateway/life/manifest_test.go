@@ -25,11 +25,11 @@ type manifest struct {
 	v        *aiinfrav1alpha1.VLLMService
 	replicas **int32
 	weights  **workloadv1alpha1.WeightsSpec
-	// models, aliases, weight and fallback are nil without a gatewayRef.
-	models, aliases **[]string
-	weight          **int32
-	fallback        *string
-	containers      []container
+	// models, aliases, weight, fallback and holdRolloutOn are nil without a gatewayRef.
+	models, aliases         **[]string
+	weight                  **int32
+	fallback, holdRolloutOn *string
+	containers              []container
 }
 
 // container is the engine in one template.
@@ -46,7 +46,7 @@ func editable(o client.Object) manifest {
 	case *workloadv1alpha1.ModelServing:
 		m.ms, m.replicas, m.weights = o, &o.Spec.Replicas, &o.Spec.Weights
 		if ref := o.Spec.GatewayRef; ref != nil {
-			m.models, m.aliases, m.weight, m.fallback = &ref.Models, &ref.Aliases, &ref.Weight, &ref.Fallback
+			m.models, m.aliases, m.weight, m.fallback, m.holdRolloutOn = &ref.Models, &ref.Aliases, &ref.Weight, &ref.Fallback, &ref.HoldRolloutOn
 		}
 		for role, c := range m.engines() {
 			m.containers = append(m.containers, container{role.Name, &c.Image, &c.Args, &c.Env})
@@ -54,7 +54,7 @@ func editable(o client.Object) manifest {
 	case *aiinfrav1alpha1.VLLMService:
 		m.v, m.replicas, m.weights = o, &o.Spec.Replicas, &o.Spec.Weights
 		if ref := o.Spec.GatewayRef; ref != nil {
-			m.models, m.aliases, m.weight, m.fallback = &ref.Models, &ref.Aliases, &ref.Weight, &ref.Fallback
+			m.models, m.aliases, m.weight, m.fallback, m.holdRolloutOn = &ref.Models, &ref.Aliases, &ref.Weight, &ref.Fallback, &ref.HoldRolloutOn
 		}
 		m.containers = []container{{"", &o.Spec.Image, &o.Spec.ExtraArgs, &o.Spec.Env}}
 	}

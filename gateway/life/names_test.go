@@ -38,6 +38,8 @@ func (w *world) checkNames() {
 	for _, name := range sets.List(w.listed().Union(w.owed)) {
 		got := w.ask(name)
 		switch {
+		case got.failure == "" && w.areLastResorts(got.pods):
+			w.owed.Delete(name) // Pods that fail requests are the first to go, even with a name of their own.
 		case got.failure == "":
 			w.owed.Insert(name)
 		case !w.owed.Has(name), got.wakes && w.isIdle:
@@ -63,10 +65,10 @@ func (w *world) hasFoundRoom(m manifest) bool {
 
 // hasServerFor reports whether a Pod that the manager has selected for requests could answer a name that fails.
 func (w *world) hasServerFor(name string, got outcome) bool {
-	return len(got.pods) > 0 || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
+	return slices.ContainsFunc(got.pods, func(p *corev1.Pod) bool { return slices.Contains(w.servers(), p) }) || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
 		isSelected := p.Labels[names.LabelServing] == names.EntryValue || p.Labels[names.LabelVLLMService] != ""
 		e := engineOf(&p.Spec)
-		return isSelected && isReady(p) && p.DeletionTimestamp == nil && e.checksNames && slices.Contains(e.names, name)
+		return isSelected && isReady(p) && p.DeletionTimestamp == nil && !w.struck.Has(p.UID) && e.checksNames && slices.Contains(e.names, name)
 	})
 }
 

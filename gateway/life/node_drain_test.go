@@ -1,18 +1,25 @@
 package life_test
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
+	"github.com/gangway-serving/gangway/plan"
 )
 
-// This file stands in for kubectl drain, and for the webhook that refuses to evict the last replica of a model.
+// This file stands in for kubectl drain, and for the records of the webhook for evictions. The verdict on an eviction is the real code.
 
-const drainedNode = "node-0"
+const (
+	drainedNode    = "node-0"
+	evictionReason = "EvictionByEvictionAPI"
+)
 
 func (t *team) isCordoned() bool { return named[*corev1.Node](t.store, drainedNode).Spec.Unschedulable }
 
@@ -32,41 +39,58 @@ func (t *team) runNodeDrains() {
 		return
 	}
 	for _, m := range t.members {
-		var refused []string
-		for _, p := range only(m.pods(), func(p *corev1.Pod) bool { return isPlaced(p) && p.Spec.NodeName == drainedNode }) {
-			if m.refusesEviction(p) {
-				refused = append(refused, p.Name)
-				continue
-			}
-			m.noteFailure([]*corev1.Pod{p})
-			m.delete(p)
+		before := m.pods()
+		m.evictFrom(drainedNode)
+		if !slices.Equal(before, m.pods()) {
 			t.noteUpset()
-		}
-		if len(refused) > 0 {
-			m.recordRefusals(refused)
 		}
 	}
 }
 
-func (m *member) refusesEviction(pod *corev1.Pod) bool {
-	ms := m.modelServing()
+func (m manifest) keepOneInADrain() {
+	m.strategy().EvictionStrategy = &apiextensionsv1.JSON{Raw: []byte(`{"minAvailable":1}`)}
+}
+
+func isEvicted(p *corev1.Pod) bool {
+	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Reason == evictionReason })
+}
+
+// evictFrom tries once to evict each Pod of the model on a node.
+func (w *world) evictFrom(node string) {
+	var refused []string
+	for _, p := range only(w.podsOn(node), isPlaced) {
+		if w.refusesEviction(p) {
+			refused = append(refused, p.Name)
+		} else {
+			w.disrupt(p, evictionReason)
+		}
+	}
+	if len(refused) > 0 && drain.IsCordoned(named[*corev1.Node](w.store, node)) {
+		w.recordRefusals(node, refused)
+	}
+}
+
+func (w *world) refusesEviction(pod *corev1.Pod) bool {
+	ms := w.modelServing()
 	if ms == nil || ms.Spec.RolloutStrategy == nil || ms.Spec.RolloutStrategy.EvictionStrategy == nil {
 		return false
 	}
-	isNotServing := func(p *corev1.Pod) bool { return !isReady(p) || isTerminating(p) }
-	available := replicasOf(m.pods()).Difference(replicasOf(only(m.pods(), isNotServing)))
-	return available.Len() == 1 && available.Has(replicaOf(pod))
+	verdict := plan.CheckEviction(must(w.observer.ModelServing(context.Background(), ms)), pod.Name, plan.EvictionMinimum{Groups: 1}, w.now)
+	if verdict.Allowed {
+		w.checkEvictionInHold(pod)
+	}
+	return !verdict.Allowed
 }
 
 // recordRefusals renews the record before it expires.
-func (m *member) recordRefusals(pods []string) {
-	ms := m.modelServing()
-	if len(ms.Status.Drains) > 0 && m.Since(ms.Status.Drains[0].Time.Time) < time.Minute {
+func (w *world) recordRefusals(node string, pods []string) {
+	ms := w.modelServing()
+	if len(ms.Status.Drains) > 0 && w.Since(ms.Status.Drains[0].Time.Time) < time.Minute {
 		return
 	}
 	ms = clone(ms)
-	ms.Status.Drains = []workloadv1alpha1.DrainStatus{{Node: drainedNode, Pods: pods, Refused: pods, Time: metav1.NewTime(m.now)}}
-	m.put(ms)
+	ms.Status.Drains = []workloadv1alpha1.DrainStatus{{Node: node, Pods: pods, Refused: pods, Time: metav1.NewTime(w.now)}}
+	w.put(ms)
 }
 
 // isDrainRenewed reports whether the last round has written nothing but such records.

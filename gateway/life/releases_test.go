@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -91,12 +92,27 @@ func (w *world) upgrade(name string, objects []client.Object) {
 		w.deployment.adopt(d, all[*appsv1.ReplicaSet](w.store))
 		w.runDeployment()
 	}
+	w.addRecordedNodes()
 	w.mayFail = map[types.UID]bool{}
 	for _, p := range w.pods() {
 		if isReady(p) && len(p.Status.PodIPs) == 0 { // It was recorded without a network.
 			w.changePod(p, w.giveAddress)
 		}
 		w.mayFail[p.UID] = true // Some were recorded in the middle of a recovery or a drain.
+	}
+}
+
+// addRecordedNodes adds the nodes of the Pods, and cordons the nodes that were being drained.
+func (w *world) addRecordedNodes() {
+	for _, p := range only(w.pods(), hasNode) {
+		w.put(newNode(p.Spec.NodeName))
+	}
+	if ms := w.modelServing(); ms != nil {
+		for _, name := range drain.Nodes(&ms.Status) {
+			node := newNode(name)
+			node.Spec.Unschedulable = true
+			w.put(node)
+		}
 	}
 }
 

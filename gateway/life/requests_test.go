@@ -100,8 +100,24 @@ func (w *world) sleepSettings() demand.Settings {
 	return demand.Settings{}
 }
 
-// serversOf returns those of a backend, without a role unless it has prefill and decode.
-func (d *dataPlane) serversOf(b *ir.Backend) (list []balancing.Server) {
+func versionsOf(b *ir.Backend) *balancing.Versions {
+	if b.Balancing == nil || b.Balancing.Versions == nil {
+		return &balancing.Versions{}
+	}
+	return b.Balancing.Versions
+}
+
+// serversOf returns the servers of a backend. A failed version is marked as draining only for the data planes of older releases.
+func (d *dataPlane) serversOf(b *ir.Backend) []balancing.Server {
+	list := slices.Clone(d.endpointsOf(b))
+	for i, s := range list {
+		list[i].Draining = s.Draining && versionsOf(b).Of(s.Address) != balancing.FailedVersion
+	}
+	return list
+}
+
+// endpointsOf returns servers without a role, unless the backend has prefill and decode.
+func (d *dataPlane) endpointsOf(b *ir.Backend) (list []balancing.Server) {
 	if b.Balancing != nil && b.Balancing.PrefillDecode != nil {
 		return b.Balancing.PrefillDecode.Servers
 	}
@@ -125,6 +141,8 @@ type outcome struct {
 	pods []*corev1.Pod
 	// restrictedTo is the name that keeps it from some servers, if there is one.
 	restrictedTo string
+	versions     *balancing.Versions
+	versionOf    map[*corev1.Pod]balancing.Version
 }
 
 // ask is about the model's own route, so that neither a shared alias nor a fallback hides a failure.
@@ -146,7 +164,7 @@ func (w *world) ask(model string) outcome {
 			})
 		})
 	}
-	var got outcome
+	got := outcome{versions: versionsOf(backend), versionOf: map[*corev1.Pod]balancing.Version{}}
 	subset := directory.Servers(name)
 	if subset != nil {
 		got.restrictedTo = name.Model
@@ -168,7 +186,7 @@ func (w *world) ask(model string) outcome {
 			got.failure = "502, nothing listens on " + s.Address
 		case own != "" && e.knows(own), !isCertain && e.knows(name.Model):
 			if isMain(s) {
-				got.pods = append(got.pods, pod)
+				got.pods, got.versionOf[pod] = append(got.pods, pod), got.versions.Of(s.Address)
 			}
 		default:
 			got.failure = fmt.Sprintf("404 from Pod %s, which knows %v", pod.Name, e.names)

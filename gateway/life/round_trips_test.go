@@ -61,7 +61,8 @@ func (w *world) roundTrip(kind string) {
 			w.violate("round trip loses a name: %q gets %s", name, got.failure)
 		}
 	}
-	if after := w.census(); w.autoscaler == nil && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
+	// Pods of a held version do not come back.
+	if after := w.census(); w.autoscaler == nil && len(w.lastResorts) == 0 && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
 		w.violate("round trip changes Pods: they were %v, and are %v", before, after)
 	}
 }

@@ -69,7 +69,7 @@ func replicasOf(pods []*corev1.Pod) sets.Set[string] {
 
 // checkServers compares the servers with those of the last check. A model that is not idle can get a request at any time.
 func (w *world) checkServers() {
-	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) })
+	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.isExtra(p) })
 	// The manager can put a model to sleep just before it learns of the request that wakes the model.
 	maySleep := w.isIdle || w.wasIdle
 	w.served, w.wasIdle = w.servers(), w.isIdle
@@ -123,7 +123,9 @@ func (w *world) hasOutdatedPods() bool {
 // runClients ends the requests that are answered, and opens one on each Pod that can get the load.
 func (w *world) runClients() {
 	for name := range w.load {
-		for _, p := range w.ask(name).pods {
+		pods := w.ask(name).pods
+		w.checkShutdowns(pods)
+		for _, p := range pods {
 			w.answersAt[p.UID] = w.now.Add(answerTime)
 		}
 	}

@@ -87,7 +87,7 @@ var edits = map[string]func(m manifest, argument string){
 			setList(m.aliases, without(m.aliases, name))
 		}
 	},
-	// Without an argument, these two remove their field.
+	// Without an argument, these three remove their field.
 	"weight": func(m manifest, weight string) {
 		switch {
 		case m.weight == nil:
@@ -102,6 +102,12 @@ var edits = map[string]func(m manifest, argument string){
 			*m.fallback = name
 		}
 	},
+	"hold": func(m manifest, errors string) {
+		if m.holdRolloutOn != nil {
+			*m.holdRolloutOn = errors
+		}
+	},
+	"leave":     manifest.setLeaveFailingNodes,
 	"partition": manifest.setPartition,
 	"in-place": func(m manifest, _ string) {
 		if m.ms != nil {

@@ -119,7 +119,7 @@ const gracePeriod = 30 * time.Second
 func (s *store) delete(o client.Object) {
 	pod, isPod := o.(*corev1.Pod)
 	switch {
-	case !isPod || pod.Spec.NodeName == "" || pod.Status.Phase == corev1.PodFailed:
+	case !isPod || pod.Spec.NodeName == "" || hasEnded(pod):
 		s.remove(o)
 	case pod.DeletionTimestamp == nil:
 		pod = clone(pod)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -115,9 +114,7 @@ func memberFeatures(p *pace) []feature {
 				pod.PriorityClassName = highPriority
 			}
 		}},
-		{"keeps-one-in-a-drain", modelServing, 30, func(m manifest) {
-			m.strategy().EvictionStrategy = &apiextensionsv1.JSON{Raw: []byte(`{"minAvailable":1}`)}
-		}},
+		{"keeps-one-in-a-drain", modelServing, 30, manifest.keepOneInADrain},
 		{"holds-briefly", "", 30, func(m manifest) { m.scaleToZero().HoldSeconds = 2 }},
 		{"sleeps-soon", "", 20, func(m manifest) { m.scaleToZero().IdleSeconds = 60 }},
 		{"never-sleeps", "", 4, func(m manifest) { m.setScaleToZero(nil) }},

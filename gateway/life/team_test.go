@@ -112,6 +112,7 @@ func (t *team) round() {
 	for _, m := range t.members {
 		m.autoscaler.run()
 		m.runRoleScaling()
+		m.noteServers()
 		m.observe()
 	}
 	for _, m := range t.members {

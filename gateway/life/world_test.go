@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -31,6 +32,8 @@ const (
 	// A model is at rest after quietRounds without a write. That is longer than the drains and the delay of the autoscaler.
 	quietRounds = 12
 	maxRounds   = 500
+	// Engines that keep crashing never come to rest, so a rest ends after crashRounds.
+	crashRounds = 60
 )
 
 // cluster has what all models of a life share.
@@ -38,6 +41,8 @@ type cluster struct {
 	*store
 	// team is nil unless the models share GPUs.
 	team *team
+	// machines are indexed by the name of the node.
+	machines map[string]*machine
 
 	kubectl      *kubectl
 	observer     *observe.Observer
@@ -66,6 +71,8 @@ type world struct {
 	room       int
 	deployment deployment
 	pace       pace
+	// spreads says that the scheduler prefers the emptiest node. With failsEverywhere, each start of an engine fails.
+	spreads, failsEverywhere bool
 	// crashes counts the exits of engines by the name of the Pod.
 	crashes map[string]int
 	// load has the open requests by name. isIdle says that there were none for scaleToZero.idleSeconds.
@@ -73,6 +80,9 @@ type world struct {
 	isIdle bool
 	// answersAt has the Pods with an open request, and when the last one ends.
 	answersAt map[types.UID]time.Time
+	// chats counts the requests that each Pod has got.
+	chats map[types.UID]int
+	tally contradiction.Tally
 	// decided has the route's conditions for sleep and turns. Only the models of a team have them.
 	decided []metav1.Condition
 
@@ -90,23 +100,22 @@ type world struct {
 }
 
 func (c *cluster) newWorld(name string) *world {
-	return &world{cluster: c, name: name, load: map[string]int{}, crashes: map[string]int{}, answersAt: map[types.UID]time.Time{}, judge: newJudge()}
+	return &world{
+		cluster: c, name: name, judge: newJudge(),
+		load: map[string]int{}, crashes: map[string]int{}, answersAt: map[types.UID]time.Time{}, chats: map[types.UID]int{},
+	}
 }
 
 func newCluster(k *kubectl) *cluster {
 	c := &cluster{
 		store:   &store{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), objects: map[reflect.Type][]client.Object{}},
-		kubectl: k, dataPlane: &dataPlane{}, transcript: &strings.Builder{},
+		kubectl: k, machines: map[string]*machine{}, dataPlane: &dataPlane{}, transcript: &strings.Builder{},
 		controlPlane: newCache(source.CacheOptions().DefaultTransform),
 		translator:   translate.New(translate.Options{ControllerName: names.GatewayController}),
 	}
 	c.observer = must(observe.New(c.store))
 	c.put(&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: names.GatewayController}})
 	c.put(&schedulingv1beta1.Queue{ObjectMeta: metav1.ObjectMeta{Name: "default"}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen}})
-	c.put(&corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: "node-0"},
-		Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
-	})
 	c.put(&corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "models"},
 		Spec:       corev1.PersistentVolumeClaimSpec{AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}},
@@ -169,13 +178,18 @@ func (w *world) round() {
 	if hasPlanned {
 		w.checkReady()
 	}
+	w.checkStandIns()
+	w.checkHold()
 	w.runPeer()
+	w.runNodes()
 	w.runKubelets()
 	w.schedule()
 	w.runDownloads()
 	w.runDeployment()
 	w.publish()
+	w.noteServers()
 	w.runClients()
+	w.sendChats()
 	w.autoscaler.run()
 	w.runRoleScaling()
 }
@@ -201,6 +215,9 @@ func (w *world) rest() {
 		if w.version != before {
 			quiet = 0
 		}
+		if rounds >= crashRounds && w.keepsCrashing() {
+			break
+		}
 		if rounds == maxRounds {
 			w.violate("no rest: objects still change after %d rounds; the manager's last write was %s", rounds, describeAction(w.lastWrite))
 		}
@@ -208,11 +225,12 @@ func (w *world) rest() {
 	w.checkForecast(forecast)
 	w.checkAtRest()
 	w.checkChoicesAtRest()
+	w.checkWhyNamesNode()
 }
 
 // isHealthy reports whether all Pods are Ready, and nothing keeps others from starting.
 func (w *world) isHealthy() bool {
 	m := editable(w.model())
-	isNotReady := func(p *corev1.Pod) bool { return !isReady(p) }
-	return !w.isFull && !m.neverStarts() && !slices.ContainsFunc(w.pods(), isNotReady)
+	isNotReady := func(p *corev1.Pod) bool { return !isReady(p) || isEvicted(p) }
+	return !w.isFull && !w.hasNodeTroubles() && !w.failsEverywhere && !m.neverStarts() && !slices.ContainsFunc(w.pods(), isNotReady)
 }

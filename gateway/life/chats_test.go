@@ -1,0 +1,128 @@
+package life_test
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// This file stands in for versions that pass their probes and fail requests, and for the second tries of a data plane. Which
+// Pods are new, the tally and the verdict are the real code.
+
+// flaw is what the tag of an image makes an engine do.
+type flaw struct {
+	tag       string
+	status    int
+	onlyTools bool
+}
+
+var flaws = []flaw{
+	{"-fails", http.StatusInternalServerError, false},
+	{"-fails-tools", http.StatusInternalServerError, true},
+	{"-refuses-tools", http.StatusBadRequest, true},
+}
+
+// failingVersions are edits that start, and fail requests.
+var failingVersions = []string{
+	"image=v0.36.8-fails", "image=v0.36.8-fails", "image=v0.36.8-fails-tools", "image=v0.36.8-refuses-tools", "image=v0.36.8-refuses-tools,hold=AllErrors",
+	"image=v0.36.8-fails,hold=Never", "image=v0.36.8-fails,rename-with-alias=second", "image=v0.36.8-fails,partition=1", "image-of-last-role=v0.36.8-fails",
+}
+
+func flawOf(image string) flaw {
+	for _, f := range flaws {
+		if strings.HasSuffix(image, f.tag) {
+			return f
+		}
+	}
+	return flaw{status: http.StatusOK}
+}
+
+func isSound(p *corev1.Pod) bool { return flawOf(p.Spec.Containers[0].Image).tag == "" }
+
+// chatsOfARound makes four requests a second.
+const chatsOfARound = 40
+
+// chat is one request. Each engine refuses a client's mistake.
+type chat struct{ hasTools, isMistake bool }
+
+func (c chat) statusAt(p *corev1.Pod) int {
+	switch f := flawOf(p.Spec.Containers[0].Image); {
+	case c.isMistake:
+		return http.StatusBadRequest
+	case f.onlyTools && !c.hasTools:
+		return http.StatusOK
+	default:
+		return f.status
+	}
+}
+
+// sendChats sends a round of requests for each name with a load. Of each ten that a Pod gets, one has tools and one is a mistake.
+func (w *world) sendChats() {
+	for _, name := range slices.Sorted(maps.Keys(w.load)) {
+		got := w.ask(name)
+		got.pods = only(got.pods, func(p *corev1.Pod) bool { return !w.machineOf(p).isOff })
+		trusted := only(got.pods, func(p *corev1.Pod) bool { return got.versionOf[p] != balancing.FailedVersion })
+		if len(trusted) == 0 {
+			trusted = got.pods
+		}
+		for i := 0; i < chatsOfARound && len(trusted) > 0; i++ {
+			first := trusted[i%len(trusted)]
+			w.chats[first.UID]++
+			c := chat{hasTools: w.chats[first.UID]%10 == 1, isMistake: w.chats[first.UID]%10 == 2}
+			w.noteChat(c, first, got)
+			w.deliver(c, first, got)
+		}
+	}
+	if w.failure() != nil {
+		w.translated = 0
+	}
+}
+
+// deliver gives a chat that fails a second try at an old Pod, and counts what that shows.
+func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
+	status, counts := c.statusAt(first), contradiction.Counts{Requests: 1}
+	old := slices.IndexFunc(got.pods, func(p *corev1.Pod) bool { return p != first && got.versionOf[p] == balancing.OldVersion })
+	isRefusedByVersion := status == http.StatusBadRequest && got.versions.AllErrors && got.versionOf[first] != balancing.OldVersion
+	switch isRepeated := status == http.StatusInternalServerError || isRefusedByVersion; {
+	case isRepeated && old >= 0 && c.statusAt(got.pods[old]) == http.StatusOK:
+		counts.Contradictions = 1
+	case status != http.StatusOK && !c.isMistake:
+		w.failedRequests++
+	}
+	if got.restrictedTo != "" || got.versionOf[first] == balancing.FailedVersion {
+		return
+	}
+	shown := contradiction.Evidence{Comparison: got.versions.Comparison, Old: counts}
+	if got.versionOf[first] == balancing.NewVersion {
+		shown.Old, shown.New = shown.New, shown.Old
+	}
+	w.tally.Follow(shown.Comparison)
+	w.tally.Add(&shown, w.now)
+}
+
+// failure returns the verdict of the control plane on the version that is being judged, or nil.
+func (w *world) failure() *servers.Failure {
+	e := contradiction.Sum(servers.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
+	if !e.IsEnough() {
+		return nil
+	}
+	return &servers.Failure{Comparison: e.Comparison, Evidence: workloadv1alpha1.RevisionFailure{
+		Time: metav1.NewTime(w.now), Requests: int32(e.New.Requests), Contradictions: int32(e.New.Contradictions),
+	}}
+}
+
+func (w *world) judgedRevisions() []workloadv1alpha1.JudgedRevision {
+	if ms := w.modelServing(); ms != nil {
+		return ms.Status.JudgedRevisions
+	}
+	return w.vllmService().Status.JudgedRevisions
+}

@@ -1,0 +1,133 @@
+package life_test
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// This file has promise 10: a replica leaves a node on which it has failed to start three times, if its revision has served
+// before. It moves at most three times until it serves, and never if the user has switched that off.
+
+const startsBeforeAMove, maxMoves = 3, 3
+
+// starts is what the judge of moves has seen of the engines.
+type starts struct {
+	haveServed sets.Set[types.UID]
+	// servedRevisions have had a replica whose Pods were all Ready.
+	servedRevisions sets.Set[string]
+	// failing has the role replicas that have crashed since they last served.
+	failing  map[string]*failingReplica
+	allMoves int
+}
+
+type failingReplica struct {
+	revision    string
+	neverStarts bool
+	// failedOn has the nodes on which a Pod has crashed by itself, and not because of its worker.
+	failedOn sets.Set[string]
+	// needless counts the crashes of each Pod since the last move of any replica, as far as nothing has stood in the way of a move.
+	needless       map[string]int
+	crashes, moves int
+}
+
+func (m manifest) leavesFailingNodes() bool {
+	return m.ms != nil && ptr.Deref(m.ms.Spec.Template.LeaveFailingNodes, m.ms.Spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
+}
+
+// noteServers follows the kubelets.
+func (w *world) noteServers() {
+	pods := w.pods()
+	down := replicasOf(only(pods, func(p *corev1.Pod) bool { return !isReady(p) }))
+	for _, p := range only(pods, isReady) {
+		if !isWorker(p) {
+			delete(w.failing, roleReplicaOf(p))
+		}
+		if !down.Has(replicaOf(p)) {
+			w.haveServed.Insert(p.UID)
+			w.servedRevisions.Insert(revisionOf(p))
+		}
+	}
+}
+
+func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
+	name, revision := roleReplicaOf(p), revisionOf(p)
+	if w.failing[name] == nil || w.failing[name].revision != revision {
+		w.failing[name] = &failingReplica{revision: revision, failedOn: sets.New[string](), needless: map[string]int{}}
+	}
+	return w.failing[name]
+}
+
+// noteCrash gets a Pod before its engine exits. A crash of an engine that serves is no failed start.
+func (w *world) noteCrash(p *corev1.Pod) {
+	if isReady(p) && !isWorker(p) {
+		return
+	}
+	r := w.failingReplicaOf(p)
+	r.crashes++
+	r.neverStarts = failingTags.MatchString(p.Spec.Containers[0].Image)
+	if w.isInCrashLoop(p) {
+		r.failedOn.Insert(p.Spec.NodeName)
+	}
+	if !w.couldMove(p) {
+		return
+	}
+	r.needless[p.Name]++
+	// The margin is for a worker, whose crash under requests looks like a failed start, and for the back-off of a recovery.
+	if r.needless[p.Name] > startsBeforeAMove+2 {
+		w.violate("no move: Pod %s has failed to start %d times on %s, beside nodes that work", p.Name, r.needless[p.Name], p.Spec.NodeName)
+	}
+}
+
+// couldMove reports whether a move would mend a Pod, and no other replica may be moving.
+func (w *world) couldMove(pod *corev1.Pod) bool {
+	works := func(node *corev1.Node) bool { return *w.machine(node.Name) == machine{} }
+	mayBeMoving := func(p *corev1.Pod) bool {
+		other := w.failing[roleReplicaOf(p)]
+		return other != nil && other.moves > 0 && roleReplicaOf(p) != roleReplicaOf(pod)
+	}
+	r := w.failingReplicaOf(pod)
+	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
+		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
+}
+
+// checkMoves follows each pass of the manager. Only the status tells a move from another recovery.
+func (w *world) checkMoves() {
+	begun := 0
+	for _, record := range w.modelServing().Status.FailedStarts {
+		if n := len(record.Moves); n > 0 && record.Moves[n-1].Time.Time.Equal(w.now) {
+			begun++
+			w.checkMove(record.Group+"/"+record.RoleID, record.Moves[n-1].Node)
+		}
+	}
+	if begun > 1 {
+		w.violate("moves at once: %d replicas leave their nodes", begun)
+	}
+}
+
+func (w *world) checkMove(replica, node string) {
+	r := cmp.Or(w.failing[replica], &failingReplica{})
+	switch {
+	case !editable(w.model()).leavesFailingNodes():
+		w.violate("unwanted move: %s leaves %s, although leaveFailingNodes is off", replica, node)
+	case r.crashes < startsBeforeAMove:
+		w.violate("early move: %s leaves %s after %d failed starts", replica, node, r.crashes)
+	case r.neverStarts:
+		w.violate("hopeless move: %s leaves %s, although its revision has never served", replica, node)
+	case r.moves == maxMoves:
+		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
+	case !r.failedOn.Has(node):
+		w.violate("wrong node: %s leaves %s, and has failed because of %v", replica, node, sets.List(r.failedOn))
+	}
+	w.allMoves++
+	r.moves, r.crashes = r.moves+1, 0
+	for _, each := range w.failing {
+		clear(each.needless)
+	}
+}

@@ -1,0 +1,174 @@
+package life_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// This file has promise 11: a replica whose node is going away gets its stand-in at once, within maxSurge, and no other replica
+// gets a stand-in. A rollout that is not held may need the surge itself. A VLLMService has only what its Deployment does.
+
+// pool is what one maxSurge applies to: the ServingGroups of a model, or the replicas of a role in one ServingGroup.
+type pool struct {
+	pods          []*corev1.Pod
+	unitOf        func(*corev1.Pod) string
+	wanted, surge int
+}
+
+func (w *world) pools() (list []pool) {
+	m := editable(clone(w.modelServing()))
+	newPool := func(pods []*corev1.Pod, unitOf func(*corev1.Pod) string, wanted int32, surge *intstr.IntOrString) pool {
+		return pool{pods, unitOf, int(wanted), must(intstr.GetScaledValueFromIntOrPercent(cmp.Or(surge, new(intstr.FromInt32(0))), int(wanted), true))}
+	}
+	if !m.rollsRoles() {
+		return []pool{newPool(w.pods(), replicaOf, **m.replicas, m.strategy().RollingUpdateConfiguration.MaxSurge)}
+	}
+	for _, group := range sets.List(replicasOf(w.pods())) {
+		for _, role := range m.ms.Spec.Template.Roles {
+			pods := only(w.pods(), func(p *corev1.Pod) bool { return replicaOf(p) == group && p.Labels[names.LabelRole] == role.Name })
+			list = append(list, newPool(pods, roleReplicaOf, *role.Replicas, role.MaxSurge))
+		}
+	}
+	return list
+}
+
+// unitsWith returns the units in which a condition holds for some Pod.
+func (p pool) unitsWith(holds func(*corev1.Pod) bool) sets.Set[string] {
+	units := sets.New[string]()
+	for _, pod := range only(p.pods, holds) {
+		units.Insert(p.unitOf(pod))
+	}
+	return units
+}
+
+func (p pool) units() sets.Set[string] { return p.unitsWith(func(*corev1.Pod) bool { return true }) }
+
+func (w *world) isGoingAway(p *corev1.Pod) bool {
+	m := w.machineOf(p)
+	return isEvicted(p) || m.isTainted || m.shutsDown() && !m.isUnreachable() || w.hasLasted(m.unreachableAt, time.Minute) && !w.hasLostNetwork()
+}
+
+// checkStandIns follows each pass of the manager, which may record a stand-in in one pass and create it in the next.
+func (w *world) checkStandIns() {
+	for _, p := range w.pods() {
+		w.hasDepartures = w.hasDepartures || w.isGoingAway(p)
+		if p.CreationTimestamp.Time.Equal(w.now) {
+			w.checkSurge(p)
+		}
+	}
+	lacking := w.lackingStandIns()
+	if lacking == nil {
+		w.lateRounds = 0
+		return
+	}
+	w.lateRounds++
+	if w.lateRounds > 2 {
+		w.violate("no stand-in: the nodes of %v are going away, and maxSurge has room", sets.List(lacking))
+	}
+}
+
+func (w *world) lackingStandIns() sets.Set[string] {
+	ms := w.modelServing()
+	if ms == nil || !slices.ContainsFunc(w.pods(), w.isGoingAway) || w.isIdle || editable(ms).neverStarts() || len(ms.Status.Removals) > 0 {
+		return nil
+	}
+	for _, p := range w.pools() {
+		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
+		if leaving.Len() > 0 && p.units().Len() < p.wanted+min(p.surge, leaving.Len()) {
+			return leaving
+		}
+	}
+	return nil
+}
+
+// isExtra reports whether a Pod can go without a request of the user. A stand-in goes if its notice is withdrawn, and a held
+// version gives its surge up.
+func (w *world) isExtra(p *corev1.Pod) bool {
+	ms := w.modelServing()
+	return ms != nil && (w.lastResorts[p.UID] && (w.hasDepartures || w.hasNodeTroubles()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
+	}))
+}
+
+func belongsTo(p *corev1.Pod, group, roleID string) bool {
+	return group == replicaOf(p) && (roleID == "" || roleID == p.Labels[names.LabelRoleID])
+}
+
+func (w *world) isOnItsWayOut(p *corev1.Pod) bool {
+	return isTerminating(p) || hasEnded(p) || slices.ContainsFunc(w.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+		return belongsTo(p, r.Group, r.RoleID)
+	})
+}
+
+// checkSurge gets a Pod that the manager has just created. Pods that are being removed or have ended take no surge.
+func (w *world) checkSurge(pod *corev1.Pod) {
+	if w.modelServing() == nil || !w.hasNodeTroubles() || w.isScaled || w.autoscaler != nil {
+		return
+	}
+	for _, p := range w.pools() {
+		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
+		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.isGoingAway) || len(w.modelServing().Status.Drains) > 0
+		switch {
+		case !units.Has(p.unitOf(pod)):
+		case units.Len() > p.wanted+p.surge:
+			w.violate("beyond the surge: there are %v, for %d replicas and a maxSurge of %d", sets.List(units), p.wanted, p.surge)
+		case units.Len() > p.wanted && !hasCause:
+			w.violate("needless stand-in: Pod %s is created, although no node is going away", pod.Name)
+		}
+	}
+}
+
+// checkDeletionOnNode gets an action of the manager, and the object before it.
+func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
+	pod, isPod := stored.(*corev1.Pod)
+	if !isPod || named[*corev1.Node](w.store, pod.Spec.NodeName) == nil {
+		return
+	}
+	m := w.machineOf(pod)
+	if a.Verb == action.ForceDelete && !w.hasLasted(m.unreachableAt, tolerationTime) {
+		w.violate("early force: %s, although its engine may still run", describeAction(a))
+	}
+	isAsked := a.Reason == "Rollout" || w.isScaled || w.isRolling || w.isIdle || w.autoscaler != nil
+	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.struck.Has(pod.UID) && !isAsked && !w.isExtra(pod) {
+		w.violate("deleted for a taint: %s, although it works", describeAction(a))
+	}
+}
+
+// checkShutdowns gets the Pods that new requests for a name can reach.
+func (w *world) checkShutdowns(pods []*corev1.Pod) {
+	doomed := replicasOf(only(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() }))
+	for _, p := range pods {
+		if w.machineOf(p).shutsDown() && !doomed.IsSuperset(replicasOf(pods)) {
+			w.violate("request for a node that shuts down: Pod %s gets it, although there is another server", p.Name)
+		}
+	}
+}
+
+// checkWhyNamesNode is for a model at rest whose only trouble is one node.
+func (w *world) checkWhyNamesNode() {
+	down := only(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) && !hasEnded(p) })
+	if len(down) == 0 || editable(w.model()).neverStarts() {
+		return
+	}
+	node := down[0].Spec.NodeName
+	isElsewhere := func(p *corev1.Pod) bool { return p.Spec.NodeName != node || isTerminating(p) }
+	provesRevision := func(p *corev1.Pod) bool { return w.haveServed.Has(p.UID) && revisionOf(p) == revisionOf(down[0]) }
+	isToBlame := w.machine(node).isUnreachable() || w.machine(node).hasBrokenGPU && slices.ContainsFunc(w.pods(), provesRevision)
+	if !isToBlame || slices.ContainsFunc(down, isElsewhere) {
+		return
+	}
+	if answer := w.why(); !strings.Contains(answer, node) || strings.Contains(answer, "take long to load") {
+		w.violate("node not blamed: %s has failed, and why says: %s", node, answer)
+	}
+}
