@@ -59,7 +59,7 @@ func (res *reservation) wouldTake(p *state.Pod) bool {
 // deadline, so that a revision that never fits does not leave them idle. After a failure it ends as soon as the same Pods
 // do not fit again, because the nodes are then lost.
 func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
-	if !g.Wanted || o.StaysAvailable(g) {
+	if !g.Wanted || o.StaysAvailable(g) || freesOnlyLostNodes(o, g) {
 		return since, false
 	}
 	lacks, noRoom := lacksNodes(o, g)
@@ -76,6 +76,15 @@ func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 	}
 	since = lastFailure(g)
 	return since, o.Clock.IsBefore(since.Add(o.Deadline))
+}
+
+// freesOnlyLostNodes reports whether a group has terminating Pods, all on nodes that are going away. These Pods can take minutes,
+// in which a claim would only hold back the surge that could serve in their place.
+func freesOnlyLostNodes(o *outcome, g *arbiter.Group) bool {
+	freesUsableNode := func(p *state.Pod) bool {
+		return p.IsTerminating() && !facts.Repels(o.View.Nodes[p.Spec.NodeName], p.Pod)
+	}
+	return g.TerminatingPods > 0 && !g.HasPod(freesUsableNode)
 }
 
 // lacksNodes reports whether a replica that is not optional has no nodes or loses them, and whether one finds no room.
