@@ -3,6 +3,7 @@ package life_test
 import (
 	"cmp"
 	"slices"
+"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -13,14 +14,15 @@ import (
 )
 
 // This file has promise 10: a replica leaves a node on which it has failed to start three times, if its revision has served
-// before. It moves at most three times until it serves, and never if the user has switched that off.
+// before. It moves at most three times until it serves, and never if the user has switched that off. A held version
+// counts as unproven.
 
 const startsBeforeAMove, maxMoves = 3, 3
 
 // starts is what the judge of moves has seen of the engines.
 type starts struct {
 	haveServed sets.Set[types.UID]
-	// servedRevisions have had a replica whose Pods were all Ready.
+	// servedRevisions have had a replica whose Pods were all Ready for minReadySeconds.
 	servedRevisions sets.Set[string]
 	// failing has the role replicas that have crashed since they last served.
 	failing  map[string]*failingReplica
@@ -51,9 +53,18 @@ func (w *world) noteServers() {
 		}
 		if !down.Has(replicaOf(p)) {
 			w.haveServed.Insert(p.UID)
+		}
+if !down.Has(replicaOf(p)) && w.hasProvenItself(p) {
 			w.servedRevisions.Insert(revisionOf(p))
 		}
 	}
+}
+
+func (w *world) hasProvenItself(p *corev1.Pod) bool {
+ms := w.modelServing()
+return ms != nil && slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
+return c.Type == corev1.PodReady && w.Since(c.LastTransitionTime.Time) > time.Duration(ms.Spec.MinReadySeconds)*time.Second
+})
 }
 
 func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
@@ -94,6 +105,7 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 	}
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
+!w.lastResorts[pod.UID] &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 

@@ -81,7 +81,7 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 }
 
 func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
-	if record.State != "" {
+	if isRecorded := record.Group != ""; isRecorded {
 		return record.State != workloadv1alpha1.ReasonRevisionUnproven && len(record.Moves) < failedstarts.MaxMoves
 	}
 	servedLast := names.RevisionHash(x.ms.Name, x.ms.Status.LastServedRevision) == r.Revision

@@ -32,13 +32,16 @@ func (l *Ledger) countFailures(m *target.Model) {
 			continue
 		}
 		for r := range g.WantedReplicas() {
+			if r.Available || r.Target() == nil {
+				continue
+			}
 			failures := failuresOf(m, r)
-			if len(failures) == 0 {
+			if len(failures) == 0 && !losesItsProof(m, r) {
 				continue
 			}
 			e, countsFrom := l.entryOf(r), time.Time{}
 			if e == nil {
-				e = &Entry{Replica: r, Record: workloadv1alpha1.FailedStartsStatus{Group: g.Name, RoleID: r.ID, Revision: r.Target().Name}}
+				e = newEntry(m, g, r)
 				l.Entries, countsFrom = append(l.Entries, e), m.Clock.Now.Add(-noticeTime)
 			}
 			e.count(failures, countsFrom)
@@ -52,7 +55,7 @@ func (l *Ledger) countFailures(m *target.Model) {
 // failuresOf leaves out the failures that have a cause elsewhere. A router fails while its engines are down, and an entry fails
 // while the node of its worker is lost.
 func failuresOf(m *target.Model, r *target.Replica) []start.EngineFailure {
-	if r.Available || !r.Complete || r.Target() == nil {
+	if !r.Complete {
 		return nil
 	}
 	failures := start.EngineFailures(r.Pods)

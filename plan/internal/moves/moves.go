@@ -6,6 +6,7 @@
 //	count.go    counts the failed starts, and names the node
 //	moves.go    says whether a replica moves, or why it stays
 //	records.go  says how long a record lasts, and which nodes new Pods avoid
+//	served.go   says whether a revision has served
 package moves
 
 import (
@@ -20,10 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/spec/failedstarts"
 	"github.com/gangway-serving/gangway/plan/children"
-	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
-	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -85,14 +84,13 @@ func (e *Entry) isUnderWay(m *target.Model) bool {
 func (e *Entry) decide(m *target.Model, isBusy bool) {
 	r := &e.Record
 	switch {
+	case e.staysUnproven(m):
 	case e.Failure == nil:
 		if r.State != workloadv1alpha1.ReasonMoving && r.State != workloadv1alpha1.ReasonMovingHasNotHelped {
 			r.State = ""
 		}
 	case len(r.Moves) >= failedstarts.MaxMoves:
 		r.State = workloadv1alpha1.ReasonMovingHasNotHelped
-	case len(r.Moves) == 0 && !hasServed(m, e.Replica):
-		r.State = workloadv1alpha1.ReasonRevisionUnproven
 	case isBusy:
 		r.State = workloadv1alpha1.ReasonAnotherReplicaMoves
 	case e.hasOtherNode(m):
@@ -105,23 +103,6 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		r.State = "" // With this record, the manager searches before the next plan.
 		m.Clock.RequeueAt(m.Clock.Now)
 	}
-}
-
-// hasServed reports whether the revision of a replica has served, on whichever node.
-func hasServed(m *target.Model, r *target.Replica) bool {
-	own := r.Target()
-	if own == m.Trial.LastServed("") || version.SameTemplate(r.Role, own, m.Trial.LastServed(r.Role)) {
-		return true
-	}
-	// Once a canary serves, it is the revision that served last. The revision behind the partition has served before it.
-	hasProvenSuccessor := m.Trial.LastServed("") == m.Update || m.Trial.LastServed(r.Role) == m.Update
-	if hasProvenSuccessor && own == m.RevisionNamed(m.Status.CurrentRevision) {
-		return true
-	}
-	proves := func(other *state.Replica) bool {
-		return other.Revision == own.Hash && m.ReplicaHealth(other) == facts.Stable
-	}
-	return slices.ContainsFunc(m.Groups, func(g *target.Group) bool { return slices.ContainsFunc(g.OfRole(r.Role), proves) })
 }
 
 func (e *Entry) hasOtherNode(m *target.Model) bool {

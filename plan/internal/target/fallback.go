@@ -74,7 +74,7 @@ func (e *evidence) add(health facts.Health, isUpdated bool, own *state.Revision)
 // chooseFallback returns the fallback of a role or, with "", of the groups, and the revision that served last. There is no
 // fallback if the update revision is proven.
 func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServed *state.Revision) {
-	recorded := recordedLastServed(f, role)
+	recorded := RecordedLastServed(f, role)
 	wasProven := version.SameTemplate(role, recorded, f.Update) && !f.WouldFailRequests(role, f.Update)
 	// A proof takes minReadySeconds, but a probe that fails briefly does not undo it.
 	if e.update == facts.Stable || wasProven && e.update > facts.Down {
@@ -98,7 +98,7 @@ func (all *fallbacks) set(role string, fallback, lastServed *state.Revision) {
 
 // setAtZero is set for a pool that wants no Pods. It needs no fallback, and remembers only that its template has served.
 func (all *fallbacks) setAtZero(f *facts.Model, role string) {
-	if version.SameTemplate(role, recordedLastServed(f, role), f.Update) {
+	if version.SameTemplate(role, RecordedLastServed(f, role), f.Update) {
 		all.set(role, nil, f.Update)
 	}
 }
@@ -197,9 +197,9 @@ func replicaFallback(in *input, g *Group, role string) *state.Revision {
 	return cmp.Or(e.stable, in.fallbacks.byRole[role], e.loaded)
 }
 
-// recordedLastServed returns the lastServedRevision of a role or, with "", of the groups. A role starts with that of the
+// RecordedLastServed returns the lastServedRevision of a role or, with "", of the groups. A role starts with that of the
 // groups when the type of the rollout changes.
-func recordedLastServed(f *facts.Model, role string) *state.Revision {
+func RecordedLastServed(f *facts.Model, role string) *state.Revision {
 	return f.RevisionNamed(cmp.Or(roleStatus(f, role).LastServedRevision, f.Status.LastServedRevision))
 }
 
