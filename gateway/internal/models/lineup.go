@@ -119,8 +119,17 @@ func inferNames(revisions []balancing.Revision, models, routed []string) {
 		case dropped >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase):
 			// The aliases stood for this adapter. If clients could also ask for the model itself, either might have been the first.
 			r.StandIns = map[string]string{models[0]: routed[dropped]}
+		case hasOnlySecondAdapter(r, revisions, models) && !slices.ContainsFunc(routed, isBase):
+			r.StandIns = map[string]string{models[0]: models[1]}
 		}
 	}
+}
+
+// hasOnlySecondAdapter reports whether an edit has put a new adapter before the only name of a revision. The aliases stood for
+// that name.
+func hasOnlySecondAdapter(r *balancing.Revision, revisions []balancing.Revision, models []string) bool {
+	hasFirst := func(other balancing.Revision) bool { return slices.Contains(other.Adapters, models[0]) }
+	return len(models) == 2 && slices.Contains(r.Adapters, models[1]) && !hasFirst(*r) && slices.ContainsFunc(revisions, hasFirst)
 }
 
 // namesOfVLLMService returns those that the next Pod of a VLLMService gets. It reads only the fields of ForNames.
