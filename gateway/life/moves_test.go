@@ -3,7 +3,7 @@ package life_test
 import (
 	"cmp"
 	"slices"
-"time"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -54,17 +54,17 @@ func (w *world) noteServers() {
 		if !down.Has(replicaOf(p)) {
 			w.haveServed.Insert(p.UID)
 		}
-if !down.Has(replicaOf(p)) && w.hasProvenItself(p) {
+		if !down.Has(replicaOf(p)) && w.hasProvenItself(p) {
 			w.servedRevisions.Insert(revisionOf(p))
 		}
 	}
 }
 
 func (w *world) hasProvenItself(p *corev1.Pod) bool {
-ms := w.modelServing()
-return ms != nil && slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
-return c.Type == corev1.PodReady && w.Since(c.LastTransitionTime.Time) > time.Duration(ms.Spec.MinReadySeconds)*time.Second
-})
+	ms := w.modelServing()
+	return ms != nil && slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && w.Since(c.LastTransitionTime.Time) > time.Duration(ms.Spec.MinReadySeconds)*time.Second
+	})
 }
 
 func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
@@ -105,7 +105,7 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 	}
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
-!w.lastResorts[pod.UID] &&
+		!w.lastResorts[pod.UID] &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 

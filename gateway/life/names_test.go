@@ -72,11 +72,16 @@ func (w *world) hasServerFor(name string, got outcome) bool {
 	})
 }
 
+func (w *world) hasEndingServerFor(name string) bool {
+	return w.hasOutdatedPods() && slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() && engineOf(&p.Spec).knows(name) })
+}
+
 // checkReady has promise 1: each name that a Ready model lists is answered, or wakes it. It is for the moment at which the
 // manager has seen all objects as they are.
 //
 // The exception is an adapter in the flags of an engine that also loads adapters while it runs. Nothing tells the manager whether
-// an old Pod finds that adapter. docs/models.md has that limit.
+// an old Pod finds that adapter. docs/models.md has that limit. It also has the limit that such an engine gets the
+// names of other revisions while their servers are ending.
 func (w *world) checkReady() {
 	ready := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionReady)
 	if ready == nil || ready.ObservedGeneration != w.model().GetGeneration() {
@@ -94,7 +99,7 @@ func (w *world) checkReady() {
 		promised.Delete(adapter)
 	}
 	for _, name := range sets.List(promised) {
-		if got := w.ask(name); got.failure != "" && !got.wakes {
+		if got := w.ask(name); got.failure != "" && !got.wakes && !w.hasEndingServerFor(name) {
 			w.violate("Ready in vain: %q gets %s", name, got.failure)
 		}
 	}

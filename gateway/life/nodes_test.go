@@ -81,7 +81,7 @@ func (c *cluster) hasLasted(since time.Time, d time.Duration) bool {
 func nodeName(i int) string { return fmt.Sprint("node-", i) }
 
 func newNode(name string) *corev1.Node {
-	room := amount(gpu, 64)
+	room := amount(gpu, 10000)
 	for _, plenty := range []corev1.ResourceName{corev1.ResourcePods, corev1.ResourceCPU, corev1.ResourceMemory, corev1.ResourceEphemeralStorage} {
 		room[plenty] = resource.MustParse("100T")
 	}

@@ -210,7 +210,7 @@ func (t *team) rest() (isAtRest bool) {
 func (t *team) endTroubles() {
 	t.tell("# All troubles end.")
 	t.clients = nil
-clear(t.machines)
+	clear(t.machines)
 	t.play("uncordon", "foreign 0", "nodes 64+64", "quota 128", "queue 128")
 	for _, m := range t.members {
 		m.pace = pace{}
