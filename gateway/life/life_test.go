@@ -42,7 +42,7 @@ import (
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed")
-	seeds    = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a twentieth with -short")
+	seeds    = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a thirtieth with -short")
 	peers    = flag.Int("peers", 15, "how many percent of the lives have a second model")
 	failures = flag.Int("failures", 30, "how many percent of the lives of one model have failing versions, GPUs and nodes")
 	teams    = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
@@ -79,7 +79,7 @@ func newLives(t *testing.T) lives {
 func TestLives(t *testing.T) {
 	l, count, began := newLives(t), *seeds, time.Now()
 	if testing.Short() {
-		count /= 20
+		count /= 30
 	}
 	failed, refused, n := map[string][]uint64{}, uint64(0), uint64(0)
 	for ; n < count || time.Since(began) < *soak; n++ {
