@@ -50,14 +50,9 @@ func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 }
 
 // failedStarts explains a role replica by its stored record, because the user may not see the nodes that the manager sees.
-// No node is suspected for a revision that has never served.
+// A revision that has never served is left to nodeOfUnproven.
 func (x *explanation) failedStarts(r *state.Replica) []Finding {
-	var record workloadv1alpha1.FailedStartsStatus
-	for _, stored := range x.ms.Status.FailedStarts {
-		if stored.Group == r.Group.Name && stored.RoleID == r.ID {
-			record = stored
-		}
-	}
+	record := x.failedStartsOf(r)
 	findings, failures := x.pastMoves(&record), start.EngineFailures(r.Pods)
 	if len(failures) == 0 || !x.mayBeTheNode(r, &record) {
 		return findings
@@ -80,6 +75,40 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	return append(findings, f)
 }
 
+func (x *explanation) failedStartsOf(r *state.Replica) workloadv1alpha1.FailedStartsStatus {
+	for _, record := range x.ms.Status.FailedStarts {
+		if record.Group == r.Group.Name && record.RoleID == r.ID {
+			return record
+		}
+	}
+	return workloadv1alpha1.FailedStartsStatus{}
+}
+
+// nodeOfUnproven names the node of the role replicas that do not move because their revision has never served. The revision is
+// the likelier cause, so this finding belongs after the advice to read the logs, and is left out if several nodes fail.
+func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
+	var suspects []start.EngineFailure
+	for _, r := range replicas {
+		record := x.failedStartsOf(r)
+		if record.State != workloadv1alpha1.ReasonRevisionUnproven {
+			continue
+		}
+		if failures := start.EngineFailures(r.Pods); len(failures) > 0 {
+			suspects = append(suspects, moves.Suspect(record.Nodes, failures))
+		}
+	}
+	isElsewhere := func(other start.EngineFailure) bool { return other.Pod.Spec.NodeName != suspects[0].Pod.Spec.NodeName }
+	if len(suspects) == 0 || slices.ContainsFunc(suspects, isElsewhere) {
+		return nil
+	}
+	f := failingNode(suspects[0])
+	f.Why = []string{
+		fmt.Sprintf("the engine of Pod %s fails to start there", suspects[0].Pod.Name),
+		"Gangway does not move the Pod, because its revision has not served on any node, and may itself be the cause",
+	}
+	return []Finding{f}
+}
+
 func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
 	if isRecorded := record.Group != ""; isRecorded {
 		return record.State != workloadv1alpha1.ReasonRevisionUnproven && len(record.Moves) < failedstarts.MaxMoves
@@ -93,8 +122,16 @@ func failingNode(failure start.EngineFailure) Finding {
 	return Finding{
 		Subject: "Node", Names: []string{node}, State: "failed starts",
 		Why:    []string{fmt.Sprintf("the engine of Pod %s fails to start there, although its revision has served before", pod.Name)},
-		Advice: fmt.Sprintf("if the node is at fault, run kubectl cordon %s, and then kubectl delete pod -n %s %s", node, pod.Namespace, pod.Name),
+		Advice: moveByHand(pod.Pod),
 	}
+}
+
+func failsToStart(pod *corev1.Pod) bool {
+	return len(start.EngineFailures([]*state.Pod{{Pod: pod}})) > 0
+}
+
+func moveByHand(pod *corev1.Pod) string {
+	return fmt.Sprintf("if the node is at fault, run kubectl cordon %s, and then kubectl delete pod -n %s %s", pod.Spec.NodeName, pod.Namespace, pod.Name)
 }
 
 // pastMoves names the nodes that a replica has left since it last served.

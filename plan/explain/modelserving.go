@@ -95,7 +95,7 @@ func (x *explanation) groups() []Finding {
 			others = append(others, *f)
 		}
 	}
-	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainWaiters(waiters, x.fewerGroups()), troubled, others)
+	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainWaiters(waiters, x.fewerGroups()), troubled, x.nodeOfUnproven(replicas...), others)
 }
 
 // deleting explains an object that is being deleted: the garbage collector deletes its objects.

@@ -114,10 +114,11 @@ func unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
 		return nil
 	}
 	slices.Sort(why)
-	return &Finding{
-		State: "unhealthy device", Why: slices.Compact(why),
-		Advice: "Gangway stops no Pod for this report; keep new Pods off the node until its repair with kubectl cordon " + node.Name,
+	remedy := "keep new Pods off the node until its repair with kubectl cordon " + node.Name
+	if i := slices.IndexFunc(pods, failsToStart); i >= 0 {
+		remedy = moveByHand(pods[i])
 	}
+	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: "Gangway stops no Pod for this report; " + remedy}
 }
 
 func unhealthyDevicesOf(pod *corev1.Pod) (sentences []string) {

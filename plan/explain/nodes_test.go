@@ -45,6 +45,7 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 		{withReady(corev1.ConditionFalse, "node is shutting down"), serves, "shutting down", "kubectl gangway gpus"},
 		{&corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted"}}}}, serves, "going away", "kubectl gangway gpus"},
 		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, serves, "unhealthy device", "kubectl cordon gpu-1"},
+		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, crashes, "unhealthy device", "report; if the node is at fault"},
 		{nil, crashes, "failed starts", "kubectl cordon gpu-1"},
 	} {
 		t.Run(tc.state, func(t *testing.T) {
@@ -66,5 +67,29 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestTheOnlyNodeOfAnUnprovenRevisionIsNamedAfterTheLogs(t *testing.T) {
+	f := fixture.New(t, model(2, 1).RecoveryPolicy(workloadv1alpha1.RecoverNone)).Converge()
+	o := explain.Observed{Now: f.Now.Add(time.Hour)}
+	crash := func(group, node string) {
+		f.Pod(group + "-a-0-0").Restarted(o.Now.Add(-time.Minute)).Restarted(o.Now).Spec.NodeName = node
+		record := workloadv1alpha1.FailedStartsStatus{Group: group, RoleID: "a-0", State: workloadv1alpha1.ReasonRevisionUnproven}
+		f.ModelServing.Status.FailedStarts = append(f.ModelServing.Status.FailedStarts, record)
+	}
+	crash("ms-0", "gpu-1")
+	ofPod, _ := explain.Pod(f.Snapshot, o, "ms-0-a-0-0")
+	for _, answer := range []explain.Answer{explain.ModelServing(f.Snapshot, o), ofPod} {
+		_, rest, _ := strings.Cut(format(answer), "read its logs")
+		for _, want := range []string{"Node gpu-1: failed starts", "has not served on any node", "kubectl cordon gpu-1, and then kubectl delete pod"} {
+			if !strings.Contains(rest, want) {
+				t.Errorf("want %q after the advice to read the logs in:\n%s", want, format(answer))
+			}
+		}
+	}
+	crash("ms-1", "gpu-2")
+	if got := format(explain.ModelServing(f.Snapshot, o)); strings.Contains(got, "cordon") {
+		t.Errorf("a node is suspected although the revision fails on two:\n%s", got)
 	}
 }

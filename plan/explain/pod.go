@@ -44,7 +44,8 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 	case pod != nil:
 		answer = x.existingPod(p, pod)
 		x.nameFaults(answer.Findings, s.Pods)
-		answer.Findings = append(x.nodesOfReplicas(x.groupOf(p).Replica(p.role, p.replica)), answer.Findings...)
+		replica := x.groupOf(p).Replica(p.role, p.replica)
+		answer.Findings = slices.Concat(x.nodesOfReplicas(replica), answer.Findings, x.nodeOfUnproven(replica))
 		if f := x.recreated(p, pod, past); f != nil {
 			answer.Findings = append(answer.Findings, *f)
 		}
