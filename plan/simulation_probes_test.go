@@ -173,7 +173,8 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 		r := removalOf(&p.plan.Status, pod)
 		return r.Reason == "ScaleDown" && (r.RoleID == "") == (pool.role == "")
 	}
-	if !slices.ContainsFunc(p.snapshot.Pods, isScaledDown) {
+	wantsNoUnit := sim.turn == "sleep"
+	if wantsNoUnit || !slices.ContainsFunc(p.snapshot.Pods, isScaledDown) {
 		return
 	}
 	check := func(what string, before, after map[member]bool) {

@@ -121,3 +121,39 @@ func TestModelThatSleepsAfterAFailedEditKeepsItsPast(t *testing.T) {
 		t.Error("the route has lost the name that the serving group knows")
 	}
 }
+
+func TestAStandInAsksForATurnIfNoReplicaServes(t *testing.T) {
+	const (
+		// The model sleeps while it waits for its turn.
+		getsTurn = "expect condition 1 Asleep NoRoom; turn sleep; run-now; gpus 9; turn awake; run-now; "
+		waits    = "expect condition 1 Asleep Awake"
+
+		surge   = "cluster type=group maxUnavailable=0 maxSurge=1 replicas=1 route=30 "
+		single  = surge + "recovery=None roles=a:1:0; gpus 1"
+		workers = surge + "roles=a:1:1; gpus 2"
+		byRole  = "cluster type=role replicas=1 route=30 roles=a:1:0; set roleMaxSurge a 1; gpus 1"
+
+		lose     = "disconnect node-0; tick 1m"
+		drain    = "cordon node-0; evicted m-0-a-0-0"
+		shutDown = "shut-down node-0; sicken m-0-a-0-0"
+	)
+	for name, tc := range map[string]struct{ model, steps, want string }{
+		"a lost node":                   {single, lose, getsTurn + "expect ready 1 m-1"},
+		"a lost worker":                 {workers, "disconnect node-1; tick 1m", getsTurn + "expect ready 2 m-1"},
+		"a lost role replica":           {byRole, lose, getsTurn + "run; expect ready 1"},
+		"a drain":                       {single, drain, getsTurn + "expect ready 1 m-1"},
+		"a drain with workers":          {workers, drain, getsTurn + "expect ready 2 m-1"},
+		"a drain of a role replica":     {byRole, drain, getsTurn + "run; expect ready 1"},
+		"a shutdown":                    {single, shutDown, getsTurn + "expect ready 1"},
+		"a short outage":                {single, "disconnect node-0", waits},
+		"a notice":                      {single, "notice node-0", waits},
+		"an eviction from an open node": {single, "evicted m-0-a-0-0", waits},
+		"another replica serves":        {single + "; set replicas 2; gpus 2", lose, waits},
+	} {
+		t.Run(name, func(t *testing.T) {
+			awake := "; listen " + string(names.GatewayController) + "; turn awake; run; "
+			// A gang counts as refused after some seconds, and the refusal must then outlast the scheduler's back-off.
+			playSteps(t, tc.model+awake+tc.steps+"; run-now; tick 11s; run-now; tick 11s; run-now; "+tc.want)
+		})
+	}
+}

@@ -101,6 +101,10 @@ func withoutNode(pods []*corev1.Pod) []*corev1.Pod {
 
 // hasReplica reports whether a replica serves or has its required Pods scheduled, and stays.
 func (m *member) hasReplica() bool {
+	// Pods on a lost node still look scheduled, so the manager's verdict counts until their stand-in has nodes.
+	if m.LacksRoom && len(m.Urgent) > 0 {
+		return false
+	}
 	return !m.isLeaving() && slices.ContainsFunc(m.replicas, func(pods []*corev1.Pod) bool {
 		waiting := len(withoutNode(pods))
 		return m.Serves || waiting == 0 || len(pods)-waiting >= max(1, len(m.Replica))

@@ -323,3 +323,17 @@ func TestNobodySleepsBeforeTheWithheldPodsHaveGone(t *testing.T) {
 		}
 	}
 }
+
+func TestAStandInGetsATurnOnlyIfNoReplicaServes(t *testing.T) {
+	for serves, want := range map[bool]turn.Phase{false: turn.Asked, true: turn.None} {
+		j := judge(t, newWorld(1, 1, 1))
+		lost, idle := j.add("lost", 1, 1), j.add("idle", 1, 1)
+		j.start(lost, idle)
+		cluster := j.cluster()
+		cluster.Nodes[0].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoSchedule}}
+		lost.Use, lost.Serves, lost.LacksRoom, lost.Urgent = demand.Wanted, serves, !serves, [][]*corev1.Pod{lost.Replica}
+		if got := Decide([]Model{lost.Model, idle.Model}, cluster, j.now)[1].Turn.Phase; got != want {
+			t.Errorf("a replica serves: %t; the idle model is %q, want %q", serves, got, want)
+		}
+	}
+}

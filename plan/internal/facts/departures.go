@@ -59,6 +59,19 @@ func (m *Model) DepartureOf(replicas []*state.Replica, recorded string) (first D
 	return first
 }
 
+// NeedsOtherNode reports whether a role replica has lost a node on which it cannot start again. After an eviction from a node
+// that still takes Pods, the replica gets its own GPUs back.
+func (m *Model) NeedsOtherNode(r *state.Replica) bool {
+	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
+		node := m.View.Nodes[p.Spec.NodeName]
+		if node == nil {
+			return false
+		}
+		isClosed := node.Spec.Unschedulable || nodestate.MayGoAway(node)
+		return nodestate.IsShuttingDown(node) || isClosed && m.departureOfPod(p, node.Name).IsLost
+	})
+}
+
 func (m *Model) departureOfPod(p *state.Pod, recorded string) Departure {
 	name := p.Spec.NodeName
 	node := m.View.Nodes[name]

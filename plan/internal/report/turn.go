@@ -54,8 +54,9 @@ func AddTurn(o *arbiter.Outcome, in *status.Input) {
 func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
 	problems := status.Problems(*in)
-	var anyComplete, anyRefused, anyUndecided bool
-	for _, g := range o.Groups {
+	groups, anyRefused := startingGroups(o, problems)
+	var anyComplete, anyUndecided bool
+	for _, g := range groups {
 		seen.Pods, seen.FreesRoom = append(seen.Pods, startingPods(g)...), seen.FreesRoom || freesRoom(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
@@ -69,13 +70,47 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		}
 	}
 	seen.LacksRoom = anyRefused && !anyUndecided
-	if anyRefused && anyUndecided {
+	if anyUndecided && (anyRefused || len(o.DepartingGroups) > 0) {
 		o.Clock.RequeueAt(o.Clock.Now.Add(schedulerCheck))
 	}
 	if !anyComplete {
 		seen.Rejection = lastRejection(o)
 	}
 	return seen
+}
+
+// startingGroups leaves out the stranded groups while a stand-in is refused. They neither load nor free room that the model could
+// use, so the stand-in counts as the first replica.
+func startingGroups(o *arbiter.Outcome, problems map[string]status.Problem) (groups []*arbiter.Group, hasRefusedStandIn bool) {
+	if !isStandInRefused(o, problems) {
+		return o.Groups, false
+	}
+	return slices.DeleteFunc(slices.Clone(o.Groups), func(g *arbiter.Group) bool { return isStranded(o, g) }), true
+}
+
+// isStandInRefused reports whether the scheduler finds no room for the stand-in of a group or of a role replica.
+func isStandInRefused(o *arbiter.Outcome, problems map[string]status.Problem) bool {
+	for _, g := range o.Groups {
+		if g.IsStandIn() && isRefusal(problems[g.Name].Reason, problems[g.Name].Message) {
+			return true
+		}
+		for r := range g.WantedReplicas() {
+			if r.IsStandIn() && o.WaitsForNodes(r.Replica) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isStranded reports whether a group has lost a node, and has too few role replicas on other nodes to serve.
+func isStranded(o *arbiter.Outcome, g *arbiter.Group) bool {
+	isNeeded := func(r *target.Replica) bool { return r.Priority != target.Optional }
+	canLoad := func(r *target.Replica) bool { return facts.IsScheduled(r.Replica) && !o.NeedsOtherNode(r.Replica) }
+	lacksReplicas := func(role *target.Role) bool {
+		return facts.Count(role.Replicas, canLoad) < facts.Count(role.Replicas, isNeeded)
+	}
+	return slices.ContainsFunc(g.Replicas, o.NeedsOtherNode) && (!g.IsKept() || slices.ContainsFunc(g.Roles, lacksReplicas))
 }
 
 // startingPods includes the Pods that this plan deletes for a recovery, because no later plan sees their failure.
