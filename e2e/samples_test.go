@@ -80,6 +80,7 @@ var fragmentPaths = map[string][]any{
 	"gatewayRef":      {"spec"},
 	"minReadySeconds": {"spec"},
 	"plugins":         {"spec"},
+	"replicas":        {"spec"},
 	"rolloutStrategy": {"spec"},
 	"weights":         {"spec"},
 	"networkTopology": {"spec", "template"},
