@@ -34,8 +34,10 @@ func (sim *simulation) isHeld() bool {
 }
 
 // failsRequests reports whether a pass knows that the version of a Pod fails requests.
-func (p *pass) failsRequests(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
+func (p *pass) failsRequests(pod *corev1.Pod) bool { return hasFailedVersion(&p.plan.Status, pod) }
+
+func hasFailedVersion(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
+	return slices.ContainsFunc(st.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
 		selector, err := labels.Parse(e.PodSelector)
 		return err == nil && e.Failure != nil && selector.Matches(labels.Set(pod.Labels))
 	})
@@ -101,16 +103,51 @@ func TestHeldRollouts(t *testing.T) {
 		"one replica": "set REPLICAS 1; run; " + withSurge + tryVersion + "streams 1h; " + nextReplica + "expect requests 0 llm:1; " +
 			"contradict; round; expect requests 1 llm:1; run; " + versions(1, 1),
 	}
+	playWithBothTypes(t, "4", scripts)
+}
+
+// playWithBothTypes runs each script with a number of ServingGroups, and with as many replicas of a role.
+func playWithBothTypes(t *testing.T, replicas string, scripts map[string]string) {
+	t.Helper()
 	for header, words := range map[string]*strings.Replacer{
-		"type=group replicas=4 roles=a:1:0": strings.NewReplacer("SURGE", "maxSurge", "UNAVAILABLE", "maxUnavailable", "REPLICAS", "replicas",
+		"type=group replicas=" + replicas + " roles=a:1:0": strings.NewReplacer("SURGE", "maxSurge", "UNAVAILABLE", "maxUnavailable", "REPLICAS", "replicas",
 			"PARTITION", "partition", "POD0", "m-0-a-0-0", "POD1", "m-1-a-0-0", "POD3", "m-3-a-0-0", "POD4", "m-4-a-0-0"),
-		"type=role replicas=1 roles=a:4:0": strings.NewReplacer("SURGE", "roleMaxSurge a", "UNAVAILABLE", "roleMaxUnavailable a", "REPLICAS", "roleReplicas a",
+		"type=role replicas=1 roles=a:" + replicas + ":0": strings.NewReplacer("SURGE", "roleMaxSurge a", "UNAVAILABLE", "roleMaxUnavailable a", "REPLICAS", "roleReplicas a",
 			"PARTITION", "rolePartition a", "POD0", "m-0-a-0-0", "POD1", "m-0-a-1-0", "POD3", "m-0-a-3-0", "POD4", "m-0-a-4-0"),
 	} {
 		for name, steps := range scripts {
 			t.Run(strings.Fields(header)[0]+"/"+name, func(t *testing.T) { playHold(t, header, words.Replace(steps)) })
 		}
 	}
+}
+
+func TestAFailingSurgeGivesWayToTheOnlyOldReplica(t *testing.T) {
+	const (
+		held     = "gpus 2; " + withSurge + tryVersion + hold
+		loseGPU  = "gpus 1; delete POD0; run-now; "
+		failOnce = "tick 5s; crashloop POD0; round; "
+		breakGPU = "delete POD0; round; kubelets; round; round; round; sicken POD0; run-now; " + failOnce + failOnce + failOnce
+	)
+	playWithBothTypes(t, "1", map[string]string{
+		"no node":              held + loseGPU + "run; " + isHeld + versions(1, 0),
+		"no node, and undo":    held + loseGPU + "set image a 1; run; " + versions(1, 0),
+		"no node, and an edit": held + loseGPU + "set image a 3; run; expect pods 0 llm:2; expect ready 1",
+		"no node, and a loss":  held + loseGPU + "streams 5m; tick 11s; run-now; delete POD0; run; " + versions(1, 0),
+		"not Ready, and undo":  held + "sicken POD0; set image a 1; run; expect pods 0 llm:2; expect ready 1",
+		"a move waits for the room": held + "hang POD1; " + breakGPU + "run-now; tick 31s; run-now; expect pods 0 llm:2; expect events 0 moving; " +
+			"unhang POD1; run; expect events 1 moving; " + versions(1, 0),
+	})
+}
+
+func TestFailingReplicasBlockNoWorkingVersion(t *testing.T) {
+	held := "gpus 3; " + withSurge + tryVersion + nextReplica + "tick 31s; run-now; " + hold + versions(1, 2)
+	playWithBothTypes(t, "2", map[string]string{
+		"no node":                held + "gpus 2; delete POD0; run; " + versions(1, 1),
+		"undo without room":      held + "gpus 2; delete POD0; run-now; set image a 1; run; " + versions(2, 0),
+		"undo keeps the budget":  held + "set image a 1; run-now; tick 31s; run-now; " + versions(2, 1),
+		"undo beside a stand-in": held + "notice node-0; run; " + versions(2, 1) + "set image a 1; run; expect pods 0 llm:2; connect node-0",
+		"an edit cannot start":   held + "set image a broken; run; expect pods 0 llm:2; expect ready 2 llm:1",
+	})
 }
 
 func TestHoldMeetsOtherFeatures(t *testing.T) {

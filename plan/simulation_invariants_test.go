@@ -212,6 +212,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)
 		case !byRole(d.spec) && !sim.isOutdated(groupOf(pod), d.update) && !d.abandonsUpdate(group):
 			sim.violate("the rollout deletes Pod %s, though its whole group has revision %s", pod.Name, d.update)
+		case hasFailedVersion(d.planned, pod): // No budget keeps it at a standstill.
 		case !a.IfUnchanged && sim.isRepair(d, pod):
 		case finish && d.snapshot.ModelServing.Generation != sim.modelServing().Generation: // Later steps had other limits.
 		case hasRestarted(d.snapshot.Pods, groupOf(pod)): // The rollout may have taken the place of a recovery.

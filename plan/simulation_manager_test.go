@@ -162,6 +162,10 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 			}
 		}
 	}
+	// The scripts let replicas move only during a hold. The other moves are in moves_test.go.
+	if len(ms.Status.FailedStarts) > 0 && m.sim.isHeld() {
+		maps.Copy(s.Nodes, m.sim.nodes)
+	}
 	for _, name := range drain.Nodes(&ms.Status) {
 		if node := m.sim.nodes[name]; node != nil {
 			s.Nodes[name] = node

@@ -55,7 +55,8 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
-		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g)
+		losesFailingPod := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == g && removed(pod) && p.failsRequests(pod) })
+		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g) || losesFailingPod
 		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
@@ -135,7 +136,8 @@ func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 	if reached[groupOf(pod)] || len(reached) < most {
 		return
 	}
-	serving := sim.capacityOf(ms, sim.withoutBriefFailures(p.snapshot.Pods), func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) }).serving
+	provesNothing := func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) || p.failsRequests(pod) }
+	serving := sim.capacityOf(ms, sim.withoutBriefFailures(p.snapshot.Pods), provesNothing).serving
 	proven := slices.Collect(maps.Values(serving))
 	// There is nothing to fall back on if the revisions that serve are lost.
 	known := slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return slices.Contains(proven, hashOf(r.Name)) })

@@ -109,6 +109,12 @@ func (sim *simulation) checkRecoveries(p *pass) {
 }
 
 func (sim *simulation) isRecoveryJustified(p *pass, pod *corev1.Pod) bool {
+	moves := func(r workloadv1alpha1.FailedStartsStatus) bool {
+		return r.Group+"/"+r.RoleID == unitOf(pod) && r.State == workloadv1alpha1.ReasonMoving
+	}
+	if slices.ContainsFunc(p.plan.Status.FailedStarts, moves) && hasRestarted(p.snapshot.Pods, groupOf(pod)) {
+		return true
+	}
 	group, wholeGroup := originalLabel(pod, names.LabelGroup), false
 	for _, r := range p.plan.Status.Removals {
 		wholeGroup = wholeGroup || (r.Group == group && r.RoleID == "")

@@ -93,10 +93,10 @@ func (w *world) lackingStandIns() sets.Set[string] {
 }
 
 // isExtra reports whether a Pod can go without a request of the user. A stand-in goes if its notice is withdrawn, and a held
-// version gives its surge up.
+// version gives way to a stand-in, or to a replica that cannot start.
 func (w *world) isExtra(p *corev1.Pod) bool {
 	ms := w.modelServing()
-	return ms != nil && (w.lastResorts[p.UID] && (w.hasDepartures || w.hasNodeTroubles()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+	return ms != nil && (w.lastResorts[p.UID] && (w.hasDepartures || !w.isHealthy()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
 	}))
 }

@@ -30,6 +30,8 @@ import (
 type outdatedGroups struct {
 	// replaced are those that the rollout replaces, and protected those that the partition keeps from it.
 	replaced, protected int
+	// surplus groups are only deleted, such as the groups that an earlier rollout has added.
+	surplus int
 }
 
 // withRollout returns an edit of the template whose outcome says what the rollout does.
@@ -72,12 +74,14 @@ func readPodsAndRevisions(ctx context.Context, c client.Client, ms *workloadv1al
 	return s, nil
 }
 
-// countOutdated asks the planner. A group that an earlier rollout has only added is deleted, and does not count.
+// countOutdated asks the planner.
 func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
 	isPartition := func(w action.Wait) bool { return w.Reason == action.WaitPartition && w.RoleID == "" }
 	for _, g := range plan.Explain(s, now).Groups {
 		switch {
-		case !g.Outdated || !g.Wanted || g.Surge:
+		case !g.Outdated:
+		case !g.Wanted || g.Surge:
+			groups.surplus++
 		case slices.ContainsFunc(g.Waits, isPartition):
 			groups.protected++
 		default:
@@ -105,6 +109,8 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 		return "Gangway replaces the Pods that have another template, within the limits of the rollout"
 	case *groups == outdatedGroups{}:
 		return "there are no Pods to replace"
+	case groups.replaced+groups.protected == 0:
+		return "Gangway deletes " + words.Count(groups.surplus, "surplus ServingGroup") + ", and keeps the others"
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
 		return "Gangway replaces the changed roles, within the limits of each role"
 	case groups.protected == replicas:

@@ -98,7 +98,7 @@ func TestRollbackCountsOnlyTheGroupsThatItReplaces(t *testing.T) {
 	}
 }
 
-func TestRollbackDoesNotCountAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
+func TestRollbackDeletesAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 	f := fixture.New(t, Sample().Replicas(2).MaxSurge("1").MaxUnavailable("0")).Converge()
 	image := f.ModelServing.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image
 	f.SetImage("llm:2")
@@ -106,8 +106,9 @@ func TestRollbackDoesNotCountAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 	f.Reconcile()
 	f.Pod("sample-2-prefill-0-0") // It exists, and never becomes Ready.
 	f.SetImage(image)
-	if got := countOutdated(f.Snapshot, f.Now); got != (outdatedGroups{}) {
-		t.Errorf("counted %+v, want no group", got)
+	const want = "Gangway deletes 1 surplus ServingGroup, and keeps the others"
+	if got := describeRollout(f.ModelServing, new(countOutdated(f.Snapshot, f.Now))); got != want {
+		t.Errorf("describeRollout = %q, want %q", got, want)
 	}
 }
 

@@ -28,7 +28,8 @@ const (
 // countFailures adds the failed starts that the Pods show, and sets the Failure of each replica that has reached the limit.
 func (l *Ledger) countFailures(m *target.Model) {
 	for _, g := range m.Groups {
-		if g.Available {
+		// The surge of a held role keeps its group available while an old replica is down.
+		if g.Available && !m.Held {
 			continue
 		}
 		for r := range g.WantedReplicas() {

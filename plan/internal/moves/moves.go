@@ -95,7 +95,7 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		r.State = workloadv1alpha1.ReasonAnotherReplicaMoves
 	case e.hasOtherNode(m):
 		r.State = ""
-		e.IsDue = !e.Failure.RunsAgain || m.Clock.Now.Sub(e.Failure.Ended) < retryGrace
+		e.IsDue = !e.awaitsRoom(m) && e.mayInterrupt(m.Clock.Now)
 	case e.hasSearched:
 		r.State = workloadv1alpha1.ReasonNoOtherNode
 		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
@@ -103,6 +103,23 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		r.State = "" // With this record, the manager searches before the next plan.
 		m.Clock.RequeueAt(m.Clock.Now)
 	}
+}
+
+// awaitsRoom reports whether a move waits for the surge of a held rollout to go. The scheduler might otherwise find only the
+// node that the replica has left.
+func (e *Entry) awaitsRoom(m *target.Model) bool {
+	if !m.Held {
+		return false
+	}
+	if !m.HasAnnouncedMove(e.Replica.Replica) {
+		m.Clock.RequeueAt(m.Clock.Now) // The next plan reads the record, and ends the surge.
+		return true
+	}
+	return m.FreesFailingRoom()
+}
+
+func (e *Entry) mayInterrupt(now time.Time) bool {
+	return !e.Failure.RunsAgain || now.Sub(e.Failure.Ended) < retryGrace
 }
 
 func (e *Entry) hasOtherNode(m *target.Model) bool {

@@ -11,6 +11,7 @@
 //	ReplacePod        failures    it has ended, and recoveryPolicy is None
 //	                  hangs       its engine hangs, recoveryPolicy is None, and its workers take no requests
 //	Rollout           rollout     its unit is outdated
+//	                  unblock     its unit is outdated and fails requests, and the rollout is at a standstill
 //	                  scaleDown   its role was removed
 //	                  oldGangs    its group starts anew with another revision
 //	MakeRoom          room        it waits for nodes that another group needs more
@@ -43,7 +44,7 @@ var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
 	// Chosen are the choices of Gangway.
-	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, further, regroup, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, further, regroup, quota, strays, stuck}
 )
 
 type (
@@ -190,6 +191,22 @@ func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Repl
 	}
 	slices.SortStableFunc(whole, func(a, b *target.Replica) int { return o.MissingNames(&b.Unit) - o.MissingNames(&a.Unit) })
 	return slices.Concat(broken, failing, whole)
+}
+
+// unblock replaces one unit that fails requests whatever the budgets are, if the rollout would otherwise wait for ever.
+func unblock(o *outcome) []proposal {
+	if len(o.Judged) == 0 || o.Held || o.AwaitsWeights() || o.Refusal != nil {
+		return nil
+	}
+	p, unit := firstFailingStep(o)
+	if unit == nil || !isAtStandstill(o) {
+		return nil
+	}
+	p.CanWait = false
+	if !o.Trial.Allows(unit) {
+		p.Verb = arbiter.Delete // It comes back with the fallback.
+	}
+	return []proposal{p}
 }
 
 // oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.

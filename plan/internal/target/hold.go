@@ -2,6 +2,7 @@ package target
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -13,7 +14,8 @@ import (
 //
 //   - The arbiter replaces no unit, and a drain that has stopped no Pod yet is revoked (facts/revoke.go).
 //   - No unit without Pods gets a revision that fails, also after the spec has moved on (this file).
-//   - The failing units stay, but a scale-down takes them first, and a stand-in takes their surge (size/held.go).
+//   - The failing units stay, but a scale-down takes them first (size/held.go).
+//   - Their surge gives way to a stand-in, and to an old replica that moves or finds no node (this file).
 
 // avoidFailingGroup gives a group without Pods the fallback, if the group would otherwise get a revision that fails requests.
 func avoidFailingGroup(in *input, g *Group) {
@@ -60,4 +62,26 @@ func surgeLeft(in *input, p *Pool) int {
 		return p.positions.UnclaimedSurge(standInAllowance(in.Model, p))
 	}
 	return p.positions.SurgeLeft(p.Limits.MaxSurge)
+}
+
+// oldReplicaNeedsRoom reports whether a replica with a version that works is due to move, or finds no node.
+func oldReplicaNeedsRoom(f *facts.Model) bool {
+	for _, g := range f.View.Groups {
+		for _, r := range g.Replicas {
+			if !r.Available && !f.FailsRequests(r) && (f.WaitsForNodes(r) || f.HasAnnouncedMove(r)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// FreesFailingRoom reports whether Pods that fail requests are on their way out, so that their nodes will soon have room.
+func (m *Model) FreesFailingRoom() bool {
+	return slices.ContainsFunc(m.Groups, func(g *Group) bool {
+		return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
+			isSurplus := slices.ContainsFunc(g.Surplus, func(surplus *Replica) bool { return surplus.Replica == r })
+			return m.FailsRequests(r) && (!g.Wanted || isSurplus || r.ActivePods == 0)
+		})
+	})
 }

@@ -121,6 +121,7 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare, Held: in.Held,
 		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused && !in.Held,
+		YieldsSurge: in.Held && surge > 0 && oldReplicaNeedsRoom(in.Model),
 	}
 }
 

@@ -137,20 +137,21 @@ func (d *drainer) lastCount(p *state.Pod) int {
 }
 
 // cancelableRemovals returns the units that were scaled down, are wanted again, and are still intact. If their removal
-// went on, the replacements would wait for the open requests, and then load the model.
+// went on, the replacements would wait for the open requests, and then load the model. A unit that fails requests is not
+// worth keeping.
 func (d *drainer) cancelableRemovals() (keys []removalKey) {
 	if d.g.LosesReplicas() || !d.g.Wanted {
 		return nil
 	}
 	isScaledDown := func(key removalKey) bool { return d.earlier[key].Reason == arbiter.ReasonScaleDown }
-	isTouched := func(r *state.Replica) bool {
-		return d.hasFailed(r) || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.DeletionTimestamp != nil })
+	mustGo := func(r *state.Replica) bool {
+		return d.hasFailed(r) || d.o.FailsRequests(r) || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.DeletionTimestamp != nil })
 	}
-	if key := (removalKey{group: d.g.Name}); isScaledDown(key) && !slices.ContainsFunc(d.g.Replicas, isTouched) {
+	if key := (removalKey{group: d.g.Name}); isScaledDown(key) && !slices.ContainsFunc(d.g.Replicas, mustGo) {
 		keys = append(keys, key)
 	}
 	for r := range d.g.WantedReplicas() {
-		if key := (removalKey{group: d.g.Name, roleID: r.ID}); isScaledDown(key) && !isTouched(r.Replica) {
+		if key := (removalKey{group: d.g.Name, roleID: r.ID}); isScaledDown(key) && !mustGo(r.Replica) {
 			keys = append(keys, key)
 		}
 	}

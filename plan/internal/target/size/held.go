@@ -18,6 +18,10 @@ func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 		}
 	}
 	surge = min(p.Surge, p.MaxSurge, facts.Count(failing, func(u Unit) bool { return !u.Terminating }))
+	// While an old unit is missing, a failing unit would take its place instead of going.
+	if p.YieldsSurge && len(units) >= p.Wanted+surge {
+		surge = 0
+	}
 	if len(units) <= p.Wanted+surge {
 		return surge, resize(p.candidates(units), p.Wanted+surge)
 	}

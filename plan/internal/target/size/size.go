@@ -20,6 +20,8 @@ type Pool struct {
 	Halted bool
 	// Held is true while the update revision fails requests.
 	Held bool
+	// YieldsSurge is true if an old replica needs the room of a held surge. All of it ends, since only the scheduler knows which nodes would do.
+	YieldsSurge bool
 	// Settled is true if the units that stay are as available as they can be. The surge ends then, unless a unit is due.
 	Settled bool
 	// Partition is a number of positions or, with IsShare, a number of units with the current revision.

@@ -1,0 +1,56 @@
+package propose
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A version that fails some requests may answer most, so the rollout replaces it within the budgets as long as it can. But
+// the budgets may wait for a replica that needs the GPUs of a failing unit, or for a surge that a stand-in has.
+
+// firstFailingStep returns the first step of the rollout whose unit fails requests, and that unit. The unit is nil without such a step.
+func firstFailingStep(o *outcome) (proposal, *target.Unit) {
+	for _, p := range rollout(o) {
+		switch {
+		case p.Replica == nil && o.GroupFailsRequests(p.Group.Observed):
+			return p, &p.Group.Unit
+		case p.Replica != nil && o.FailsRequests(p.Replica.Replica):
+			return p, &p.Replica.Unit
+		}
+	}
+	return proposal{}, nil
+}
+
+// isAtStandstill reports whether nothing is under way that could free room or add to a budget.
+func isAtStandstill(o *outcome) bool {
+	for _, g := range o.Groups {
+		if g.LosesReplicas() || g.Removing || g.TerminatingPods > 0 {
+			return false
+		}
+	}
+	for g, r := range o.KeptReplicas() {
+		if mayCountSoon(o, g, r) {
+			return false
+		}
+	}
+	return true
+}
+
+// mayCountSoon reports whether a role replica needs only time in order to count toward a budget.
+func mayCountSoon(o *outcome, g *arbiter.Group, r *target.Replica) bool {
+	switch health := o.ReplicaHealth(r.Replica); {
+	case r.Update != nil:
+		return true
+	case health != facts.Down:
+		return health != facts.Stable
+	case !r.Complete:
+		return !o.QuotaExceeded && (o.GetsPods(g, r) || o.WaitsForGang(g.Group, r))
+	default:
+		isBroken := func(p *state.Pod) bool { return !p.Ready && !o.IsFirstStart(p) }
+		return !o.WaitsForNodes(r.Replica) && !slices.ContainsFunc(r.Pods, isBroken)
+	}
+}
