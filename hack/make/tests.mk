@@ -27,7 +27,7 @@ unit-short: need-assets need-redis need-python ## Test all packages that need no
 # Each simulation begins after the last seed that it has in unit-short.
 unit-go: unit-short need-prometheus ## After unit-short: its slow tests, further seeds of the simulations, and the alerts
 	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301
-	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=31 -seeds=570
+	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=580
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
 	$(GOTEST) -run='HeldOutShapes|Release050' ./proxy/internal/waiting/load/scaling ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml

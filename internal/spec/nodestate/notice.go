@@ -3,7 +3,9 @@ package nodestate
 import (
 	"slices"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
+	corehelper "k8s.io/component-helpers/scheduling/corev1"
 )
 
 // notices are the keys of the taints that announce the end of a node.
@@ -50,4 +52,9 @@ func AreMostUnreachable(all map[string]*corev1.Node) bool {
 		}
 	}
 	return unreachable >= 3 && 2*unreachable > len(all)
+}
+
+// IsTolerated reports whether any of some tolerations matches a taint.
+func IsTolerated(taint *corev1.Taint, tolerations ...corev1.Toleration) bool {
+	return corehelper.TolerationsTolerateTaint(logr.Discard(), tolerations, taint, true)
 }

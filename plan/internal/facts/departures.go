@@ -6,9 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	corehelper "k8s.io/component-helpers/scheduling/corev1"
 
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -146,7 +144,7 @@ func Repels(node *corev1.Node, pod *corev1.Pod) bool {
 		taint = &corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule}
 	}
 	return taint != nil && taint.Effect != corev1.TaintEffectPreferNoSchedule &&
-		!corehelper.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, taint, true)
+		!nodestate.IsTolerated(taint, pod.Spec.Tolerations...)
 }
 
 // NodesToAvoid returns the nodes that may go away, and whose taints a new Pod tolerates.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -88,7 +87,7 @@ func (m *Model) ForceDeletionTime(pod *corev1.Pod) (at time.Time, hangs bool) {
 	seconds := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
 	unreachable := &corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute}
 	for _, t := range pod.Spec.Tolerations {
-		if !t.ToleratesTaint(logr.Discard(), unreachable, true) {
+		if !nodestate.IsTolerated(unreachable, t) {
 			continue
 		}
 		if t.TolerationSeconds == nil {

@@ -37,5 +37,8 @@ func (r *runner) readAdapter(ctx context.Context, repository *hub.Repository) (*
 		base.Task = cmp.Or(model.Task(r.task), model.Chat)
 	}
 	base.Adapter = adapter
-	return base, base.AddAdapter(adapter)
+	if err := base.AddAdapter(adapter); err != nil {
+		return nil, err
+	}
+	return base, nil
 }
