@@ -60,7 +60,7 @@ func TestFromArgs(t *testing.T) {
 			if err != nil {
 				got.Err = err.Error()
 			}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
+			if diff := cmp.Diff(tc.want, got, cmp.AllowUnexported(Options{})); diff != "" {
 				t.Errorf("FromArgs(%q) (-want +got):\n%s", tc.args, diff)
 			}
 		})
