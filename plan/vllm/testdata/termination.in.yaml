@@ -19,6 +19,7 @@ spec:
     aliases: [chat]
     weight: 90
     fallback: small
+    holdRolloutOn: AllErrors
     cors: {allowOrigins: ["https://chat.example.com"], allowMethods: [POST], allowHeaders: [Authorization], exposeHeaders: [X-Request-Id], allowCredentials: true, maxAge: 600}
     allowedNamespaces: [team-b]
     timeouts: {request: 10m, backendRequest: 5m}
