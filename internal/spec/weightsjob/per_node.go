@@ -14,7 +14,7 @@ func (o *Observed) NodeJobs() []Observed {
 	return o.PerNode.Jobs
 }
 
-// Nodes are those of the cluster, while a Job is due that has a choice of nodes.
+// Nodes lists the nodes of the cluster. It is set only while a Job that has a choice of nodes is due.
 func (o *Observed) Nodes() []Node {
 	if o.PerNode == nil {
 		return nil
