@@ -10,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -98,10 +99,22 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	switch {
 	case !onlyImages:
 		return "nothing that the user has written for it has changed"
-	case isInPlace && w.isHealthy():
+	case isInPlace && w.isHealthy() && !w.returnsToOtherFlags(ms, pod):
 		return "only images have changed, which are to be updated in place"
 	}
 	return ""
+}
+
+// returnsToOtherFlags reports whether a percentage may take the replica of a Pod back to a current revision that gives the
+// engine other flags. No update of images leads there.
+func (w *world) returnsToOtherFlags(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
+	roleName := pod.Labels[names.LabelRole]
+	if partition := editable(clone(ms)).partitionOf(roleName); partition == nil || partition.Type != intstr.String {
+		return false
+	}
+	stored := w.find(&appsv1.ControllerRevision{}, ms.Status.CurrentRevision).(*appsv1.ControllerRevision)
+	role, _ := must(revision.Decode(stored)).Role(roleName)
+	return aspectsOfRole(role)[0].engine != aspectsOf(&pod.Spec, nil).engine
 }
 
 // aspects are the parts of a Pod that the steps change. What a plugin adds by itself is not among them.

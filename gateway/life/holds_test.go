@@ -67,8 +67,14 @@ func (w *world) flawedPods() []*corev1.Pod {
 	return only(w.pods(), func(p *corev1.Pod) bool { return !isSound(p) && w.isOfNewVersion(p) && !isTerminating(p) })
 }
 
+// isLastResort is false for a Pod that was updated in place since the hold, because its new version gets a trial of its own.
+func (w *world) isLastResort(p *corev1.Pod) bool {
+	version, wasHeld := w.lastResorts[p.UID]
+	return wasHeld && version == revisionOf(p)
+}
+
 func (w *world) areLastResorts(pods []*corev1.Pod) bool {
-	return !slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return !w.lastResorts[p.UID] })
+	return len(only(pods, w.isLastResort)) == len(pods)
 }
 
 // checkHold follows each pass of the manager.
@@ -106,7 +112,7 @@ func (w *world) beginHold() {
 	w.holds++
 	t.isHeld, t.flawedPods, t.leaving = true, len(w.flawedPods()), sets.New[string]()
 	for _, p := range w.flawedPods() {
-		w.lastResorts[p.UID] = true
+		w.lastResorts[p.UID] = revisionOf(p)
 	}
 	if m.ms != nil {
 		for _, removal := range m.ms.Status.Removals {
@@ -154,7 +160,7 @@ func (w *world) noteChat(c chat, first *corev1.Pod, got outcome) {
 	if isSound(first) || !slices.Contains(w.served, first) {
 		return
 	}
-	if w.lastResorts[first.UID] && slices.ContainsFunc(got.pods, isSound) {
+	if w.isLastResort(first) && slices.ContainsFunc(got.pods, isSound) {
 		w.violate("request for a held version: Pod %s gets it, although a sound Pod could", first.Name)
 	}
 	if !w.isOfNewVersion(first) || got.restrictedTo != "" {

@@ -45,8 +45,8 @@ type judge struct {
 	pinned map[string]string
 
 	trial rolloutTrial
-	// lastResorts are the Pods of versions that were held.
-	lastResorts           map[types.UID]bool
+	// lastResorts has the Pods of versions that were held, each with that version.
+	lastResorts           map[types.UID]string
 	holds, failedRequests int
 	starts
 	timetable
@@ -62,7 +62,7 @@ func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
-		lastResorts: map[types.UID]bool{},
+		lastResorts: map[types.UID]string{},
 		starts:      starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }

@@ -260,6 +260,16 @@ func (m manifest) setPartition(value string) {
 	}
 }
 
+// partitionOf returns the partition that applies to the Pods of a role, or nil.
+func (m manifest) partitionOf(roleName string) *intstr.IntOrString {
+	for _, role := range m.ms.Spec.Template.Roles {
+		if m.rollsRoles() && role.Name == roleName {
+			return role.Partition
+		}
+	}
+	return m.strategy().RollingUpdateConfiguration.Partition
+}
+
 // maxUnavailable returns the budget for ServingGroups, or for the Pods of a VLLMService. It is nil if the manifest has none.
 func (m manifest) maxUnavailable() *intstr.IntOrString {
 	switch {

@@ -105,7 +105,7 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 	}
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
-		!w.lastResorts[pod.UID] &&
+		!w.isLastResort(pod) &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 

@@ -96,7 +96,7 @@ func (w *world) lackingStandIns() sets.Set[string] {
 // version gives way to a stand-in, or to a replica that cannot start.
 func (w *world) isExtra(p *corev1.Pod) bool {
 	ms := w.modelServing()
-	return ms != nil && (w.lastResorts[p.UID] && (w.hasDepartures || !w.isHealthy()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+	return ms != nil && (w.isLastResort(p) && (w.hasDepartures || !w.isHealthy()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
 	}))
 }

@@ -50,7 +50,7 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	revisions := versionPool(in, pool)
 	units := make([]size.Unit, len(existing))
 	for i, g := range existing {
-		u := sizeUnit(in, &revisions, &g.Unit)
+		u := sizeUnit(in, p, &revisions, &g.Unit)
 		u.Available, u.Terminating = g.Available, g.ActivePods == 0
 		u.Health, u.FailsRequests = in.GroupHealth(&g.Group), in.GroupFailsRequests(g.Observed)
 		if !g.Available && g.HoldsNodes() {
@@ -94,7 +94,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 	revisions := versionPool(in, &role.Pool)
 	units := make([]size.Unit, len(existing))
 	for i, r := range existing {
-		u := sizeUnit(in, &revisions, &r.Unit)
+		u := sizeUnit(in, p, &revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
 		u.Health, u.FailsRequests = in.ReplicaHealth(r.Replica), in.FailsRequests(r.Replica)
 		if in.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
@@ -125,10 +125,10 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 	}
 }
 
-func sizeUnit(in *input, revisions *version.Pool, u *Unit) size.Unit {
+func sizeUnit(in *input, p size.Pool, revisions *version.Pool, u *Unit) size.Unit {
 	unit := size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
-	// Without a pause, the partition keeps the outdated units, and PrefersUpdated the others.
-	if in.Paused && in.Status.NameSplit != nil {
+	// A pause keeps the names of each revision. Otherwise only the new names are here to stay, if the partition leaves them a place.
+	if in.Status.NameSplit != nil && (in.Paused || !unit.Outdated && p.Partition < p.Wanted) {
 		unit.Kind = u.templates()
 	}
 	return unit

@@ -140,20 +140,24 @@ type byTier [tierStable + 1][]scale.Unit
 
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
 func (p Pool) candidates(units []Unit) (all byTier) {
-	var protections []func(Unit) bool
+	var bestOfKinds []func(Unit) bool
 	for _, kind := range p.sparedKinds(units) {
-		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
+		bestOfKinds = append(bestOfKinds, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
 	}
-	switch canaries := len(protections) - 1; {
+	inPartition := func(u Unit) bool { return u.Position < p.Partition }
+	switch canaries := len(bestOfKinds) - 1; {
 	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for the canaries.
+		inPartition = func(Unit) bool { return false }
 	case p.IsShare:
-		protections = append(protections, p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent }))
-	default:
-		protections = append(protections, func(u Unit) bool { return u.Position < p.Partition })
+		inPartition = p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent })
 	}
 	for _, u := range units {
-		isProtected := slices.ContainsFunc(protections, func(protects func(Unit) bool) bool { return protects(u) })
-		all[u.tier()] = append(all[u.tier()], p.candidate(u, isProtected))
+		tier, isSpared := u.tier(), slices.ContainsFunc(bestOfKinds, func(isBest func(Unit) bool) bool { return isBest(u) })
+		// A fresh unit already answers its names. It goes before the stable ones only if it would take the last place.
+		if isSpared && tier == tierFresh && p.Wanted+p.Surge > 1 {
+			tier = tierStable
+		}
+		all[tier] = append(all[tier], p.candidate(u, isSpared || inPartition(u)))
 	}
 	return all
 }

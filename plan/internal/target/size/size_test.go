@@ -14,6 +14,7 @@ func TestDecide(t *testing.T) {
 		current = Unit{Health: facts.Stable, Available: true, Outdated: true, HasCurrent: true}
 		cheap   = Unit{Health: facts.Stable, Available: true, Cost: -1}
 		fresh   = Unit{Health: facts.Fresh, Available: true}
+		renamed = Unit{Health: facts.Fresh, Available: true, Kind: "second"}
 		unready = Unit{Health: facts.Unready}
 		down    = Unit{Health: facts.Down}
 		ending  = Pool{Wanted: 2, Surge: 1, MaxSurge: 1, Settled: true}
@@ -31,6 +32,8 @@ func TestDecide(t *testing.T) {
 		"down goes before unready":               {pool: Pool{Wanted: 1, Partition: 1}, units: []Unit{down, unready}, remove: []int{0}},
 		"unready goes before fresh":              {pool: Pool{Wanted: 1}, units: []Unit{unready, fresh}, remove: []int{0}},
 		"fresh goes before stable":               {pool: Pool{Wanted: 1, PrefersUpdated: true}, units: []Unit{fresh, due}, remove: []int{0}},
+		"the only unit with a name stays":        {pool: Pool{Wanted: 2}, units: []Unit{current, current, renamed}, remove: []int{1}},
+		"a fresh name does not stay alone":       {pool: Pool{Wanted: 1}, units: []Unit{current, renamed}, remove: []int{1}},
 		"outdated goes before updated":           {pool: Pool{Wanted: 1, PrefersUpdated: true}, units: []Unit{due, updated}, remove: []int{0}},
 		"a share stays":                          {pool: Pool{Wanted: 1, Partition: 1, IsShare: true}, units: []Unit{updated, current}, remove: []int{0}},
 		"a surge is at most what is due":         {pool: Pool{Wanted: 2, MaxSurge: 2}, units: []Unit{due, updated}, surge: 1, add: []int{2}},
