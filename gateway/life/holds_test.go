@@ -33,9 +33,9 @@ type rolloutTrial struct {
 	newRequests, contradictions int
 	overdueRounds               int
 	isHeld                      bool
-	// flawedPods is their number at the hold, and leaving has the ServingGroups whose replacement had begun.
-	flawedPods int
-	leaving    sets.Set[string]
+	// flawedUnits is their number at the hold, and leaving has the ServingGroups whose replacement had begun.
+	flawedUnits int
+	leaving     sets.Set[string]
 }
 
 func revisionOf(p *corev1.Pod) string {
@@ -65,6 +65,16 @@ func (w *world) saysNewRevisionFails() bool {
 
 func (w *world) flawedPods() []*corev1.Pod {
 	return only(w.pods(), func(p *corev1.Pod) bool { return !isSound(p) && w.isOfNewVersion(p) && !isTerminating(p) })
+}
+
+// flawedUnits counts what a rollout replaces as one. Such a unit never mixes versions, so a ServingGroup of the held version
+// also gives that version to the replicas that the user adds to its roles.
+func (w *world) flawedUnits() int {
+	units := pool{pods: w.flawedPods(), unitOf: replicaOf}
+	if editable(w.model()).rollsRoles() {
+		units.unitOf = roleReplicaOf
+	}
+	return units.units().Len()
 }
 
 // isLastResort is false for a Pod that was updated in place since the hold, because its new version gets a trial of its own.
@@ -110,7 +120,7 @@ func (w *world) beginHold() {
 		w.violate("false hold: the new version has no error that holdRolloutOn %s counts", t.holdRolloutOn)
 	}
 	w.holds++
-	t.isHeld, t.flawedPods, t.leaving = true, len(w.flawedPods()), sets.New[string]()
+	t.isHeld, t.flawedUnits, t.leaving = true, w.flawedUnits(), sets.New[string]()
 	for _, p := range w.flawedPods() {
 		w.lastResorts[p.UID] = revisionOf(p)
 	}
@@ -128,8 +138,8 @@ func (w *world) checkHoldLasts() {
 		w.violate("hold lost: no edit has ended it, and the conditions are %v", w.conditions())
 	case meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionAsleep):
 		w.violate("asleep in a hold: the model has %d Pods", len(w.pods()))
-	case len(w.flawedPods()) > w.trial.flawedPods:
-		w.violate("held version grows: it had %d Pods, and has %d", w.trial.flawedPods, len(w.flawedPods()))
+	case w.flawedUnits() > w.trial.flawedUnits:
+		w.violate("held version grows: it had %d replicas, and has %d", w.trial.flawedUnits, w.flawedUnits())
 	}
 }
 

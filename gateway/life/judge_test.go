@@ -3,6 +3,7 @@ package life_test
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -30,9 +31,13 @@ type judge struct {
 	mayFail map[types.UID]bool
 	// struck are the Pods that have failed, and the others of their ServingGroups, which a recovery may stop at once.
 	struck sets.Set[types.UID]
-	// served are the Pods that got requests at the last check, and wasIdle says that the model was idle then.
-	served  []*corev1.Pod
-	wasIdle bool
+	// served are the Pods that got requests at the last check, and wanted was the number of replicas then.
+	served []*corev1.Pod
+	wanted int32
+	// idleAt is when the model was last seen to be idle.
+	idleAt time.Time
+	// givenUp are the Pods whose removal had begun when the model got more replicas. It is not called off.
+	givenUp sets.Set[types.UID]
 	// restedAt is the version of the store when the model was last healthy and at rest.
 	restedAt int
 	// deleted has the reason for each Pod that the manager has deleted since then.
@@ -62,8 +67,8 @@ func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
-		lastResorts: map[types.UID]string{},
-		starts:      starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
+		lastResorts: map[types.UID]string{}, givenUp: sets.New[types.UID](),
+		starts: starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }
 

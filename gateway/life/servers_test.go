@@ -69,14 +69,19 @@ func replicasOf(pods []*corev1.Pod) sets.Set[string] {
 
 // checkServers compares the servers with those of the last check. A model that is not idle can get a request at any time.
 func (w *world) checkServers() {
-	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.isExtra(p) })
+	m := editable(w.model())
+	if m.ms != nil && **m.replicas > w.wanted {
+		for _, p := range only(w.served, w.isOnItsWayOut) {
+			w.givenUp.Insert(p.UID)
+		}
+	}
+	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.givenUp.Has(p.UID) || w.isExtra(p) })
+	w.served, w.wanted = w.servers(), **m.replicas
 	// The manager can put a model to sleep just before it learns of the request that wakes the model.
-	maySleep := w.isIdle || w.wasIdle
-	w.served, w.wasIdle = w.servers(), w.isIdle
-	if maySleep || !w.isRouted() {
+	if maySleep := w.isIdle || w.Since(w.idleAt) <= roundTime; maySleep || !w.isRouted() {
 		return
 	}
-	m, replicas := editable(w.model()), replicasOf(w.served)
+	replicas := replicasOf(w.served)
 	w.checkBudget("replicas", replicasOf(before).Len(), replicas.Len(), **m.replicas, m.maxUnavailable())
 	if m.ms == nil {
 		return

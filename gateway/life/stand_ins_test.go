@@ -95,10 +95,14 @@ func (w *world) lackingStandIns() sets.Set[string] {
 // isExtra reports whether a Pod can go without a request of the user. A stand-in goes if its notice is withdrawn, and a held
 // version gives way to a stand-in, or to a replica that cannot start.
 func (w *world) isExtra(p *corev1.Pod) bool {
-	ms := w.modelServing()
-	return ms != nil && (w.isLastResort(p) && (w.hasDepartures || !w.isHealthy()) || slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+	return w.modelServing() != nil && (w.isLastResort(p) && (w.hasDepartures || !w.isHealthy()) || w.isStandIn(p))
+}
+
+// isStandIn is false once the stand-in has taken over.
+func (w *world) isStandIn(p *corev1.Pod) bool {
+	return slices.ContainsFunc(w.modelServing().Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
-	}))
+	})
 }
 
 func belongsTo(p *corev1.Pod, group, roleID string) bool {
@@ -118,12 +122,14 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 	}
 	for _, p := range w.pools() {
 		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
+		// A unit that recovers beside a stand-in does not add to the surge. The stand-in was judged when it was created.
+		isBesideStandIn := !w.isStandIn(pod) && slices.ContainsFunc(p.pods, w.isStandIn)
 		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.isGoingAway) || len(w.modelServing().Status.Drains) > 0
 		switch {
 		case !units.Has(p.unitOf(pod)):
 		case units.Len() > p.wanted+p.surge:
 			w.violate("beyond the surge: there are %v, for %d replicas and a maxSurge of %d", sets.List(units), p.wanted, p.surge)
-		case units.Len() > p.wanted && !hasCause:
+		case units.Len() > p.wanted && !hasCause && !isBesideStandIn:
 			w.violate("needless stand-in: Pod %s is created, although no node is going away", pod.Name)
 		}
 	}

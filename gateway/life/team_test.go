@@ -149,6 +149,8 @@ func (t *team) decide() {
 			pass = append(pass, sleep.Sharer{
 				Settings: s, Pool: namespace, Conditions: m.decided, Planes: m.witnesses(),
 			})
+		} else if meta.RemoveStatusCondition(&m.decided, turn.ConditionType) {
+			m.writeRouteStatus() // Package status does the same for a model that no longer takes turns.
 		}
 	}
 	for _, v := range must(pass.Decide(context.Background(), t.store, t.now)) {

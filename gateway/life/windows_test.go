@@ -126,6 +126,9 @@ func (w *world) decideSleep() {
 		plane.State = demand.Idle
 	}
 	isIdle := sleep.DecideAlone([]sleep.Witness{plane}, slices.Concat(w.decided, w.sleepConditions()), idleTime, w.now).Status == metav1.ConditionTrue
+	if w.isIdle {
+		w.idleAt = w.now
+	}
 	if isIdle == w.isIdle {
 		return
 	}

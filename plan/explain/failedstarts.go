@@ -57,7 +57,7 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	if len(failures) == 0 || !x.mayBeTheNode(r, &record) {
 		return findings
 	}
-	f := failingNode(moves.Suspect(record.Nodes, failures))
+	f := failingNode(moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures))
 	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
 	switch {
 	case !modelinfo.LeavesFailingNodes(&x.ms.Spec):
@@ -94,7 +94,7 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 			continue
 		}
 		if failures := start.EngineFailures(r.Pods); len(failures) > 0 {
-			suspects = append(suspects, moves.Suspect(record.Nodes, failures))
+			suspects = append(suspects, moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures))
 		}
 	}
 	isElsewhere := func(other start.EngineFailure) bool { return other.Pod.Spec.NodeName != suspects[0].Pod.Spec.NodeName }

@@ -47,7 +47,7 @@ func (l *Ledger) countFailures(m *target.Model) {
 			}
 			e.count(failures, countsFrom)
 			if e.hasReachedLimit(failures) {
-				e.Failure = new(Suspect(e.Record.Nodes, failures))
+				e.Failure = new(Suspect(e.Record.Nodes, l.Avoided, failures))
 			}
 		}
 	}
@@ -102,15 +102,21 @@ func (e *Entry) hasReachedLimit(failures []start.EngineFailure) bool {
 	})
 }
 
-// Suspect returns the failure whose node has failed first. There must be a failure. A node that has failed only once is passed
-// over, because a worker often fails once when it starts before its entry.
-func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, failures []start.EngineFailure) start.EngineFailure {
+// Suspect returns the failure on a node that the model avoids, or else on the node that has failed first. There must be a failure.
+// A node that has failed only once is passed over, because a worker often fails once when it starts before its entry.
+func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus, failures []start.EngineFailure) start.EngineFailure {
+	var suspects []start.EngineFailure
 	for _, n := range nodes {
 		if i := indexOn(n.Node, failures); i >= 0 && n.Count > 1 {
-			return failures[i]
+			suspects = append(suspects, failures[i])
 		}
 	}
-	return failures[0]
+	for _, left := range avoided {
+		if i := indexOn(left.Node, suspects); i >= 0 {
+			return suspects[i]
+		}
+	}
+	return append(suspects, failures...)[0]
 }
 
 func indexOn(node string, failures []start.EngineFailure) int {
