@@ -18,8 +18,12 @@ func (m *member) withholdsFor(waiting *member) bool {
 // withhold keeps further replicas out of the room that is being freed. A model that only waits holds nobody back.
 func (p *pass) withhold() {
 	for _, m := range p.members {
-		if m.helpers != nil || slices.Contains(p.claimants, m) || p.awaitsOwnRoom(m) {
+		isPromisedRoom := m.helpers != nil || slices.Contains(p.claimants, m) || p.awaitsOwnRoom(m)
+		if isPromisedRoom {
 			p.withholdFor(m)
+		}
+		// A model that is left to the scheduler has no claim, but it needs the quota to get Pods at all.
+		if isPromisedRoom || m.isInLine && m.next.Turn.Phase == turn.Woken {
 			p.clearLimitsFor(m)
 		}
 	}
