@@ -1,13 +1,12 @@
 #!/usr/bin/env bash
 # Lists packages by what their tests do, so that no list has to name a new package.
-# Usage: hack/test-packages.sh KIND [PATTERN...]
+# Usage: hack/test-packages.sh KIND
 #   envtest     the tests start an API server
 #   unit        the tests need neither an API server nor a cluster
 #   concurrent  the packages of unit in which the race detector can find something
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 kind=$1
-shift
 
 has_own_phase() { [[ $1 =~ ^\./(e2e(/download|/engines|/envoy|/gateway|/gateway/conformance)?|hack/behavior)$ ]]; }
 starts_api_server() { grep -qE '\b(RunWith|Start)APIServer\(' "$1"/*_test.go; }
@@ -23,6 +22,6 @@ is_wanted() {
   esac
 }
 
-go list -find -f '{{if or .TestGoFiles .XTestGoFiles}}.{{slice .ImportPath (len .Module.Path)}}{{end}}' "${@:-./...}" | while read -r package; do
+go list -find -f '{{if or .TestGoFiles .XTestGoFiles}}.{{slice .ImportPath (len .Module.Path)}}{{end}}' ./... | while read -r package; do
   if ! has_own_phase "$package" && is_wanted "$package"; then echo "$package"; fi
 done

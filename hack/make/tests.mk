@@ -35,20 +35,12 @@ unit-go: unit-short need-prometheus ## After unit-short: its slow tests, further
 manual: need-assets ## The tests of envtest that compare a page of the manual with the code
 	$(GOTEST) $$(hack/part.sh $@ main '')
 
-# PART=main tests only ./proxy. It skips the simulated days, which take minutes and run the same code as TestLives.
-ifeq ($(PART),main)
-CONCURRENT = $(call packages,concurrent ./proxy/...)
-RACE_SKIP := -skip='OrdinaryDays|DaysOfAJob'
-else
-CONCURRENT = $(call packages,concurrent)
-endif
-
-unit-race: need-gcc need-assets need-redis need-python ## Test the packages with concurrency under the race detector; optional: PART=main for the data plane alone
-	$(RACETEST) -short $(RACE_SKIP) $(CONCURRENT)
-	$(if $(filter main,$(PART)),,cd hack/programs && $(RACETEST) -count=1 .)
+unit-race: need-gcc need-assets need-redis need-python ## Test the packages with concurrency under the race detector
+	$(RACETEST) -short $(call packages,concurrent)
+	cd hack/programs && $(RACETEST) -count=1 .
 
 race-build: need-gcc ## Compile the packages of unit-race, without linking them
-	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(CONCURRENT) >/dev/null
+	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(call packages,concurrent) >/dev/null
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.
 compatibility: need-git ## Compare the Go API, CRDs, flags, metrics and other surfaces with the records of all releases

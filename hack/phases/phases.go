@@ -56,7 +56,7 @@ var tests = []phase{
 	{name: "manual", suite: checkSuite, cheap: true, after: []string{"verify", "lint"}},
 	{name: "unit-short", suite: quickSuite, cheap: true, after: []string{"verify", "lint"}, background: true, programs: []string{"npm", "redis-server", "python3"}},
 
-	{name: "race-build", suite: fullSuite, rest: allSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
+	{name: "race-build", suite: allSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
 	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
 
 	// Only one cluster at a time can have the Pod addresses of the tests.
@@ -74,7 +74,7 @@ var tests = []phase{
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "chromium"}, needsVLLM: true,
 	},
 	{name: "behavior", suite: quickSuite, after: []string{"e2e-vllm"}},
-	{name: "unit-race", suite: fullSuite, rest: allSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
+	{name: "unit-race", suite: allSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
 	{name: "e2e-engines", suite: allSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
 	{name: "e2e-download", suite: allSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
 

@@ -25,7 +25,7 @@ func TestChoose(t *testing.T) {
 	}{
 		{"root installs what is missing", "", root, []string{"packages()", "tools()", "unit-short()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
 		{"quick", "", root, []string{"e2e() main", "envtest() main", "behavior()", "conformance(left to make test-all)", "lint(left to make test-full)"}},
-		{"full", "-full", root, []string{"e2e() rest", "conformance(left to make test-all)", "e2e-vllm() main", "unit-race() main", "unit-short(left to make test)", "docs-test(left to"}},
+		{"full", "-full", root, []string{"e2e() rest", "conformance(left to make test-all)", "e2e-vllm() main", "unit-race(left to make test-all)", "unit-short(left to make test)", "docs-test(left to"}},
 		{"a phase that is named runs whole", "e2e e2e-vllm conformance", root, []string{"e2e() \n", "e2e-vllm() \n", "conformance()"}},
 		{"all", "-all", root, []string{"e2e() \n", "e2e-vllm() \n", "unit-race() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
 		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
@@ -40,7 +40,7 @@ func TestChoose(t *testing.T) {
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
-		{"missing programs", "-full", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install gcc libc6-dev"}},
+		{"missing programs", "-full", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install redis-server nodejs npm"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Setenv("CI", "")
@@ -87,8 +87,7 @@ func running(phases []phase) (calls []string) {
 func TestSuitesThatAreNamedTogetherRunEachPhaseOnce(t *testing.T) {
 	want := []string{
 		"verify", "compatibility", "lint", "manual", "unit-short",
-		"race-build PART=main", "lint-python",
-		"e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "unit-race PART=main", "e2e", "envtest", "unit-go", "unit-hack",
+		"lint-python", "e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "e2e", "envtest", "unit-go", "unit-hack",
 	}
 	if got := running(continuousIntegration(t)); !slices.Equal(got, want) {
 		t.Errorf(".ci/run has\n%q, want\n%q", got, want)
