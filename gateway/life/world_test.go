@@ -175,12 +175,12 @@ func (c *cluster) tell(format string, args ...any) {
 func (w *world) round() {
 	w.now = w.now.Add(roundTime)
 	hasPlanned := w.runManager()
+	w.checkHold()
 	w.publish()
 	if hasPlanned {
 		w.checkReady()
 	}
 	w.checkStandIns()
-	w.checkHold()
 	w.runPeer()
 	w.runNodes()
 	w.runKubelets()

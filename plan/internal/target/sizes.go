@@ -48,6 +48,12 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(in.Model, existing, p)
 	}
 	revisions := versionPool(in, pool)
+	for _, g := range holders(observed) {
+		// A canary that has lost its Pods during a pause would count as new in any other position, and get the current revision.
+		if in.Paused && g.origin.Own != nil && g.origin.Own != pool.current {
+			p.Reserved = append(p.Reserved, g.Position)
+		}
+	}
 	units := make([]size.Unit, len(existing))
 	for i, g := range existing {
 		u := sizeUnit(in, p, &revisions, &g.Unit)

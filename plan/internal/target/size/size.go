@@ -5,6 +5,8 @@ package size
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/scale"
@@ -29,6 +31,8 @@ type Pool struct {
 	IsShare   bool
 	// PrefersUpdated is true if scaling down keeps the work of the rollout: it removes outdated units first.
 	PrefersUpdated bool
+	// Reserved are the positions that are filled first if they are free. The lowest free positions follow.
+	Reserved []int
 }
 
 // Unit is a unit that has Pods and holds a position.
@@ -97,9 +101,36 @@ func (c Change) Removes(n int) bool {
 
 // Decide returns the new surge of a pool, and the positions to add and remove so that it has Wanted + surge units.
 func Decide(p Pool, units []Unit) (surge int, change Change) {
+	decide := decideRolling
 	if p.Held {
-		return decideHeld(p, units)
+		decide = decideHeld
 	}
+	surge, change = decide(p, units)
+	change.Add = p.reservedFirst(units, change.Add)
+	return surge, change
+}
+
+// reservedFirst returns as many free positions as lowest has.
+func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
+	if len(p.Reserved) == 0 {
+		return lowest
+	}
+	taken := sets.New[int]()
+	for _, u := range units {
+		taken.Insert(u.Position)
+	}
+	for _, n := range slices.Concat(p.Reserved, lowest) {
+		if len(positions) < len(lowest) && !taken.Has(n) {
+			positions = append(positions, n)
+			taken.Insert(n)
+		}
+	}
+	slices.Sort(positions)
+	return positions
+}
+
+// decideRolling is Decide for a pool whose rollout, if it has one, is not held.
+func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	isDue := func(u Unit) bool { return u.Due }
 	due := countKept(units, Change{}, isDue)
 	surge = rollout.Surge(p.Surge, p.MaxSurge, due, p.Halted, due == 0 && p.Settled)

@@ -27,6 +27,7 @@ func TestDecide(t *testing.T) {
 	}{
 		"at rest":                                {pool: Pool{Wanted: 1, MaxSurge: 1}, units: []Unit{updated}},
 		"up":                                     {pool: Pool{Wanted: 3}, units: []Unit{updated}, add: []int{1, 2}},
+		"a reserved position is filled first":    {pool: Pool{Wanted: 3, Reserved: []int{0, 5}}, units: []Unit{updated}, add: []int{1, 5}},
 		"the highest position goes":              {pool: Pool{Wanted: 1}, units: []Unit{updated, updated}, remove: []int{1}},
 		"a lower cost goes first":                {pool: Pool{Wanted: 1}, units: []Unit{cheap, updated}, remove: []int{0}},
 		"down goes before unready":               {pool: Pool{Wanted: 1, Partition: 1}, units: []Unit{down, unready}, remove: []int{0}},
