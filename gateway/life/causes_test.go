@@ -105,16 +105,22 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	return ""
 }
 
-// returnsToOtherFlags reports whether a percentage may take the replica of a Pod back to a current revision that gives the
+// returnsToOtherFlags reports whether a percentage takes the replica of a Pod back to a current revision that gives the
 // engine other flags. No update of images leads there.
 func (w *world) returnsToOtherFlags(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	roleName := pod.Labels[names.LabelRole]
-	if partition := editable(clone(ms)).partitionOf(roleName); partition == nil || partition.Type != intstr.String {
+	partition := editable(clone(ms)).partitionOf(roleName)
+	if partition == nil || partition.Type != intstr.String {
 		return false
 	}
 	stored := w.find(&appsv1.ControllerRevision{}, ms.Status.CurrentRevision).(*appsv1.ControllerRevision)
 	role, _ := must(revision.Decode(stored)).Role(roleName)
-	return aspectsOfRole(role)[0].engine != aspectsOf(&pod.Spec, nil).engine
+	isCurrent := func(p *corev1.Pod) bool { return names.RevisionName(ms.Name, revisionOf(p)) == stored.Name }
+	lacksShare := func(p pool) bool {
+		hasPod := slices.ContainsFunc(p.pods, func(other *corev1.Pod) bool { return other.UID == pod.UID })
+		return hasPod && p.unitsWith(isCurrent).Len() < must(intstr.GetScaledValueFromIntOrPercent(partition, p.wanted, true))
+	}
+	return slices.ContainsFunc(w.pools(), lacksShare) && aspectsOfRole(role)[0].engine != aspectsOf(&pod.Spec, nil).engine
 }
 
 // aspects are the parts of a Pod that the steps change. What a plugin adds by itself is not among them.

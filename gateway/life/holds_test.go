@@ -33,7 +33,7 @@ type rolloutTrial struct {
 	newRequests, contradictions int
 	overdueRounds               int
 	isHeld                      bool
-	// flawedUnits is their number at the hold, and leaving has the ServingGroups whose replacement had begun.
+	// flawedUnits had the version when the hold began, and leaving has the ServingGroups whose replacement had begun.
 	flawedUnits int
 	leaving     sets.Set[string]
 }
@@ -77,6 +77,12 @@ func (w *world) flawedUnits() int {
 	return units.units().Len()
 }
 
+func (w *world) noteLastResorts() {
+	for _, p := range w.flawedPods() {
+		w.lastResorts[p.UID] = revisionOf(p)
+	}
+}
+
 // isLastResort is false for a Pod that was updated in place since the hold, because its new version gets a trial of its own.
 func (w *world) isLastResort(p *corev1.Pod) bool {
 	version, wasHeld := w.lastResorts[p.UID]
@@ -105,6 +111,7 @@ func (w *world) checkHold() {
 		w.beginHold()
 	case t.isHeld && m.ms != nil:
 		w.checkHoldLasts()
+		w.noteLastResorts()
 	case !t.isHeld && t.contradictions >= enoughContradictions && 12*t.contradictions >= t.newRequests && slices.ContainsFunc(w.served, isSound):
 		t.overdueRounds++
 		if t.overdueRounds > verdictRounds {
@@ -121,9 +128,7 @@ func (w *world) beginHold() {
 	}
 	w.holds++
 	t.isHeld, t.flawedUnits, t.leaving = true, w.flawedUnits(), sets.New[string]()
-	for _, p := range w.flawedPods() {
-		w.lastResorts[p.UID] = revisionOf(p)
-	}
+	w.noteLastResorts()
 	if m.ms != nil {
 		for _, removal := range m.ms.Status.Removals {
 			t.leaving.Insert(removal.Group)

@@ -31,13 +31,12 @@ type judge struct {
 	mayFail map[types.UID]bool
 	// struck are the Pods that have failed, and the others of their ServingGroups, which a recovery may stop at once.
 	struck sets.Set[types.UID]
-	// served are the Pods that got requests at the last check, and wanted was the number of replicas then.
+	// served are the Pods that got requests at the last check.
 	served []*corev1.Pod
-	wanted int32
 	// idleAt is when the model was last seen to be idle.
 	idleAt time.Time
-	// givenUp are the Pods whose removal had begun when the model got more replicas. It is not called off.
-	givenUp sets.Set[types.UID]
+	// wantedAtRemoval has the served Pods that are on their way out, each with the model's replicas when its removal began.
+	wantedAtRemoval map[types.UID]int32
 	// restedAt is the version of the store when the model was last healthy and at rest.
 	restedAt int
 	// deleted has the reason for each Pod that the manager has deleted since then.
@@ -67,8 +66,8 @@ func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
-		lastResorts: map[types.UID]string{}, givenUp: sets.New[types.UID](),
-		starts: starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
+		lastResorts: map[types.UID]string{},
+		starts:      starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -70,14 +71,15 @@ func replicasOf(pods []*corev1.Pod) sets.Set[string] {
 // checkServers compares the servers with those of the last check. A model that is not idle can get a request at any time.
 func (w *world) checkServers() {
 	m := editable(w.model())
-	if m.ms != nil && **m.replicas > w.wanted {
-		for _, p := range only(w.served, w.isOnItsWayOut) {
-			w.givenUp.Insert(p.UID)
-		}
-	}
-	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.givenUp.Has(p.UID) || w.isExtra(p) })
-	w.served, w.wanted = w.servers(), **m.replicas
-	// The manager can put a model to sleep just before it learns of the request that wakes the model.
+	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
+		// More replicas do not call off a removal that has begun.
+		wanted, isLeaving := w.wantedAtRemoval[p.UID]
+		return w.struck.Has(p.UID) || w.isExtra(p) || isLeaving && wanted < **m.replicas
+	})
+	w.served = w.servers()
+	w.noteRemovals()
+	// The manager can put a model to sleep just before it learns of the request that wakes the model. A Deployment then stops its
+	// Pods later in that round.
 	if maySleep := w.isIdle || w.Since(w.idleAt) <= roundTime; maySleep || !w.isRouted() {
 		return
 	}
@@ -96,6 +98,18 @@ func (w *world) checkServers() {
 			w.checkBudget("replicas of "+role.Name+" in "+group, count(before), count(w.served), *role.Replicas, role.MaxUnavailable)
 		}
 	}
+}
+
+func (w *world) noteRemovals() {
+	ms := w.modelServing()
+	if ms == nil {
+		return
+	}
+	leaving := map[types.UID]int32{}
+	for _, p := range only(w.served, w.isOnItsWayOut) {
+		leaving[p.UID] = cmp.Or(w.wantedAtRemoval[p.UID], *ms.Spec.Replicas)
+	}
+	w.wantedAtRemoval = leaving
 }
 
 // scalesPartnersDown reports whether another role of a ServingGroup shrinks during a rollout.

@@ -123,7 +123,7 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 	for _, p := range w.pools() {
 		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
 		// A unit that recovers beside a stand-in does not add to the surge. The stand-in was judged when it was created.
-		isBesideStandIn := !w.isStandIn(pod) && slices.ContainsFunc(p.pods, w.isStandIn)
+		isBesideStandIn := !w.isStandIn(pod) && units.Difference(p.unitsWith(w.isStandIn)).Len() <= p.wanted
 		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.isGoingAway) || len(w.modelServing().Status.Drains) > 0
 		switch {
 		case !units.Has(p.unitOf(pod)):

@@ -174,6 +174,9 @@ func (m *member) storeVerdict(v sleep.Verdict) {
 	if reflect.DeepEqual(conditions, m.decided) {
 		return
 	}
+	if m.isIdle {
+		m.idleAt = m.now
+	}
 	m.decided, m.isIdle = conditions, meta.IsStatusConditionTrue(conditions, names.ConditionIdle)
 	m.tell("# %s %s: %+v, %s", m.now.Format(time.TimeOnly), m, m.standing(), v.Idle.Message)
 	m.writeRouteStatus()

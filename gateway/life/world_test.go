@@ -175,7 +175,7 @@ func (c *cluster) tell(format string, args ...any) {
 func (w *world) round() {
 	w.now = w.now.Add(roundTime)
 	hasPlanned := w.runManager()
-	w.checkHold()
+	w.checkHold() // This comes first, because checkServers excuses the Pods of a held version.
 	w.publish()
 	if hasPlanned {
 		w.checkReady()

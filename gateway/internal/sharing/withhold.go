@@ -15,18 +15,23 @@ func (m *member) withholdsFor(waiting *member) bool {
 	return m != waiting && m.Pool == waiting.Pool && m.Priority <= waiting.Priority
 }
 
-// withhold keeps further replicas out of the room that is being freed. A model that only waits holds nobody back.
+// withhold keeps further replicas, and models that are too large, out of the room that another model is about to take. A model
+// that only waits holds nobody back.
 func (p *pass) withhold() {
 	for _, m := range p.members {
 		isPromisedRoom := m.helpers != nil || slices.Contains(p.claimants, m) || p.awaitsOwnRoom(m)
 		if isPromisedRoom {
 			p.withholdFor(m)
 		}
-		// A model that is left to the scheduler has no claim, but it needs the quota to get Pods at all.
-		if isPromisedRoom || m.isInLine && m.next.Turn.Phase == turn.Woken {
+		if isPromisedRoom || p.couldStartWithoutClaim(m) {
 			p.clearLimitsFor(m)
 		}
 	}
+}
+
+// couldStartWithoutClaim reports whether a model is left to the scheduler, and fits within its quota beside the claimants.
+func (p *pass) couldStartWithoutClaim(m *member) bool {
+	return m.isInLine && m.next.Turn.Phase == turn.Woken && p.soon(m, nil).WithinLimits(p.claimsWith(m))
 }
 
 // awaitsWithdrawal reports whether the manager has yet to delete Pods that are withheld for a model. A queue would admit these

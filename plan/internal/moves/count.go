@@ -102,8 +102,9 @@ func (e *Entry) hasReachedLimit(failures []start.EngineFailure) bool {
 	})
 }
 
-// Suspect returns the failure on a node that the model avoids, or else on the node that has failed first. There must be a failure.
-// A node that has failed only once is passed over, because a worker often fails once when it starts before its entry.
+// Suspect returns the failure on a node of status.avoidedNodes, because a replica has failed there before, or else on the node that
+// has failed first. There must be a failure. A node that has failed only once comes last, because a worker often fails once when it
+// starts before its entry.
 func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus, failures []start.EngineFailure) start.EngineFailure {
 	var suspects []start.EngineFailure
 	for _, n := range nodes {

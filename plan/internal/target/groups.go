@@ -94,7 +94,7 @@ func markSurgeGroups(groups []*Group, surge int) {
 	}
 }
 
-// assignRecords gives the groups their entries of status.groups. A group that was deleted comes back with the lowest
+// assignRecords gives the groups their entries of status.groups. A group that was deleted usually comes back with the lowest
 // free ordinal, so an entry can pass to a group of another name.
 func assignRecords(f *facts.Model, groups []*Group) {
 	var ofDeleted []workloadv1alpha1.GroupStatus

@@ -133,7 +133,8 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 
 func sizeUnit(in *input, p size.Pool, revisions *version.Pool, u *Unit) size.Unit {
 	unit := size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
-	// A pause keeps the names of each revision. Otherwise only the new names are here to stay, if the partition leaves them a place.
+	// During a pause, a scale-down spares a unit of each revision. Otherwise it spares only an updated unit, and only if the
+	// partition leaves a place for that unit.
 	if in.Status.NameSplit != nil && (in.Paused || !unit.Outdated && p.Partition < p.Wanted) {
 		unit.Kind = u.templates()
 	}

@@ -23,11 +23,11 @@ func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 		surge = 0
 	}
 	if len(units) <= p.Wanted+surge {
-		return surge, resize(p.candidates(units), p.Wanted+surge)
+		return surge, p.resize(units, p.Wanted+surge)
 	}
 	keptOthers := min(len(others), p.Wanted)
 	keptFailing := p.Wanted + surge - keptOthers
-	change.Remove = slices.Concat(resize(p.candidates(others), keptOthers).Remove, resize(p.candidates(failing), keptFailing).Remove)
+	change.Remove = slices.Concat(p.resize(others, keptOthers).Remove, p.resize(failing, keptFailing).Remove)
 	slices.Sort(change.Remove)
 	return surge, change
 }

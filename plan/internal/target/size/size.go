@@ -56,7 +56,7 @@ type Unit struct {
 	Outdated, Due bool
 	// HasCurrent is true if it has the current revision, so that it can be part of a share.
 	HasCurrent bool
-	// Kind is set if scaling down spares a unit of each kind, because each has names that the others lack.
+	// Kind is set if the unit has names that must stay. Scaling down spares one unit of each kind.
 	Kind string
 }
 
@@ -110,7 +110,7 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	return surge, change
 }
 
-// reservedFirst returns as many free positions as lowest has.
+// reservedFirst replaces the highest of the positions to add by the reserved positions that are free.
 func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
 	if len(p.Reserved) == 0 {
 		return lowest
@@ -138,18 +138,17 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 		return surge, Change{}
 	}
 
-	candidates := p.candidates(units)
 	switch {
 	case surge == 0 && p.Surge == 0:
-		return 0, resize(candidates, p.Wanted)
+		return 0, p.resize(units, p.Wanted)
 	case !p.isScaledDown(units) || due == 0:
-		return surge, p.resizeSurgeFirst(units, candidates, p.Wanted+surge)
+		return surge, p.resizeSurgeFirst(units, p.Wanted+surge)
 	}
 	// The spec has shrunk during a rollout. If that removes all units that are due, no surge is needed any more.
-	if withoutSurge := resize(candidates, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
+	if withoutSurge := p.resize(units, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
 		return 0, withoutSurge
 	}
-	return surge, resize(candidates, p.Wanted+surge)
+	return surge, p.resize(units, p.Wanted+surge)
 }
 
 // isScaledDown reports whether the spec has shrunk. The end of a surge does not count.
@@ -169,8 +168,9 @@ func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 // byTier has the candidates for a removal, indexed by their tier.
 type byTier [tierStable + 1][]scale.Unit
 
-// candidates describes units for package scale. A share protects the best of the units with the current revision.
-func (p Pool) candidates(units []Unit) (all byTier) {
+// candidates describes units for package scale, of which n are to stay. A share protects the best of the units with the current
+// revision.
+func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	var bestOfKinds []func(Unit) bool
 	for _, kind := range p.sparedKinds(units) {
 		bestOfKinds = append(bestOfKinds, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
@@ -184,8 +184,8 @@ func (p Pool) candidates(units []Unit) (all byTier) {
 	}
 	for _, u := range units {
 		tier, isSpared := u.tier(), slices.ContainsFunc(bestOfKinds, func(isBest func(Unit) bool) bool { return isBest(u) })
-		// A fresh unit already answers its names. It goes before the stable ones only if it would take the last place.
-		if isSpared && tier == tierFresh && p.Wanted+p.Surge > 1 {
+		// A fresh unit already answers its names. So it is spared like a stable unit, unless it would be the only unit left.
+		if isSpared && tier == tierFresh && n > 1 {
 			tier = tierStable
 		}
 		all[tier] = append(all[tier], p.candidate(u, isSpared || inPartition(u)))
@@ -213,7 +213,7 @@ func (p Pool) best(units []Unit, n int, isOfKind func(Unit) bool) func(Unit) boo
 			ofKind[u.tier()] = append(ofKind[u.tier()], p.candidate(u, false))
 		}
 	}
-	beyond := resize(ofKind, n)
+	beyond := ofKind.resize(n)
 	return func(u Unit) bool { return isOfKind(u) && !beyond.Removes(u.Position) }
 }
 
@@ -230,7 +230,9 @@ func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 }
 
 // resize returns the change that leaves n units.
-func resize(candidates byTier, n int) (change Change) {
+func (p Pool) resize(units []Unit, n int) Change { return p.candidates(units, n).resize(n) }
+
+func (candidates byTier) resize(n int) (change Change) {
 	all := slices.Concat(candidates[:]...)
 	excess := len(all) - n
 	if excess <= 0 {
@@ -248,14 +250,15 @@ func resize(candidates byTier, n int) (change Change) {
 
 // resizeSurgeFirst is like resize, but removes the positions of a surge before all others, so that a rollout leaves no gap
 // in the ordinals. It does not do so if that would leave the pool less healthy.
-func (p Pool) resizeSurgeFirst(units []Unit, candidates byTier, n int) Change {
+func (p Pool) resizeSurgeFirst(units []Unit, n int) Change {
+	candidates := p.candidates(units, n)
 	all := slices.Concat(candidates[:]...)
 	for i := range all {
 		all[i].Surge, all[i].Down = all[i].Ordinal >= p.Wanted, false
 	}
 	var surgeFirst Change
 	surgeFirst.Add, surgeFirst.Remove = scale.Decide(all, n)
-	healthiest := resize(candidates, n)
+	healthiest := candidates.resize(n)
 
 	keepsFewer := func(is func(Unit) bool) bool {
 		return countKept(units, surgeFirst, is) < min(p.Wanted, countKept(units, healthiest, is))

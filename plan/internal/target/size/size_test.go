@@ -42,6 +42,9 @@ func TestDecide(t *testing.T) {
 		"a surge stays until the others settle":  {pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{down, updated}, surge: 1},
 		"the surge goes, whatever it costs":      {pool: ending, units: []Unit{cheap, updated, updated}, remove: []int{2}},
 		"the surge replaces a unit that is down": {pool: ending, units: []Unit{down, updated, updated}, remove: []int{0}},
+		"a fresh name stays as the surge": {
+			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{due, due, renamed}, surge: 1, remove: []int{1},
+		},
 		"scaling down leaves nothing to surge for": {
 			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, due, updated}, remove: []int{0, 1},
 		},
