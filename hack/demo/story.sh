@@ -85,8 +85,7 @@ rollout() {
 }
 
 why() {
-  title "When something is stuck, Gangway says why"
-  say "The next change has a typo in the image."
+  title "A typo in the image stops a rollout, and Gangway says why"
   run "sed s/cpp:server/cpp:sevrer/ .cluster/assistant.yaml | kubectl apply -f -"
   in_a_row "Gangway does not report the typo" "correct the image" "kubectl gangway why ms/assistant"
   prints sevrer kubectl gangway why ms/assistant
