@@ -42,18 +42,13 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	p := sizePool(in, pool, int(in.Status.SurgeReplicas))
 	// Groups whose roles have partitions are outdated because the user wants that.
 	p.PrefersUpdated = p.PrefersUpdated && !in.policies.hasRolePartition()
+	p.Reserved = pausedCanaries(in, pool, observed)
 	if pool.Wanted > 0 {
 		p.MaxSurge = surgeLeft(in, pool)
 		anyDue := slices.ContainsFunc(existing, func(g *Group) bool { return g.Due })
 		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(in.Model, existing, p)
 	}
 	revisions := versionPool(in, pool)
-	for _, g := range holders(observed) {
-		// A canary that has lost its Pods during a pause would count as new in any other position, and get the current revision.
-		if in.Paused && g.origin.Own != nil && g.origin.Own != pool.current {
-			p.Reserved = append(p.Reserved, g.Position)
-		}
-	}
 	units := make([]size.Unit, len(existing))
 	for i, g := range existing {
 		u := sizeUnit(in, p, &revisions, &g.Unit)
@@ -77,6 +72,20 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 		}
 	}
 	return decideSize(p, units)
+}
+
+// pausedCanaries returns the positions of the groups that are ahead of a paused rollout. If such a group loses its Pods, it would
+// count as new in any other position, and get the current revision.
+func pausedCanaries(in *input, pool *Pool, observed []*Group) (positions []int) {
+	if !in.Paused {
+		return nil
+	}
+	for _, g := range holders(observed) {
+		if g.origin.Own != nil && g.origin.Own != pool.current {
+			positions = append(positions, g.Position)
+		}
+	}
+	return positions
 }
 
 // withServerStates adds what the Gateway knows of a group. A role replica that does not answer counts like one that is lost.
