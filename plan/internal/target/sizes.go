@@ -74,14 +74,14 @@ func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	return decideSize(p, units)
 }
 
-// pausedCanaries returns the positions of the groups that are ahead of a paused rollout. If such a group loses its Pods, it would
-// count as new in any other position, and get the current revision.
+// pausedCanaries returns the positions of the recovering groups that are ahead of a paused rollout. In any other position, such a
+// group would count as new, and get the current revision.
 func pausedCanaries(in *input, pool *Pool, observed []*Group) (positions []int) {
 	if !in.Paused {
 		return nil
 	}
 	for _, g := range holders(observed) {
-		if g.origin.Own != nil && g.origin.Own != pool.current {
+		if own := g.origin.Own; len(g.Recoveries) > 0 && own != nil && own != pool.current && !in.HasNoReplicas(own) {
 			positions = append(positions, g.Position)
 		}
 	}
