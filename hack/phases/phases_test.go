@@ -41,6 +41,7 @@ func TestChoose(t *testing.T) {
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
 		{"missing programs", "-full", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install redis-server nodejs npm"}},
+		{"a missing compiler", "race-build", machine{"linux", false, 0, onlyApt}, []string{"error: ", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Setenv("CI", "")
