@@ -59,6 +59,12 @@ func (w *world) isGoingAway(p *corev1.Pod) bool {
 	return isEvicted(p) || m.isTainted || m.shutsDown() && !m.isUnreachable() || w.hasLasted(m.unreachableAt, time.Minute) && !w.hasLostNetwork()
 }
 
+// hasHadNotice also holds for the minute after such a node has gone, in which Kubernetes does not know it yet.
+func (w *world) hasHadNotice(p *corev1.Pod) bool {
+	m := w.machineOf(p)
+	return w.isGoingAway(p) || m.shutsDown() || !m.noticedAt.IsZero()
+}
+
 // checkStandIns follows each pass of the manager, which may record a stand-in in one pass and create it in the next.
 func (w *world) checkStandIns() {
 	for _, p := range w.pods() {
@@ -124,7 +130,7 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
 		// A unit that recovers beside a stand-in does not add to the surge. The stand-in was judged when it was created.
 		isBesideStandIn := !w.isStandIn(pod) && units.Difference(p.unitsWith(w.isStandIn)).Len() <= p.wanted
-		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.isGoingAway) || len(w.modelServing().Status.Drains) > 0
+		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.hasHadNotice) || len(w.modelServing().Status.Drains) > 0
 		switch {
 		case !units.Has(p.unitOf(pod)):
 		case units.Len() > p.wanted+p.surge:
