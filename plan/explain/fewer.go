@@ -75,12 +75,9 @@ func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 
 // fewerPods is fewerGroups for a VLLMService.
 func (x *explanation) fewerPods(s vllm.Snapshot) []string {
-	placed, templates := 0, sets.New[string]()
+	placed, templates := len(placedPods(s)), sets.New[string]()
 	for _, pod := range activePods(s) {
 		templates.Insert(pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
-		if capacity.IsHolding(pod) {
-			placed++
-		}
 	}
 	// Only the Deployment tells of a rollout whose new Pods a quota refuses.
 	hasOldPods := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
@@ -94,6 +91,10 @@ func activePods(s vllm.Snapshot) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool {
 		return pod.DeletionTimestamp != nil || (&state.Pod{Pod: pod}).IsFinished()
 	})
+}
+
+func placedPods(s vllm.Snapshot) []*corev1.Pod {
+	return slices.DeleteFunc(activePods(s), func(pod *corev1.Pod) bool { return !capacity.IsHolding(pod) })
 }
 
 // lowerReplicas returns the edits that bring a model's spec.replicas down to a number.

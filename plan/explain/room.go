@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -34,7 +35,8 @@ type waiter struct {
 	pods, fewest []*corev1.Pod
 	// obstacles are causes beside the nodes, such as a full queue.
 	obstacles []string
-	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica.
+	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica. They are also
+	// nil if the model lacks room without the surge, because a replica that waits would then use up maxUnavailable.
 	replaced []*corev1.Pod
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
@@ -87,9 +89,12 @@ func firstReplicas(pods []*corev1.Pod) []*corev1.Pod {
 
 // replacedBy returns the Pods of an old ServingGroup or role replica, if a group or its role waits with a surge.
 func (x *explanation) replacedBy(g *plan.GroupState, role string) (pods []*corev1.Pod) {
-	hasSurge := func(r workloadv1alpha1.Role) bool { return r.Name == role && isPositive(r.MaxSurge) }
+	placedGroups, inEachGroup := x.placedSize()
+	hasSurge := func(r workloadv1alpha1.Role) bool {
+		return r.Name == role && isPositive(r.MaxSurge) && inEachGroup[role] >= int(ptr.Deref(r.Replicas, 1))
+	}
 	switch {
-	case g.Surge:
+	case g.Surge && placedGroups >= int(ptr.Deref(x.ms.Spec.Replicas, 1)):
 		for _, old := range slices.Backward(x.plan.Groups) {
 			if old.Outdated && old.ActivePods > 0 {
 				return x.podsWith(names.LabelGroup, old.Name)
@@ -125,12 +130,13 @@ func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
 	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
 	d := s.Deployment
 	hasSurge := d != nil && d.Spec.Strategy.RollingUpdate != nil && isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge)
+	placed := placedPods(s)
+	if !hasSurge || len(placed) < int(ptr.Deref(d.Spec.Replicas, 1)) {
+		return w, true
+	}
 	const hash = appsv1.DefaultDeploymentUniqueLabelKey
-	for _, old := range s.Pods {
-		if !capacity.IsHolding(old) || old.DeletionTimestamp != nil || old.Labels[hash] == pod.Labels[hash] {
-			continue
-		}
-		if hasSurge {
+	for _, old := range placed {
+		if old.Labels[hash] != pod.Labels[hash] {
 			w.replaced = []*corev1.Pod{old}
 		}
 	}
