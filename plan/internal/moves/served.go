@@ -18,7 +18,8 @@ func hasServed(m *target.Model, r *target.Replica) bool {
 	}
 	// Once a canary serves, it is the revision that served last. The revision behind the partition has served before it.
 	hasProvenSuccessor := own != m.Update && (ofGroups != nil || ofRole != nil)
-	if hasProvenSuccessor && own == m.RevisionNamed(m.Status.CurrentRevision) {
+	isCurrent := own == m.RevisionNamed(m.Status.CurrentRevision) || version.SameTemplate(r.Role, own, m.NextCurrent(r.Role))
+	if hasProvenSuccessor && isCurrent {
 		return true
 	}
 	proves := func(other *state.Replica) bool {
