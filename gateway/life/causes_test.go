@@ -49,7 +49,7 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		return w.whyNoRollout(ms, pod)
 	case "ScaleDown":
 		if !w.isIdle && *ms.Spec.Replicas > 0 {
-			delete(w.failing, roleReplicaOf(pod))
+			w.forgetStarts(pod)
 		}
 		if w.isScaled || w.isRolling || w.isIdle || w.isStarting || w.autoscaler != nil {
 			return ""

@@ -75,6 +75,16 @@ func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
 	return w.failing[name]
 }
 
+// forgetStarts gets a Pod that a scale-down removes. If it is the only canary and is down, nothing shows any more that its
+// revision has served.
+func (w *world) forgetStarts(pod *corev1.Pod) {
+	delete(w.failing, roleReplicaOf(pod))
+	hasItsRevision := func(p *corev1.Pod) bool { return revisionOf(p) == revisionOf(pod) && roleReplicaOf(p) != roleReplicaOf(pod) }
+	if !isReady(pod) && !slices.ContainsFunc(w.pods(), hasItsRevision) && slices.ContainsFunc(w.pods(), isReady) {
+		w.servedRevisions.Delete(revisionOf(pod))
+	}
+}
+
 // noteCrash gets a Pod before its engine exits. A crash of an engine that serves is no failed start.
 func (w *world) noteCrash(p *corev1.Pod) {
 	if isReady(p) && !isWorker(p) {

@@ -91,7 +91,7 @@ func (w *world) lackingStandIns() sets.Set[string] {
 	}
 	for _, p := range w.pools() {
 		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
-		if leaving.Len() > 0 && p.units().Len() < p.wanted+min(p.surge, leaving.Len()) {
+		if standIns := min(p.surge, leaving.Len()); standIns > 0 && p.units().Len() < p.wanted+standIns {
 			return leaving
 		}
 	}
