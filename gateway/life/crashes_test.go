@@ -59,7 +59,9 @@ func (w *world) runCrashLoop(p *corev1.Pod) {
 // restartEngine lets a running engine exit.
 func (w *world) restartEngine(p *corev1.Pod) {
 	s := p.Status.ContainerStatuses[0]
-	w.crashes[p.Name]++
+	if !s.State.Running.StartedAt.Time.Before(w.crashesSince) {
+		w.crashes[p.Name]++
+	}
 	w.noteCrash(p)
 	w.noteFailure([]*corev1.Pod{p})
 	w.changePod(p, func(p *gangwaytesting.PodWrapper) {

@@ -88,8 +88,11 @@ func (m *member) noteChange() {
 	m.changedAt, m.sleptWith = m.now, nil
 	model := editable(m.model())
 	template := fmt.Sprint(*model.containers[0].image, *model.containers[0].args)
+	if model.v != nil {
+		template += model.v.Spec.ModelPath
+	}
 	if template != m.template {
-		m.template = template
+		m.template, m.crashesSince = template, m.now.Add(roundTime)
 		m.forgetFailures()
 	}
 	m.failedAt, m.barredUntil, m.failedStarts = time.Time{}, time.Time{}, 0

@@ -73,8 +73,9 @@ type world struct {
 	pace       pace
 	// spreads says that the scheduler prefers the emptiest node. With failsEverywhere, each start of an engine fails.
 	spreads, failsEverywhere bool
-	// crashes counts the exits of engines by the name of the Pod.
-	crashes map[string]int
+	// crashes counts the exits of engines by the name of the Pod, but only of engines that have started since crashesSince.
+	crashes      map[string]int
+	crashesSince time.Time
 	// load has the open requests by name. hasNoRequests says that there were none for scaleToZero.idleSeconds, and isIdle that
 	// the route lets the model sleep.
 	load                  map[string]int

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
@@ -27,15 +28,16 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 		return start.Verdict{}, 0
 	}
 	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
-	active := activePods(s)
+	active, rejection := activePods(s), findRejection(s, faults)
 	seen := start.Observed{
 		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
-		WasDown:   s.VLLMService.Status.ReadyReplicas == 0,
-		IsPlaced:  slices.ContainsFunc(active, podstate.HasNode),
-		FreesRoom: slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasNode(pod) }),
+		WasDown:    s.VLLMService.Status.ReadyReplicas == 0,
+		HasAllPods: len(active) >= int(ptr.Deref(s.VLLMService.Spec.Replicas, 1)) || capacity.IsQuotaRefusal(rejection),
+		IsPlaced:   slices.ContainsFunc(active, podstate.HasNode),
+		FreesRoom:  slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasNode(pod) }),
 	}
 	seen.Pods = startingPods(s, seen.TemplateHash)
-	switch rejection := findRejection(s, faults); {
+	switch {
 	case len(active) > 0:
 		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool { return !facts.IsUnschedulable(&state.Pod{Pod: pod}) })
 	case capacity.IsQuotaRefusal(rejection):

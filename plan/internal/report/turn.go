@@ -53,7 +53,7 @@ func AddTurn(o *arbiter.Outcome, in *status.Input) {
 }
 
 func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
-	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
+	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0, HasAllPods: true}
 	problems := status.Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
@@ -61,6 +61,9 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		seen.Pods, seen.FreesRoom = append(seen.Pods, startingPods(g)...), seen.FreesRoom || freesRoom(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
+		if g.Wanted && !isComplete && !o.QuotaExceeded {
+			seen.HasAllPods = false
+		}
 		switch {
 		case isPlaced:
 			seen.IsPlaced = true

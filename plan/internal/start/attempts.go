@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -25,12 +26,18 @@ type attempt struct {
 // lagTime is how much older than the record a Pod must be to belong to an earlier start. The record can be written late.
 const lagTime = time.Minute
 
-// withoutLaggards leaves out the Pods that were already failing to start while the model still served. A broken canary
-// must not fail a model whose good replica loads again after one crash.
-func withoutLaggards(pods []*state.Pod, since time.Time) []*state.Pod {
-	return slices.DeleteFunc(slices.Clone(pods), func(p *state.Pod) bool {
+// countedPods leaves out the Pods that were already failing before this start. A broken canary must not fail a model whose good
+// replica loads again after one crash. These Pods do count if no other Pod can start, as after an edit that a partition holds
+// back, or whose surge has no room. The model would otherwise seem to load until its deadline.
+func countedPods(o Observed, since time.Time) []*state.Pod {
+	others := slices.DeleteFunc(slices.Clone(o.Pods), func(p *state.Pod) bool {
 		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(since)
 	})
+	canStart := func(p *state.Pod) bool { return !p.IsFinished() && !facts.IsUnschedulable(p) }
+	if o.HasAllPods && !o.FreesRoom && !slices.ContainsFunc(others, canStart) {
+		return o.Pods
+	}
+	return others
 }
 
 // failedAttempts returns the attempts that the Pods still show and that began since some time, in the order of their ends.

@@ -34,6 +34,8 @@ type Observed struct {
 	TemplateHash string
 	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
+	// HasAllPods says that no further Pod is wanted, or that a quota refuses it.
+	HasAllPods bool
 	// WasDown says that no replica served in the last status either.
 	WasDown bool
 	// IsPlaced says that a replica has its required Pods on nodes.
@@ -67,7 +69,7 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 		return Verdict{Record: record}
 	}
 
-	starting := withoutLaggards(o.Pods, record.Time.Time)
+	starting := countedPods(o, record.Time.Time)
 	crash, obstacle := countAttempts(record, starting), countObstacle(record, findObstacle(o.Rejection, starting), clock)
 	if isRefused || obstacle != "" {
 		record.LoadingSince = nil

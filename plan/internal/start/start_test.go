@@ -53,29 +53,33 @@ func TestJudge(t *testing.T) {
 	download := corev1.ContainerStatus{Name: weightsfetch.Container, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}
 	once, twice, ignored := placed(podWith(0, restarted(1, 1, 5))), placed(podWith(0, restarted(2, 6, 9))), podWith(0, restarted(5, 6, 9))
 	ignored.Annotations = map[string]string{names.AnnotationIgnoreRestarts: "vllm"}
+	alone := func(c corev1.ContainerStatus) Observed {
+		return Observed{IsPlaced: true, HasAllPods: true, Pods: []*state.Pod{podWith(-900, c)}}
+	}
 	refused, rejected := Observed{LacksRoom: true}, Observed{Rejection: "no"}
 	for name, steps := range map[string][]struct {
 		second int
 		seen   Observed
 		want   string
 	}{
-		"the second crash lasts":  {{5, once, ""}, {6, once, ""}, {9, twice, crashes}, {10, Observed{}, crashes}, {11, placed(), crashes}},
-		"others take its room":    {{9, twice, crashes}, {10, Observed{FreesRoom: true}, crashes}, {11, refused, crashes}, {21, refused, noRoom}},
-		"accepted without room":   {{1, rejected, ""}, {21, rejected, notCreated}, {22, refused, noRoom}},
-		"accepted with room":      {{1, rejected, ""}, {21, rejected, notCreated}, {22, placed(), ""}},
-		"no plan saw the first":   {{9, twice, crashes}},
-		"replicas crash together": {{7, placed(once.Pods[0], podWith(0, restarted(1, 2, 7))), ""}},
-		"a recovery in between":   {{5, once, ""}, {6, Observed{}, ""}, {9, placed(podWith(7, restarted(1, 8, 9))), crashes}},
-		"an edit":                 {{9, twice, crashes}, {10, Observed{TemplateHash: "new", Pods: twice.Pods}, ""}},
-		"an init container":       {{9, initializing(restarted(2, 6, 9)), crashes}},
-		"an ignored container":    {{9, placed(ignored), ""}},
-		"failed Pods":             {{5, evicted(0), ""}, {6, evicted(0), ""}, {9, evicted(7), "a Pod has ended: Evicted"}},
-		"one failed pull":         {{1, waiting("ErrImagePull"), ""}, {30, placed(), ""}},
-		"a missing image":         {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
-		"a missing Secret":        {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}, {900, placed(), ""}},
-		"a long download":         {{1, initializing(download), ""}, {900, initializing(download), ""}},
-		"its own Pod frees room":  {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
-		"a canary that never ran": {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},
+		"the second crash lasts":      {{5, once, ""}, {6, once, ""}, {9, twice, crashes}, {10, Observed{}, crashes}, {11, placed(), crashes}},
+		"others take its room":        {{9, twice, crashes}, {10, Observed{FreesRoom: true}, crashes}, {11, refused, crashes}, {21, refused, noRoom}},
+		"accepted without room":       {{1, rejected, ""}, {21, rejected, notCreated}, {22, refused, noRoom}},
+		"accepted with room":          {{1, rejected, ""}, {21, rejected, notCreated}, {22, placed(), ""}},
+		"no plan saw the first":       {{9, twice, crashes}},
+		"replicas crash together":     {{7, placed(once.Pods[0], podWith(0, restarted(1, 2, 7))), ""}},
+		"a recovery in between":       {{5, once, ""}, {6, Observed{}, ""}, {9, placed(podWith(7, restarted(1, 8, 9))), crashes}},
+		"an edit":                     {{9, twice, crashes}, {10, Observed{TemplateHash: "new", Pods: twice.Pods}, ""}},
+		"an init container":           {{9, initializing(restarted(2, 6, 9)), crashes}},
+		"an ignored container":        {{9, placed(ignored), ""}},
+		"failed Pods":                 {{5, evicted(0), ""}, {6, evicted(0), ""}, {9, evicted(7), "a Pod has ended: Evicted"}},
+		"one failed pull":             {{1, waiting("ErrImagePull"), ""}, {30, placed(), ""}},
+		"a missing image":             {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
+		"a missing Secret":            {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}, {900, placed(), ""}},
+		"a long download":             {{1, initializing(download), ""}, {900, initializing(download), ""}},
+		"its own Pod frees room":      {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
+		"a canary that never ran":     {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},
+		"an edit that reaches no Pod": {{5, alone(restarted(8, 1, 5)), ""}, {9, alone(restarted(9, 6, 9)), crashes}},
 		"time without room": {
 			{1, placed(), ""}, {2, refused, noRoom}, {900, placed(), ""}, {999, placed(), ""}, {1000, placed(), "it did not become Ready within 100 s"},
 		},
