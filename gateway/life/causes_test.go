@@ -99,7 +99,7 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	switch {
 	case !onlyImages:
 		return "nothing that the user has written for it has changed"
-	case isInPlace && w.isHealthy() && !w.returnsToOtherFlags(ms, pod):
+	case isInPlace && w.isHealthy() && !w.struck.Has(pod.UID) && !w.returnsToOtherFlags(ms, pod):
 		return "only images have changed, which are to be updated in place"
 	}
 	return ""

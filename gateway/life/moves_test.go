@@ -79,7 +79,9 @@ func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
 // revision has served.
 func (w *world) forgetStarts(pod *corev1.Pod) {
 	delete(w.failing, roleReplicaOf(pod))
-	hasItsRevision := func(p *corev1.Pod) bool { return revisionOf(p) == revisionOf(pod) && roleReplicaOf(p) != roleReplicaOf(pod) }
+	hasItsRevision := func(p *corev1.Pod) bool {
+		return revisionOf(p) == revisionOf(pod) && roleReplicaOf(p) != roleReplicaOf(pod)
+	}
 	if !isReady(pod) && !slices.ContainsFunc(w.pods(), hasItsRevision) && slices.ContainsFunc(w.pods(), isReady) {
 		w.servedRevisions.Delete(revisionOf(pod))
 	}

@@ -50,8 +50,8 @@ func (w *world) roundTrip(kind string) {
 		}
 		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
-		if !m.isVLLM() {
-			// Such an engine answers any name, so a rename drops the old one at once, and undo leaves the gatewayRef alone.
+		if !m.isVLLM() || !keepsFlags {
+			// A renamed model drops its old name with its last Pod, or at once if its engine answers any name. undo does not add it again.
 			answered = answered.Intersection(w.listed())
 		}
 	}
@@ -82,12 +82,16 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 		w.violate("undo refuses: the edit has never started")
 	}
 	w.play("rest")
+	ofTarget := only(working, func(p *corev1.Pod) bool {
+		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
+	})
+	if w.autoscaler != nil {
+		working = ofTarget // A partition that is a percentage keeps fewer of the other Pods after a scale-down.
+	}
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
 		w.violate("undo replaces Pods: they ran the earlier revision")
 	}
-	return len(only(working, func(p *corev1.Pod) bool {
-		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
-	}))
+	return len(ofTarget)
 }
 
 // census has the role of each Pod, and what the Pod runs.

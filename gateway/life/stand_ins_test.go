@@ -24,20 +24,27 @@ type pool struct {
 	pods          []*corev1.Pod
 	unitOf        func(*corev1.Pod) string
 	wanted, surge int
+	// surgeOfRollout is the part of the surge that the status gives to a rollout.
+	surgeOfRollout int
 }
 
 func (w *world) pools() (list []pool) {
 	m := editable(clone(w.modelServing()))
-	newPool := func(pods []*corev1.Pod, unitOf func(*corev1.Pod) string, wanted int32, surge *intstr.IntOrString) pool {
-		return pool{pods, unitOf, int(wanted), must(intstr.GetScaledValueFromIntOrPercent(cmp.Or(surge, new(intstr.FromInt32(0))), int(wanted), true))}
+	newPool := func(pods []*corev1.Pod, unitOf func(*corev1.Pod) string, wanted, ofRollout int32, maxSurge *intstr.IntOrString) pool {
+		surge := must(intstr.GetScaledValueFromIntOrPercent(cmp.Or(maxSurge, new(intstr.FromInt32(0))), int(wanted), true))
+		return pool{pods, unitOf, int(wanted), surge, int(ofRollout)}
 	}
 	if !m.rollsRoles() {
-		return []pool{newPool(w.pods(), replicaOf, **m.replicas, m.strategy().RollingUpdateConfiguration.MaxSurge)}
+		return []pool{newPool(w.pods(), replicaOf, **m.replicas, m.ms.Status.SurgeReplicas, m.strategy().RollingUpdateConfiguration.MaxSurge)}
+	}
+	ofRollout := map[string]map[string]int32{}
+	for _, record := range m.ms.Status.Groups {
+		ofRollout[record.Name] = record.SurgeReplicas
 	}
 	for _, group := range sets.List(replicasOf(w.pods())) {
 		for _, role := range m.ms.Spec.Template.Roles {
 			pods := only(w.pods(), func(p *corev1.Pod) bool { return replicaOf(p) == group && p.Labels[names.LabelRole] == role.Name })
-			list = append(list, newPool(pods, roleReplicaOf, *role.Replicas, role.MaxSurge))
+			list = append(list, newPool(pods, roleReplicaOf, *role.Replicas, ofRollout[group][role.Name], role.MaxSurge))
 		}
 	}
 	return list
@@ -91,7 +98,9 @@ func (w *world) lackingStandIns() sets.Set[string] {
 	}
 	for _, p := range w.pools() {
 		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
-		if standIns := min(p.surge, leaving.Len()); standIns > 0 && p.units().Len() < p.wanted+standIns {
+		// A unit of an unproven revision has its place even while it yields to a recovery, and so has no Pods.
+		places := max(p.units().Len(), p.wanted+p.surgeOfRollout)
+		if leaving.Len() > 0 && places < p.wanted+min(p.surge, leaving.Len()) {
 			return leaving
 		}
 	}
@@ -159,7 +168,7 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 
 // checkShutdowns gets the Pods that new requests for a name can reach.
 func (w *world) checkShutdowns(pods []*corev1.Pod) {
-	doomed := replicasOf(only(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() }))
+	doomed := replicasOf(only(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() || isEvicted(p) }))
 	for _, p := range pods {
 		if w.machineOf(p).shutsDown() && !doomed.IsSuperset(replicasOf(pods)) {
 			w.violate("request for a node that shuts down: Pod %s gets it, although there is another server", p.Name)
