@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 // This file has promise 9: a version that fails requests which the old version answers is held, and no other version is. The
@@ -105,6 +106,9 @@ func (w *world) checkHold() {
 	if t.holdRolloutOn != holdRolloutOn {
 		clear(w.lastResorts)
 	}
+	if t.version != w.newVersion() && m.rollsRoles() {
+		w.retryUnchangedRoles()
+	}
 	if t.version != w.newVersion() || t.holdRolloutOn != holdRolloutOn || **m.replicas == 0 {
 		*t = rolloutTrial{version: w.newVersion(), holdRolloutOn: holdRolloutOn}
 	}
@@ -118,6 +122,16 @@ func (w *world) checkHold() {
 		t.overdueRounds++
 		if t.overdueRounds > verdictRounds {
 			w.violate("no hold: the new version has failed %d of %d requests that old Pods answer", t.contradictions, t.newRequests)
+		}
+	}
+}
+
+// retryUnchangedRoles follows an edit. The held Pods of a role that it leaves alone are part of the new version, and of its trial.
+func (w *world) retryUnchangedRoles() {
+	hashes := revision.TemplateOf(w.modelServing()).RoleHashes
+	for _, p := range w.pods() {
+		if p.Labels[names.LabelRoleTemplateHash] == hashes[p.Labels[names.LabelRole]] {
+			delete(w.lastResorts, p.UID)
 		}
 	}
 }
