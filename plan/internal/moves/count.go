@@ -28,10 +28,6 @@ const (
 // countFailures adds the failed starts that the Pods show, and sets the Failure of each replica that has reached the limit.
 func (l *Ledger) countFailures(m *target.Model) {
 	for _, g := range m.Groups {
-		// The surge of a held role keeps its group available while an old replica is down.
-		if g.Available && !m.Held {
-			continue
-		}
 		for r := range g.WantedReplicas() {
 			if r.Available || r.Target() == nil {
 				continue
