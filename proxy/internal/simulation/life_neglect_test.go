@@ -86,7 +86,7 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
-			n.waitsSince[j], n.isExcused[j] = now, j.request.isListOnTrial() || j.waitsBehindUnknownWork()
+			n.waitsSince[j], n.isExcused[j] = now, j.request.isListOnTrial() || j.isSpreadChoice() || j.waitsBehindUnknownWork()
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
@@ -105,16 +105,16 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 //   - The choices of one prompt, whose ranks the engine has chosen.
 //   - Later requests that have reached decode while the job's request was at prefill.
 //   - The single short prompts of the other data plane, for which a notice would cost more than it gains.
-//   - What the other data plane has sent at the same moment, beyond as much as this data plane has sent.
+//   - What the other data plane has sent at the moment of the pick, beyond as much as this data plane has sent.
 func (j *job) waitsBehindUnknownWork() bool {
 	var all, earlier int
 	var atOnce [planes]int
 	for _, ahead := range j.engine.jobs[:slices.Index(j.engine.jobs, j)] {
 		all += len(ahead.sequences)
 		switch r := ahead.request; {
-		case r == nil, r.InBackground, ahead.isSpread && r.Prompts == 0, j.engine.PrefillDecode && r.number > j.request.number:
+		case r == nil, r.InBackground, ahead.isSpreadChoice(), j.engine.PrefillDecode && r.number > j.request.number:
 		case r.plane != j.request.plane && r.isTooShortForNotice():
-		case ahead.arrived == j.arrived:
+		case ahead.arrived == j.arrived, j.engine.PrefillDecode && ahead.arrived == j.request.sent:
 			atOnce[r.plane] += len(ahead.sequences)
 		default:
 			earlier += len(ahead.sequences)
@@ -123,6 +123,9 @@ func (j *job) waitsBehindUnknownWork() bool {
 	own, ofPeer := atOnce[j.request.plane], atOnce[1-j.request.plane]
 	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
 }
+
+// isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.
+func (j *job) isSpreadChoice() bool { return j.isSpread && j.request.Prompts == 0 }
 
 // isListOnTrial is an exception that docs/engines.md states. After a death or a server's error, a list may reach only one server.
 func (r *request) isListOnTrial() bool {
