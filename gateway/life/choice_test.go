@@ -74,7 +74,7 @@ func (w *world) checkSharedNames() {
 		}
 		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
 		for m := range w.choose(name) {
-			if got := m.ask(name); got.failure != "" && canBeAnswered {
+			if got := m.ask(name); got.failure != "" && canBeAnswered && !w.hasLostAdapterToPeer() {
 				w.violate("wrong model: %q gets %s from %s, although the other model can answer", name, got.failure, m.name)
 			}
 		}

@@ -149,6 +149,13 @@ func (w *world) beginHold() {
 		for _, removal := range m.ms.Status.Removals {
 			t.leaving.Insert(removal.Group)
 		}
+		// An update in place that has begun may go on if it replaces another failing version.
+		for _, update := range m.ms.Status.InPlaceUpdates {
+			awaitsImage := func(p *corev1.Pod) bool { return replicaOf(p) == update.Group && !isSound(p) && !w.isOfNewVersion(p) }
+			if slices.ContainsFunc(w.pods(), awaitsImage) {
+				t.flawedUnits++
+			}
+		}
 	}
 }
 

@@ -45,6 +45,8 @@ func (w *world) checkNames() {
 		case !w.owed.Has(name), got.wakes && w.isIdle:
 		case w.hasLostToPeer(name):
 			w.owed.Delete(name) // checkSharedNames follows it from here.
+		case slices.Contains(list(m.aliases), name) && w.hasLostAdapterToPeer():
+			w.owed.Delete(name)
 		case w.hasServerFor(name, got):
 			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
 		case !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)):

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
@@ -107,6 +108,13 @@ func (w *world) both() []*world {
 
 func (w *world) lists(name string) bool {
 	return w != nil && slices.Contains(editable(w.model()).names(), name)
+}
+
+// hasLostAdapterToPeer reports whether the peer has taken the old name of a renamed adapter. An alias then no longer reaches the
+// old Pods, which docs/models.md has as a limit.
+func (w *world) hasLostAdapterToPeer() bool {
+	isLost := func(name string) bool { return !w.lists(name) && w.peer.lists(name) }
+	return slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return slices.ContainsFunc(engineOf(&p.Spec).adapters, isLost) })
 }
 
 // hasLostToPeer reports whether the peer answers for a name in place of the model.

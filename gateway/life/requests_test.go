@@ -212,8 +212,8 @@ func (w *world) engineAt(address string) (*corev1.Pod, engine) {
 // engine is what the program in a container makes of its command line. Nothing of Gangway reads it here.
 type engine struct {
 	// names are those of the model and of its adapters.
-	names []string
-	port  string
+	names, adapters []string
+	port            string
 	// Only vLLM checksNames. With loadsAdapters, it finds each name with adapterPrefix on its volume.
 	checksNames, loadsAdapters bool
 	model, contextLength       string
@@ -248,7 +248,7 @@ func engineOf(pod *corev1.PodSpec) engine {
 	}
 	for _, module := range values["--lora-modules"] {
 		name, _, _ := strings.Cut(module, "=")
-		e.names = append(e.names, name)
+		e.names, e.adapters = append(e.names, name), append(e.adapters, name)
 	}
 	if e.port == "" && len(c.Ports) > 0 {
 		e.port = strconv.Itoa(int(c.Ports[0].ContainerPort))

@@ -106,10 +106,13 @@ func (m *member) checkDecision(before standing) {
 func (m *member) checkSleep() {
 	hasFailed := m.hasFailed() || !m.failedAt.IsZero()
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
+	// The roles of an outdated group are not known from the spec, so nothing keeps the room of its Pod until the recovery is recorded.
+	hasLostPartner := !hasLostNodes && m.waitsForRoom() && m.placedReplicas() == 0 && m.struck.Len() > 0 && m.hasOutdatedPods()
 	switch {
 	case hasFailed:
 		m.noteFailedTurn()
 	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare(), m.hasOutlastedWindow():
+	case hasLostPartner:
 	case hasLostNodes:
 		m.checkLostNodes()
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
