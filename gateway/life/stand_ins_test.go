@@ -185,7 +185,9 @@ func (w *world) checkWhyNamesNode() {
 	node := down[0].Spec.NodeName
 	isElsewhere := func(p *corev1.Pod) bool { return p.Spec.NodeName != node || isTerminating(p) }
 	provesRevision := func(p *corev1.Pod) bool { return w.haveServed.Has(p.UID) && revisionOf(p) == revisionOf(down[0]) }
-	isToBlame := w.machine(node).isUnreachable() || w.machine(node).hasBrokenGPU && slices.ContainsFunc(w.pods(), provesRevision)
+	// The crash of an engine that served is no failed start, and the back-off can delay the next start for minutes.
+	hasFailedToStart := w.failing[roleReplicaOf(down[0])] != nil && !w.failsEverywhere
+	isToBlame := w.machine(node).isUnreachable() || w.machine(node).hasBrokenGPU && hasFailedToStart && slices.ContainsFunc(w.pods(), provesRevision)
 	if !isToBlame || slices.ContainsFunc(down, isElsewhere) {
 		return
 	}
