@@ -123,16 +123,20 @@ func (m Model) neededReplicas(g *member) map[string]int {
 	return needed
 }
 
-// missingPods returns none for a role replica of an earlier template, whose size is unknown.
+// missingPods knows the size of a role replica of an earlier template only by its last Pod. That is enough to keep the room of an
+// entry that stops before its workers.
 func (m Model) missingPods(g *member, role *workloadv1alpha1.Role, r *member) (missing []ID) {
-	exists := map[int]bool{}
+	exists, last, isOutdated := map[int]bool{}, 0, false
 	for _, pod := range r.active {
-		if pod.Labels[naming.LabelRoleTemplateHash] != m.RoleHashes[role.Name] {
-			return nil
-		}
-		exists[ordinalOf(pod.Name)] = true
+		index := ordinalOf(pod.Name)
+		exists[index], last = true, max(last, index)
+		isOutdated = isOutdated || pod.Labels[naming.LabelRoleTemplateHash] != m.RoleHashes[role.Name]
 	}
-	for index := range 1 + int(role.WorkerReplicas) {
+	size := 1 + int(role.WorkerReplicas)
+	if isOutdated {
+		size = min(size, last)
+	}
+	for index := range size {
 		if !exists[index] {
 			missing = append(missing, ID{Group: g.ordinal, Role: role.Name, Replica: r.ordinal, Index: index})
 		}
