@@ -79,7 +79,7 @@ func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
 		stoodFor := r.RoutedAliases[name]
 		stays, standsFor := false, ""
 		switch {
-		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlier...):
+		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlierThatAnswer()...):
 			// The edit has reached no Pod yet, so a name that is answered stays as it is.
 			stays, standsFor = true, stoodFor
 		case slices.Contains(r.Dropped, name):
@@ -102,6 +102,15 @@ func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
 		}
 	}
 	return old, aliases
+}
+
+// earlierThatAnswer returns the earlier revisions with available replicas. While there are none, as in a sleep, it returns all.
+func (l Lineup) earlierThatAnswer() []member {
+	available := slices.DeleteFunc(slices.Clone(l.earlier), func(m member) bool { return m.available == 0 })
+	if len(available) == 0 {
+		return l.earlier
+	}
+	return available
 }
 
 // isRenamed reports whether an earlier revision has a dropped name in place of one of the models. Without the old name, its
