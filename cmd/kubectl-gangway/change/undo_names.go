@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -78,8 +79,8 @@ func (v versions) portOf(other version) int32 {
 }
 
 // earlierFields returns the fields of the gatewayRef that must change for the target, as JSON values. nil removes one.
-func (v versions) earlierFields(pods []*corev1.Pod) (map[string]any, error) {
-	models, aliases, err := v.earlierNames(pods)
+func (v versions) earlierFields(observed state.Snapshot) (map[string]any, error) {
+	models, aliases, err := v.earlierNames(observed)
 	if err != nil {
 		return nil, err
 	}
@@ -112,14 +113,16 @@ func (v versions) earlierFields(pods []*corev1.Pod) (map[string]any, error) {
 }
 
 // earlierNames returns the models that the target knows, and aliases that also have the newer names of the model itself.
-func (v versions) earlierNames(pods []*corev1.Pod) (models, aliases []string, err error) {
+func (v versions) earlierNames(observed state.Snapshot) (models, aliases []string, err error) {
 	if len(v.route.Models) == 0 {
 		return nil, nil, nil
 	}
-	var staying, renamed []string
+	var staying, renamed, formerAliases []string
 	for _, name := range v.route.Models {
 		switch {
-		case v.isNewAdapter(name) && mayBeAnswered(name, pods):
+		case v.isNewAdapter(name) && isRoutedAsAlias(name, observed):
+			formerAliases = append(formerAliases, name)
+		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
 			return nil, nil, fmt.Errorf("it lacks the adapter %q; to give that up, remove it from gatewayRef.models first", name)
 		case v.isNewAdapter(name): // It has never started, and goes with its revision.
 		case slices.Contains(v.newer.names.Base, name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
@@ -138,7 +141,7 @@ func (v versions) earlierNames(pods []*corev1.Pod) (models, aliases []string, er
 		return nil, nil, errors.New("it has other adapters; apply the earlier manifest instead")
 	}
 	isModel := func(name string) bool { return slices.Contains(models, name) }
-	return models, slices.DeleteFunc(slices.Concat(aliasesOf(v.ms), renamed), isModel), nil
+	return models, slices.DeleteFunc(slices.Concat(aliasesOf(v.ms), renamed, formerAliases), isModel), nil
 }
 
 // earlierModels returns the names of the target that belong into gatewayRef.models, in their order. An adapter that the user
@@ -164,6 +167,15 @@ func (v versions) earlierModels(staying []string) []string {
 	default:
 		return known
 	}
+}
+
+// isRoutedAsAlias reports whether the old Pods still answer a model's name, because it was an alias before the edit.
+func isRoutedAsAlias(name string, observed state.Snapshot) bool {
+	if observed.Route.HTTPRoute == nil {
+		return false
+	}
+	aliases, _ := reach.ParseAliases(observed.Route.HTTPRoute.Annotations[reach.AnnotationAliases]) // The Gateway ignores a malformed one too.
+	return aliases[name] != ""
 }
 
 // mayBeAnswered is false if a model has Pods, and none that is Ready has a name.

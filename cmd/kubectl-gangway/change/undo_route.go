@@ -87,7 +87,7 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 		return result, nil
 	}
 
-	fields, err := versions.earlierFields(observed.Pods)
+	fields, err := versions.earlierFields(observed)
 	if err == nil {
 		err = r.setFields(obj, fields, needsSameFlags)
 	}
