@@ -34,7 +34,7 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 		return chosen
 	}
 	drawn := &candidates[p.random.IntN(len(candidates))]
-	if drawn.Version != balancing.NewVersion || drawn.slotWait > chosen.slotWait || !p.hasRoom(drawn, time.Now()) {
+	if drawn.Version != balancing.NewVersion || drawn.slotWait > chosen.slotWait || !p.hasRoom(drawn, p.config.Peers.Peers(), time.Now()) {
 		return chosen
 	}
 	count.taken++
@@ -61,14 +61,16 @@ func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) 
 	if given := withID(candidates, slotsAt); given != nil && hasFailedVersion(*given) {
 		return candidates
 	}
-	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasRoom(&c, now) })
+	// A guess at what other data planes have just sent is no reason to choose a version that is known to fail.
+	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasRoom(&c, 0, now) })
 }
 
-// hasRoom reports whether an engine would begin a further request at once. An engine of unknown size always has room.
-func (p *Picker) hasRoom(c *Candidate, now time.Time) bool {
+// hasRoom reports whether an engine would begin a further request at once. An engine of unknown size always has room. peers is
+// the number of data planes that are assumed to have sent what this one has just sent.
+func (p *Picker) hasRoom(c *Candidate, peers int, now time.Time) bool {
 	slots := c.slots
 	if slots == 0 && !p.memory.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {
 		slots = p.queueSlots(c)
 	}
-	return slots == 0 || c.inEngine(p.config.Peers.Peers(), now) < slots
+	return slots == 0 || c.inEngine(peers, now) < slots
 }

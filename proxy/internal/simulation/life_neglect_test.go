@@ -92,7 +92,7 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 		if d.PrefillDecode { // The decode server is picked before prefill.
 			picked = j.request.sent
 		}
-		if since < picked && now-n.waitsSince[j] > neglectTime && !n.isExcused[j] {
+		if since < picked && now-n.waitsSince[j] > neglectTime+j.request.timeOfSystemPrompt() && !n.isExcused[j] {
 			n.inEngine = cmp.Or(n.inEngine, &neglected{vacancy{server, since}, j.request})
 		}
 	}
@@ -126,6 +126,11 @@ func (j *job) waitsBehindUnknownWork() bool {
 
 // isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.
 func (j *job) isSpreadChoice() bool { return j.isSpread && j.request.Prompts == 0 }
+
+// timeOfSystemPrompt is how long a server without the cache computes the system prompt. A wait of that length costs nothing.
+func (r *request) timeOfSystemPrompt() time.Duration {
+	return step * time.Duration(r.SystemBytes/bytesPerToken) / promptTokensPerStep
+}
 
 // isListOnTrial is an exception that docs/engines.md states. After a death or a server's error, a list may reach only one server.
 func (r *request) isListOnTrial() bool {
