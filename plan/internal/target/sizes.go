@@ -104,7 +104,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 	p := sizePool(in, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
 	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
 		p.MaxSurge = min(surgeLeft(in, &role.Pool), role.Wanted)
-		p.Settled = p.MaxSurge > 0 && replicasAreSettled(in.Model, existing, p)
+		p.Settled = p.MaxSurge > 0 && replicasAreSettled(in.Model, existing, p, in.fallbacks.byRole[role.Role] == nil)
 	}
 	revisions := versionPool(in, &role.Pool)
 	units := make([]size.Unit, len(existing))
@@ -174,7 +174,7 @@ func groupsAreSettled(f *facts.Model, existing []*Group, p size.Pool) bool {
 }
 
 // replicasAreSettled is groupsAreSettled for the replicas of a role.
-func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool) bool {
+func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool, isProven bool) bool {
 	lacksRoom := func(r *Replica) bool { return f.WaitsForNodes(r.Replica) || !r.Complete && f.QuotaExceeded }
 	active, stable, anyStarting := 0, 0, false
 	for _, r := range existing {
@@ -188,7 +188,8 @@ func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool) bool {
 			anyStarting = true
 		}
 	}
-	allExist := active >= p.Wanted+p.Surge || f.QuotaExceeded
+	// Without the surge, a missing replica might get the fallback in place of an unproven revision, and be replaced again for ever.
+	allExist := active >= p.Wanted+p.Surge || f.QuotaExceeded && (isProven || active >= p.Wanted)
 	return allExist && !anyStarting
 }
 
