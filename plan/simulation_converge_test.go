@@ -106,8 +106,15 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 			}
 		}
 	}
-	for g := 0; len(wantedGroups) < replicas; g++ {
-		wantedGroups[names.Group(modelServingName, g)] = true // Groups without Pods have a PodGroup, too.
+	// Groups without Pods have a PodGroup, too. A stand-in keeps the position of the group that it has replaced.
+	for position := 0; len(wantedGroups) < replicas; position++ {
+		name := names.Group(modelServingName, position)
+		for _, s := range ms.Status.StandIns {
+			if s.RoleID == "" && int(s.Position) == position {
+				name = s.Group
+			}
+		}
+		wantedGroups[name] = true
 	}
 	if ms.Spec.GatewayRef != nil {
 		wantedServices[names.Service(ms.Name)] = true

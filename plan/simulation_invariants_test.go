@@ -275,7 +275,7 @@ func (sim *simulation) checkGroupBudget(spec *workloadv1alpha1.ModelServingSpec,
 		return
 	}
 	replicas, partition, maxUnavailable := budget(spec)
-	if podsWanted(spec) == 0 {
+	if !hasWantedRole(spec, sim.ownedPods(), g) {
 		return // A group that should have no Pods is available without them.
 	}
 	left, serving := 0, sim.liveCapacity().serving

@@ -57,10 +57,20 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	for g := range before.serving {
 		losesFailingPod := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == g && removed(pod) && p.failsRequests(pod) })
 		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g) || losesFailingPod
-		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
+		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && hasWantedRole(&ms.Spec, p.snapshot.Pods, g) {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
 	}
+}
+
+// hasWantedRole is false for a group whose Pods all belong to roles that the user has scaled to zero. It stops whatever the budget is.
+func hasWantedRole(spec *workloadv1alpha1.ModelServingSpec, pods []*corev1.Pod, group int) bool {
+	return podsWanted(spec) > 0 && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		isAtZero := func(role workloadv1alpha1.Role) bool {
+			return role.Name == originalLabel(pod, names.LabelRole) && role.Replicas != nil && *role.Replicas == 0
+		}
+		return groupOf(pod) == group && pod.DeletionTimestamp == nil && !slices.ContainsFunc(spec.Template.Roles, isAtZero)
+	})
 }
 
 // isPositionServed reports whether a group or its stand-in serves, or the group that it stands in for. The two count as one.
@@ -275,7 +285,7 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 		sim.violate("eviction refused: %s, but the group of Pod %s does not serve", verdict.Reason, pod.Name)
 	case verdict.Allowed && len(after) < min(len(before), minimum) && (verdict.Spends || !sim.groups[groupOf(pod)].failed && !isRemoving(&ms.Status, pod)):
 		sim.violate("eviction admitted: Pod %s leaves %d serving groups, fewer than %d", pod.Name, len(after), minimum)
-	case verdict.Allowed && stopsLoaded && len(after) < minimum:
+	case verdict.Allowed && stopsLoaded && len(after) < minimum && !isRemoving(&ms.Status, pod):
 		sim.violate("eviction admitted: the group of Pod %s has only just failed a probe, and %d others serve", pod.Name, len(after))
 	case verdict.Spends:
 		sim.recordEviction(pod)

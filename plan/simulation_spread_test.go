@@ -183,8 +183,11 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 			return // A group that is held on this version would be empty.
 		}
 	}
+	// In a role that is down, a replica without nodes takes no room of the trial.
+	hasNode := func(pod *corev1.Pod) bool { return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != "" }
+	isOnTrial := sim.releases.doubtful[pool.role] == pool.version && (pool.role == "" || slices.ContainsFunc(p.snapshot.Pods, hasNode))
 	switch comesBack := sim.comesBack(p, pool, unit); {
-	case sim.releases.doubtful[pool.role] == pool.version && n > pool.unavailable+pool.more && !comesBack:
+	case isOnTrial && n > pool.unavailable+pool.more && !comesBack:
 		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
 	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
 		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
