@@ -33,8 +33,8 @@ type judge struct {
 	struck sets.Set[types.UID]
 	// served are the Pods that got requests at the last check.
 	served []*corev1.Pod
-	// idleAt is when the model was last seen to be idle.
-	idleAt time.Time
+	// idleAt is when the model was last seen to be idle, and editedAt when the user last changed it.
+	idleAt, editedAt time.Time
 	// wantedAtRemoval has the served Pods that are on their way out, each with the model's replicas when its removal began.
 	wantedAtRemoval map[types.UID]int32
 	// restedAt is the version of the store when the model was last healthy and at rest.
@@ -88,6 +88,8 @@ func (w *world) noteEdit(before, after manifest) {
 			w.owed.Delete(name)
 		}
 	}
+	w.editedAt = w.now
+	w.forgetReplacedRevisions()
 	w.noteRollout()
 }
 

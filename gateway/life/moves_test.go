@@ -75,6 +75,16 @@ func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
 	return w.failing[name]
 }
 
+// forgetReplacedRevisions follows an edit. A revision that another has replaced is unproven again if the edit returns to it.
+func (w *world) forgetReplacedRevisions() {
+	for revision := range w.servedRevisions {
+		hasIt := func(p *corev1.Pod) bool { return revisionOf(p) == revision }
+		if !slices.ContainsFunc(w.pods(), hasIt) && slices.ContainsFunc(w.pods(), isReady) {
+			w.servedRevisions.Delete(revision)
+		}
+	}
+}
+
 // forgetStarts gets a Pod that a scale-down removes. If it is the only canary and is down, nothing shows any more that its
 // revision has served.
 func (w *world) forgetStarts(pod *corev1.Pod) {
@@ -146,6 +156,8 @@ func (w *world) checkMove(replica, node string) {
 		w.violate("hopeless move: %s leaves %s, although its revision has never served", replica, node)
 	case r.moves == maxMoves:
 		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
+	case r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone && slices.ContainsFunc(w.pods(), isWorker):
+		// An entry and its worker then restart by turns, and docs/recovery.md has the limit that the first move can blame either node.
 	case !r.failedOn.Has(node):
 		w.violate("wrong node: %s leaves %s, and has failed because of %v", replica, node, sets.List(r.failedOn))
 	}

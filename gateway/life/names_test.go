@@ -43,6 +43,7 @@ func (w *world) checkNames() {
 		case got.failure == "":
 			w.owed.Insert(name)
 		case !w.owed.Has(name), got.wakes && w.isIdle:
+		case w.standsForUnstartedName(name) && w.Since(w.editedAt) <= 2*roundTime:
 		case w.hasLostToPeer(name):
 			w.owed.Delete(name) // checkSharedNames follows it from here.
 		case slices.Contains(list(m.aliases), name) && w.hasLostAdapterToPeer():
@@ -58,6 +59,14 @@ func (w *world) checkNames() {
 			w.violate("name lost: %q gets %s", name, got.failure)
 		}
 	}
+}
+
+// standsForUnstartedName reports whether the route still gives an alias a name that a second rename has dropped before any Pod had
+// it. docs/models.md has the limit that the alias then fails until the manager has written the route.
+func (w *world) standsForUnstartedName(alias string) bool {
+	name := w.match(alias).rules.Model
+	hasName := func(p *corev1.Pod) bool { return engineOf(&p.Spec).knows(name) }
+	return name != "" && !slices.Contains(list(editable(w.model()).models), name) && !slices.ContainsFunc(w.pods(), hasName)
 }
 
 // hasFoundRoom reports whether a Deployment that had stalled in a full cluster serves its new name, because it has shrunk.
