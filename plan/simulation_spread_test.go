@@ -184,7 +184,9 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 		}
 	}
 	// In a role that is down, a replica without nodes takes no room of the trial.
-	hasNode := func(pod *corev1.Pod) bool { return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != "" }
+	hasNode := func(pod *corev1.Pod) bool {
+		return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != ""
+	}
 	isOnTrial := sim.releases.doubtful[pool.role] == pool.version && (pool.role == "" || slices.ContainsFunc(p.snapshot.Pods, hasNode))
 	switch comesBack := sim.comesBack(p, pool, unit); {
 	case isOnTrial && n > pool.unavailable+pool.more && !comesBack:

@@ -3,6 +3,7 @@ package simulation
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -20,6 +21,8 @@ type neglect struct {
 	waitsSince map[*job]time.Duration
 	// isExcused says that the data plane could not avoid that wait.
 	isExcused map[*job]bool
+	// answerTimes has how long the engines have generated for each request that has ended.
+	answerTimes map[*request]time.Duration
 	// inEngine is the first request that has waited in an engine, or nil.
 	inEngine *neglected
 	// inDataPlane has the moments at which a request has waited beside empty servers of any models. Only the access log tells
@@ -51,6 +54,7 @@ func newNeglect() neglect {
 		lastServed:  map[*request]time.Duration{},
 		waitsSince:  map[*job]time.Duration{},
 		isExcused:   map[*job]bool{},
+		answerTimes: map[*request]time.Duration{},
 		inDataPlane: map[*request][]emptyServers{},
 	}
 }
@@ -72,6 +76,9 @@ func (n *neglect) watch(deployments []*deployment, now time.Duration) {
 func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Duration) {
 	usage := d.usage()
 	for _, r := range d.requests {
+		if r.result != nil && r.firstToken > 0 {
+			n.answerTimes[r] = r.closed - r.firstToken
+		}
 		if r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)]) {
 			n.lastServed[r] = now
 		}
@@ -86,13 +93,14 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
-			n.waitsSince[j], n.isExcused[j] = now, j.request.isListOnTrial() || j.isSpreadChoice() || j.waitsBehindUnknownWork()
+			n.waitsSince[j] = now
+			n.isExcused[j] = j.request.isListOnTrial() || j.isSpreadChoice() || j.waitsBehindUnknownWork() || n.expectsShortWait(j, now)
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
 			picked = j.request.sent
 		}
-		if since < picked && now-n.waitsSince[j] > neglectTime+j.request.timeOfSystemPrompt() && !n.isExcused[j] {
+		if since < picked && now-n.waitsSince[j] > neglectTime && !n.isExcused[j] {
 			n.inEngine = cmp.Or(n.inEngine, &neglected{vacancy{server, since}, j.request})
 		}
 	}
@@ -127,9 +135,16 @@ func (j *job) waitsBehindUnknownWork() bool {
 // isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.
 func (j *job) isSpreadChoice() bool { return j.isSpread && j.request.Prompts == 0 }
 
-// timeOfSystemPrompt is how long a server without the cache computes the system prompt. A wait of that length costs nothing.
-func (r *request) timeOfSystemPrompt() time.Duration {
-	return step * time.Duration(r.SystemBytes/bytesPerToken) / promptTokensPerStep
+// expectsShortWait is an exception that docs/load-balancing.md states. If the oldest answer in an engine took the usual time, it
+// would end before a server without the cache had computed the job's system prompt.
+func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
+	if len(n.answerTimes) == 0 {
+		return false
+	}
+	times := slices.Sorted(maps.Values(n.answerTimes))
+	usual := times[len(times)/2]
+	left := max(usual/time.Duration(j.engine.Slots), j.engine.jobs[0].arrived+usual-now)
+	return left < step*time.Duration(j.request.SystemBytes/bytesPerToken)/promptTokensPerStep
 }
 
 // isListOnTrial is an exception that docs/engines.md states. After a death or a server's error, a list may reach only one server.

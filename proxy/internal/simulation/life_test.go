@@ -63,6 +63,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"a full canary kept requests from the fallback of a failing model", 6006, "a model that fails each request", "queue,completions,responses,messages,streams,two-data-planes,shared-alias,own-fallback"},
 		{"failing prefill servers kept their share of an alias", 129, "a model that fails each request", "queue,prefill-decode,streams,shared-alias"},
 		{"a guess at a peer's burst sent a request to a failed version", 1000069, "a new version that fails requests", "responses,messages,shared-alias"},
+		{"a request waited for its cache behind unusually long answers", 1000086, "a flood", "queue,priorities,messages,ranks,fallback,scale-to-zero,streams,two-data-planes,own-fallback"},
 		{"a peer repeated a list at the moment of a pick", 1000023, "a request that crashes engines", "responses,lists,prefill-decode,limits,scale-to-zero,two-data-planes,private"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
