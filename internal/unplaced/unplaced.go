@@ -123,8 +123,8 @@ func (m Model) neededReplicas(g *member) map[string]int {
 	return needed
 }
 
-// missingPods knows the size of a role replica of an earlier template only by its last Pod. That is enough to keep the room of an
-// entry that stops before its workers.
+// missingPods returns the Pods that a role replica lacks. The size of an outdated replica is unknown, so only gaps below its highest
+// index count. That keeps the room of an entry that stops before its workers.
 func (m Model) missingPods(g *member, role *workloadv1alpha1.Role, r *member) (missing []ID) {
 	exists, last, isOutdated := map[int]bool{}, 0, false
 	for _, pod := range r.active {

@@ -35,9 +35,10 @@ type waiter struct {
 	pods, fewest []*corev1.Pod
 	// obstacles are causes beside the nodes, such as a full queue.
 	obstacles []string
-	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica. They are also
-	// nil if the model lacks room without the surge, because a replica that waits would then use up maxUnavailable.
+	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica.
 	replaced []*corev1.Pod
+	// isModelShort is true if the replicas of the spec lack nodes too. They use up maxUnavailable, so no old replica could stop first.
+	isModelShort bool
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
 	// standIn is set for a stand-in.
@@ -71,9 +72,21 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	}
 	w.standIn = cmp.Or(standInWait(g, ""), standInWait(g, w.pods[0].Labels[names.LabelRoleID]))
 	if w.standIn == nil {
-		w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
+		role := w.pods[0].Labels[names.LabelRole]
+		w.replaced, w.isModelShort = x.replacedBy(g, role), x.isShort(role)
 	}
 	return w, true
+}
+
+// isShort reports whether fewer ServingGroups, or fewer replicas of a role, have nodes than the spec wants.
+func (x *explanation) isShort(role string) bool {
+	groups, inEachGroup := x.placedSize()
+	if !rollout.IsRoleRollingUpdate(&x.ms.Spec) {
+		return groups < int(ptr.Deref(x.ms.Spec.Replicas, 1))
+	}
+	return slices.ContainsFunc(x.ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return r.Name == role && inEachGroup[role] < int(ptr.Deref(r.Replicas, 1))
+	})
 }
 
 // firstReplicas returns the Pods of the first replica of each role.
@@ -89,12 +102,9 @@ func firstReplicas(pods []*corev1.Pod) []*corev1.Pod {
 
 // replacedBy returns the Pods of an old ServingGroup or role replica, if a group or its role waits with a surge.
 func (x *explanation) replacedBy(g *plan.GroupState, role string) (pods []*corev1.Pod) {
-	placedGroups, inEachGroup := x.placedSize()
-	hasSurge := func(r workloadv1alpha1.Role) bool {
-		return r.Name == role && isPositive(r.MaxSurge) && inEachGroup[role] >= int(ptr.Deref(r.Replicas, 1))
-	}
+	hasSurge := func(r workloadv1alpha1.Role) bool { return r.Name == role && isPositive(r.MaxSurge) }
 	switch {
-	case g.Surge && placedGroups >= int(ptr.Deref(x.ms.Spec.Replicas, 1)):
+	case g.Surge:
 		for _, old := range slices.Backward(x.plan.Groups) {
 			if old.Outdated && old.ActivePods > 0 {
 				return x.podsWith(names.LabelGroup, old.Name)
@@ -130,14 +140,11 @@ func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
 	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
 	d := s.Deployment
 	hasSurge := d != nil && d.Spec.Strategy.RollingUpdate != nil && isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge)
-	placed := placedPods(s)
-	if !hasSurge || len(placed) < int(ptr.Deref(d.Spec.Replicas, 1)) {
-		return w, true
-	}
 	const hash = appsv1.DefaultDeploymentUniqueLabelKey
+	placed := placedPods(s)
 	for _, old := range placed {
-		if old.Labels[hash] != pod.Labels[hash] {
-			w.replaced = []*corev1.Pod{old}
+		if hasSurge && old.Labels[hash] != pod.Labels[hash] {
+			w.replaced, w.isModelShort = []*corev1.Pod{old}, len(placed) < int(ptr.Deref(d.Spec.Replicas, 1))
 		}
 	}
 	return w, true
@@ -228,7 +235,7 @@ func (x *explanation) surgeWays(w waiter) []string {
 	isReplaced := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
 	}
-	if w.replaced == nil || !x.Capacity.Without(isReplaced).MayHaveRoom(w.pods) {
+	if w.replaced == nil || w.isModelShort || !x.Capacity.Without(isReplaced).MayHaveRoom(w.pods) {
 		return nil
 	}
 	return []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"}

@@ -169,7 +169,8 @@ func (v versions) earlierModels(staying []string) []string {
 	}
 }
 
-// isRoutedAsAlias reports whether the old Pods still answer a model's name, because it was an alias before the edit.
+// isRoutedAsAlias reports whether the HTTPRoute still treats a name of gatewayRef.models as an alias. It does so until a new Pod
+// serves that name.
 func isRoutedAsAlias(name string, observed state.Snapshot) bool {
 	if observed.Route.HTTPRoute == nil {
 		return false

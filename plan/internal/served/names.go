@@ -17,6 +17,8 @@ type Replica[T comparable] struct {
 	Revision T
 	// IsWanted says that the model should have the replica now or, while it sleeps, when it wakes.
 	IsWanted, IsAvailable bool
+	// HasServed says that the replica has been Ready, even if it fails a probe now.
+	HasServed bool
 }
 
 // Lineup says which names the revisions of a model know, and how many replicas each has.
@@ -33,6 +35,7 @@ type Lineup struct {
 type member struct {
 	engine.Names
 	wanted, available int
+	hasServed         bool
 }
 
 // NewLineup is for both kinds of model. It calls namesOf once for each revision.
@@ -51,6 +54,7 @@ func NewLineup[T comparable](newest T, replicas []Replica[T], namesOf func(T) en
 		if r.IsAvailable {
 			m.available++
 		}
+		m.hasServed = m.hasServed || r.IsAvailable || r.HasServed
 	}
 	l.newest, l.earlier = members[0], members[1:]
 	return l
@@ -79,7 +83,7 @@ func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
 		stoodFor := r.RoutedAliases[name]
 		stays, standsFor := false, ""
 		switch {
-		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlierThatAnswer()...):
+		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlierThatHaveServed()...):
 			// The edit has reached no Pod yet, so a name that is answered stays as it is.
 			stays, standsFor = true, stoodFor
 		case slices.Contains(r.Dropped, name):
@@ -104,13 +108,13 @@ func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
 	return old, aliases
 }
 
-// earlierThatAnswer returns the earlier revisions with available replicas. While there are none, as in a sleep, it returns all.
-func (l Lineup) earlierThatAnswer() []member {
-	available := slices.DeleteFunc(slices.Clone(l.earlier), func(m member) bool { return m.available == 0 })
-	if len(available) == 0 {
+// earlierThatHaveServed returns the earlier revisions with a replica that has served. If there are none, as in a sleep, it returns all.
+func (l Lineup) earlierThatHaveServed() []member {
+	proven := slices.DeleteFunc(slices.Clone(l.earlier), func(m member) bool { return !m.hasServed })
+	if len(proven) == 0 {
 		return l.earlier
 	}
-	return available
+	return proven
 }
 
 // isRenamed reports whether an earlier revision has a dropped name in place of one of the models. Without the old name, its

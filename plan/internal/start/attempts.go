@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -29,15 +30,16 @@ const lagTime = time.Minute
 // countedPods leaves out the Pods that were already failing before this start. A broken canary must not fail a model whose good
 // replica loads again after one crash. These Pods do count if no other Pod can start, as after an edit that a partition holds
 // back, or whose surge has no room. The model would otherwise seem to load until its deadline.
-func countedPods(o Observed, since time.Time) []*state.Pod {
+func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) []*state.Pod {
 	others := slices.DeleteFunc(slices.Clone(o.Pods), func(p *state.Pod) bool {
-		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(since)
+		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(record.Time.Time)
 	})
-	canStart := func(p *state.Pod) bool { return !p.IsFinished() && !facts.IsUnschedulable(p) }
-	if o.HasAllPods && !o.FreesRoom && !slices.ContainsFunc(others, canStart) {
-		return o.Pods
+	// A worker or a router can be Ready beside an entry that crashes.
+	canStart := func(p *state.Pod) bool { return !state.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p) }
+	if !o.HasAllPods || o.FreesRoom || slices.ContainsFunc(others, canStart) || hasJustFreedRoom(record, clock) {
+		return others
 	}
-	return others
+	return o.Pods
 }
 
 // failedAttempts returns the attempts that the Pods still show and that began since some time, in the order of their ends.

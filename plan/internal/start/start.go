@@ -34,7 +34,7 @@ type Observed struct {
 	TemplateHash string
 	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
-	// HasAllPods says that no further Pod is wanted, or that a quota refuses it.
+	// HasAllPods says that each wanted Pod exists, or that a quota refuses the missing ones.
 	HasAllPods bool
 	// WasDown says that no replica served in the last status either.
 	WasDown bool
@@ -62,14 +62,14 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
 	record := continueRecord(last, o, now)
 	isRefused := o.LacksRoom && !o.IsPlaced
-	mayBeOutdated := isRefused && record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
+	mayBeOutdated := isRefused && hasJustFreedRoom(record, clock)
 	hasNoRoom := isRefused && !o.FreesRoom && !mayBeOutdated
 	// A failure ends when the model has lost its room, or the model would never ask for another turn.
 	if record.Failure != "" && !hasNoRoom {
 		return Verdict{Record: record}
 	}
 
-	starting := countedPods(o, record.Time.Time)
+	starting := countedPods(record, o, clock)
 	crash, obstacle := countAttempts(record, starting), countObstacle(record, findObstacle(o.Rejection, starting), clock)
 	if isRefused || obstacle != "" {
 		record.LoadingSince = nil
@@ -99,6 +99,10 @@ func continueRecord(last *workloadv1alpha1.StartStatus, o Observed, now metav1.T
 	}
 	record.FreesRoom = o.FreesRoom
 	return record
+}
+
+func hasJustFreedRoom(record *workloadv1alpha1.StartStatus, clock *facts.Clock) bool {
+	return record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
 }
 
 // countAttempts records the first failed attempt, and returns the cause of a second.

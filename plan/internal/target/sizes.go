@@ -188,7 +188,8 @@ func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool, isProv
 			anyStarting = true
 		}
 	}
-	// Without the surge, a missing replica might get the fallback in place of an unproven revision, and be replaced again for ever.
+	// While a quota refuses a wanted replica of an unproven role, the surge stays. The replica could otherwise be created with the
+	// fallback and replaced again, for ever.
 	allExist := active >= p.Wanted+p.Surge || f.QuotaExceeded && (isProven || active >= p.Wanted)
 	return allExist && !anyStarting
 }

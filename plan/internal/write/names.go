@@ -61,7 +61,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
 			if selection.serving[r.Entry()] == names.EntryValue {
-				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available})
+				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available, HasServed: slices.ContainsFunc(r.Pods, isEntryThatHasServed)})
 				newestServes = newestServes || servesNewest(o, r)
 			}
 		}
@@ -81,6 +81,8 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	}
 	return replicas, newestServes
 }
+
+func isEntryThatHasServed(p *state.Pod) bool { return p.Index == 0 && p.HasBeenReady() }
 
 func servesNewest(o *arbiter.Outcome, r *state.Replica) bool {
 	return o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
