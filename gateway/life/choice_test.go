@@ -74,7 +74,8 @@ func (w *world) checkSharedNames() {
 		}
 		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
 		for m := range w.choose(name) {
-			if got := m.ask(name); got.failure != "" && canBeAnswered && !w.hasLostAdapterToPeer() {
+			hasLostAlias := m == w && slices.Contains(list(editable(w.model()).aliases), name) && w.hasLostAdapterToPeer()
+			if got := m.ask(name); got.failure != "" && canBeAnswered && !hasLostAlias {
 				w.violate("wrong model: %q gets %s from %s, although the other model can answer", name, got.failure, m.name)
 			}
 		}

@@ -25,9 +25,9 @@ type deployment struct {
 	replicas   int
 	// refusal is the error for a Pod that could not be created in the last round.
 	refusal error
-	// hasShrunkThreeSets says that the last round has scaled down while three templates had Pods. Kubernetes then takes Pods
-	// from the largest set, even if they are the only ones that work.
-	hasShrunkThreeSets bool
+	// hasShrunkBesideBrokenSets says that the last round has scaled down while two sets had only Pods that are not Ready.
+	// Kubernetes then takes Pods from the largest set, even if they are the only ones that work.
+	hasShrunkBesideBrokenSets bool
 }
 
 type replicaSet struct {
@@ -44,8 +44,8 @@ func (w *world) runDeployment() {
 	if d == nil {
 		return
 	}
-	inUse := slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set.replicas == 0 })
-	c.hasShrunkThreeSets = len(inUse) >= 3 && int(*d.Spec.Replicas) < c.replicas
+	broken := slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set.replicas == 0 || set.ready > 0 })
+	c.hasShrunkBesideBrokenSets = len(broken) >= 2 && int(*d.Spec.Replicas) < c.replicas
 	if d.Generation != c.generation {
 		c.generation = d.Generation
 		c.findNewest(d)

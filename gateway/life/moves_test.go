@@ -147,6 +147,8 @@ func (w *world) checkMoves() {
 
 func (w *world) checkMove(replica, node string) {
 	r := cmp.Or(w.failing[replica], &failingReplica{})
+	own := only(w.pods(), func(p *corev1.Pod) bool { return roleReplicaOf(p) == replica })
+	isThere := func(p *corev1.Pod) bool { return p.Spec.NodeName == node }
 	switch {
 	case !editable(w.model()).leavesFailingNodes():
 		w.violate("unwanted move: %s leaves %s, although leaveFailingNodes is off", replica, node)
@@ -156,8 +158,8 @@ func (w *world) checkMove(replica, node string) {
 		w.violate("hopeless move: %s leaves %s, although its revision has never served", replica, node)
 	case r.moves == maxMoves:
 		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
-	case r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone && slices.ContainsFunc(w.pods(), isWorker):
-		// An entry and its worker then restart by turns, and docs/recovery.md has the limit that the first move can blame either node.
+	case r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone && slices.ContainsFunc(own, isWorker) && slices.ContainsFunc(own, isThere):
+		// An entry and its worker then restart independently, and docs/recovery.md has the limit that the first move can blame either node.
 	case !r.failedOn.Has(node):
 		w.violate("wrong node: %s leaves %s, and has failed because of %v", replica, node, sets.List(r.failedOn))
 	}

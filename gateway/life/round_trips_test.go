@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -50,9 +52,12 @@ func (w *world) roundTrip(kind string) {
 		}
 		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
-		if !m.isVLLM() || !keepsFlags {
-			// A renamed model drops its old name with its last Pod, or at once if its engine answers any name. undo does not add it again.
-			answered = answered.Intersection(w.listed())
+		// A renamed model drops its old name with its last Pod, or at once if its engine answers any name. undo does not add it again.
+		for name := range answered.Difference(w.listed()) {
+			hasName := func(p *corev1.Pod) bool { return isReady(p) && engineOf(&p.Spec).knows(name) }
+			if !m.isVLLM() || !keepsFlags && !slices.ContainsFunc(w.pods(), hasName) {
+				answered.Delete(name)
+			}
 		}
 	}
 	w.play("rest")
@@ -85,13 +90,20 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	ofTarget := only(working, func(p *corev1.Pod) bool {
 		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
 	})
-	if w.autoscaler != nil {
+	if w.autoscaler != nil && original.ms != nil && hasShare(original) {
 		working = ofTarget // A partition that is a percentage keeps fewer of the other Pods after a scale-down.
 	}
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
 		w.violate("undo replaces Pods: they ran the earlier revision")
 	}
 	return len(ofTarget)
+}
+
+func hasShare(m manifest) bool {
+	return slices.ContainsFunc(m.ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
+		partition := editable(clone(m.ms)).partitionOf(role.Name)
+		return partition != nil && partition.Type == intstr.String
+	})
 }
 
 // census has the role of each Pod, and what the Pod runs.

@@ -80,7 +80,7 @@ func (w *world) checkServers() {
 	w.noteRemovals()
 	// The manager can put a model to sleep just before it learns of the request that wakes the model. A Deployment then stops its
 	// Pods later in that round.
-	if maySleep := w.isIdle || w.Since(w.idleAt) <= roundTime; maySleep || !w.isRouted() || w.deployment.hasShrunkThreeSets {
+	if maySleep := w.isIdle || w.Since(w.idleAt) <= roundTime; maySleep || !w.isRouted() || w.deployment.hasShrunkBesideBrokenSets {
 		return
 	}
 	replicas := replicasOf(w.served)

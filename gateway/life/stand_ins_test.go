@@ -66,7 +66,7 @@ func (w *world) isGoingAway(p *corev1.Pod) bool {
 	return isEvicted(p) || m.isTainted || m.shutsDown() && !m.isUnreachable() || w.hasLasted(m.unreachableAt, time.Minute) && !w.hasLostNetwork()
 }
 
-// hasHadNotice also holds for the minute after such a node has gone, in which Kubernetes does not know it yet.
+// hasHadNotice reports whether the node of a Pod is going away, or has gone after a notice while Kubernetes does not know that yet.
 func (w *world) hasHadNotice(p *corev1.Pod) bool {
 	m := w.machineOf(p)
 	return w.isGoingAway(p) || m.shutsDown() || !m.noticedAt.IsZero()
@@ -99,7 +99,10 @@ func (w *world) lackingStandIns() sets.Set[string] {
 	for _, p := range w.pools() {
 		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
 		// A unit of an unproven revision has its place even while it yields to a recovery, and so has no Pods.
-		places := max(p.units().Len(), p.wanted+p.surgeOfRollout)
+		places := p.units().Len()
+		if isUnproven := ms.Status.FallbackRevision != ""; isUnproven {
+			places = max(places, p.wanted+p.surgeOfRollout)
+		}
 		if leaving.Len() > 0 && places < p.wanted+min(p.surge, leaving.Len()) {
 			return leaving
 		}

@@ -106,8 +106,10 @@ func (m *member) checkDecision(before standing) {
 func (m *member) checkSleep() {
 	hasFailed := m.hasFailed() || !m.failedAt.IsZero()
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
-	// The roles of an outdated group are not known from the spec, so nothing keeps the room of its Pod until the recovery is recorded.
-	hasLostPartner := !hasLostNodes && m.waitsForRoom() && m.placedReplicas() == 0 && m.struck.Len() > 0 && m.hasOutdatedPods()
+	// A model that wakes just as a Pod of an outdated group fails can take its room, which docs/turns.md has as a limit. The spec
+	// does not show the roles of that group, so only the record of the recovery keeps the room.
+	isLeftBehind := func(p *corev1.Pod) bool { return isPlaced(p) && m.struck.Has(p.UID) && revisionOf(p) != m.newVersion() }
+	hasLostPartner := m.waitsForRoom() && m.placedReplicas() == 0 && slices.ContainsFunc(m.pods(), isLeftBehind)
 	switch {
 	case hasFailed:
 		m.noteFailedTurn()

@@ -135,15 +135,19 @@ func (j *job) waitsBehindUnknownWork() bool {
 // isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.
 func (j *job) isSpreadChoice() bool { return j.isSpread && j.request.Prompts == 0 }
 
-// expectsShortWait is an exception that docs/load-balancing.md states. If the oldest answer in an engine took the usual time, it
-// would end before a server without the cache had computed the job's system prompt.
+// expectsShortWait is an exception that docs/load-balancing.md states. An engine has the system prompt of a job. If its oldest
+// answer took the usual time, that answer would end before a server without the cache had computed the prompt.
 func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
-	if len(n.answerTimes) == 0 {
+	ahead := j.engine.jobs[:slices.Index(j.engine.jobs, j)]
+	hasCache := slices.ContainsFunc(ahead, func(other *job) bool {
+		return other.request != nil && other.request.Name == j.request.Name && other.request.firstToken > 0
+	})
+	if !hasCache || len(n.answerTimes) == 0 {
 		return false
 	}
 	times := slices.Sorted(maps.Values(n.answerTimes))
 	usual := times[len(times)/2]
-	left := max(usual/time.Duration(j.engine.Slots), j.engine.jobs[0].arrived+usual-now)
+	left := max(usual/time.Duration(j.engine.Slots), ahead[0].arrived+usual-now)
 	return left < step*time.Duration(j.request.SystemBytes/bytesPerToken)/promptTokensPerStep
 }
 
