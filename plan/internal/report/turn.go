@@ -53,7 +53,7 @@ func AddTurn(o *arbiter.Outcome, in *status.Input) {
 }
 
 func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
-	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0, HasAllPods: true}
+	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
 	problems := status.Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
@@ -61,9 +61,6 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		seen.Pods, seen.FreesRoom = append(seen.Pods, startingPods(g)...), seen.FreesRoom || freesRoom(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
-		if g.Wanted && !isComplete && !o.QuotaExceeded {
-			seen.HasAllPods = false
-		}
 		switch {
 		case isPlaced:
 			seen.IsPlaced = true
@@ -73,7 +70,7 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 			anyUndecided = true
 		}
 	}
-	seen.LacksRoom = anyRefused && !anyUndecided
+	seen.LacksRoom, seen.HasAllPods = anyRefused && !anyUndecided, hasAllPods(o, groups)
 	if anyUndecided && (anyRefused || len(o.DepartingGroups) > 0) {
 		o.Clock.RequeueAt(o.Clock.Now.Add(schedulerCheck))
 	}
@@ -81,6 +78,14 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		seen.Rejection = lastRejection(o)
 	}
 	return seen
+}
+
+// hasAllPods is also false while startingPods leaves out an outdated Pod, which may serve again before it is replaced.
+func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
+	return !slices.ContainsFunc(groups, func(g *arbiter.Group) bool {
+		isComplete, _ := requiredPods(g)
+		return g.Wanted && (!isComplete && !o.QuotaExceeded || len(startingPods(g)) < g.ActivePods)
+	})
 }
 
 // startingGroups leaves out the stranded groups while a stand-in is refused. They neither load nor free room that the model could

@@ -34,7 +34,7 @@ type Observed struct {
 	TemplateHash string
 	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
-	// HasAllPods says that each wanted Pod exists, or that a quota refuses the missing ones.
+	// HasAllPods says that Pods has each wanted Pod, or that a quota refuses the missing ones.
 	HasAllPods bool
 	// WasDown says that no replica served in the last status either.
 	WasDown bool
