@@ -101,7 +101,9 @@ func (j *judge) furtherModelsLoseNothing() {
 			continue
 		}
 		twin := j.life.without(name).run(j.t)
-		lost, lostInTwin := j.lostRequests(twin.bystanders), twin.lostRequests(twin.bystanders)
+		// Only first tries are compared. A client repeats a refusal sooner or more often in one life than in the other.
+		isRetry := func(r *request) bool { return r.sent > r.began }
+		lost, lostInTwin := slices.DeleteFunc(j.lostRequests(twin.bystanders), isRetry), slices.DeleteFunc(twin.lostRequests(twin.bystanders), isRetry)
 		if len(lost) > len(lostInTwin)+unluckyCalls {
 			detail := fmt.Sprintf("%d requests get no answer, and %d without it", len(lost), len(lostInTwin))
 			j.violate(violation{kind: "requests are lost because of " + name, detail: detail}, lost[len(lost)/2])
