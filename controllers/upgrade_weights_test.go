@@ -34,9 +34,11 @@ func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 		env.expectUpgradeKeeps(objects)
 
 		models := map[string]*workloadv1alpha1.ModelServing{}
-		for _, name := range []string{"vllm-pair", "sglang-pair", "canary", "downloading"} {
-			models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
-			env.expectSamePodsAfterLoss(models[name])
+		for _, o := range objects {
+			if name := o.GetName(); o.GetKind() == workloadv1alpha1.ModelServingKind {
+				models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+				env.expectSamePodsAfterLoss(models[name])
+			}
 		}
 		env.finishRecordedDownload(models["downloading"], "Downloaded", weightsCommit)
 		if i := slices.IndexFunc(env.childWrites(), func(w string) bool { return strings.Contains(w, "/jobs") }); i >= 0 {

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
+	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -58,11 +60,23 @@ func TestRecordWeightsAndPlugins(t *testing.T) {
 			Weights: &workloadv1alpha1.WeightsSpec{ClaimName: "models", Include: []string{"*.safetensors", "*.json"}},
 		},
 	}
-	create(t, v)
-	finishDownload(t, v, firstCommit)
-	gangwaytesting.Eventually(t, "the VLLMService is Ready", func(ctx context.Context) error {
-		return vllmCondition(ctx, v, workloadv1alpha1.ConditionReady, metav1.ConditionTrue, "")
-	})
+	// Both kinds of model store the commits of weights.additional.
+	withAdapter := v.DeepCopy()
+	withAdapter.Name, withAdapter.Spec.ModelPath = "with-adapter", "org/base"
+	withAdapter.Spec.Weights = &workloadv1alpha1.WeightsSpec{ClaimName: "models", Additional: []workloadv1alpha1.AdditionalWeights{{Model: "org/adapter"}}}
+	for _, v := range []*aiinfrav1alpha1.VLLMService{v, withAdapter} {
+		create(t, v)
+		finishDownload(t, v, firstCommit)
+		gangwaytesting.Eventually(t, "the VLLMService is Ready", func(ctx context.Context) error {
+			return vllmCondition(ctx, v, workloadv1alpha1.ConditionReady, metav1.ConditionTrue, "")
+		})
+	}
+	withDraft := withPlugin(t, ns, "with-draft", "vllm", "vllm/vllm-openai:v0.36.0")
+	withDraft.Spec.Weights.Model = "org/target"
+	withDraft.Spec.Weights.Additional = []workloadv1alpha1.AdditionalWeights{
+		{Model: "org/tuned", Revision: "main", Include: []string{"*.safetensors", "*.json"}}, {Model: "org/draft"},
+	}
+	createWithWeights(t, withDraft)
 	waitUnchanged(t, canary)
 	recordNamespace(t, ns, "models-with-weights.yaml")
 }
@@ -118,12 +132,13 @@ func finishDownload(t *testing.T, model client.Object, commit string) {
 		return errors.Join(err, gangwaytesting.Equal(1, len(running.Items)))
 	})
 	pod := &running.Items[0]
+	report := completeReport(t, pod, commit)
 	annotate(t, pod, map[string]string{cluster.BehaviorAnnotation: cluster.BehaviorExternal})
 	before := pod.DeepCopy()
 	pod.Status.Phase = corev1.PodSucceeded
 	pod.Status.ContainerStatuses[0].Ready = false
 	pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
-		Reason: "Completed", Message: fmt.Sprintf(`{"commit": %q, "bytes": 9, "total": 9, "complete": true}`, commit), FinishedAt: metav1.Now(),
+		Reason: "Completed", Message: report, FinishedAt: metav1.Now(),
 	}}
 	kubetest.SetPodCondition(pod, corev1.PodReady, false, time.Now())
 	if err := k8s.Status().Patch(t.Context(), pod, client.MergeFrom(before)); err != nil {
@@ -134,4 +149,26 @@ func finishDownload(t *testing.T, model client.Object, commit string) {
 		err := k8s.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: weightsjob.Name(model)}, job)
 		return errors.Join(err, gangwaytesting.Equal(true, job.Status.CompletionTime != nil))
 	})
+}
+
+// completeReport returns the termination message of a successful download. Each additional repository gets a different commit.
+func completeReport(t *testing.T, pod *corev1.Pod, commit string) string {
+	t.Helper()
+	var request download.Request
+	command := pod.Spec.Containers[0].Command
+	if err := json.Unmarshal([]byte(command[len(command)-1]), &request); err != nil {
+		t.Fatal(err)
+	}
+	report := download.Report{Commit: commit, Bytes: 9, Total: 9, Complete: true}
+	for i, r := range request.Additional {
+		if !download.IsCommit(r.Revision) {
+			r.Revision = fmt.Sprintf("%040d", i+1)
+		}
+		report.Additional = append(report.Additional, r.Revision)
+	}
+	text, err := json.Marshal(report)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
 }

@@ -59,6 +59,7 @@ func TestRecordBackgroundResponses(t *testing.T) {
 	}
 	c := startReleasedCluster(t)
 	createInput(t, c.APIServer, "testdata/recorded-background.yaml")
+	userKey := releasedKeyCommand(t, c.APIServer)("create", "team", "--user=alice")
 	c.addModel(t, "priced", "node", "")
 	c.runPod(t, "priced", modelAddress)
 	saved := c.recordConfiguration(t, backgroundConfigurationFile, modelAddress)
@@ -67,8 +68,9 @@ func TestRecordBackgroundResponses(t *testing.T) {
 	b := recordedBackground{Responses: map[string]string{}}
 	b.create(t, earlyKey)
 	b.fetch(t, earlyKey)
+	b.create(t, userKey) // A bill with a user is stored in a different field.
 	b.create(t, lateKey)
-	b.Usage = recordedUsage{Day: time.Now().UTC().Format(time.DateOnly), Rows: awaitRows(t, reader, 1, 1), Hashes: readHashes(t, c.store)}
+	b.Usage = recordedUsage{Day: time.Now().UTC().Format(time.DateOnly), Rows: awaitRows(t, reader, 1, 2), Hashes: readHashes(t, c.store)}
 	b.Usage.RowsAfterRepetition = b.fetchAllAndChat(t, reader)
 	writeRecord(t, backgroundFile, b)
 }

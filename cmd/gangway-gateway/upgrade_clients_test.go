@@ -51,12 +51,14 @@ type recordedClients struct {
 type credential struct {
 	What string `json:"what"`
 	Text string `json:"text"`
+	// User is sent in a header, with a key that may name its users.
+	User string `json:"user,omitempty"`
 	// Answer is a pattern for "STATUS BODY".
 	Answer string `json:"answer"`
 }
 
 func (c credential) check(ctx context.Context) error {
-	r, err := sendChat(ctx, c.Text)
+	r, err := sendChatFor(ctx, c.Text, c.User)
 	if got := fmt.Sprint(r.status, " ", r.body); err == nil && !regexp.MustCompile(c.Answer).MatchString(got) {
 		err = fmt.Errorf("%s gets %s, want %s", c.What, got, c.Answer)
 	}
@@ -76,6 +78,7 @@ func TestUpgradeKeepsKeysSignInAndUsage(t *testing.T) {
 			store := clients.Usage.restore(t)
 			startDataPlane(t, dataPlane, store, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved))
 			clients.check(t, startUsageReader(t, dataPlane, store, saved))
+			clients.Usage.expectSameRosters(t, store)
 		})
 		t.Run("control plane", func(t *testing.T) {
 			api, store := startUpgradeAPIServer(t), clients.Usage.restore(t)
@@ -161,23 +164,35 @@ func TestRecordClients(t *testing.T) {
 // issueKeys leaves a key in each state that the commands of a release can give it.
 func issueKeys(t *testing.T, api *kubetest.APIServer) []credential {
 	t.Helper()
-	flags := []string{"--namespace=default", "--kubeconfig=" + write(t, api.Environment.KubeConfig), "--cache-dir=" + t.TempDir()}
-	key := func(args ...string) string {
-		return outputOf(t, filepath.Join(*released, "kubectl-gangway"), append(append([]string{"key"}, args...), flags...)...)
-	}
+	key := releasedKeyCommand(t, api)
 	outlastsRecord := fmt.Sprint(century, "s")
 	keys := []credential{
-		{"a key without an end", key("create", "lasting"), isServed},
-		{"a key that expires later", key("create", "expiring", "--expires="+outlastsRecord), isServed},
-		{"a key that has expired", key("create", "expired", "--expires=1s"), hasExpired},
-		{"a key during its overlap", key("create", "rotated"), isServed},
-		{"the successor of that key", key("rotate", "rotated", "--overlap="+outlastsRecord), isServed},
-		{"a revoked key", key("create", "revoked"), isInvalid},
-		{"a key that has spent the budget of a day", key("create", "daily"), isOverBudget},
-		{"a key that has spent the budget of a month", key("create", "monthly"), isOverBudget},
+		{What: "a key without an end", Text: key("create", "lasting"), Answer: isServed},
+		{What: "a key that expires later", Text: key("create", "expiring", "--expires="+outlastsRecord), Answer: isServed},
+		{What: "a key that has expired", Text: key("create", "expired", "--expires=1s"), Answer: hasExpired},
+		{What: "a key during its overlap", Text: key("create", "rotated"), Answer: isServed},
+		{What: "the successor of that key", Text: key("rotate", "rotated", "--overlap="+outlastsRecord), Answer: isServed},
+		{What: "a revoked key", Text: key("create", "revoked"), Answer: isInvalid},
+		{What: "a key that has spent the budget of a day", Text: key("create", "daily"), Answer: isOverBudget},
+		{What: "a key that has spent the budget of a month", Text: key("create", "monthly"), Answer: isOverBudget},
 	}
 	key("revoke", "revoked")
-	return keys
+	chatPage := key("create", "chat-page", "--for-users")
+	return append(keys, []credential{
+		{What: "the key of a user", Text: key("create", "team", "--user=Alice Smith"), Answer: isServed},
+		{What: "the key of a user who has spent the budget of a day", Text: key("create", "team", "--user=bob"), Answer: isOverBudget},
+		{What: "a user of a chat application", Text: chatPage, User: "carol@example.com", Answer: isServed},
+		{What: "a user who has spent the budget of a month", Text: chatPage, User: "dave@example.com", Answer: isOverBudget},
+	}...)
+}
+
+// releasedKeyCommand returns a function that runs the release's kubectl gangway key, and returns its output.
+func releasedKeyCommand(t *testing.T, api *kubetest.APIServer) func(args ...string) string {
+	t.Helper()
+	flags := []string{"--namespace=default", "--kubeconfig=" + write(t, api.Environment.KubeConfig), "--cache-dir=" + t.TempDir()}
+	return func(args ...string) string {
+		return outputOf(t, filepath.Join(*released, "kubectl-gangway"), append(append([]string{"key"}, args...), flags...)...)
+	}
 }
 
 func issueTokens(t *testing.T, api *kubetest.APIServer) []credential {
@@ -190,7 +205,7 @@ func issueTokens(t *testing.T, api *kubetest.APIServer) []credential {
 		return request.Status.Token
 	}
 	return []credential{
-		{"the token of a client", tokenOf("batch"), isServed},
-		{"a token of no client", tokenOf("other"), fmt.Sprintf(`^%d .*"invalid_token"`, http.StatusUnauthorized)},
+		{What: "the token of a client", Text: tokenOf("batch"), Answer: isServed},
+		{What: "a token of no client", Text: tokenOf("other"), Answer: fmt.Sprintf(`^%d .*"invalid_token"`, http.StatusUnauthorized)},
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -63,13 +64,20 @@ func (c modelCluster) storeNode(t *testing.T, node, gpus string) {
 	})
 }
 
-func podOf(model string) *corev1.Pod {
-	return &corev1.Pod{ObjectMeta: inDefault(model + "-0-server-0-0")}
+func podOf(model string) *corev1.Pod { return podOfReplica(model, 0) }
+
+func podOfReplica(model string, ordinal int) *corev1.Pod {
+	return &corev1.Pod{ObjectMeta: inDefault(fmt.Sprintf("%s-%d-server-0-0", model, ordinal))}
 }
 
 func (c modelCluster) awaitPod(t *testing.T, model string) *corev1.Pod {
 	t.Helper()
-	pod := podOf(model)
+	return c.awaitReplica(t, model, 0)
+}
+
+func (c modelCluster) awaitReplica(t *testing.T, model string, ordinal int) *corev1.Pod {
+	t.Helper()
+	pod := podOfReplica(model, ordinal)
 	gangwaytesting.Eventually(t, model+" has a Pod", func(ctx context.Context) error { return c.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod) })
 	return pod
 }
@@ -77,33 +85,52 @@ func (c modelCluster) awaitPod(t *testing.T, model string) *corev1.Pod {
 // runPod makes a model Ready, with the modelServer at an address.
 func (c modelCluster) runPod(t *testing.T, model, address string) {
 	t.Helper()
-	pod, service := c.awaitPod(t, model), &corev1.Service{ObjectMeta: inDefault(model)}
+	c.runReplica(t, model, 0, address, time.Now())
+	c.awaitCondition(t, model, workloadv1alpha1.ConditionReady, "")
+}
+
+// bindPod schedules a Pod to the node that it selects.
+func (c modelCluster) bindPod(t *testing.T, pod *corev1.Pod) {
+	t.Helper()
 	node := corev1.ObjectReference{Kind: "Node", Name: pod.Spec.NodeSelector[corev1.LabelHostname]}
 	noError(t, c.Client.SubResource("binding").Create(t.Context(), pod, &corev1.Binding{ObjectMeta: inDefault(pod.Name), Target: node}))
+}
+
+// runReplica makes the Pod of one replica Ready, and adds it to the model's Service.
+func (c modelCluster) runReplica(t *testing.T, model string, ordinal int, address string, readySince time.Time) {
+	t.Helper()
+	pod, service := c.awaitReplica(t, model, ordinal), &corev1.Service{ObjectMeta: inDefault(model)}
+	c.bindPod(t, pod)
 	before := pod.DeepCopy()
 	pod.Status.Phase, pod.Status.PodIP, pod.Status.PodIPs = corev1.PodRunning, address, []corev1.PodIP{{IP: address}}
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(readySince)}}
 	noError(t, c.Client.Status().Patch(t.Context(), pod, client.MergeFrom(before)))
 
 	gangwaytesting.Eventually(t, model+" has a Service", func(ctx context.Context) error {
 		return c.Client.Get(ctx, client.ObjectKeyFromObject(service), service)
 	})
-	port := service.Spec.Ports[0]
+	port, slice := service.Spec.Ports[0], model
+	if ordinal > 0 {
+		slice = pod.Name
+	}
 	c.Store(t, &discoveryv1.EndpointSlice{ // The API rejects loopback addresses.
-		ObjectMeta:  metav1.ObjectMeta{Namespace: "default", Name: model, UID: types.UID(model), Labels: map[string]string{discoveryv1.LabelServiceName: model}},
+		ObjectMeta:  metav1.ObjectMeta{Namespace: "default", Name: slice, UID: types.UID(slice), Labels: map[string]string{discoveryv1.LabelServiceName: model}},
 		AddressType: discoveryv1.AddressTypeIPv4,
 		Ports:       []discoveryv1.EndpointPort{{Name: &port.Name, Protocol: &port.Protocol, Port: &port.Port}},
 		Endpoints: []discoveryv1.Endpoint{{
 			Addresses: []string{address}, TargetRef: &corev1.ObjectReference{Kind: "Pod", Namespace: "default", Name: pod.Name, UID: pod.UID},
 		}},
 	})
-	c.awaitCondition(t, model, workloadv1alpha1.ConditionReady, "")
 }
 
 // refusePod says that no node has room for the Pod of a model.
 func (c modelCluster) refusePod(t *testing.T, model string) {
 	t.Helper()
-	pod := c.awaitPod(t, model)
+	c.markUnschedulable(t, c.awaitPod(t, model))
+}
+
+func (c modelCluster) markUnschedulable(t *testing.T, pod *corev1.Pod) {
+	t.Helper()
 	before := pod.DeepCopy()
 	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable}}
 	noError(t, c.Client.Status().Patch(t.Context(), pod, client.MergeFrom(before)))
@@ -117,7 +144,8 @@ func (c modelCluster) awaitTermination(t *testing.T, model string) {
 		err := c.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod)
 		return errors.Join(err, gangwaytesting.Equal(true, pod.DeletionTimestamp != nil))
 	})
-	noError(t, c.Client.Delete(t.Context(), &discoveryv1.EndpointSlice{ObjectMeta: inDefault(model)}))
+	// A model that was never Ready has no EndpointSlice.
+	noError(t, client.IgnoreNotFound(c.Client.Delete(t.Context(), &discoveryv1.EndpointSlice{ObjectMeta: inDefault(model)})))
 }
 
 func (c modelCluster) endPod(t *testing.T, model string) {
@@ -137,6 +165,19 @@ func (c modelCluster) awaitCondition(t *testing.T, name, conditionType, reason s
 		}
 		return nil
 	})
+}
+
+// awaitModel waits until a model has reached a state, and returns the model.
+func (c modelCluster) awaitModel(t *testing.T, name, state string, reached func(*workloadv1alpha1.ModelServing) bool) *workloadv1alpha1.ModelServing {
+	t.Helper()
+	model := &workloadv1alpha1.ModelServing{ObjectMeta: inDefault(name)}
+	gangwaytesting.Eventually(t, name+" "+state, func(ctx context.Context) error {
+		if err := c.Client.Get(ctx, client.ObjectKeyFromObject(model), model); err != nil || reached(model) {
+			return err
+		}
+		return fmt.Errorf("the status is %+v", model.Status)
+	})
+	return model
 }
 
 // askModel sends a chat. Chats with the same message are one conversation.

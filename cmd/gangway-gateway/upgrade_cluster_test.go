@@ -28,6 +28,9 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
@@ -47,34 +50,36 @@ func startCluster(t *testing.T, source string) modelCluster {
 	return modelCluster{api}
 }
 
-func (c modelCluster) startManager(t *testing.T, program string) {
+func (c modelCluster) startManager(t *testing.T, program string) (stop func()) {
 	t.Helper()
 	const namespace = "gangway-system"
 	noError(t, c.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 	webhooks := c.Environment.WebhookInstallOptions
-	startProgram(t, program, "--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",
+	stop = startProgram(t, program, "--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",
 		"--webhook-host="+webhooks.LocalServingHost,
 		fmt.Sprintf("--webhook-bind-address=%s:%d", webhooks.LocalServingHost, webhooks.LocalServingPort),
 		"--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
 	gangwaytesting.Eventually(t, "the webhooks answer", func(ctx context.Context) error {
 		return c.Client.Create(ctx, newModel(t, "probe", "any", ""), client.DryRunAll)
 	})
+	return stop
 }
 
 // releasedCluster has the manager, the control plane and a data plane of a release.
 type releasedCluster struct {
 	modelCluster
-	store     *redistest.Server
-	savedFile string
+	store       *redistest.Server
+	savedFile   string
+	stopManager func()
 }
 
 func startReleasedCluster(t *testing.T) releasedCluster {
 	t.Helper()
 	c, store := startCluster(t, filepath.Dir(*released)), redistest.Start(t)
-	c.startManager(t, filepath.Join(*released, "gangway"))
+	stopManager := c.startManager(t, filepath.Join(*released, "gangway"))
 	createInput(t, c.APIServer, "testdata/recorded-cluster.yaml")
 	startServers(t)
-	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store)}
+	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store), stopManager}
 }
 
 // recordConfiguration waits until the data plane's saved configuration contains lastServer, and records the configuration.
@@ -102,6 +107,7 @@ func (c releasedCluster) recordObjects(t *testing.T, file string) {
 	for _, list := range []client.ObjectList{
 		&corev1.NodeList{}, &gatewayv1.GatewayClassList{}, &gatewayv1.GatewayList{}, &gangwayv1alpha1.TokenPolicyList{},
 		&workloadv1alpha1.ModelServingList{}, &appsv1.ControllerRevisionList{}, &gatewayv1.HTTPRouteList{}, &corev1.PodList{},
+		&gangwayv1alpha1.ModelAutoscalerList{},
 	} {
 		add(list)
 	}
@@ -121,7 +127,8 @@ type upgradedCluster struct {
 }
 
 // upgradeCluster returns when today's programs have judged all models, routes and policies as the release did.
-func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedCluster {
+// It does not compare the models named in outdated, whose recorded status the manager had yet to update.
+func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...string) upgradedCluster {
 	t.Helper()
 	c := upgradedCluster{modelCluster: startCluster(t, "../..")}
 	c.recorded = gangwaytesting.RecordedObjects(t, kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded))
@@ -137,7 +144,7 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte) upgradedClust
 	c.controlPlane = start(t, c.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 	c.startManager(t, manager)
 	gangwaytesting.Eventually(t, "all objects have the conditions of the release", func(ctx context.Context) error {
-		return errors.Join(renewLeases(ctx, c.APIServer), c.hasRecordedConditions(ctx))
+		return errors.Join(renewLeases(ctx, c.APIServer), c.hasRecordedConditions(ctx, outdated))
 	})
 	return c
 }
@@ -152,12 +159,16 @@ func visibleConditions(o *unstructured.Unstructured) (conditions []map[string]an
 	case "HTTPRoute", "TokenPolicy":
 		conditions = conditionsOf(o)
 	}
-	isStorage := func(condition map[string]any) bool { return strings.HasPrefix(condition["message"].(string), "{") }
+	isStorage := func(condition map[string]any) bool {
+		// After a schedule has ended, its name exists only in this message.
+		namesEndedSchedule := condition["type"] == windowCondition && condition["status"] == "False"
+		return namesEndedSchedule || strings.HasPrefix(condition["message"].(string), "{")
+	}
 	return slices.DeleteFunc(conditions, isStorage)
 }
 
 // hasRecordedConditions also compares the times, which show that no status has changed in between.
-func (c upgradedCluster) hasRecordedConditions(ctx context.Context) (err error) {
+func (c upgradedCluster) hasRecordedConditions(ctx context.Context, outdated []string) (err error) {
 	summary := func(o *unstructured.Unstructured) (lines []string) {
 		for _, condition := range visibleConditions(o) {
 			lines = append(lines, fmt.Sprintf("%s=%s (%s) since %s, with message: %t",
@@ -167,7 +178,7 @@ func (c upgradedCluster) hasRecordedConditions(ctx context.Context) (err error) 
 	}
 	for _, recorded := range c.recorded {
 		wanted, current := summary(recorded), recorded.DeepCopy()
-		if len(wanted) == 0 {
+		if len(wanted) == 0 || recorded.GetKind() == workloadv1alpha1.ModelServingKind && slices.Contains(outdated, recorded.GetName()) {
 			continue
 		}
 		err = errors.Join(err, c.Client.Get(ctx, client.ObjectKeyFromObject(current), current))
@@ -178,6 +189,30 @@ func (c upgradedCluster) hasRecordedConditions(ctx context.Context) (err error) 
 		}
 	}
 	return err
+}
+
+// recordedObject returns an object as it was before today's programs started.
+func recordedObject[T any](t *testing.T, c upgradedCluster, kind, name string) *T {
+	t.Helper()
+	i := slices.IndexFunc(c.recorded, func(o *unstructured.Unstructured) bool { return o.GetKind() == kind && o.GetName() == name })
+	if i < 0 {
+		t.Fatalf("the record has no %s %q", kind, name)
+	}
+	typed := new(T)
+	noError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(c.recorded[i].Object, typed))
+	return typed
+}
+
+// expectRecordedStatus checks that a field in a model's status was recorded, and that it still has all recorded values.
+func (c upgradedCluster) expectRecordedStatus(t *testing.T, model, field string) {
+	t.Helper()
+	o := recordedObject[unstructured.Unstructured](t, c, workloadv1alpha1.ModelServingKind, model).DeepCopy()
+	value := o.Object["status"].(map[string]any)[field]
+	if value == nil {
+		t.Fatalf("the record of %q has no status.%s", model, field)
+	}
+	o.Object["status"] = map[string]any{field: value}
+	noError(t, c.HasWhole(t.Context(), o))
 }
 
 // expectRecordedPods checks that no Pod was created, deleted or changed.
@@ -199,6 +234,21 @@ func (c upgradedCluster) expectRecordedPods(t *testing.T) {
 		got[pods.Items[i].Name] = summary(&pods.Items[i])
 	}
 	noError(t, gangwaytesting.Equal(want, got))
+}
+
+// readLease returns the report that the control plane has stored for the release's proxy Pod.
+func (c releasedCluster) readLease(ctx context.Context, t *testing.T) *discovery.Report {
+	t.Helper()
+	lease := &coordinationv1.Lease{}
+	noError(t, c.Client.Get(ctx, recordedLease, lease))
+	report, _, err := nodes.Read(lease)
+	noError(t, err)
+	return report
+}
+
+// keyOf returns the key of a model in the reports of proxy Pods.
+func keyOf(model string) string {
+	return modelinfo.NewID(workloadv1alpha1.ModelServingKind, "default", model).Key()
 }
 
 // renewLeases renews the data planes' Leases, as the control plane of the release would. A new leader doubts a Lease that

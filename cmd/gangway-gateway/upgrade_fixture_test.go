@@ -110,6 +110,9 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch path := r.URL.Path; {
 	case e == frozenAddress, r.Header.Get(holdHeader) != "":
 		<-r.Context().Done()
+	case r.Header.Get(rejectHeader) == string(e):
+		rejections.Add(1)
+		http.Error(w, `{"error": {"message": "tool calling is not enabled"}}`, http.StatusBadRequest)
 	case rank >= ranksPerPod:
 		http.Error(w, `{"error": {"message": "data_parallel_rank is out of range"}}`, http.StatusBadRequest)
 	case e == sizedAddress && path == "/metrics":
@@ -144,12 +147,17 @@ func buildProgram(t *testing.T, name string) string {
 	return program
 }
 
-func startProgram(t *testing.T, program string, args ...string) {
+// startProgram returns a function that kills the program before the test ends.
+func startProgram(t *testing.T, program string, args ...string) (stop func()) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Stderr = t.Output()
 	noError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
+	return func() {
+		noError(t, cmd.Process.Kill())
+		_ = cmd.Wait() // It only reports the signal.
+	}
 }
 
 // startDataPlane returns its admin address when it has a configuration. args can override its node and its address.
@@ -270,9 +278,15 @@ func send(ctx context.Context, url, body string, header http.Header) (response, 
 	return r, err
 }
 
-func sendChat(ctx context.Context, key string) (response, error) {
-	return send(ctx, policiesURL+"/v1/chat/completions", `{"model": "m", "messages": [{"role": "user", "content": "Hello"}]}`,
-		http.Header{"Authorization": {"Bearer " + key}, "Content-Type": {"application/json"}})
+func sendChat(ctx context.Context, key string) (response, error) { return sendChatFor(ctx, key, "") }
+
+// sendChatFor names a user in the userHeader of testdata/recorded-clients.yaml, as a chat application does.
+func sendChatFor(ctx context.Context, key, user string) (response, error) {
+	header := http.Header{"Authorization": {"Bearer " + key}, "Content-Type": {"application/json"}}
+	if user != "" {
+		header.Set("X-User", user)
+	}
+	return send(ctx, policiesURL+"/v1/chat/completions", `{"model": "m", "messages": [{"role": "user", "content": "Hello"}]}`, header)
 }
 
 func chat(ctx context.Context, key string, wantStatus int) error {

@@ -21,8 +21,6 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/nodes"
-	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
@@ -133,11 +131,7 @@ func (c releasedCluster) awaitPhase(t *testing.T, model string, want turn.Phase)
 func (c releasedCluster) awaitReport(t *testing.T, model string, want demand.Use) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the data plane reports the use of "+model, func(ctx context.Context) error {
-		lease := &coordinationv1.Lease{}
-		noError(t, c.Client.Get(ctx, recordedLease, lease))
-		report, _, err := nodes.Read(lease)
-		noError(t, err)
-		use, _ := demand.ParseUse(report.Demand[demand.UseKey(modelinfo.NewID(workloadv1alpha1.ModelServingKind, "default", model).Key())])
+		use, _ := demand.ParseUse(c.readLease(ctx, t).Demand[demand.UseKey(keyOf(model))])
 		return gangwaytesting.Equal(want, use)
 	})
 }

@@ -35,9 +35,7 @@ type recordedUsage struct {
 // restore moves the usage to the present day, because only that day and its month count for budgets.
 func (u recordedUsage) restore(t *testing.T) *redistest.Server {
 	t.Helper()
-	const monthLength = len("2006-01")
-	store, today := redistest.Start(t), time.Now().UTC().Format(time.DateOnly)
-	toToday := strings.NewReplacer(u.Day, today, u.Day[:monthLength], today[:monthLength])
+	store, toToday := redistest.Start(t), u.toToday()
 	conn := connectStore(t, store)
 	for key, fields := range u.Hashes {
 		for field, value := range fields {
@@ -46,6 +44,28 @@ func (u recordedUsage) restore(t *testing.T) *redistest.Server {
 		}
 	}
 	return store
+}
+
+func (u recordedUsage) toToday() *strings.Replacer {
+	const monthLength = len("2006-01")
+	today := time.Now().UTC().Format(time.DateOnly)
+	return strings.NewReplacer(u.Day, today, u.Day[:monthLength], today[:monthLength])
+}
+
+// expectSameRosters checks that recorded users are recognized. If they were registered again, they would count twice toward their
+// client's limit of named users.
+func (u recordedUsage) expectSameRosters(t *testing.T, store *redistest.Server) {
+	t.Helper()
+	rosters := func(hashes map[string]map[string]string, keys *strings.Replacer) map[string]map[string]string {
+		found := map[string]map[string]string{}
+		for key, fields := range hashes {
+			if strings.Contains(key, "roster") {
+				found[keys.Replace(key)] = fields
+			}
+		}
+		return found
+	}
+	noError(t, gangwaytesting.Equal(rosters(u.Hashes, u.toToday()), rosters(readHashes(t, store), strings.NewReplacer())))
 }
 
 // usageReader is the admin address of a data plane that gets no requests.
@@ -58,11 +78,12 @@ func startUsageReader(t *testing.T, program string, store *redistest.Server, sav
 		"--address="+readerAddress, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved)))
 }
 
-// rows returns the usage since yesterday, by client and model.
+// rows returns the usage since yesterday, by client, user and model.
 func (r usageReader) rows(ctx context.Context) ([]spending.Row, error) {
 	now := time.Now().UTC()
 	query := adminapi.UsageValues(spending.Query{
-		Gateway: recordedGateway.String(), From: now.AddDate(0, 0, -1).Format(time.DateOnly), To: now.Format(time.DateOnly), ByClient: true, ByModel: true,
+		Gateway: recordedGateway.String(), From: now.AddDate(0, 0, -1).Format(time.DateOnly), To: now.Format(time.DateOnly),
+		ByClient: true, ByUser: true, ByModel: true,
 	})
 	text, err := gangwaytesting.Get(ctx, "http://"+string(r)+adminapi.UsagePath+"?"+query.Encode())
 	if err != nil {
@@ -88,8 +109,10 @@ func recordUsage(t *testing.T, store *redistest.Server, saved []byte, credential
 		noError(t, credentials[0].check(t.Context()))
 		requestsOfFirst++
 		gangwaytesting.Eventually(t, "the usage is stored", func(ctx context.Context) (err error) {
+			earlier := rows
 			rows, err = reader.rows(ctx)
-			return errors.Join(err, gangwaytesting.Equal(requestsOfFirst, requestsOf(rows, "lasting")))
+			// The rows of users are written separately, so a report counts only if the next one is the same.
+			return errors.Join(err, gangwaytesting.Equal(earlier, rows), gangwaytesting.Equal(requestsOfFirst, requestsOf(rows, "lasting")))
 		})
 		return rows
 	}

@@ -53,6 +53,8 @@ type job struct {
 	constants map[string]string
 	// releasedCommand is that of a Job of a release. It replaces today's.
 	releasedCommand []string
+	// additionalBytes is the total size of the Additional repositories, which the report includes.
+	additionalBytes int64
 }
 
 // newJob is for what does not depend on the client. It has the oldest Python.
@@ -207,7 +209,7 @@ func (p pod) publishes(commit string, want hubtest.Files) download.Report {
 	folder := filepath.Join(p.volume, download.Request{Model: p.Model, Revision: commit, Include: p.Include, Format: report.Format}.Path())
 	got := hubtest.ReadFiles(t, folder)
 	must(t, gangwaytesting.Equal(slices.Sorted(maps.Keys(want)), slices.Sorted(maps.Keys(got))))
-	var total int64
+	total := p.additionalBytes
 	for name, content := range want {
 		total += int64(len(content))
 		if !bytes.Equal(content, got[name]) {

@@ -12,6 +12,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
@@ -48,7 +49,12 @@ func TestUpgradeKeepsTheVolume(t *testing.T) {
 		downloads := recordedDownloads(shared, read(modelsFile))
 		for _, d := range downloads {
 			d.Revision = d.commit
-			d.start().publishes(d.commit, d.files)
+			report := d.start().publishes(d.commit, d.files)
+			must(t, gangwaytesting.Equal(d.additionalCommits, report.Additional))
+			for i, r := range d.Additional {
+				folder := filepath.Join(d.volume, download.Path(r.Model, d.additionalCommits[i], r.Include))
+				must(t, gangwaytesting.Equal(additionalFiles(r), hubtest.ReadFiles(t, folder)))
+			}
 		}
 		// Only the weights of the download that was cut were missing.
 		shared.wantDownloads(weightsFile, 1)
@@ -71,6 +77,13 @@ type recordedDownload struct {
 	// commit and files are what the hub has for it.
 	commit string
 	files  hubtest.Files
+	// additionalCommits has the hub's commit for each repository of weights.additional.
+	additionalCommits []string
+}
+
+// additionalFiles uses the same file names as the models, so that wantDownloads counts these downloads too.
+func additionalFiles(r download.Repository) hubtest.Files {
+	return hubtest.Files{"config.json": []byte(`{}`), weightsFile: []byte(r.Model)}
 }
 
 // runAsReleased runs the script of the release, and stops it midway unless the download is finished.
@@ -103,6 +116,12 @@ func recordedDownloads(shared job, models []byte) (downloads []recordedDownload)
 			d.files[weightsFile] = []byte("small")
 		}
 		d.commit = d.hub.Push(d.Model, d.files)
+		for _, r := range d.Additional {
+			d.additionalCommits = append(d.additionalCommits, d.hub.Push(r.Model, additionalFiles(r)))
+			for _, content := range additionalFiles(r) {
+				d.additionalBytes += int64(len(content))
+			}
+		}
 		downloads = append(downloads, d)
 	}
 	if len(downloads) == 0 {

@@ -14,3 +14,4 @@ spec:
   apiKeys: {secret: api-keys}
   prices: [{model: priced, input: "0.20", output: "1.000001"}]
   budget: {per: Day, tokens: 1500000}
+  userBudget: {per: Day, tokens: 1500000}

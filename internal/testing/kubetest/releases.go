@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"strconv"
 	"testing"
 	"time"
 
@@ -101,6 +102,11 @@ func AsIfRecordedAt(t testing.TB, now time.Time, field string, recorded []byte) 
 		latest = max(latest, string(match[1]))
 	}
 	age := now.Sub(parse(latest))
+	// The evidence against a new version is keyed by the Unix time at which its comparison began.
+	recorded = regexp.MustCompile(`Errors/\d{10}\b`).ReplaceAllFunc(recorded, func(key []byte) []byte {
+		seconds, _ := strconv.ParseInt(string(key[len("Errors/"):]), 10, 64) // The pattern matches only digits.
+		return fmt.Appendf(nil, "Errors/%d", time.Unix(seconds, 0).Add(age).Unix())
+	})
 	return regexp.MustCompile(anyTime).ReplaceAllFunc(recorded, func(text []byte) []byte {
 		return parse(string(text)).Add(age).AppendFormat(nil, wholeSeconds)
 	})

@@ -1,0 +1,1093 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.23.0
+  labels:
+    gateway.networking.k8s.io/policy: Inherited
+  name: tokenpolicies.gangway.dev
+spec:
+  group: gangway.dev
+  names:
+    categories:
+    - gateway-api
+    kind: TokenPolicy
+    listKind: TokenPolicyList
+    plural: tokenpolicies
+    singular: tokenpolicy
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.targetRefs[0].name
+      name: Target
+      type: string
+    - jsonPath: .spec.apiKeys.secret
+      name: Keys
+      type: string
+    - jsonPath: .spec.tokensPerMinute
+      name: Tokens/min
+      type: integer
+    - jsonPath: .spec.tokensPerHour
+      name: Tokens/h
+      type: integer
+    - jsonPath: .spec.requestsPerMinute
+      name: Requests/min
+      type: integer
+    - jsonPath: .status.ancestors[0].conditions[?(@.type=="Accepted")].status
+      name: Accepted
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.ancestors[0].conditions[?(@.type=="Accepted")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          TokenPolicy requires API keys or a sign-in on Gangway's own Gateway, limits its clients, and records their usage.
+          Since: Gangway 0.2.0.
+        properties:
+          apiVersion:
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
+            type: string
+          kind:
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Spec is the desired state.
+            properties:
+              allowedClients:
+                description: 'AllowedClients makes the targets private. Other clients
+                  get status 404, and /v1/models does not list the models for them.
+                  The names are clients of this policy if it has apiKeys or jwt, and
+                  otherwise of the nearest policy above it that has. Without such
+                  a policy, the targets are closed. Since: Gangway 0.6.0. Limits:
+                  up to 1000 items. Example: ["support"]'
+                example:
+                - support
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'must not be empty, since nobody could use the targets:
+                    name a client, or remove this field to allow all'
+                  rule: size(self) > 0
+              apiKeys:
+                description: APIKeys are those that clients can use. Requests without
+                  one of them get status 401.
+                properties:
+                  secret:
+                    description: 'Secret names a Secret in the same namespace. Each
+                      entry has the name of a client, and its keys, one on each line.
+                      kubectl gangway key writes only their hashes there. Limits:
+                      1 to 253 characters. Example: api-keys'
+                    example: api-keys
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - secret
+                type: object
+              budget:
+                description: 'Budget is what each client can use in a day or a month,
+                  whatever the scope. Since: Gangway 0.5.0.'
+                properties:
+                  cost:
+                    description: 'Cost limits what the requests cost by the prices.
+                      Limits: up to 32 characters. Example: "500"'
+                    example: "500"
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be more than 0: raise it, or take the client''s
+                        keys and claimValues away'
+                      rule: '!self.matches(''^[0.]+$'')'
+                    - message: 'must be a decimal number in quotes, with up to 9 digits
+                        before the point and 6 after it: write it like "0.20", without
+                        a currency'
+                      rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                  onLimit:
+                    default: reject
+                    description: 'OnLimit says what happens to a request past the
+                      budget: it is refused, or it is only reported. Default: reject.'
+                    enum:
+                    - reject
+                    - warn
+                    type: string
+                  per:
+                    default: Month
+                    description: 'Per is the period after which the budget begins
+                      anew. Default: Month.'
+                    enum:
+                    - Day
+                    - Month
+                    type: string
+                  tokens:
+                    description: 'Tokens limits the sum of input and output tokens.
+                      With cost, the budget ends with the first of the two. Limits:
+                      1 or more.'
+                    format: int64
+                    minimum: 1
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: 'has no effect: set cost or tokens'
+                  rule: has(self.cost) || has(self.tokens)
+              burst:
+                description: 'Burst is a factor from 0.01 to 60 for the limits per
+                  minute. With 1.5, a client that was idle can use the allowance of
+                  a minute and a half at once. Default: 1.'
+                type: number
+                x-kubernetes-validations:
+                - message: must be a factor from 0.01 to 60, such as 1.5, not a number
+                    of tokens
+                  rule: self >= 0.01 && self <= 60.0
+              clients:
+                description: 'Clients have other limits, models or another priority
+                  than the rest, or sign in with a token. Since: Gangway 0.3.0. Limits:
+                  1 to 1000 items.'
+                items:
+                  description: TokenPolicyClient replaces settings of its policy for
+                    one client.
+                  properties:
+                    budget:
+                      description: 'Budget replaces that of the policy as a whole.
+                        Since: Gangway 0.5.0.'
+                      properties:
+                        cost:
+                          description: 'Cost limits what the requests cost by the
+                            prices. Limits: up to 32 characters. Example: "500"'
+                          example: "500"
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'must be more than 0: raise it, or take the client''s
+                              keys and claimValues away'
+                            rule: '!self.matches(''^[0.]+$'')'
+                          - message: 'must be a decimal number in quotes, with up
+                              to 9 digits before the point and 6 after it: write it
+                              like "0.20", without a currency'
+                            rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                        onLimit:
+                          default: reject
+                          description: 'OnLimit says what happens to a request past
+                            the budget: it is refused, or it is only reported. Default:
+                            reject.'
+                          enum:
+                          - reject
+                          - warn
+                          type: string
+                        per:
+                          default: Month
+                          description: 'Per is the period after which the budget begins
+                            anew. Default: Month.'
+                          enum:
+                          - Day
+                          - Month
+                          type: string
+                        tokens:
+                          description: 'Tokens limits the sum of input and output
+                            tokens. With cost, the budget ends with the first of the
+                            two. Limits: 1 or more.'
+                          format: int64
+                          minimum: 1
+                          type: integer
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'has no effect: set cost or tokens'
+                        rule: has(self.cost) || has(self.tokens)
+                    claimValues:
+                      description: 'ClaimValues makes a token this client''s if its
+                        clientClaim has one of these values. Of several such clients,
+                        it is the first. A value for an issuer with a name is written
+                        as NAME:VALUE, and counts for no other issuer. Since: Gangway
+                        0.5.0. Limits: 1 to 256 items. Example: ["/staff/research"]'
+                      example:
+                      - /staff/research
+                      items:
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                      maxItems: 256
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    maxOpenRequests:
+                      description: 'MaxOpenRequests replaces that of the policy. Limits:
+                        1 or more.'
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    models:
+                      description: 'Models are the only names that the client can
+                        ask for. Other names get status 404, and /v1/models does not
+                        list them. Each alias and adapter is a name of its own. Since:
+                        Gangway 0.5.0. Limits: 1 to 256 items. Example: ["small"]'
+                      example:
+                      - small
+                      items:
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      maxItems: 256
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    name:
+                      description: 'Name is that of an entry in the Secret of apiKeys,
+                        or any name with claimValues. Without apiKeys and jwt, it
+                        is that of a client of the nearest policy above this one.
+                        Limits: up to 253 characters. Example: batch'
+                      example: batch
+                      maxLength: 253
+                      pattern: ^[-._a-zA-Z0-9]+$
+                      type: string
+                    priority:
+                      description: 'Priority replaces that of the policy. Limits:
+                        -1000 to 1000.'
+                      format: int32
+                      maximum: 1000
+                      minimum: -1000
+                      type: integer
+                    requestsPerMinute:
+                      description: 'RequestsPerMinute replaces that of the policy,
+                        unless the scope is model. Since: Gangway 0.4.0. Limits: 1
+                        or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
+                    tokensPerHour:
+                      description: 'TokensPerHour replaces that of the policy, unless
+                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
+                    tokensPerMinute:
+                      description: 'TokensPerMinute replaces that of the policy, unless
+                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
+                    userBudget:
+                      description: 'UserBudget replaces the policy''s userBudget as
+                        a whole. Since: Gangway 0.7.0.'
+                      properties:
+                        cost:
+                          description: 'Cost limits what the requests cost by the
+                            prices. Limits: up to 32 characters. Example: "500"'
+                          example: "500"
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'must be more than 0: raise it, or take the client''s
+                              keys and claimValues away'
+                            rule: '!self.matches(''^[0.]+$'')'
+                          - message: 'must be a decimal number in quotes, with up
+                              to 9 digits before the point and 6 after it: write it
+                              like "0.20", without a currency'
+                            rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                        onLimit:
+                          default: reject
+                          description: 'OnLimit says what happens to a request past
+                            the budget: it is refused, or it is only reported. Default:
+                            reject.'
+                          enum:
+                          - reject
+                          - warn
+                          type: string
+                        per:
+                          default: Month
+                          description: 'Per is the period after which the budget begins
+                            anew. Default: Month.'
+                          enum:
+                          - Day
+                          - Month
+                          type: string
+                        tokens:
+                          description: 'Tokens limits the sum of input and output
+                            tokens. With cost, the budget ends with the first of the
+                            two. Limits: 1 or more.'
+                          format: int64
+                          minimum: 1
+                          type: integer
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'has no effect: set cost or tokens'
+                        rule: has(self.cost) || has(self.tokens)
+                    userHeader:
+                      description: 'UserHeader is the header in which an application,
+                        such as a chat page, names the user of each request. It counts
+                        only with a key of this policy that was created with --for-users,
+                        and it does not reach the engine. Since: Gangway 0.7.0. Limits:
+                        up to 128 characters. Example: X-OpenWebUI-User-Email'
+                      example: X-OpenWebUI-User-Email
+                      maxLength: 128
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be the name of a header, with only letters,
+                          digits and -, such as X-OpenWebUI-User-Email
+                        rule: self.matches('^[-A-Za-z0-9]+$')
+                      - message: must not be a header with credentials, which would
+                          be stored and logged as names; use a header that has only
+                          the user, such as X-OpenWebUI-User-Email
+                        rule: '!self.matches(''^(?i)(authorization|(x-)?api-key|cookie|proxy-.*|sec-websocket-.*)$'')'
+                      - message: must not be a header that HTTP, the Gateway or the
+                          engine needs, since it is removed from requests; use a header
+                          that has only the user, such as X-OpenWebUI-User-Email
+                        rule: '!self.matches(''^(?i)(host|connection|keep-alive|upgrade|expect|te|trailer|transfer-encoding|accept(-encoding)?|(content|grpc|anthropic|x-gateway)-.*|x-forwarded-(for|host|proto)|x-request-id|trace(parent|state))$'')'
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'has no effect: set priority or maxOpenRequests, one
+                      of the limits tokensPerMinute, tokensPerHour and requestsPerMinute,
+                      or claimValues, models, budget, userBudget or userHeader'
+                    rule: has(self.priority) || has(self.maxOpenRequests) || has(self.tokensPerMinute)
+                      || has(self.tokensPerHour) || has(self.requestsPerMinute) ||
+                      has(self.claimValues) || has(self.models) || has(self.budget)
+                      || has(self.userBudget) || has(self.userHeader)
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              jwt:
+                description: 'JWT lists the OpenID Connect issuers whose bearer tokens
+                  are accepted, beside API keys. Requests with neither get status
+                  401. Since: Gangway 0.5.0. Limits: 1 to 8 items.'
+                items:
+                  description: TokenPolicyIssuer is an OpenID Connect issuer, such
+                    as a company's sign-in, or the cluster for its service accounts.
+                  properties:
+                    allowUnlisted:
+                      description: AllowUnlisted also accepts a valid token that belongs
+                        to none of the clients. Its client is named by the issuer
+                        and the value of the clientClaim. With a public issuer, that
+                        admits everybody who can get a token for the audience.
+                      type: boolean
+                    audienceClaim:
+                      description: 'AudienceClaim is the claim that has the audience,
+                        such as client_id in the access tokens of Amazon Cognito.
+                        Since: Gangway 0.6.0. Default: aud. Limits: 1 to 256 characters.
+                        Example: client_id'
+                      example: client_id
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    audiences:
+                      description: 'Audiences are accepted in the audienceClaim, which
+                        is aud by default. A token must have one of them. Limits:
+                        1 to 16 items. Example: ["llm"]'
+                      example:
+                      - llm
+                      items:
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                      maxItems: 16
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    caConfigMap:
+                      description: 'CAConfigMap names a ConfigMap in the same namespace
+                        whose key ca.crt has the certificate authorities of the server
+                        with the keys, which must speak HTTPS. Without it, the public
+                        ones are trusted. Limits: 1 to 253 characters. Example: company-ca'
+                      example: company-ca
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    clientClaim:
+                      default: sub
+                      description: 'ClientClaim is the claim whose value, a string
+                        or a list of strings, is looked up in the claimValues of the
+                        clients. Default: sub. Limits: 1 to 256 characters. Example:
+                        groups'
+                      example: groups
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    issuer:
+                      description: 'Issuer is exactly what the tokens have in their
+                        claim iss. Limits: up to 512 characters. Example: https://login.example.com/realms/staff'
+                      example: https://login.example.com/realms/staff
+                      maxLength: 512
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be an https or http URL without user, query
+                          and fragment: copy the claim iss of a token'
+                        rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#]*)?$')
+                    jwksURL:
+                      description: 'JWKSURL is the URL of the issuer''s keys. Set
+                        it if the issuer has no discovery document below its own URL,
+                        as with the access tokens of AD FS. Since: Gangway 0.6.0.
+                        Limits: up to 512 characters. Example: https://login.example.com/adfs/discovery/keys'
+                      example: https://login.example.com/adfs/discovery/keys
+                      maxLength: 512
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be an https or http URL without user and fragment:
+                          copy jwks_uri from the issuer''s metadata'
+                        rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
+                    name:
+                      description: 'Name tells the values of this issuer from those
+                        of others: claimValues has them as NAME:VALUE. One issuer
+                        can be without a name, and has all other values. Limits: up
+                        to 63 characters. Example: cluster'
+                      example: cluster
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must have only lowercase letters, digits and -, such
+                          as cluster
+                        rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                    service:
+                      description: Service is asked for the issuer's keys, instead
+                        of the host in jwksURL or issuer.
+                      properties:
+                        name:
+                          description: 'Name is that of the Service. Limits: up to
+                            63 characters. Example: keycloak'
+                          example: keycloak
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        namespace:
+                          description: 'Namespace is that of the Service. Another
+                            than the policy''s needs a ReferenceGrant. Limits: up
+                            to 63 characters. Example: sign-in'
+                          example: sign-in
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        port:
+                          description: 'Port is a port of the Service. Limits: 1 to
+                            65535.'
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        scheme:
+                          description: Scheme is what the port speaks. Without it,
+                            that is the scheme of jwksURL, or else of the issuer.
+                          enum:
+                          - http
+                          - https
+                          type: string
+                      required:
+                      - name
+                      - port
+                      type: object
+                    userClaim:
+                      description: 'UserClaim is the claim that names the user in
+                        the usage and for userBudget. Choose a claim that users cannot
+                        edit. A token without that claim counts under its sub. The
+                        users of tokens are stored only if a policy of the request
+                        has a userClaim or a userBudget. Since: Gangway 0.7.0. Limits:
+                        1 to 256 characters. Example: preferred_username'
+                      example: preferred_username
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - audiences
+                  - issuer
+                  type: object
+                  x-kubernetes-validations:
+                  - fieldPath: .jwksURL
+                    message: 'needs https, as the issuer has: change this URL, or
+                      set service for a server in the cluster'
+                    rule: '!has(self.jwksURL) || has(self.service) || self.jwksURL.startsWith(''https://'')
+                      || !self.issuer.startsWith(''https://'')'
+                maxItems: 8
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: 'has an issuer twice: merge the two entries, and list all
+                    their audiences'
+                  rule: self.all(a, self.exists_one(b, b.issuer == a.issuer))
+                - message: 'has several issuers without a name, so a value of claimValues
+                    would count for each: give all but one a name, and write their
+                    values as NAME:VALUE'
+                  rule: self.filter(a, !has(a.name)).size() <= 1
+                - message: 'has a name twice: give each issuer its own'
+                  rule: self.all(a, !has(a.name) || self.exists_one(b, has(b.name)
+                    && b.name == a.name))
+              maxOpenRequests:
+                description: 'MaxOpenRequests limits the requests that run a model
+                  or wait for it, for each counter of the scope and in each data plane.
+                  OnLimit says what happens to further ones. Since: Gangway 0.3.0.
+                  Limits: 1 or more.'
+                format: int32
+                minimum: 1
+                type: integer
+              onLimit:
+                default: reject
+                description: 'OnLimit says what happens to a request past a limit:
+                  it gets status 429, it waits, or it is only reported. Default: reject.'
+                enum:
+                - reject
+                - queue
+                - warn
+                type: string
+              prices:
+                description: 'Prices say what the tokens of each model cost. A model
+                  without a price costs nothing. Since: Gangway 0.5.0. Limits: 1 to
+                  1000 items.'
+                items:
+                  description: TokenPolicyPrice is what a million tokens of a model
+                    cost. All prices and budgets of a policy have one currency.
+                  properties:
+                    cacheWrite:
+                      description: 'CacheWrite replaces input for the tokens that
+                        a provider has written to its cache, as Anthropic reports
+                        them. Since: Gangway 0.6.0. Limits: up to 32 characters. Example:
+                        "0.25"'
+                      example: "0.25"
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be a decimal number in quotes, with up to 9
+                          digits before the point and 6 after it: write it like "0.20",
+                          without a currency'
+                        rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                    cachedInput:
+                      description: 'CachedInput replaces input for the tokens that
+                        the server had in its cache. Limits: up to 32 characters.
+                        Example: "0.02"'
+                      example: "0.02"
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be a decimal number in quotes, with up to 9
+                          digits before the point and 6 after it: write it like "0.20",
+                          without a currency'
+                        rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                    input:
+                      description: 'Input is the price of a million tokens of prompts.
+                        Limits: up to 32 characters. Example: "0.20"'
+                      example: "0.20"
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be a decimal number in quotes, with up to 9
+                          digits before the point and 6 after it: write it like "0.20",
+                          without a currency'
+                        rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                    model:
+                      description: 'Model is the name of the model or AIService that
+                        answers, not one that requests use: its price holds for all
+                        its names, aliases and adapters. NAMESPACE/NAME has precedence
+                        over a NAME, which counts in every namespace. Limits: 1 to
+                        317 characters. Example: coder'
+                      example: coder
+                      maxLength: 317
+                      minLength: 1
+                      type: string
+                    output:
+                      description: 'Output is the price of a million tokens of answers.
+                        Without it they cost nothing. Limits: up to 32 characters.
+                        Example: "0.80"'
+                      example: "0.80"
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be a decimal number in quotes, with up to 9
+                          digits before the point and 6 after it: write it like "0.20",
+                          without a currency'
+                        rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                  required:
+                  - input
+                  - model
+                  type: object
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - model
+                x-kubernetes-list-type: map
+              priority:
+                description: 'Priority orders the requests that wait for a model:
+                  a greater one goes first. If several policies of a route give a
+                  client one, the lowest applies. Without any it is 0. Since: Gangway
+                  0.3.0. Limits: -1000 to 1000.'
+                format: int32
+                maximum: 1000
+                minimum: -1000
+                type: integer
+              queue:
+                description: Queue limits the requests that wait. The others get status
+                  429.
+                properties:
+                  maxRequests:
+                    description: 'MaxRequests is the number of requests that can wait.
+                      Default: 100. Limits: 1 to 10000.'
+                    format: int32
+                    maximum: 10000
+                    minimum: 1
+                    type: integer
+                  timeoutSeconds:
+                    description: 'TimeoutSeconds is how long a request can wait. Default:
+                      60. Limits: 1 to 600.'
+                    format: int32
+                    maximum: 600
+                    minimum: 1
+                    type: integer
+                type: object
+              requestsPerMinute:
+                description: 'RequestsPerMinute limits requests of all methods. Limits:
+                  1 or more.'
+                format: int64
+                minimum: 1
+                type: integer
+              reservedOutputTokens:
+                description: 'ReservedOutputTokens is what a request reserves for
+                  each answer, unless its own maximum is lower. Default: 4096. Limits:
+                  1 or more.'
+                format: int32
+                minimum: 1
+                type: integer
+              scope:
+                default: apiKey
+                description: 'Scope says who has a counter: each client with API keys,
+                  each model, or each user that the requests of a client name. If
+                  no policy of a route has apiKeys, all its requests are those of
+                  one client. Default: apiKey.'
+                enum:
+                - apiKey
+                - model
+                - user
+                type: string
+              targetRefs:
+                description: 'TargetRefs are Gateways, ListenerSets, HTTPRoutes or
+                  GRPCRoutes in the same namespace. A sectionName selects a listener
+                  or a rule. All targets share the counters. Limits: 1 to 16 items.'
+                items:
+                  description: |-
+                    LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
+                    direct policy to. This should be used as part of Policy resources that can
+                    target single resources. For more information on how this policy attachment
+                    mode works, and a sample Policy resource, refer to the policy attachment
+                    documentation for Gateway API.
+
+                    Note: This should only be used for direct policy attachment when references
+                    to SectionName are actually needed. In all other cases,
+                    LocalPolicyTargetReference should be used.
+                  properties:
+                    group:
+                      description: 'Group is the group of the target resource. Limits:
+                        up to 253 characters.'
+                      maxLength: 253
+                      pattern: ^$|^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      type: string
+                    kind:
+                      description: 'Kind is kind of the target resource. Limits: 1
+                        to 63 characters.'
+                      maxLength: 63
+                      minLength: 1
+                      pattern: ^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$
+                      type: string
+                    name:
+                      description: 'Name is the name of the target resource. Limits:
+                        1 to 253 characters.'
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    sectionName:
+                      description: |-
+                        SectionName is the name of a section within the target resource. When unspecified, this targetRef targets the entire resource. In the following resources, SectionName is interpreted as the following:
+
+                        * Gateway: Listener name
+                        * HTTPRoute: HTTPRouteRule name
+                        * Service: Port name
+
+                        If a SectionName is specified, but does not exist on the targeted object, the Policy must fail to attach, and the policy implementation should record a `ResolvedRefs` or similar Condition in the Policy's status. Limits: 1 to 253 characters.
+                      maxLength: 253
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      type: string
+                  required:
+                  - group
+                  - kind
+                  - name
+                  type: object
+                maxItems: 16
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: 'must have the group gateway.networking.k8s.io and the
+                    kind Gateway, ListenerSet, HTTPRoute or GRPCRoute: for a model,
+                    name its HTTPRoute'
+                  rule: self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind
+                    in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])
+              tokensPerHour:
+                description: 'TokensPerHour limits the sum of input and output tokens.
+                  Limits: 1 or more.'
+                format: int64
+                minimum: 1
+                type: integer
+              tokensPerMinute:
+                description: 'TokensPerMinute limits the sum of input and output tokens.
+                  Limits: 1 or more.'
+                format: int64
+                minimum: 1
+                type: integer
+              usage:
+                description: 'Usage, written as {}, records what each client uses
+                  of each model. With prices or a budget, that happens anyway. Since:
+                  Gangway 0.5.0.'
+                type: object
+              userBudget:
+                description: 'UserBudget is what each user of a client can use in
+                  a day or a month. The client''s budget holds too. A request without
+                  a user counts only for its client. Since: Gangway 0.7.0.'
+                properties:
+                  cost:
+                    description: 'Cost limits what the requests cost by the prices.
+                      Limits: up to 32 characters. Example: "500"'
+                    example: "500"
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be more than 0: raise it, or take the client''s
+                        keys and claimValues away'
+                      rule: '!self.matches(''^[0.]+$'')'
+                    - message: 'must be a decimal number in quotes, with up to 9 digits
+                        before the point and 6 after it: write it like "0.20", without
+                        a currency'
+                      rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
+                  onLimit:
+                    default: reject
+                    description: 'OnLimit says what happens to a request past the
+                      budget: it is refused, or it is only reported. Default: reject.'
+                    enum:
+                    - reject
+                    - warn
+                    type: string
+                  per:
+                    default: Month
+                    description: 'Per is the period after which the budget begins
+                      anew. Default: Month.'
+                    enum:
+                    - Day
+                    - Month
+                    type: string
+                  tokens:
+                    description: 'Tokens limits the sum of input and output tokens.
+                      With cost, the budget ends with the first of the two. Limits:
+                      1 or more.'
+                    format: int64
+                    minimum: 1
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: 'has no effect: set cost or tokens'
+                  rule: has(self.cost) || has(self.tokens)
+            required:
+            - targetRefs
+            type: object
+            x-kubernetes-validations:
+            - message: 'has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute,
+                tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget,
+                userBudget, prices, usage or clients'
+              rule: has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour)
+                || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests)
+                || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget)
+                || has(self.usage) || has(self.allowedClients) || has(self.userBudget)
+            - fieldPath: .clients
+              message: 'cannot have maxOpenRequests with scope: model, where all clients
+                share a counter: remove it, or use another scope'
+              rule: '!has(self.clients) || self.scope != ''model'' || self.clients.all(c,
+                !has(c.maxOpenRequests))'
+            - fieldPath: .burst
+              message: 'needs tokensPerMinute or requestsPerMinute: set one, or remove
+                this field'
+              rule: '!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute)
+                || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute)
+                || has(c.requestsPerMinute))'
+            - fieldPath: .queue
+              message: 'needs onLimit: queue: set that, or remove this field'
+              rule: '!has(self.queue) || self.onLimit == ''queue'''
+          status:
+            description: Status has the conditions Accepted and ResolvedRefs for each
+              Gateway of the targets.
+            properties:
+              ancestors:
+                description: |-
+                  Ancestors is a list of ancestor resources (usually Gateways) that are associated with the policy, and the status of the policy with respect to each ancestor. When this policy attaches to a parent, the controller that manages the parent and the ancestors MUST add an entry to this list when the controller first sees the policy and SHOULD update the entry as appropriate when the relevant ancestor is modified.
+
+                  Note that choosing the relevant ancestor is left to the Policy designers; an important part of Policy design is designing the right object level at which to namespace this status.
+
+                  Note also that implementations MUST ONLY populate ancestor status for the Ancestor resources they are responsible for. Implementations MUST use the ControllerName field to uniquely identify the entries in this list that they are responsible for.
+
+                  Note that to achieve this, the list of PolicyAncestorStatus structs MUST be treated as a map with a composite key, made up of the AncestorRef and ControllerName fields combined.
+
+                  A maximum of 16 ancestors will be represented in this list. An empty list means the Policy is not relevant for any ancestors.
+
+                  If this slice is full, implementations MUST NOT add further entries. Instead they MUST consider the policy unimplementable and signal that on any related resources such as the ancestor that would be referenced here. For example, if this list was full on BackendTLSPolicy, no additional Gateways would be able to reference the Service targeted by the BackendTLSPolicy. Limits: up to 16 items.
+                items:
+                  description: |-
+                    PolicyAncestorStatus describes the status of a route with respect to an
+                    associated Ancestor.
+
+                    Ancestors refer to objects that are either the Target of a policy or above it
+                    in terms of object hierarchy. For example, if a policy targets a Service, the
+                    Policy's Ancestors are, in order, the Service, the HTTPRoute, the Gateway, and
+                    the GatewayClass. Almost always, in this hierarchy, the Gateway will be the most
+                    useful object to place Policy status on, so we recommend that implementations
+                    SHOULD use Gateway as the PolicyAncestorStatus object unless the designers
+                    have a _very_ good reason otherwise.
+
+                    In the context of policy attachment, the Ancestor is used to distinguish which
+                    resource results in a distinct application of this policy. For example, if a policy
+                    targets a Service, it may have a distinct result per attached Gateway.
+
+                    Policies targeting the same resource may have different effects depending on the
+                    ancestors of those resources. For example, different Gateways targeting the same
+                    Service may have different capabilities, especially if they have different underlying
+                    implementations.
+
+                    For example, in BackendTLSPolicy, the Policy attaches to a Service that is
+                    used as a backend in a HTTPRoute that is itself attached to a Gateway.
+                    In this case, the relevant object for status is the Gateway, and that is the
+                    ancestor object referred to in this status.
+
+                    Note that a parent is also an ancestor, so for objects where the parent is the
+                    relevant object for status, this struct SHOULD still be used.
+
+                    This struct is intended to be used in a slice that's effectively a map,
+                    with a composite key made up of the AncestorRef and the ControllerName.
+                  properties:
+                    ancestorRef:
+                      description: AncestorRef corresponds with a ParentRef in the
+                        spec that this PolicyAncestorStatus struct describes the status
+                        of.
+                      properties:
+                        group:
+                          default: gateway.networking.k8s.io
+                          description: |-
+                            Group is the group of the referent. When unspecified, "gateway.networking.k8s.io" is inferred. To set the core API group (such as for a "Service" kind referent), Group must be explicitly set to "" (empty string).
+
+                            Support: Core Default: gateway.networking.k8s.io. Limits: up to 253 characters.
+                          maxLength: 253
+                          pattern: ^$|^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                        kind:
+                          default: Gateway
+                          description: |-
+                            Kind is kind of the referent.
+
+                            There are two kinds of parent resources with "Core" support:
+
+                            * Gateway (Gateway conformance profile)
+                            * Service (Mesh conformance profile, ClusterIP Services only)
+
+                            Support for other resources is Implementation-Specific. Default: Gateway. Limits: 1 to 63 characters.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$
+                          type: string
+                        name:
+                          description: |-
+                            Name is the name of the referent.
+
+                            Support: Core Limits: 1 to 253 characters.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: |-
+                            Namespace is the namespace of the referent. When unspecified, this refers to the local namespace of the Route.
+
+                            Note that there are specific rules for ParentRefs which cross namespace boundaries. Cross-namespace references are only valid if they are explicitly allowed by something in the namespace they are referring to. For example: Gateway has the AllowedRoutes field, and ReferenceGrant provides a generic way to enable any other kind of cross-namespace reference.
+
+                            <gateway:experimental:description> ParentRefs from a Route to a Service in the same namespace are "producer" routes, which apply default routing rules to inbound connections from any namespace to the Service.
+
+                            ParentRefs from a Route to a Service in a different namespace are "consumer" routes, and these routing rules are only applied to outbound connections originating from the same namespace as the Route, for which the intended destination of the connections are a Service targeted as a ParentRef of the Route. </gateway:experimental:description>
+
+                            Support: Core Limits: 1 to 63 characters.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        port:
+                          description: |-
+                            Port is the network port this Route targets. It can be interpreted differently based on the type of parent resource.
+
+                            When the parent resource is a Gateway, this targets all listeners listening on the specified port that also support this kind of Route(and select this Route). It's not recommended to set `Port` unless the networking behaviors specified in a Route must apply to a specific port as opposed to a listener(s) whose port(s) may be changed. When both Port and SectionName are specified, the name and port of the selected listener must match both specified values.
+
+                            <gateway:experimental:description> When the parent resource is a Service, this targets a specific port in the Service spec. When both Port (experimental) and SectionName are specified, the name and port of the selected port must match both specified values. </gateway:experimental:description>
+
+                            Implementations MAY choose to support other parent resources. Implementations supporting other types of parent resources MUST clearly document how/if Port is interpreted.
+
+                            For the purpose of status, an attachment is considered successful as long as the parent resource accepts it partially. For example, Gateway listeners can restrict which Routes can attach to them by Route kind, namespace, or hostname. If 1 of 2 Gateway listeners accept attachment from the referencing Route, the Route MUST be considered successfully attached. If no Gateway listeners accept attachment from this Route, the Route MUST be considered detached from the Gateway.
+
+                            Support: Extended Limits: 1 to 65535.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        sectionName:
+                          description: |-
+                            SectionName is the name of a section within the target resource. In the following resources, SectionName is interpreted as the following:
+
+                            * Gateway: Listener name. When both Port (experimental) and SectionName are specified, the name and port of the selected listener must match both specified values.
+                            * Service: Port name. When both Port (experimental) and SectionName are specified, the name and port of the selected listener must match both specified values.
+
+                            Implementations MAY choose to support attaching Routes to other resources. If that is the case, they MUST clearly document how SectionName is interpreted.
+
+                            When unspecified (empty string), this will reference the entire resource. For the purpose of status, an attachment is considered successful if at least one section in the parent resource accepts it. For example, Gateway listeners can restrict which Routes can attach to them by Route kind, namespace, or hostname. If 1 of 2 Gateway listeners accept attachment from the referencing Route, the Route MUST be considered successfully attached. If no Gateway listeners accept attachment from this Route, the Route MUST be considered detached from the Gateway.
+
+                            Support: Core Limits: 1 to 253 characters.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    conditions:
+                      description: |-
+                        Conditions describes the status of the Policy with respect to the given Ancestor.
+
+                        <gateway:util:excludeFromCRD>
+
+                        Notes for implementors:
+
+                        Conditions are a listType `map`, which means that they function like a map with a key of the `type` field _in the k8s apiserver_.
+
+                        This means that implementations must obey some rules when updating this section.
+
+                        * Implementations MUST perform a read-modify-write cycle on this field
+                          before modifying it. That is, when modifying this field, implementations
+                          must be confident they have fetched the most recent version of this field,
+                          and ensure that changes they make are on that recent version.
+                        * Implementations MUST NOT remove or reorder Conditions that they are not
+                          directly responsible for. For example, if an implementation sees a Condition
+                          with type `special.io/SomeField`, it MUST NOT remove, change or update that
+                          Condition.
+                        * Implementations MUST always _merge_ changes into Conditions of the same Type,
+                          rather than creating more than one Condition of the same Type.
+                        * Implementations MUST always update the `observedGeneration` field of the
+                          Condition to the `metadata.generation` of the Gateway at the time of update creation.
+                        * If the `observedGeneration` of a Condition is _greater than_ the value the
+                          implementation knows about, then it MUST NOT perform the update on that Condition,
+                          but must wait for a future reconciliation and status update. (The assumption is that
+                          the implementation's copy of the object is stale and an update will be re-triggered
+                          if relevant.)
+
+                        </gateway:util:excludeFromCRD> Limits: 1 to 8 items.
+                      items:
+                        description: Condition contains details for one aspect of
+                          the current state of this API Resource.
+                        properties:
+                          lastTransitionTime:
+                            description: lastTransitionTime is the last time the condition
+                              transitioned from one status to another. This should
+                              be when the underlying condition changed.  If that is
+                              not known, then using the time when the API field changed
+                              is acceptable.
+                            format: date-time
+                            type: string
+                          message:
+                            description: 'message is a human readable message indicating
+                              details about the transition. This may be an empty string.
+                              Limits: up to 32768 characters.'
+                            maxLength: 32768
+                            type: string
+                          observedGeneration:
+                            description: 'observedGeneration represents the .metadata.generation
+                              that the condition was set based upon. For instance,
+                              if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration
+                              is 9, the condition is out of date with respect to the
+                              current state of the instance. Limits: 0 or more.'
+                            format: int64
+                            minimum: 0
+                            type: integer
+                          reason:
+                            description: 'reason contains a programmatic identifier
+                              indicating the reason for the condition''s last transition.
+                              Producers of specific condition types may define expected
+                              values and meanings for this field, and whether the
+                              values are considered a guaranteed API. The value should
+                              be a CamelCase string. This field may not be empty.
+                              Limits: 1 to 1024 characters.'
+                            maxLength: 1024
+                            minLength: 1
+                            pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                            type: string
+                          status:
+                            description: status of the condition, one of True, False,
+                              Unknown.
+                            enum:
+                            - "True"
+                            - "False"
+                            - Unknown
+                            type: string
+                          type:
+                            description: 'type of condition in CamelCase or in foo.example.com/CamelCase.
+                              Limits: up to 316 characters.'
+                            maxLength: 316
+                            pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                            type: string
+                        required:
+                        - lastTransitionTime
+                        - message
+                        - reason
+                        - status
+                        - type
+                        type: object
+                      maxItems: 8
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - type
+                      x-kubernetes-list-type: map
+                    controllerName:
+                      description: |-
+                        ControllerName is a domain/path string that indicates the name of the controller that wrote this status. This corresponds with the controllerName field on GatewayClass.
+
+                        Example: "example.net/gateway-controller".
+
+                        The format of this field is DOMAIN "/" PATH, where DOMAIN and PATH are valid Kubernetes names (https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names).
+
+                        Controllers MUST populate this field when writing status. Controllers should ensure that entries to status populated with their ControllerName are cleaned up when they are no longer necessary. Limits: 1 to 253 characters.
+                      maxLength: 253
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/[A-Za-z0-9\/\-._~%!$&'()*+,;=:]+$
+                      type: string
+                  required:
+                  - ancestorRef
+                  - conditions
+                  - controllerName
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+            required:
+            - ancestors
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
