@@ -83,7 +83,8 @@ func (w *world) checkDrafts() {
 		for _, l := range links {
 			name := l.Model + "@" + l.Revision
 			w.pinned[name] = cmp.Or(w.pinned[name], l.Commit)
-			if l.Commit != w.pinned[name] || !strings.HasPrefix(l.Commit, commitPrefix(l.Model)) {
+			isOfRepository := strings.HasPrefix(l.Commit, commitPrefix(l.Model)) || slices.Contains(w.recordedLinks, l)
+			if l.Commit != w.pinned[name] || !isOfRepository {
 				w.violate("wrong commit: Pod %s has %s at %q, and the first Pod had it at %q", p.Name, name, l.Commit, w.pinned[name])
 			}
 		}

@@ -47,6 +47,8 @@ type judge struct {
 	wereLeaving sets.Set[string]
 	// pinned has the commit that Pods get for each additional repository, by NAME@REVISION.
 	pinned map[string]string
+	// recordedLinks are the additional repositories of the Pods in the record of a release. Their commits are from another mock hub.
+	recordedLinks []hubLink
 
 	trial rolloutTrial
 	// lastResorts has the Pods of versions that were held, each with that version.

@@ -99,6 +99,7 @@ func (w *world) upgrade(name string, objects []client.Object) {
 			w.changePod(p, w.giveAddress)
 		}
 		w.mayFail[p.UID] = true // Some were recorded in the middle of a recovery or a drain.
+		w.recordedLinks = append(w.recordedLinks, hubLinksOf(&p.Spec)...)
 	}
 }
 
