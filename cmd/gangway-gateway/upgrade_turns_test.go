@@ -47,6 +47,8 @@ func TestUpgradeContinuesTurns(t *testing.T) {
 
 		noError(t, c.Client.Delete(t.Context(), &corev1.Pod{ObjectMeta: inDefault(slowDataPlane)}))
 		c.awaitCondition(t, "asked", asleep, workloadv1alpha1.ReasonGaveWay)
+		// The recorded Lease never confirms a drain, so the manager would wait 45 seconds for a report.
+		c.patchModel(t, "asked", `[{"op": "add", "path": "/spec/gatewayRef/maxDrainSeconds", "value": 0}]`)
 		c.awaitTermination(t, "asked")
 		c.endPod(t, "asked")
 		c.runPod(t, "asking", modelAddress)
