@@ -9,7 +9,7 @@ import (
 
 var certificateExpiry = prometheus.NewGauge(prometheus.GaugeOpts{
 	Name: prefix + "webhook_certificate_expiry_timestamp_seconds",
-	Help: "Unix time at which the certificate of the webhook server expires. 0 while there is none.",
+	Help: "Unix time at which the webhook server's certificate expires, or 0 if there is no certificate.",
 })
 
 func init() { crmetrics.Registry.MustRegister(certificateExpiry) }

@@ -7,7 +7,7 @@ import (
 
 var injections = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: prefix + "pod_injections_total",
-	Help: "Number of Pods that were created through the Pod webhook (Injected), or complete because it was NotCalled or has Failed.",
+	Help: "Number of Pods created, by Pod webhook result: Injected, NotCalled or Failed. In the last two cases, the manager injects the fields itself.",
 }, []string{"result"})
 
 func init() { crmetrics.Registry.MustRegister(injections) }

@@ -37,12 +37,12 @@ var (
 
 	groupsServing = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_groups_serving",
-		Help: "Number of ServingGroups that can answer requests.",
+		Help: "Number of ServingGroups that can serve requests.",
 	}, byModelServing)
 
 	groupsUpdated = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_groups_updated",
-		Help: "Number of ServingGroups that have the update revision.",
+		Help: "Number of ServingGroups that run the update revision.",
 	}, byModelServing)
 
 	rolloutInProgress = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -57,42 +57,42 @@ var (
 
 	gangPendingSince = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_gang_pending_since_timestamp_seconds",
-		Help: "Unix time since when the scheduler cannot place a gang. There is no series if no gang is pending.",
+		Help: "Unix time at which a gang became unschedulable. Absent if no gang is pending.",
 	}, byModelServing)
 
 	drainingRequests = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_draining_requests",
-		Help: "Number of open requests for which deletions and in-place updates wait.",
+		Help: "Number of open requests that are delaying deletions and in-place updates.",
 	}, byModelServing)
 
 	drainTimeouts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "modelserving_drain_timeouts_total",
-		Help: "Number of Pods that still had open requests at the end of maxDrainSeconds.",
+		Help: "Number of Pods that still had open requests when maxDrainSeconds expired.",
 	}, []string{"namespace", "name"})
 	recoveries = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "recoveries_total",
-		Help: "Number of ServingGroups and role replicas that were recreated after a failure, by recovery policy.",
+		Help: "Number of ServingGroups and role replicas recreated after a failure, by recovery policy.",
 	}, []string{"policy"})
 
 	writes = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "writes_total",
-		Help: "Number of objects that were created, updated or deleted. It does not increase while nothing changes.",
+		Help: "Number of objects created, updated or deleted. The counter does not increase in a steady state.",
 	}, []string{"verb", "kind", "reason"})
 
 	writeFailures = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "write_failures_total",
-		Help: "Number of failed writes. The fault Overwritten means that an admission webhook or policy reverts them.",
+		Help: "Number of failed writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.",
 	}, []string{"verb", "kind", "fault"})
 
 	planDuration = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    prefix + "plan_duration_seconds",
-		Help:    "Time to compute the changes of one reconcile, without reads and writes.",
+		Help:    "Time spent computing changes during one reconciliation, excluding reads and writes.",
 		Buckets: prometheus.ExponentialBuckets(0.00005, 4, 8),
 	}, []string{"controller"})
 
 	passDuration = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    prefix + "pass_duration_seconds",
-		Help:    "Time of one reconcile, with reads and writes.",
+		Help:    "Duration of one reconciliation, including reads and writes.",
 		Buckets: prometheus.ExponentialBuckets(0.0005, 4, 9),
 	}, []string{"controller"})
 )

@@ -46,19 +46,19 @@ func TestSeriesAreDeletedWithTheModelServing(t *testing.T) {
 	}
 	metrics.ReportStatus(ms, status)
 	collected(t, `
-# HELP gangway_modelserving_drain_timeouts_total Number of Pods that still had open requests at the end of maxDrainSeconds.
+# HELP gangway_modelserving_drain_timeouts_total Number of Pods that still had open requests when maxDrainSeconds expired.
 # TYPE gangway_modelserving_drain_timeouts_total counter
 gangway_modelserving_drain_timeouts_total{name="ms",namespace="default"} 0
-# HELP gangway_modelserving_draining_requests Number of open requests for which deletions and in-place updates wait.
+# HELP gangway_modelserving_draining_requests Number of open requests that are delaying deletions and in-place updates.
 # TYPE gangway_modelserving_draining_requests gauge
 gangway_modelserving_draining_requests{name="ms",namespace="default"} 5
-# HELP gangway_modelserving_gang_pending_since_timestamp_seconds Unix time since when the scheduler cannot place a gang. There is no series if no gang is pending.
+# HELP gangway_modelserving_gang_pending_since_timestamp_seconds Unix time at which a gang became unschedulable. Absent if no gang is pending.
 # TYPE gangway_modelserving_gang_pending_since_timestamp_seconds gauge
 gangway_modelserving_gang_pending_since_timestamp_seconds{name="ms",namespace="default"} 1.8e+09
 # HELP gangway_modelserving_groups_available Number of ServingGroups whose Pods all exist and are Ready.
 # TYPE gangway_modelserving_groups_available gauge
 gangway_modelserving_groups_available{name="ms",namespace="default"} 3
-# HELP gangway_modelserving_groups_updated Number of ServingGroups that have the update revision.
+# HELP gangway_modelserving_groups_updated Number of ServingGroups that run the update revision.
 # TYPE gangway_modelserving_groups_updated gauge
 gangway_modelserving_groups_updated{name="ms",namespace="default"} 2
 # HELP gangway_modelserving_groups_desired Number of ServingGroups that the spec requires.
@@ -96,7 +96,7 @@ func TestEachRecoveryIsCountedOnce(t *testing.T) {
 	metrics.RecordRecoveries(ms, before, after)
 	metrics.RecordRecoveries(ms, after, after[:1])
 	collected(t, `
-# HELP gangway_recoveries_total Number of ServingGroups and role replicas that were recreated after a failure, by recovery policy.
+# HELP gangway_recoveries_total Number of ServingGroups and role replicas recreated after a failure, by recovery policy.
 # TYPE gangway_recoveries_total counter
 gangway_recoveries_total{policy="ServingGroupRecreate"} 2
 `, "gangway_recoveries_total")
@@ -109,10 +109,10 @@ func TestWritesAreCountedByVerbKindAndReason(t *testing.T) {
 	metrics.RecordWrite(a, "Pod")
 	metrics.RecordWriteFailure(action.Fault{Action: a, Kind: action.QuotaExceeded}, "Pod")
 	collected(t, `
-# HELP gangway_write_failures_total Number of failed writes. The fault Overwritten means that an admission webhook or policy reverts them.
+# HELP gangway_write_failures_total Number of failed writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.
 # TYPE gangway_write_failures_total counter
 gangway_write_failures_total{fault="QuotaExceeded",kind="Pod",verb="Create"} 1
-# HELP gangway_writes_total Number of objects that were created, updated or deleted. It does not increase while nothing changes.
+# HELP gangway_writes_total Number of objects created, updated or deleted. The counter does not increase in a steady state.
 # TYPE gangway_writes_total counter
 gangway_writes_total{kind="Pod",reason="ScaleUp",verb="Create"} 2
 `, "gangway_writes_total", "gangway_write_failures_total")
