@@ -173,10 +173,10 @@ func checkTrust(existing []client.Object, c *certificate, now time.Time) error {
 			if c.trustedBy(bundle, now) {
 				continue
 			}
-			err := fmt.Errorf("caBundle of webhook configuration %q does not have the CA of the certificate", configuration.GetName())
+			err := fmt.Errorf("caBundle of webhook configuration %q does not include the certificate's CA", configuration.GetName())
 			if from := configuration.GetAnnotations()[injectedByCertManager]; from != "" {
-				err = fmt.Errorf("%w; cert-manager's cainjector writes it because of the annotation %s=%s: "+
-					"remove the annotation, and Gangway writes it", err, injectedByCertManager, from)
+				err = fmt.Errorf("%w; cert-manager's cainjector manages it because of the annotation %s=%s: "+
+					"remove the annotation to let Gangway manage it", err, injectedByCertManager, from)
 			}
 			return err
 		}

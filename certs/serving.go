@@ -88,7 +88,7 @@ func (s *serving) state(now time.Time) (*certificate, error) {
 	case !now.Before(s.current.pair.Leaf.NotAfter):
 		return nil, errors.Join(fmt.Errorf("the certificate expired on %s", stamp(s.current.pair.Leaf.NotAfter)), s.problem)
 	case !s.trusted && s.untrusted == nil:
-		return nil, errors.New("API servers are given time to receive the CA")
+		return nil, errors.New("waiting for the API servers to receive the CA")
 	case !s.trusted:
 		return nil, s.untrusted
 	}
@@ -138,7 +138,7 @@ func handshake(req *http.Request, address, host string, want *certificate) error
 		config.InsecureSkipVerify = true
 		config.VerifyConnection = func(state tls.ConnectionState) error {
 			if !state.PeerCertificates[0].Equal(want.pair.Leaf) {
-				return errors.New("the server uses another certificate")
+				return errors.New("the server is using a different certificate")
 			}
 			return nil
 		}
@@ -146,7 +146,7 @@ func handshake(req *http.Request, address, host string, want *certificate) error
 	dialer := tls.Dialer{NetDialer: &net.Dialer{Timeout: 2 * time.Second}, Config: config}
 	conn, err := dialer.DialContext(req.Context(), "tcp", address)
 	if err != nil {
-		return fmt.Errorf("the webhook server does not respond on %s: %w", address, err)
+		return fmt.Errorf("the webhook server is not responding on %s: %w", address, err)
 	}
 	return conn.Close()
 }

@@ -49,7 +49,7 @@ func directorySource(dir, namespace string) source {
 	return source{
 		name: "--cert-dir " + dir,
 		remedy: fmt.Sprintf("cert-manager writes the Secret that is mounted there, and the kubelet updates the files within two minutes; "+
-			"check that cert-manager is installed, and the conditions in: kubectl -n %s describe certificates,issuers", namespace),
+			"check that cert-manager is installed, and check the conditions with kubectl -n %s describe certificates,issuers", namespace),
 		period: 2 * time.Second,
 		read:   func(context.Context) (map[string][]byte, error) { return readDirectory(dir) },
 	}
@@ -101,7 +101,7 @@ func parseCertificate(data map[string][]byte, host string, now time.Time) (*cert
 	case now.Before(leaf.NotBefore) || now.After(leaf.NotAfter):
 		return nil, fmt.Errorf("%s is valid only from %s to %s", leafCertKey, stamp(leaf.NotBefore), stamp(leaf.NotAfter))
 	case leaf.VerifyHostname(host) != nil:
-		return nil, fmt.Errorf("%s does not cover %s, which API servers call", leafCertKey, host)
+		return nil, fmt.Errorf("%s does not cover %s, the host name that API servers call", leafCertKey, host)
 	case len(c.cas) > 0 && !c.trustedBy(c.cas, now):
 		return nil, fmt.Errorf("%s is not signed by a valid CA in %s", leafCertKey, caCertKey)
 	}

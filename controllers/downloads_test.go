@@ -211,5 +211,5 @@ func TestManagerWorksWithARoleThatLacksJobs(t *testing.T) {
 	r.config.Impersonate.UserName = team
 	r.start()
 	r.waitForObject(deploymentOf(plain))
-	r.waitForCondition(downloaded, "WeightsReady", metav1.ConditionFalse, "JobCannotStart", "forbidden", "apply the roles")
+	r.waitForCondition(downloaded, "WeightsReady", metav1.ConditionFalse, "JobCannotStart", "forbidden", "apply the RBAC roles")
 }

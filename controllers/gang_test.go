@@ -50,7 +50,7 @@ func TestPodGroupOfPendingGangFollowsLowerRequests(t *testing.T) {
 		return nil
 	})
 	env.setUnschedulable("ms-0", "2/2 tasks in gang unschedulable: pod group is not ready, 2 Pending, 2 minAvailable")
-	const message = "it needs 2 Pods with 64 cpu each; Volcano finds too little room"
+	const message = "it needs 2 Pods with 64 cpu each; Volcano reports insufficient capacity"
 	env.waitForCondition(ms, workloadv1alpha1.ConditionGangSchedulingReady, metav1.ConditionFalse, workloadv1alpha1.ReasonGangPending, message)
 	env.waitForCondition(ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonGangPending, message)
 	env.waitForEvent(ms, workloadv1alpha1.ReasonGangPending)

@@ -130,12 +130,12 @@ func (r *RoleScalingReconciler) scale(ctx context.Context, ms *workloadv1alpha1.
 	}
 	if ptr.Deref(ms.Spec.Template.Roles[c.Index].Replicas, 1) != c.To {
 		// The webhook keeps the number if the adapter has changed in the meantime.
-		return apierrors.NewBadRequest("an admission webhook or policy has reverted the change")
+		return apierrors.NewBadRequest("an admission webhook or policy reverted the change")
 	}
 	metrics.RecordWrite(write, workloadv1alpha1.ModelServingKind)
 	event := action.Event{
 		Type: corev1.EventTypeNormal, Reason: workloadv1alpha1.EventRoleScaled, Field: fmt.Sprintf("spec.template.roles{%s}", c.Role),
-		Message: fmt.Sprintf("RoleScalingAdapter %q has changed the replicas of role %q in each ServingGroup from %d to %d", adapter, c.Role, c.From, c.To),
+		Message: fmt.Sprintf("RoleScalingAdapter %q changed the replicas of role %q in each ServingGroup from %d to %d", adapter, c.Role, c.From, c.To),
 	}
 	ctrl.LoggerFrom(ctx).Info("transition", "reason", event.Reason, "message", event.Message, "warning", false)
 	r.writer.Emit(ms, "Reconcile", event)

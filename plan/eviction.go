@@ -39,7 +39,7 @@ func CheckEviction(s state.Snapshot, pod string, minimum EvictionMinimum, now ti
 	}
 	spends, refusal := arbiter.Evict(m, pod, minimum.Groups, minimum.Roles)
 	if refusal != "" && m.Held {
-		refusal += "; the new Pods of the held rollout do not count, so undo it or add a replica"
+		refusal += "; the held rollout's new Pods do not count, so undo the rollout or add a replica"
 	}
 	return EvictionVerdict{Allowed: refusal == "", Spends: spends, Reason: refusal}
 }

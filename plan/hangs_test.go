@@ -164,7 +164,7 @@ func TestHangsAreRecoveredWithinTheBudget(t *testing.T) {
 		f.reportHung("ms-0-a-0-0", "ms-1-a-0-0", "ms-2-a-0-0")
 		f.expectRemovals(want)
 		f.expectRemovals(want)
-		f.expectWhy("engines hang", "to come back from an earlier hang")
+		f.expectWhy("engines are hung", "to recover from an earlier hang")
 
 		// A replacement that does not come holds up the others only until its deadline.
 		f.now = f.now.Add(30 * time.Minute)

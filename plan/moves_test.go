@@ -145,7 +145,7 @@ func TestAReplicaMovesAtMostThreeTimes(t *testing.T) {
 		f.crash(3, failingPod)
 	}
 	f.expectMoves("MovingHasNotHelped of-ms-0-a-0-0 b b")
-	f.expectWhy("moving has not helped", "probably not a node")
+	f.expectWhy("moving did not help", "; check")
 	before := f.ModelServing.Status
 	f.crash(5, failingPod)
 	if after := f.expectRemovals("").Status; !equality.Semantic.DeepEqual(before, after) {

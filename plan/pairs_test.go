@@ -101,7 +101,7 @@ func TestGroupWithoutAPairDoesNotServe(t *testing.T) {
 	if st := sim.modelServing().Status; sim.violation != nil || st.ServingReplicas+st.AvailableReplicas > 0 || getsPrompts(sim.pod("m-0-b-0-0")) {
 		t.Errorf("%v; the status is %+v", sim.violation, st)
 	}
-	if answer := answerOf(sim); !strings.Contains(answer, "has no pair") {
+	if answer := answerOf(sim); !strings.Contains(answer, "has no matching pair") {
 		t.Errorf("why says %s", answer)
 	}
 }
@@ -120,7 +120,7 @@ func TestWhyNamesWhatAReplicaWaitsFor(t *testing.T) {
 
 func TestWhyDoesNotCompareARevisionWithItself(t *testing.T) {
 	answer := answerOf(afterScript(t, splitScript("roles=a:1:1,b:1:0", surgeBoth+"gpus 4; set model y; run")))
-	if want := "only some of its role replicas have revision"; !strings.Contains(answer, want) {
+	if want := "only some of its role replicas are at the desired revision"; !strings.Contains(answer, want) {
 		t.Errorf("want %q in %s", want, answer)
 	}
 }

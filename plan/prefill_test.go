@@ -115,7 +115,7 @@ func TestPrefillWithoutTheSideChannelGetsNoRequests(t *testing.T) {
 	if label := f.pod("ms-0-a-0-0").Labels[names.LabelServing]; label != "" {
 		t.Errorf("its label is %q", label)
 	}
-	f.expectWhy("could not read from ms-0-a-0-0", "kubectl gangway restart ms/ms")
+	f.expectWhy("servers would be unable to read from ms-0-a-0-0", "kubectl gangway restart ms/ms")
 }
 
 func TestPrefillIsSelectedBeforeDecode(t *testing.T) {

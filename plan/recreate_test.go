@@ -173,7 +173,7 @@ func TestProtectedGroupWithoutControllerRevisionIsNotChanged(t *testing.T) {
 	f.expectWrites()
 	f.pod("ms-0-a-0-0").NotReady(f.now)
 	p := f.expectWrites()
-	want := `ServingGroup "ms-0": its ControllerRevision ` + old + ` does not exist or is invalid, so that no Pods can be created in the group; allow the rollout to replace the group (partition, paused)`
+	want := `ServingGroup "ms-0": its ControllerRevision ` + old + ` does not exist or is invalid, so no Pods can be created in the group; allow the rollout to replace the group (partition, paused)`
 	c := meta.FindStatusCondition(p.Status.Conditions, workloadv1alpha1.ConditionReady)
 	if c == nil || c.Message != want {
 		t.Errorf("Ready is %+v, want the message %q", c, want)

@@ -17,7 +17,7 @@ func (r *run) checkOwnerExists(ctx context.Context) error {
 		if err := r.Live.Get(ctx, client.ObjectKeyFromObject(r.owner), current); err != nil {
 			r.ownerErr = fmt.Errorf("read %q before it adopts objects: %w", r.owner.GetName(), err)
 		} else if current.UID != r.owner.GetUID() || current.DeletionTimestamp != nil {
-			r.ownerErr = fmt.Errorf("%q is deleted, and adopts no objects", r.owner.GetName())
+			r.ownerErr = fmt.Errorf("%q is being deleted, so it does not adopt objects", r.owner.GetName())
 		}
 	})
 	return r.ownerErr

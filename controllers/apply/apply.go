@@ -239,7 +239,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 // had to be written.
 func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *fault) {
 	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) {
-		return nil, false, refused(a, fmt.Sprintf("%s %q is not written: it is not controlled by %q (UID %s)",
+		return nil, false, refused(a, fmt.Sprintf("%s %q was not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
 	}
 	// The objects of a plan are read-only: some belong to the cache.

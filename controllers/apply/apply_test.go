@@ -88,8 +88,8 @@ func TestObjectOfAnotherOwnerIsReportedAndNotChanged(t *testing.T) {
 		sequence(create(b.service(2)), create(b.pod(2, 0))),
 	)
 	want := []string{
-		`NameConflict Create ms-0-main-0-0: Service "ms-0-main-0-0" already exists: it is controlled by ReplicaSet "theirs"; delete or rename it, or rename what needs the name`,
-		`NameConflict Create ms-1-main-0-1: Pod "ms-1-main-0-1" already exists: it has no controller; delete or rename it, or rename what needs the name`,
+		`NameConflict Create ms-0-main-0-0: Service "ms-0-main-0-0" already exists: it is controlled by ReplicaSet "theirs"; delete or rename it, or rename the object that needs this name`,
+		`NameConflict Create ms-1-main-0-1: Pod "ms-1-main-0-1" already exists: it has no controller; delete or rename it, or rename the object that needs this name`,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("faults (-want +got):\n%s", diff)
@@ -126,7 +126,7 @@ func TestCreateWaitsForTerminatingPredecessor(t *testing.T) {
 	b.must(b.client.Create(context.Background(), old))
 	b.must(b.client.Delete(context.Background(), old))
 	got := b.do(sequence(create(b.pod(0, 0))), sequence(create(b.pod(1, 0))))
-	want := []string{`Transient Create ms-0-main-0-0: Pod "ms-0-main-0-0" is still terminating; the new one is created afterwards`}
+	want := []string{`Transient Create ms-0-main-0-0: Pod "ms-0-main-0-0" is still terminating; its replacement will be created afterward`}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("faults (-want +got):\n%s", diff)
 	}
@@ -305,7 +305,7 @@ func TestUpdateWithoutEffectIsReportedAndBlocksNothing(t *testing.T) {
 	b.must(b.client.Create(context.Background(), svc))
 	got := b.do(sequence([]action.Action{{Verb: action.Update, Object: svc}}, create(b.pod(0, 0))), sequence(create(b.pod(1, 0))))
 	want := []string{fmt.Sprintf(
-		"Overwritten Update %[1]s: the update of Service %[1]q had no effect: an admission webhook or policy of the cluster reverts it", svc.Name)}
+		"Overwritten Update %[1]s: the update of Service %[1]q had no effect: an admission webhook or policy in the cluster reverts it", svc.Name)}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("faults (-want +got):\n%s", diff)
 	}

@@ -51,7 +51,7 @@ func TestRevisionNameIsTaken(t *testing.T) {
 		},
 		"other content, same owner": {
 			change: func(r *appsv1.ControllerRevision) { r.Labels, r.Data.Raw = nil, []byte(`{"roles":[]}`) },
-			want:   `HashCollision ControllerRevision "NAME" exists with other content and the same hash`,
+			want:   `HashCollision ControllerRevision "NAME" already exists with the same hash but different content`,
 		},
 		"no owner": {
 			change: func(r *appsv1.ControllerRevision) { r.OwnerReferences = nil },

@@ -78,13 +78,13 @@ func refused(a action.Action, message string) *fault {
 // content has.
 func collision(a action.Action, kind string) *fault {
 	return &fault{Fault: action.Fault{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
-		"%s %q exists with other content and the same hash", kind, a.Object.GetName())}}
+		"%s %q already exists with the same hash but different content", kind, a.Object.GetName())}}
 }
 
 // overwritten returns the fault for an update that the API server accepted without a change.
 func overwritten(a action.Action, kind string) *fault {
 	return &fault{Fault: action.Fault{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
-		"the update of %s %q had no effect: an admission webhook or policy of the cluster reverts it", kind, a.Object.GetName())}}
+		"the update of %s %q had no effect: an admission webhook or policy in the cluster reverts it", kind, a.Object.GetName())}}
 }
 
 // checkOwner returns a fault when the object current, which has the name of the one that a creates, is
@@ -94,7 +94,7 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *fau
 	switch {
 	case current.GetDeletionTimestamp() != nil:
 		return &fault{otherOwner: otherOwner, Fault: action.Fault{Action: a, Kind: action.Transient, Message: fmt.Sprintf(
-			"%s %q is still terminating; the new one is created afterwards", kind, current.GetName())}}
+			"%s %q is still terminating; its replacement will be created afterward", kind, current.GetName())}}
 	case otherOwner:
 		return &fault{otherOwner: true, Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
 			"%s %q already exists: %s", kind, current.GetName(), describeOwner(current, owner))}}
@@ -120,12 +120,12 @@ func describeOwner(current, owner metav1.Object) string {
 	controller := metav1.GetControllerOf(current)
 	switch {
 	case controller == nil:
-		return "it has no controller; delete or rename it, or rename what needs the name"
+		return "it has no controller; delete or rename it, or rename the object that needs this name"
 	case controller.Name == owner.GetName() && controller.UID != owner.GetUID():
 		return fmt.Sprintf("it belongs to an earlier %s %q (UID %s), and the garbage collector has not deleted it yet",
 			controller.Kind, controller.Name, controller.UID)
 	default:
-		return fmt.Sprintf("it is controlled by %s %q; delete or rename it, or rename what needs the name",
+		return fmt.Sprintf("it is controlled by %s %q; delete or rename it, or rename the object that needs this name",
 			controller.Kind, controller.Name)
 	}
 }

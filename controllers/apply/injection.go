@@ -84,7 +84,7 @@ func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
 		return err
 	case apierrors.IsInvalid(err) && strings.Contains(err.Error(), injection.Prefix):
 		return r.sendComplete(ctx, pod, skip{resultNotCalled, "the namespace is exempt from the webhook, the " +
-			"MutatingWebhookConfiguration gangway-mutating is missing or changed, or an older version of Gangway has answered"})
+			"MutatingWebhookConfiguration gangway-mutating is missing or changed, or an older version of Gangway handled the request"})
 	}
 	reason := skip{resultFailed, err.Error()}
 	if time.Since(began) >= slowFailure && strings.Contains(err.Error(), "failed calling webhook "+strconv.Quote(injection.Webhook)) {

@@ -60,7 +60,7 @@ const Defeated = "Defeated"
 type Defeat struct{ Kind, Name, Field string }
 
 func (d *Defeat) Error() string {
-	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which cannot work without Gangway's value; exclude the object from it", d.Field, d.Kind, d.Name)
+	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", d.Field, d.Kind, d.Name)
 }
 
 // purposes has, by kind, the fields whose values must all be stored. A path leads through lists, to which a policy may add.

@@ -68,7 +68,7 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 	}
 	if c.mayPreempt(q, pods) {
 		e.Verdict = Unknown
-		e.NotCounted = append(e.NotCounted, "preemption of Pods with a lower priority")
+		e.NotCounted = append(e.NotCounted, "preemption of lower-priority Pods")
 	}
 	return e
 }

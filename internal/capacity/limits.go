@@ -196,9 +196,9 @@ func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	switch {
 	case !slices.ContainsFunc(pods, usesVolcano):
 	case rules.HasUnreadQueues, rules.UnreadGangs.has(pods[0].Namespace):
-		names = append(names, "Volcano's queues (cannot be read)")
+		names = append(names, "Volcano queues (cannot be read)")
 	case rules.UnreadGangs.Any:
-		names = append(names, "what Volcano reserves for other PodGroups (cannot be read)")
+		names = append(names, "Volcano's reservations for other PodGroups (cannot be read)")
 	}
 	return names
 }

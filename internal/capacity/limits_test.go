@@ -136,7 +136,7 @@ func TestLimitsThatCannotBeRead(t *testing.T) {
 	l.UnreadQuotas.Any, l.HasUnreadQueues, l.asked.Spec.SchedulerName = true, true, "volcano"
 	c := l.cluster()
 	a := capacity.View{Cluster: c, Limits: c.Limits}.Explain([]*corev1.Pod{l.asked})
-	if want := "not counted: ResourceQuotas (cannot be read), Volcano's queues (cannot be read)"; !a.HasRoom || a.Why[len(a.Why)-1] != want {
+	if want := "not counted: ResourceQuotas (cannot be read), Volcano queues (cannot be read)"; !a.HasRoom || a.Why[len(a.Why)-1] != want {
 		t.Errorf("got %+v, want room and %q", a, want)
 	}
 }

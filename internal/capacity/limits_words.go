@@ -18,7 +18,7 @@ func (e Excess) String() string {
 }
 
 func (e Excess) why(namespace string) string {
-	why := fmt.Sprintf("%s, and %s; it allows %s", e, areNeeded(Format(e.Resource, e.Needed)), Format(e.Resource, e.Most))
+	why := fmt.Sprintf("%s, but %s; the limit is %s", e, areNeeded(Format(e.Resource, e.Needed)), Format(e.Resource, e.Most))
 	if len(e.Holders) > 0 {
 		why += ", of which " + DescribeHolders(e.Holders, e.Resource, namespace)
 	}
@@ -40,11 +40,11 @@ func (l Limits) explain(pods []*corev1.Pod, scalers ScalerLookup) Account {
 	var raises []string
 	var holders []Holder
 	for _, e := range l.Exceeded(pods) {
-		raises = append(raises, map[string]string{KindQuota: RaiseQuota, KindQueue: "raise the capability of the queue"}[e.Kind])
+		raises = append(raises, map[string]string{KindQuota: RaiseQuota, KindQueue: "raise the queue's capability"}[e.Kind])
 		holders = append(holders, e.Holders...)
 	}
 	if len(raises) == 0 {
-		a.Why = append(a.Why, "Pods that are terminating will free enough of the quota")
+		a.Why = append(a.Why, "terminating Pods will free up enough quota")
 		return a
 	}
 	a.Ways = []string{words.Join(slices.Compact(raises))}

@@ -14,7 +14,7 @@ var uncounted = []struct {
 	name     string
 	concerns func(*corev1.Pod) bool
 }{
-	{"affinity between Pods", func(pod *corev1.Pod) bool {
+	{"inter-Pod affinity", func(pod *corev1.Pod) bool {
 		a := pod.Spec.Affinity
 		return a != nil && (a.PodAffinity != nil && len(a.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0 ||
 			a.PodAntiAffinity != nil && len(a.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0)
@@ -27,14 +27,14 @@ var uncounted = []struct {
 	{"volumes", func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil || v.Ephemeral != nil })
 	}},
-	{"ports of the host", func(pod *corev1.Pod) bool {
+	{"host ports", func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 			return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.HostPort != 0 || pod.Spec.HostNetwork })
 		})
 	}},
-	{"devices of resourceClaims (DRA)", func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }},
+	{"devices from resourceClaims (DRA)", func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }},
 	{"schedulingGates", func(pod *corev1.Pod) bool { return len(pod.Spec.SchedulingGates) > 0 }},
-	{"what the RuntimeClass adds", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
+	{"RuntimeClass overhead and constraints", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
 }
 
 func (c *Cluster) notCounted(pods []*corev1.Pod) []string {

@@ -83,7 +83,7 @@ func waysPastBoth(nodes, limits []string) (both []string) {
 
 func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
-		why := append(v.holders(pods), "you may not list nodes, so it is not known what is free")
+		why := append(v.holders(pods), "you do not have permission to list nodes, so the free capacity is unknown")
 		return Account{Why: append(why, describeUncounted(v.Limits.notCounted(pods))...)}
 	}
 	namespace, e := pods[0].Namespace, v.Cluster.estimateNodes(pods)
@@ -105,11 +105,11 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	}
 	switch {
 	case v.Cluster.IsPartial:
-		a.Why = append(a.Why, "you may not list the Pods of other namespaces, so what they hold is not counted")
+		a.Why = append(a.Why, "you do not have permission to list Pods in other namespaces, so their usage is not counted")
 	case e.Verdict == Fits:
-		a.Why = append(a.Why, "the nodes have room, going by requests, selectors and taints")
+		a.Why = append(a.Why, "the nodes have enough capacity, based on requests, selectors and taints")
 	case len(e.Shortages) == 0:
-		a.Why = append(a.Why, "the Pods differ too much to tell whether the nodes have room")
+		a.Why = append(a.Why, "the Pods differ too much to estimate whether the nodes have enough capacity")
 	}
 	if e.Verdict != DoesNotFit {
 		a.Why = append(a.Why, describeUncounted(e.NotCounted)...)
@@ -135,7 +135,7 @@ func (v View) holders(pods []*corev1.Pod) []string {
 	if len(holders) == 0 || resource == corev1.ResourcePods {
 		return nil
 	}
-	return []string{"of " + string(resource) + ", " + DescribeHolders(holders, resource, pods[0].Namespace)}
+	return []string{"for " + string(resource) + ", " + DescribeHolders(holders, resource, pods[0].Namespace)}
 }
 
 // Advice joins ways to one sentence.

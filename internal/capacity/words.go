@@ -35,7 +35,7 @@ func Need(pods []*corev1.Pod) string {
 		parts, rest = append(parts, sh.need()), rest-sh.count
 	}
 	if rest > 0 {
-		parts = append(parts, words.Count(rest, "further Pod"))
+		parts = append(parts, words.Count(rest, "more Pod"))
 	}
 	return strings.Join(parts, ", and ")
 }
@@ -43,7 +43,7 @@ func Need(pods []*corev1.Pod) string {
 func (sh shape) need() string {
 	switch {
 	case len(sh.requests) == 0:
-		return words.Count(sh.count, "Pod") + " without requests"
+		return words.Count(sh.count, "Pod") + " without resource requests"
 	case sh.count == 1:
 		return "1 Pod with " + sh.requests.String()
 	}
@@ -58,7 +58,7 @@ func (a Amounts) String() string {
 			parts = append(parts, Format(name, a[name])+" "+string(name))
 		}
 	}
-	return cmp.Or(words.Join(parts), "room for a Pod")
+	return cmp.Or(words.Join(parts), "capacity for one Pod")
 }
 
 // Lack names what the Pods wait for: "GPUs", "CPU", "memory", "disk", or another resource.
@@ -93,9 +93,9 @@ func (s Shortage) cause() string {
 	if s.IsPartial && s.Free > 0 {
 		free = "at most " + free
 	}
-	matching := fmt.Sprintf("the %d nodes that match have", len(s.matching))
+	matching := fmt.Sprintf("the %d matching nodes have", len(s.matching))
 	if len(s.matching) == 1 {
-		matching = "the only node that matches has"
+		matching = "the only matching node has"
 	}
 	needed := areNeeded(amount(s.Needed))
 	switch {
@@ -104,22 +104,22 @@ func (s Shortage) cause() string {
 	case s.Cause == NoResource:
 		return fmt.Sprintf("no node offers %s", s.Resource)
 	case s.Cause == TooLarge:
-		return fmt.Sprintf("no node is large enough: a Pod needs %s %s, and the largest node for it has %s", amount(s.NeededByOne), s.Resource, amount(s.Largest))
+		return fmt.Sprintf("no node is large enough: a Pod needs %s %s, but the largest eligible node has %s", amount(s.NeededByOne), s.Resource, amount(s.Largest))
 	case len(s.matching) == 0:
 		return "no node matches"
 	case s.Cause <= TooFewNodes && s.Offered < s.Needed:
-		return fmt.Sprintf("%s %s %s in all, and %s", matching, amount(s.Offered), s.Resource, needed)
+		return fmt.Sprintf("%s %s %s in total, but %s", matching, amount(s.Offered), s.Resource, needed)
 	case s.Cause <= TooFewNodes:
-		return fmt.Sprintf("%s %s %s in all, but too few of the Pods fit on each node, even if it is empty", matching, amount(s.Offered), s.Resource)
+		return fmt.Sprintf("%s %s %s in total, but too few of the Pods fit on each node, even when it is empty", matching, amount(s.Offered), s.Resource)
 	case s.Cause == Releasing:
-		return fmt.Sprintf("%s %s of %s %s free, and Pods that are terminating will free enough", matching, free, amount(s.Offered), s.Resource)
+		return fmt.Sprintf("%s %s of %s %s free, and terminating Pods will free up enough", matching, free, amount(s.Offered), s.Resource)
 	case s.Cause == Scattered && s.MostFree < s.NeededByOne:
-		return fmt.Sprintf("%s %s %s free, but scattered: a Pod needs %s on one node, and no node has more than %s free",
+		return fmt.Sprintf("%s %s %s free, but the capacity is fragmented: a Pod needs %s on one node, and no node has more than %s free",
 			matching, free, s.Resource, amount(s.NeededByOne), amount(s.MostFree))
 	case s.Cause == Scattered:
-		return fmt.Sprintf("%s %s %s free, but scattered: too few nodes have %s free beside the rest that a Pod needs", matching, free, s.Resource, amount(s.NeededByOne))
+		return fmt.Sprintf("%s %s %s free, but the capacity is fragmented: too few nodes have %s free along with the other resources that a Pod needs", matching, free, s.Resource, amount(s.NeededByOne))
 	}
-	return fmt.Sprintf("%s %s of %s %s free, and %s", matching, free, amount(s.Offered), s.Resource, needed)
+	return fmt.Sprintf("%s %s of %s %s free, but %s", matching, free, amount(s.Offered), s.Resource, needed)
 }
 
 func areNeeded(amount string) string {
@@ -129,19 +129,19 @@ func areNeeded(amount string) string {
 	return amount + " are needed"
 }
 
-// DescribeHolders returns such as "ms/llama holds 24, and job/train in namespace research holds 4".
+// DescribeHolders returns such as "ms/llama is using 24 and job/train in namespace research is using 4".
 func DescribeHolders(holders []Holder, resource corev1.ResourceName, namespace string) string {
 	var parts []string
 	var rest int64
 	for i, h := range holders {
 		if i < maxListed || len(holders) == maxListed+1 {
-			parts = append(parts, h.SeenFrom(namespace)+" holds "+Format(resource, h.Amount))
+			parts = append(parts, h.SeenFrom(namespace)+" is using "+Format(resource, h.Amount))
 		} else {
 			rest += h.Amount
 		}
 	}
 	if rest > 0 {
-		parts = append(parts, fmt.Sprintf("%d others hold %s", len(holders)-maxListed, Format(resource, rest)))
+		parts = append(parts, fmt.Sprintf("%d others are using %s", len(holders)-maxListed, Format(resource, rest)))
 	}
 	return words.Join(parts)
 }
@@ -153,8 +153,8 @@ func (s Shortage) barriers() string {
 		nodes := words.Count(s.Barriers[b], "node")
 		parts = append(parts, map[BarrierKind]string{
 			Unselected: "the nodeSelector or node affinity excludes " + nodes,
-			NotReady:   "the state NotReady excludes " + nodes,
-			Cordoned:   "a cordon excludes " + nodes,
+			NotReady:   "the NotReady state excludes " + nodes,
+			Cordoned:   "cordoning excludes " + nodes,
 			Tainted:    "the taint " + b.Taint + " excludes " + nodes,
 		}[b.Kind])
 	}
@@ -175,7 +175,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	var ways []string
 	for _, b := range s.Lift {
 		if IsPassingTaint(b.Taint) {
-			ways = append(ways, "wait until the nodes lose the taint "+b.Taint)
+			ways = append(ways, "wait until the nodes no longer have the taint "+b.Taint)
 			continue
 		}
 		ways = append(ways, map[BarrierKind]string{
@@ -195,7 +195,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	case s.Cause <= TooLarge:
 		ways = append(ways, "add nodes with "+one)
 	default:
-		ways = append(ways, "add nodes with "+one+" that the Pods may use")
+		ways = append(ways, "add nodes with "+one+" that the Pods can be scheduled on")
 	}
 	if s.Spread {
 		ways = append(ways, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
@@ -204,7 +204,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 		ways = append(ways, removal(s.Remove, namespace, scalers))
 	}
 	if s.Lower > 0 {
-		ways = append(ways, fmt.Sprintf("lower the Pods' requests of %s to %s", s.Resource, Format(s.Resource, s.Lower)))
+		ways = append(ways, fmt.Sprintf("lower the Pods' %s requests to %s", s.Resource, Format(s.Resource, s.Lower)))
 	}
 	return ways
 }

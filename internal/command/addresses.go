@@ -76,7 +76,7 @@ func CheckPorts(ctx context.Context, listeners []Listener) error {
 		case errors.Is(err, syscall.EADDRINUSE):
 			return Invalid(l.Flag, l.Address, "is in use by another process; stop that process (ss -ltnp shows it) or use another port")
 		case errors.Is(err, syscall.EACCES):
-			return Invalid(l.Flag, l.Address, "requires privileges that this user does not have; use a port from 1024")
+			return Invalid(l.Flag, l.Address, "requires privileges that this user does not have; use port 1024 or higher")
 		case errors.Is(err, syscall.EADDRNOTAVAIL):
 			return Invalid(l.Flag, l.Address, "is not an address of this machine; omit the host to listen on all addresses")
 		default:

@@ -12,7 +12,7 @@ import (
 )
 
 // ErrRefused says that a Guard does not allow an address.
-var ErrRefused = errors.New("the address is refused")
+var ErrRefused = errors.New("the address is not allowed")
 
 // Guard keeps the author of a URL from what only this process can reach. The zero Guard allows public addresses.
 type Guard struct {
@@ -42,7 +42,7 @@ func Forbidden(a netip.Addr) string {
 	case a.IsLinkLocalUnicast():
 		return "a link-local address"
 	case contains(metadata, a):
-		return "the address of a cloud's metadata service"
+		return "a cloud metadata service address"
 	case !a.IsGlobalUnicast(), contains(reserved, a):
 		return "a reserved address"
 	}
@@ -58,9 +58,9 @@ func (g Guard) Check(a netip.Addr) error {
 	switch {
 	case contains(g.Private, a):
 	case contains(private, a):
-		return fmt.Errorf("%w: %s is private; add it to the parameter allowedPrivateRanges", ErrRefused, a)
+		return fmt.Errorf("%w: %s is private; add it to the allowedPrivateRanges parameter", ErrRefused, a)
 	case contains(g.Cluster, a):
-		return fmt.Errorf("%w: %s belongs to the cluster; use its Service as a backend, or add it to the parameter allowedPrivateRanges", ErrRefused, a)
+		return fmt.Errorf("%w: %s belongs to the cluster; use its Service as a backend, or add it to the allowedPrivateRanges parameter", ErrRefused, a)
 	}
 	return nil
 }

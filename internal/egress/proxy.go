@@ -49,8 +49,8 @@ func (Login) Format(f fmt.State, _ rune) { _, _ = f.Write([]byte("REDACTED")) }
 func (p Proxy) For(namespace string) Proxy {
 	if p.NeedsLogin && !slices.Contains(p.Namespaces, namespace) {
 		p.Login = ""
-		p.Problem = "the data planes in namespace " + namespace + " do not get the password of the HTTP proxy; " +
-			"add the namespace to the chart's value gateway.httpProxy.namespaces"
+		p.Problem = "the proxy Pods in namespace " + namespace + " do not receive the HTTP proxy password; " +
+			"add the namespace to the chart value gateway.httpProxy.namespaces"
 	}
 	p.Namespaces = nil
 	return p
@@ -63,7 +63,7 @@ func ReadProxy(config, login []byte) (p Proxy, err error) {
 	}
 	p.Login = Login(login)
 	if p.NeedsLogin && p.Login == "" && p.Problem == "" {
-		p.Problem = "the data plane has restarted, and does not save the password of the HTTP proxy; make the control plane available"
+		p.Problem = "the proxy Pod restarted, and the HTTP proxy password is not kept across restarts; make sure that the control plane is available"
 	}
 	return p, nil
 }

@@ -172,7 +172,7 @@ func (p Proxy) resolve(ctx context.Context, host string) ([]netip.Addr, error) {
 	}
 	// net/http would send the proxy another spelling than the one that is checked here.
 	if strings.ContainsFunc(host, func(r rune) bool { return r > unicode.MaxASCII }) {
-		return nil, &ProxyError{Reason: "the HTTP proxy gets only names in ASCII; write the host in Punycode", IsRefusal: true, host: host}
+		return nil, &ProxyError{Reason: "only ASCII host names are sent to the HTTP proxy; write the host in Punycode", IsRefusal: true, host: host}
 	}
 	isListed, timeout := inDomains(host, p.Resolves), lookupTimeout
 	if isListed {
@@ -188,5 +188,5 @@ func (p Proxy) resolve(ctx context.Context, host string) ([]netip.Addr, error) {
 		return addresses, nil
 	}
 	return nil, &ProxyError{host: host, Reason: "Gangway cannot resolve the host, so it does not send it to the HTTP proxy; " +
-		"correct the name, or add its domain to the chart's value gateway.httpProxy.resolves"}
+		"correct the name, or add its domain to the chart value gateway.httpProxy.resolves"}
 }

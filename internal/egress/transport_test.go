@@ -134,7 +134,7 @@ func TestOnlyListedNamespacesGetThePassword(t *testing.T) {
 	w.Proxy = all.For("research")
 	wantText(t, "a listed namespace", get(t.Context(), w, "http://public.test"), "Basic YTpiOkAv")
 	w.Proxy = all.For("interns")
-	wantText(t, "another namespace", get(t.Context(), w, "http://public.test"), "in namespace interns do not get the password")
+	wantText(t, "another namespace", get(t.Context(), w, "http://public.test"), "in namespace interns do not receive the HTTP proxy password")
 	wantText(t, "its hosts that bypass the proxy", get(t.Context(), w, "http://allowed.test"), "directly")
 	if printed := fmt.Sprintf("%v %#v", all, all); w.Proxy.Login != "" || strings.Contains(printed, "b:@/") {
 		t.Errorf("the other namespace has the password, or this text: %s", printed)
@@ -143,8 +143,8 @@ func TestOnlyListedNamespacesGetThePassword(t *testing.T) {
 
 func TestFailuresOfTheProxy(t *testing.T) {
 	for status, want := range map[int]string{
-		http.StatusProxyAuthRequired:  "asks for a password (status 407)",
-		http.StatusForbidden:          "refuses the request (status 403)",
+		http.StatusProxyAuthRequired:  "requires a password (status 407)",
+		http.StatusForbidden:          "rejected the request (status 403)",
 		http.StatusServiceUnavailable: "cannot reach the host (status 503)",
 	} {
 		w := newWay(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) })
@@ -155,14 +155,14 @@ func TestFailuresOfTheProxy(t *testing.T) {
 	wantText(t, "a refusal of the server", get(t.Context(), w, "http://public.test"), "from the server")
 
 	w = newWay(t, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
-	wantText(t, "a proxy that hangs up", get(t.Context(), w, "https://public.test"), "the HTTP proxy gives no valid answer")
+	wantText(t, "a proxy that hangs up", get(t.Context(), w, "https://public.test"), "the HTTP proxy did not return a valid response")
 
 	ctx, giveUp := context.WithCancelCause(t.Context())
 	w = newWay(t, func(http.ResponseWriter, *http.Request) {
 		giveUp(context.DeadlineExceeded)
 		<-t.Context().Done()
 	})
-	wantText(t, "a proxy that is silent", get(ctx, w, "https://public.test"), "the HTTP proxy gives no valid answer in time")
+	wantText(t, "a proxy that is silent", get(ctx, w, "https://public.test"), "the HTTP proxy did not return a valid response in time")
 }
 
 // The proxy has TLS itself, and offers HTTP/2, in which net/http cannot ask for a tunnel.

@@ -76,7 +76,7 @@ func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
 	}
 	if err != nil {
 		return nil, &ProxyError{
-			Reason: "the HTTP proxy cannot be reached; check that it runs, and the chart's value gateway.httpProxy.url",
+			Reason: "the HTTP proxy cannot be reached; check that it is running, and check the chart value gateway.httpProxy.url",
 			detail: proxy.Host + ": " + steadyText(err),
 		}
 	}
@@ -122,13 +122,13 @@ func (t *tunnels) errorFor(status int, host string) error {
 	var reason string
 	switch {
 	case status == http.StatusProxyAuthRequired && t.way.Proxy.Login == "":
-		reason = "asks for a password (status %d); name a Secret in the chart's value gateway.httpProxy.secret"
+		reason = "requires a password (status %d); specify a Secret in the chart value gateway.httpProxy.secret"
 	case status == http.StatusProxyAuthRequired:
-		reason = "refuses the user or the password (status %d); correct the Secret of the chart's value gateway.httpProxy.secret"
+		reason = "rejected the username or password (status %d); correct the Secret in the chart value gateway.httpProxy.secret"
 	case status < http.StatusInternalServerError:
-		reason = "refuses the request (status %d); ask its operators to allow the host"
+		reason = "rejected the request (status %d); ask its administrators to allow the host"
 	default:
-		reason = "cannot reach the host (status %d); check the host, or read the log of the proxy"
+		reason = "cannot reach the host (status %d); check the host, or read the HTTP proxy's log"
 	}
 	return &ProxyError{Reason: "the HTTP proxy " + fmt.Sprintf(reason, status), IsRefusal: status < http.StatusInternalServerError, host: host}
 }
@@ -139,14 +139,14 @@ func explain(r *http.Request, err error, hasPassed bool) error {
 		return ofProxy
 	}
 	if _, isUnknown := errors.AsType[x509.UnknownAuthorityError](err); isUnknown {
-		return &ProxyError{IsRefusal: true, host: r.URL.Host, Reason: "the certificate that came through the HTTP proxy is of an unknown authority; " +
-			"add the authority of the proxy or the server to the ConfigMap of the chart's value gateway.httpProxy.caConfigMap"}
+		return &ProxyError{IsRefusal: true, host: r.URL.Host, Reason: "the certificate received through the HTTP proxy is signed by an unknown CA; " +
+			"add the CA of the proxy or the server to the ConfigMap in the chart value gateway.httpProxy.caConfigMap"}
 	}
 	if hasPassed || errors.Is(context.Cause(r.Context()), context.Canceled) {
 		return err
 	}
-	return &ProxyError{host: r.URL.Host, Reason: "the HTTP proxy gives no valid answer in time; check the chart's value gateway.httpProxy.url, " +
-		"or read the log of the proxy"}
+	return &ProxyError{host: r.URL.Host, Reason: "the HTTP proxy did not return a valid response in time; check the chart value gateway.httpProxy.url, " +
+		"or read the HTTP proxy's log"}
 }
 
 // steadyText leaves out local ports, name servers and the time, because each new text is a write of a status.

@@ -26,7 +26,7 @@ func (s *Server) Draft() (Draft, error) {
 	inSettings, _ := settings["model"].(string)
 	inFlag, _ := s.Value(vllmDraftFlag...)
 	if inSettings != "" && inFlag != "" {
-		return Draft{}, errors.New(`vLLM would refuse a draft that is named twice: remove --spec-model, or "model" from --speculative-config`)
+		return Draft{}, errors.New(`vLLM would reject a draft model that is specified twice: remove --spec-model, or "model" from --speculative-config`)
 	}
 	d := Draft{Model: cmp.Or(inSettings, inFlag), IsUndivided: settings["draft_tensor_parallel_size"] == 1.0}
 	d.Revision, _ = settings["revision"].(string)

@@ -92,7 +92,7 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 	case copies > 1 && attention > 1:
 		return &Contradiction{
 			fmt.Sprintf("%s=%d %s=%d", sglangDataSize[0], copies, flag, attention),
-			"SGLang takes only one of them: remove " + sglangDataSize[0],
+			"SGLang accepts only one of them: remove " + sglangDataSize[0],
 		}
 	case c.has(dpAttentionFlag):
 		flag, attention = sglangDataSize[0], copies
@@ -100,7 +100,7 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 	if attention > 1 && tensor%attention != 0 && s.ShowsAllFlags() {
 		return &Contradiction{
 			fmt.Sprintf("%s=%d", flag, attention),
-			fmt.Sprintf("these ranks divide the tensor-parallel ones, of which there are %d: set %s to %d or a multiple", tensor, sglangTensorSize[0], attention),
+			fmt.Sprintf("these ranks are a subdivision of the %d tensor-parallel ranks: set %s to %d or a multiple of that", tensor, sglangTensorSize[0], attention),
 		}
 	}
 	return nil
@@ -269,7 +269,7 @@ func sglangUnusedRDMA(s *Server) string {
 		}
 	}
 	if s.hasDevicesOfNode() {
-		return fmt.Sprintf("it is privileged on the host's network: in both roles, pass %s=%s for InfiniBand or RoCE, or else %s",
+		return fmt.Sprintf("it runs privileged on the host network: in both roles, pass %s=%s for InfiniBand or RoCE, or %s otherwise",
 			TransferBackendFlag, backendMooncake, backendMooncakeTCP)
 	}
 	return ""

@@ -144,7 +144,7 @@ func vllmRanksContradiction(s *Server) *Contradiction {
 	case len(flags) == 0, c.has(headlessFlag):
 		return nil
 	case len(flags) > 1:
-		return &Contradiction{flags[0] + " " + flags[1], fmt.Sprintf("vLLM takes only one of them: remove %s", flags[1])}
+		return &Contradiction{flags[0] + " " + flags[1], fmt.Sprintf("vLLM accepts only one of them: remove %s", flags[1])}
 	case size == 1 && s.ShowsAllFlags() && (flags[0] == VLLMMultiPortFlag || s.Pods > 1):
 		return &Contradiction{flags[0], fmt.Sprintf("it needs several ranks: set %s, or remove the flag", VLLMDataSizeFlag)}
 	case r.Ports != PortForEachRank:
@@ -159,7 +159,7 @@ func vllmRanksContradiction(s *Server) *Contradiction {
 	if last := first + r.PortCount() - 1; first > 0 && first <= supervisor && supervisor <= last {
 		return &Contradiction{
 			fmt.Sprintf("%s=%d", vllmSupervisorFlag, supervisor),
-			fmt.Sprintf("the ranks listen on the ports %d to %d: set the flag to another one", first, last),
+			fmt.Sprintf("the ranks listen on ports %d to %d: set the flag to a different port", first, last),
 		}
 	}
 	return nil

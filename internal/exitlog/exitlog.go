@@ -126,9 +126,9 @@ var explanations = []struct {
 	error   *regexp.Regexp
 	meaning string
 }{
-	{regexp.MustCompile(`local directory specified: '/\S*/model_streamer/`), "the folder in the bucket has no config.json"},
-	{regexp.MustCompile(`local directory specified: '/`), "that folder has no config.json"},
-	{regexp.MustCompile(`Repo id must be in the form .*: '/`), "the container has no such folder"},
+	{regexp.MustCompile(`local directory specified: '/\S*/model_streamer/`), "the directory in the bucket has no config.json"},
+	{regexp.MustCompile(`local directory specified: '/`), "that directory has no config.json"},
+	{regexp.MustCompile(`Repo id must be in the form .*: '/`), "the container has no such directory"},
 }
 
 func explain(cause string) string {

@@ -89,15 +89,15 @@ func TestDescribe(t *testing.T) {
 		"a wrong folder in a bucket": {
 			1, "Error", "  Value error, Invalid repository ID or local directory specified: '/root/.cache/vllm/assets/model_streamer/decfcada'.\nPlease verify\n",
 			"exit code 1: Error: Invalid repository ID or local directory specified: '/root/.cache/vllm/assets/model_streamer/decfcada'. " +
-				"(the folder in the bucket has no config.json)",
+				"(the directory in the bucket has no config.json)",
 		},
 		"a folder without a model": {
 			1, "Error", "  Value error, Invalid repository ID or local directory specified: '/mnt/weights'.\nPlease verify\n",
-			"exit code 1: Error: Invalid repository ID or local directory specified: '/mnt/weights'. (that folder has no config.json)",
+			"exit code 1: Error: Invalid repository ID or local directory specified: '/mnt/weights'. (that directory has no config.json)",
 		},
 		"a missing folder": {
 			1, "Error", "OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': '/mnt/a'.\n",
-			"exit code 1: Error: OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': '/mnt/a'. (the container has no such folder)",
+			"exit code 1: Error: OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': '/mnt/a'. (the container has no such directory)",
 		},
 		"a wrong name on the hub": {
 			1, "Error", "OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': 'a/b/c'.\n",

@@ -113,5 +113,5 @@ type Get func(ctx context.Context, key types.NamespacedName, into Object) error
 // NotAskedFor is why a spec gets gangs of no scheduler.
 func NotAskedFor(ms *workloadv1alpha1.ModelServing) *Refusal {
 	return &Refusal{Reason: workloadv1alpha1.ReasonSchedulerHasNoGangs, Message: fmt.Sprintf(
-		`schedulerName is %q; gang scheduling needs "volcano", or "default-scheduler" and a gangPolicy`, ms.Spec.SchedulerName)}
+		`schedulerName is %q; gang scheduling requires "volcano", or "default-scheduler" and a gangPolicy`, ms.Spec.SchedulerName)}
 }

@@ -68,13 +68,13 @@ func checkExports(m wazero.CompiledModule) error {
 	case exports["proxy_abi_version_0_2_0"] == nil && exports["proxy_abi_version_0_2_1"] == nil:
 		return errors.New("it exports neither proxy_abi_version_0_2_0 nor proxy_abi_version_0_2_1")
 	case len(m.ExportedMemories()) == 0:
-		return errors.New("it exports no memory")
+		return errors.New("it does not export a memory")
 	case exports[callbacks[onAllocate].name] == nil && exports[callbacks[onMalloc].name] == nil:
 		return errors.New("it exports neither proxy_on_memory_allocate nor malloc")
 	}
 	for _, c := range &callbacks {
 		if f := exports[c.name]; f != nil && signature(f) != c.signature {
-			return fmt.Errorf("its function %s has other parameters or results than in the ABI", c.name)
+			return fmt.Errorf("the signature of its function %s does not match the ABI", c.name)
 		}
 	}
 	return nil

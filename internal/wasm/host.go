@@ -106,7 +106,7 @@ func (m *Module) link(ctx context.Context) error {
 			return fmt.Errorf("it imports %.64q from %.64q, which is not a function of the ABI", name, module)
 		}
 		if s := signature(imported); s != f.signature && (f.signature != "" || !strings.HasSuffix(s, ":i")) {
-			return fmt.Errorf("it imports %.64q with other parameters or results than in the ABI", name)
+			return fmt.Errorf("it imports %.64q with a signature that does not match the ABI", name)
 		}
 		m.changesBodies = m.changesBodies || name == "proxy_set_buffer_bytes"
 		if modules[module] == nil {

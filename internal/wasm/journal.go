@@ -18,7 +18,7 @@ const (
 	stepSize                   = 16
 )
 
-var errDiverged = errors.New("it does not repeat what it did")
+var errDiverged = errors.New("it behaved differently when its calls were replayed")
 
 // journal is a checkpoint of a module, and all that the host has done to it since.
 type journal struct {

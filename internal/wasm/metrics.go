@@ -60,7 +60,7 @@ func (in *instance) defineMetric(a []uint64) status {
 	i := slices.IndexFunc(m.all, func(m Metric) bool { return m.Type == kind && m.Name == string(name) })
 	if i < 0 {
 		if i = len(m.all); i == maxMetrics || len(name) > maxMetricName || !utf8.Valid(name) {
-			in.write(levelWarn, []byte("A metric is discarded: a plugin can have 1,000, with names of up to 256 bytes of UTF-8"))
+			in.write(levelWarn, []byte("A metric was discarded: a plugin can have at most 1,000 metrics, with names of up to 256 bytes of UTF-8"))
 			return in.put32(a[3], discardedMetric)
 		}
 		m.all = append(m.all, Metric{Name: string(name), Type: kind})

@@ -40,8 +40,8 @@ const (
 var (
 	ErrModule = errors.New("the module cannot be used")
 	ErrMemory = errors.New("the module needs more memory")
-	ErrStart  = errors.New("the plugin does not start")
-	ErrConfig = errors.New("the plugin refuses its configuration")
+	ErrStart  = errors.New("the plugin failed to start")
+	ErrConfig = errors.New("the plugin rejected its configuration")
 )
 
 // Plugin is a compiled module with its configuration. The garbage collector frees it after Retire.

@@ -68,7 +68,7 @@ func TestCheck(t *testing.T) {
 		{renamed("proxy_close_stream", "proxy_get_property"), probeConfig, ErrModule, "other parameters"},
 		{probe, settings.Plugin{}, ErrMemory, "starts with 65536 bytes"},
 		{probe, settings.Plugin{RootID: "other", MaxMemory: 1 << 20}, ErrStart, "root id: other"},
-		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was refused: plugins have no network"},
+		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was refused: plugins cannot use the network"},
 		{probe, settings.Plugin{RootID: "probe", Configuration: "metric", MaxMemory: 1 << 20}, ErrConfig, "proxy_increment_metric was refused: the body or metric"},
 		{wasmtest.Module(t, "deny-text"), settings.Plugin{MaxMemory: 1 << 20}, ErrConfig, "config is empty"},
 	} {
@@ -190,8 +190,8 @@ func TestRefusedCallIsLoggedWithItsCause(t *testing.T) {
 		s.Close()
 	}
 	want := []string{
-		`"function"="proxy_http_call" "cause"="plugins have no network"`,
-		`unreachable, after proxy_http_call was refused: plugins have no network"`,
+		`"function"="proxy_http_call" "cause"="plugins cannot use the network"`,
+		`unreachable, after proxy_http_call was refused: plugins cannot use the network"`,
 		`unreachable"`,
 	}
 	if !slices.EqualFunc(lines, want, strings.Contains) {

@@ -51,7 +51,7 @@ func (in *instance) setShared(a []uint64) status {
 		return statusCASMismatch
 	case size > in.plugin.config.MaxMemory:
 		// Entries are never removed, so a failure would hit all later requests. SDKs accept no other status for "not stored".
-		in.write(levelWarn, []byte("Shared data is not stored: all of it together can have maxMemoryBytes"))
+		in.write(levelWarn, []byte("Shared data was not stored: its total size is limited to maxMemoryBytes"))
 		return statusCASMismatch
 	case d.entries == nil:
 		d.entries = map[string]sharedValue{}

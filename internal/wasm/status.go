@@ -44,15 +44,15 @@ var tolerated = map[string]status{
 
 var refusals = map[status]error{
 	statusNotFound:        errors.New("the body or metric does not exist in this callback"),
-	statusBadArgument:     errors.New("an argument is invalid or too large, such as a header with a line break, or no request is in effect"),
-	statusInvalidMemory:   errors.New("an address is outside of the memory"),
+	statusBadArgument:     errors.New("an argument is invalid or too large, such as a header with a line break, or there is no current request"),
+	statusInvalidMemory:   errors.New("an address is outside the plugin's memory"),
 	statusInternalFailure: errors.New("the limit is 128 KiB of added headers, and 64 KiB of properties"),
-	statusUnimplemented:   errors.New("plugins have no network and no queues"),
+	statusUnimplemented:   errors.New("plugins cannot use the network or queues"),
 }
 
 var (
-	errNoNetwork = errors.New("plugins have no network")
-	errNoQueues  = errors.New("plugins have no queues")
+	errNoNetwork = errors.New("plugins cannot use the network")
+	errNoQueues  = errors.New("plugins cannot use queues")
 )
 
 // unsupported has the cause for the functions that always fail with a tolerated status, which does not tell it.
@@ -66,13 +66,13 @@ var unsupported = map[string]error{
 	"proxy_resolve_shared_queue":  errNoQueues,
 	"proxy_enqueue_shared_queue":  errNoQueues,
 	"proxy_dequeue_shared_queue":  errNoQueues,
-	"proxy_call_foreign_function": errors.New("plugins have no foreign functions"),
+	"proxy_call_foreign_function": errors.New("plugins cannot call foreign functions"),
 }
 
 // noteRefusal keeps the cause for a failure of the callback. A plugin that handles the status does not fail, and can call the
 // function for every request, so the log has it once.
 func (in *instance) noteRefusal(function string, cause error) {
-	in.refusal = fmt.Errorf("%s was refused: %w", function, cause)
+	in.refusal = fmt.Errorf("%s was rejected: %w", function, cause)
 	if _, logged := in.plugin.loggedRefusals.LoadOrStore(function, true); !logged {
 		in.plugin.log.Info("A call of a plugin was refused", "function", function, "cause", cause.Error())
 	}

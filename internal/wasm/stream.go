@@ -165,7 +165,7 @@ func (s *Stream) pass(m *message, c callback, size int, last bool) {
 		return
 	}
 	if s.in.tickPeriod == 0 {
-		s.fail(crash(callbacks[c].name + ": it paused, and has no timer to resume"))
+		s.fail(crash(callbacks[c].name + ": it paused without a timer to resume it"))
 		return
 	}
 	waiting := make(chan struct{})

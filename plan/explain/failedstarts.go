@@ -61,16 +61,16 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
 	switch {
 	case !modelinfo.LeavesFailingNodes(&x.ms.Spec):
-		f.Advice += "; with spec.template.leaveFailingNodes: true, Gangway moves it by itself"
+		f.Advice += "; to have Gangway move the replica automatically, set spec.template.leaveFailingNodes: true"
 	case len(record.Nodes) == 0: // The manager counts nothing for a role without an engine.
 		return findings
 	case record.State == workloadv1alpha1.ReasonNoOtherNode:
 		f.Next = []Step{{Action: moveIt, WaitsFor: "another Ready node that matches its selectors, tolerations and devices"}}
-		f.Advice = "add such a node, or repair this one; kubectl gangway gpus -o wide lists the nodes"
+		f.Advice = "add a matching node, or repair this one; to list the nodes, run kubectl gangway gpus -o wide"
 	case record.State == workloadv1alpha1.ReasonAnotherReplicaMoves:
-		f.Next = []Step{{Action: moveIt, WaitsFor: "the move of another replica, because one moves at a time"}}
+		f.Next = []Step{{Action: moveIt, WaitsFor: "another replica to finish moving, because only one replica moves at a time"}}
 	default:
-		f.Next = []Step{{Action: fmt.Sprintf("%s after %d failed starts on this one", moveIt, modelinfo.MaxFailedStarts)}}
+		f.Next = []Step{{Action: fmt.Sprintf("%s after %d failed startups on the current node", moveIt, modelinfo.MaxFailedStarts)}}
 	}
 	return append(findings, f)
 }
@@ -103,8 +103,8 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	}
 	f := failingNode(suspects[0])
 	f.Why = []string{
-		fmt.Sprintf("the engine of Pod %s fails to start there", suspects[0].Pod.Name),
-		"Gangway does not move the Pod, because its revision has not served on any node, and may itself be the cause",
+		fmt.Sprintf("the engine in Pod %s fails to start on this node", suspects[0].Pod.Name),
+		"Gangway does not move the Pod, because its revision has not served on any node yet and may itself be the cause",
 	}
 	return []Finding{f}
 }
@@ -120,8 +120,8 @@ func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.Fa
 func failingNode(failure start.EngineFailure) Finding {
 	pod, node := failure.Pod, failure.Pod.Spec.NodeName
 	return Finding{
-		Subject: "Node", Names: []string{node}, State: "failed starts",
-		Why:    []string{fmt.Sprintf("the engine of Pod %s fails to start there, although its revision has served before", pod.Name)},
+		Subject: "Node", Names: []string{node}, State: "failed startups",
+		Why:    []string{fmt.Sprintf("the engine in Pod %s fails to start on this node, although its revision has served before", pod.Name)},
 		Advice: moveByHand(pod.Pod),
 	}
 }
@@ -131,7 +131,7 @@ func failsToStart(pod *corev1.Pod) bool {
 }
 
 func moveByHand(pod *corev1.Pod) string {
-	return fmt.Sprintf("if the node is at fault, run kubectl cordon %s, and then kubectl delete pod -n %s %s", pod.Spec.NodeName, pod.Namespace, pod.Name)
+	return fmt.Sprintf("if the node is the cause, run kubectl cordon %s, and then kubectl delete pod -n %s %s", pod.Spec.NodeName, pod.Namespace, pod.Name)
 }
 
 // pastMoves names the nodes that a replica has left since it last served.
@@ -142,16 +142,16 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 	replica, last := unit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
 	f := Finding{Subject: "Node", Names: moves.Nodes(record.Moves)}
 	if record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
-		f.State = "moving has not helped"
-		f.Why = []string{fmt.Sprintf("%s still fails to start after %s, so it stays where it is", replica, words.Count(len(record.Moves), "move"))}
-		f.Advice = "the cause is probably not a node, so read the engine's log: kubectl gangway debug ms/" + x.ms.Name
+		f.State = "moving did not help"
+		f.Why = []string{fmt.Sprintf("%s still fails to start after %s, so Gangway does not move it again", replica, words.Count(len(record.Moves), "move"))}
+		f.Advice = "the node is probably not the cause; check the engine's log: kubectl gangway debug ms/" + x.ms.Name
 		if len(f.Names) == 1 {
-			f.Advice = "the scheduler has chosen this node again; make room on other nodes, run kubectl cordon " + last.Node + ", and delete the replica's Pods"
+			f.Advice = "the scheduler chose this node again; free up capacity on other nodes, run kubectl cordon " + last.Node + ", and delete the replica's Pods"
 		}
 		return []Finding{f}
 	}
-	f.State = "left after failed starts"
-	f.Why = []string{fmt.Sprintf("%s was recreated %s ago, and prefers other nodes (move %d of at most %d)",
+	f.State = "replica moved after failed startups"
+	f.Why = []string{fmt.Sprintf("%s was recreated %s ago and now prefers other nodes (move %d of at most %d)",
 		replica, duration.HumanDuration(x.Now.Sub(last.Time.Time)), len(record.Moves), modelinfo.MaxMoves)}
 	f.Advice = "if the replica starts elsewhere, keep other Pods off the node with kubectl cordon " + last.Node
 	return []Finding{f}
@@ -161,9 +161,9 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 func (x *explanation) avoidedNodes() (findings []Finding) {
 	for _, move := range x.plan.Status.AvoidedNodes {
 		findings = append(findings, Finding{
-			Subject: "Node", Names: []string{move.Node}, State: "left after failed starts",
-			Why:    []string{fmt.Sprintf("a replica has left it %s ago, and new Pods of the model prefer other nodes for a day", duration.HumanDuration(x.Now.Sub(move.Time.Time)))},
-			Advice: "until its GPUs are checked, keep other Pods off the node with kubectl cordon " + move.Node,
+			Subject: "Node", Names: []string{move.Node}, State: "replica moved after failed startups",
+			Why:    []string{fmt.Sprintf("a replica was moved off this node %s ago, and the model's new Pods prefer other nodes for one day", duration.HumanDuration(x.Now.Sub(move.Time.Time)))},
+			Advice: "until you have checked its GPUs, keep other Pods off the node with kubectl cordon " + move.Node,
 		})
 	}
 	return findings

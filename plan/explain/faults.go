@@ -33,19 +33,19 @@ var faults = []fault{
 			`CUDA driver version is insufficient`, `PTX was compiled with an unsupported toolchain`, // CUDA
 			`forward compatibility was attempted on non supported HW`, `unsupported display driver / cuda driver combination`,
 		),
-		cause: "NVIDIA's driver on the node is too old for the image, or does not fit its CUDA",
-		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one: CUDA 13 needs %d or later; or use an image for an earlier CUDA, such as %s from driver %d on",
+		cause: "the NVIDIA driver on the node is too old for the image, or is incompatible with the image's CUDA version",
+		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one (CUDA 13 requires %d or later); or use an image for an earlier CUDA version, such as %s, which requires driver %d or later",
 			images.VLLM.Driver, images.VLLMForCUDA12.Name, images.VLLMForCUDA12.Driver),
 	},
 	{
 		message: anyOf(`nvidia-container-cli: initialization error`),
-		cause:   "NVIDIA's driver does not work on the node",
-		advice:  "install or repair the driver until nvidia-smi works there; after an upgrade of the driver, restart the node",
+		cause:   "the NVIDIA driver on the node is not working",
+		advice:  "install or repair the driver so that nvidia-smi works on the node; after a driver upgrade, restart the node",
 	},
 	{
 		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd
-		cause:   "the node lacks the container runtime of the Pod's RuntimeClass",
-		advice:  "install that runtime on the node, as NVIDIA's container toolkit does, and restart containerd or k3s; or correct runtimeClassName",
+		cause:   "the container runtime for the Pod's RuntimeClass is not configured on the node",
+		advice:  "install that runtime on the node, for example with the NVIDIA Container Toolkit, and restart containerd or k3s; or correct runtimeClassName",
 	},
 	{
 		message: anyOf(
@@ -54,47 +54,47 @@ var faults = []fault{
 			`Found no NVIDIA driver`, `No CUDA GPUs are available`, // PyTorch
 			`lib(cuda|nvidia-ml)\.so\.1: cannot open shared object file`, `NVML Shared Library Not Found`, // the dynamic linker and pynvml
 		),
-		cause: "the container has no GPU, or no driver for it",
-		advice: "request a GPU in resources.limits, and check the node's driver; where NVIDIA's runtime is not the default, as on k3s and Talos, " +
-			"set runtimeClassName: nvidia, or give serve --runtime-class=nvidia",
+		cause: "the container has no GPU or no GPU driver",
+		advice: "request a GPU in resources.limits, and check the node's driver; if the NVIDIA runtime is not the default, as on k3s and Talos, " +
+			"set runtimeClassName: nvidia, or pass --runtime-class=nvidia to serve",
 	},
 	{
 		message: anyOf(`(?i)(pull|unpack|extract).*no space left on device`), // containerd, after the kubelet's words
-		cause:   "the node's disk has no room for the image",
-		advice:  fmt.Sprintf("use nodes with a larger disk, or free some of it: an engine's image for GPUs can take %d GB", images.VLLM.DiskBytes/1e9),
+		cause:   "the node does not have enough disk space for the image",
+		advice:  fmt.Sprintf("use nodes with a larger disk, or free up disk space: a GPU engine image can take %d GB", images.VLLM.DiskBytes/1e9),
 	},
 	{
 		message: anyOf(`low on resource: ephemeral-storage`, `node had condition: \[[^\]]*DiskPressure`), // the kubelet
-		cause:   "the node's disk has run full, so the kubelet has evicted the Pod",
-		advice:  "use nodes with a larger disk, which must hold the image beside the weights, or keep the weights on a volume with weights.claimName",
+		cause:   "the node ran out of disk space, so the kubelet evicted the Pod",
+		advice:  "use nodes with enough disk space for both the image and the weights, or store the weights on a volume with weights.claimName",
 	},
 	{
 		message: anyOf(`exceeded its local ephemeral storage limit`, `ephemeral local storage usage exceeds`, `Usage of EmptyDir volume .* exceeds`), // the kubelet
-		cause:   "the Pod has written more to the disk or an emptyDir than its own limit allows",
-		advice:  "raise the limit of ephemeral-storage or the emptyDir's sizeLimit, or keep the weights on a volume with weights.claimName",
+		cause:   "the Pod exceeded its own limit for ephemeral storage or for an emptyDir",
+		advice:  "raise the ephemeral-storage limit or the emptyDir's sizeLimit, or store the weights on a volume with weights.claimName",
 	},
 	{
 		message: anyOf(`mkdir /[^:]*: read-only file system`), // the kubelet and containerd
-		cause:   "the folder of a hostPath is in a read-only part of the node, as /mnt is on GKE and Talos",
-		advice:  "use a hostPath below /var, such as /var/lib/models, or keep the weights on a volume with weights.claimName",
+		cause:   "a hostPath directory is on a read-only file system of the node, such as /mnt on GKE and Talos",
+		advice:  "use a hostPath under /var, such as /var/lib/models, or store the weights on a volume with weights.claimName",
 	},
 	{
 		message: anyOf(`OSError: \[Errno 30\] Read-only file system`), // Python
-		cause:   "the container writes to a path that is read-only",
-		advice:  "mount a writable volume at that path, such as an emptyDir, or give the program another path",
+		cause:   "the container tried to write to a read-only path",
+		advice:  "mount a writable volume, such as an emptyDir, at that path, or configure the application to use another path",
 	},
 	{
 		message: anyOf(weightsmount.CachesPath + `/\S+: failed to map segment from shared object`), // the dynamic linker
-		cause:   "the engine cannot load the code that it has compiled beside the weights, probably because that disk has noexec, as /var has on GKE",
-		advice:  "set VLLM_CACHE_ROOT, TRITON_CACHE_DIR and TORCHINDUCTOR_CACHE_DIR to folders below /tmp, or keep the weights on another volume",
+		cause:   "the engine cannot load the compiled code that it cached alongside the weights, probably because that disk is mounted with noexec, like /var on GKE",
+		advice:  "set VLLM_CACHE_ROOT, TRITON_CACHE_DIR and TORCHINDUCTOR_CACHE_DIR to directories under /tmp, or store the weights on another volume",
 	},
 	{
 		message: anyOf( // OpenSSL, with X509_V_FLAG_X509_STRICT
 			`CA cert does not include key usage extension`, `Basic Constraints of CA cert not marked critical`, `Missing (Authority|Subject) Key Identifier`,
 		),
-		cause: "a certificate fails the strict check of Python 3.13 and later, although curl may accept it",
-		advice: "let spec.weights download the model, and name the authority in SSL_CERT_FILE, as serve --ca-bundle does; " +
-			"or have the certificates issued again with keyUsage, critical basicConstraints and key identifiers",
+		cause: "a certificate fails the strict validation in Python 3.13 and later, although curl may accept it",
+		advice: "download the model with spec.weights, and point SSL_CERT_FILE to the CA certificate, as serve --ca-bundle does; " +
+			"or have the certificates reissued with keyUsage, critical basicConstraints and key identifiers",
 	},
 }
 

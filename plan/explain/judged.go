@@ -23,10 +23,10 @@ func (x *explanation) heldRollout() []Finding {
 	}
 	object := fmt.Sprintf("ms/%s -n %s", x.ms.Name, x.ms.Namespace)
 	return []Finding{{
-		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "rollout held, because revision " + st.UpdateRevision + " fails requests",
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "rollout held because revision " + st.UpdateRevision + " is failing requests",
 		Why:    describeFailure(failure, x.Now),
-		Next:   []Step{{Action: "keeps the old Pods, and sends the new Pods only the requests that no old Pod can take"}},
-		Advice: fmt.Sprintf("go back with kubectl gangway undo %s, or go on with %s", object, acceptCommand(object)),
+		Next:   []Step{{Action: "keeps the old Pods, and sends a request to the new Pods only if no old Pod can take it"}},
+		Advice: fmt.Sprintf("roll back with kubectl gangway undo %s, or continue the rollout with %s", object, acceptCommand(object)),
 	}}
 }
 
@@ -38,8 +38,8 @@ func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMS
 	}
 	deployed := st.JudgedRevisions[len(st.JudgedRevisions)-1]
 	return []Finding{{
-		Subject: "VLLMService", Names: []string{v.Name}, State: "its new version fails requests", Why: describeFailure(deployed.Failure, now),
-		Advice: "apply the earlier manifest, or accept the version with " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
+		Subject: "VLLMService", Names: []string{v.Name}, State: "new version is failing requests", Why: describeFailure(deployed.Failure, now),
+		Advice: "apply the previous manifest, or accept the new version with " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
 	}}
 }
 
@@ -49,7 +49,7 @@ func describeFailure(f *workloadv1alpha1.RevisionFailure, now time.Time) []strin
 		why = append(why, "the requests came from "+words.Join(f.Clients))
 	}
 	if len(f.RequestIDs) > 0 {
-		why = append(why, "some of their ids in the access log: "+strings.Join(f.RequestIDs, ", "))
+		why = append(why, "sample request IDs from the access log: "+strings.Join(f.RequestIDs, ", "))
 	}
 	return why
 }

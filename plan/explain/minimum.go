@@ -34,8 +34,8 @@ func (x *explanation) unreachableMinimums() []Finding {
 		return nil
 	}
 	return []Finding{{
-		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "blocks a node drain, even with a stand-in", Why: why,
-		Advice: `write that minimum as a percentage, such as "100%" with a maxSurge, or raise the replicas; with an autoscaler, raise its minReplicas`,
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "blocks node drains, even with a replacement replica", Why: why,
+		Advice: `set that minimum as a percentage, such as "100%" together with maxSurge, or increase replicas; if you use an autoscaler, raise its minReplicas`,
 	}}
 }
 

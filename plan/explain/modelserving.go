@@ -61,7 +61,7 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 		a.Summary = fmt.Sprintf("ModelServing %q is not Ready: %s", x.ms.Name, ready.Message)
 	}
 	if st := &x.plan.Status; st.ServingReplicas > st.AvailableReplicas || slices.ContainsFunc(x.plan.Groups, isUnreached) {
-		a.Summary += fmt.Sprintf("; %d of %d ServingGroups serve", st.ServingReplicas, ptr.Deref(x.ms.Spec.Replicas, 1))
+		a.Summary += fmt.Sprintf("; %d of %d ServingGroups are serving", st.ServingReplicas, ptr.Deref(x.ms.Spec.Replicas, 1))
 	}
 	a.Summary += whyAwake(x.plan.Status.Conditions)
 	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
@@ -101,8 +101,8 @@ func (x *explanation) groups() []Finding {
 func deleting(kind string, obj metav1.Object, pods int, now time.Time) Answer {
 	f := Finding{
 		Subject: kind, Names: []string{obj.GetName()}, State: "being deleted",
-		Why:  []string{fmt.Sprintf("a client has deleted it %s ago", duration.HumanDuration(now.Sub(deletedAt(obj))))},
-		Next: []Step{{WaitsFor: "the garbage collector of Kubernetes, which deletes its objects"}},
+		Why:  []string{fmt.Sprintf("it was deleted %s ago", duration.HumanDuration(now.Sub(deletedAt(obj))))},
+		Next: []Step{{WaitsFor: "the Kubernetes garbage collector to delete the objects that it owns"}},
 	}
 	if pods > 0 {
 		f.Why = append(f.Why, "it still has "+words.Count(pods, "Pod"))
@@ -128,7 +128,7 @@ func (x *explanation) blocked() []Finding {
 		return x.pendingScaleDown()
 	}
 	return []Finding{{
-		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "invalid spec, so Gangway changes nothing",
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "invalid spec, so Gangway makes no changes",
 		Why: []string{c.Message}, Advice: problems[c.Reason].advice,
 	}}
 }
@@ -141,7 +141,7 @@ func (x *explanation) pendingScaleDown() []Finding {
 	}
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "about to scale down", Why: []string{c.Message},
-		Next: []Step{{WaitsFor: "the answer of the Gateway, for at most " + duration.HumanDuration(x.plan.RequeueAfter)}},
+		Next: []Step{{WaitsFor: "the Gateway to respond, for at most " + duration.HumanDuration(x.plan.RequeueAfter)}},
 	}}
 }
 
@@ -169,7 +169,7 @@ func (x *explanation) failedWrites() []Finding {
 	}
 	f := Finding{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "the API server rejects its objects", Why: []string{c.Message},
-		Next:   []Step{{Action: "tries again with a back-off, at least once a minute"}},
+		Next:   []Step{{Action: "retries with a back-off, at least once a minute"}},
 		Advice: problems[c.Reason].advice,
 	}
 	if p := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionProgressing); p != nil && p.Reason == workloadv1alpha1.ReasonQuotaExceeded {
@@ -183,24 +183,24 @@ const leaderTimeout = time.Minute
 
 // operator reports that no leader runs, or that it has not processed the spec yet.
 func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding {
-	f := Finding{Subject: "Gangway", Advice: "look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway"}
+	f := Finding{Subject: "Gangway", Advice: "check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway"}
 	hasHadLeader := o.Leader != nil && o.Leader.Spec.RenewTime != nil
 	hasNoLeader := o.Leader != nil && o.Leader.Spec.RenewTime == nil
 	switch {
 	case hasHadLeader && o.Now.Sub(o.Leader.Spec.RenewTime.Time) > leaderTimeout:
 		f.State = "not running"
-		f.Why = []string{fmt.Sprintf("no replica has renewed Lease %s/%s for %s, so Gangway changes nothing",
+		f.Why = []string{fmt.Sprintf("no manager replica has renewed Lease %s/%s for %s, so Gangway is not making any changes",
 			o.Leader.Namespace, o.Leader.Name, duration.HumanDuration(o.Now.Sub(o.Leader.Spec.RenewTime.Time)))}
 	case observedGeneration != obj.GetGeneration() && hasNoLeader:
 		f.State = "not running"
-		f.Why = []string{"no replica has a Lease for the leader election, so Gangway changes nothing"}
+		f.Why = []string{"no manager replica holds the leader election Lease, so Gangway is not making any changes"}
 	case observedGeneration != obj.GetGeneration():
-		f.State = "the latest change of the spec is not processed yet"
-		f.Why = []string{fmt.Sprintf("status.observedGeneration is %d, and metadata.generation is %d", observedGeneration, obj.GetGeneration())}
+		f.State = "the latest spec change has not been processed yet"
+		f.Why = []string{fmt.Sprintf("status.observedGeneration is %d, but metadata.generation is %d", observedGeneration, obj.GetGeneration())}
 		if observedGeneration <= 0 {
-			f.Why = []string{"the status is that of a new object"}
+			f.Why = []string{"the object still has its initial status"}
 		}
-		f.Next = []Step{{Action: "processes it"}}
+		f.Next = []Step{{Action: "processes the change"}}
 		f.Advice = "if this takes longer than a few seconds, " + f.Advice
 	default:
 		return nil
@@ -235,22 +235,22 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		f.State, f.Why = describeStandIn(standInWait(g, ""))
 	case g.Outdated && g.RevisionName == x.plan.Status.UpdateRevision:
 		f.State = "earlier revision"
-		f.Why = append(f.Why, fmt.Sprintf("only some of its role replicas have revision %s, which is that of the spec", g.RevisionName))
+		f.Why = append(f.Why, fmt.Sprintf("only some of its role replicas are at the desired revision %s", g.RevisionName))
 	case g.Outdated:
 		f.State = "earlier revision"
-		f.Why = append(f.Why, fmt.Sprintf("it has revision %s, and that of the spec is %s", g.RevisionName, x.plan.Status.UpdateRevision))
+		f.Why = append(f.Why, fmt.Sprintf("it is at revision %s, but the desired revision is %s", g.RevisionName, x.plan.Status.UpdateRevision))
 	case g.Surge:
 		f.State = "added by a rollout"
-		f.Why = append(f.Why, "the rollout has a maxSurge")
+		f.Why = append(f.Why, "the rollout uses maxSurge")
 	case len(f.Next) > 0:
-		f.State = "available, with changes to make"
+		f.State = "available, with pending changes"
 	case len(g.Waits) > 0:
 		f.State = "available"
 	default:
 		return nil
 	}
 	if isUnreached(*g) {
-		f.Why = append(f.Why, "it gets no requests: its Pods have another port than the Service, and only Gangway's own Gateway calls each Pod on its own")
+		f.Why = append(f.Why, "it receives no requests: its Pods use a different port than the Service, and only Gangway's own Gateway can call each Pod on its own port")
 	}
 	f.Next = append(f.Next, x.steps(g, g.Waits)...)
 	if g.Problem != nil {
@@ -275,9 +275,9 @@ func standInWait(g *plan.GroupState, roleID string) *action.Wait {
 // describeStandIn returns the state of a stand-in that serves, and why it was added.
 func describeStandIn(w *action.Wait) (state string, why []string) {
 	if w.Reason == arbiter.WaitEviction {
-		return "added for a drain", []string{"an eviction was refused for the minimum, and the model has a maxSurge"}
+		return "added for a drain", []string{"an eviction was rejected to keep the minimum available, and the model sets maxSurge"}
 	}
-	return "added as a stand-in", []string{w.Cause + ", and the model has a maxSurge"}
+	return "added as a replacement", []string{w.Cause + ", and the model sets maxSurge"}
 }
 
 // isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.
@@ -289,7 +289,7 @@ var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
 // advice returns what a user can do about a problem, with the names of the Pod and the container.
 func advice(reason, message string) string {
 	if unscheduled.IsIgnored(message) {
-		return "install and start that scheduler, or name another one in schedulerName"
+		return "install and start that scheduler, or set schedulerName to another one"
 	}
 	text := cmp.Or(volcano.Advice(message), problems[reason].advice)
 	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
@@ -311,7 +311,7 @@ func (x *explanation) whyUnwanted(g *plan.GroupState) string {
 	if replicas := ptr.Deref(x.ms.Spec.Replicas, 1); x.ms.Status.SurgeReplicas == 0 {
 		return fmt.Sprintf("spec.replicas is %d", replicas)
 	}
-	return "the rollout for which it was added is complete, or another ServingGroup has replaced it"
+	return "the rollout that added it is complete, or another ServingGroup replaced it"
 }
 
 func podNames(g *plan.GroupState, keep func(*state.Pod) bool) []string {
@@ -418,20 +418,20 @@ func (x *explanation) conditions() []Finding {
 	switch c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress); {
 	case c == nil:
 	case c.Reason == workloadv1alpha1.ReasonRolloutStalled:
-		add(Finding{State: "rollout without progress", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
+		add(Finding{State: "rollout is not progressing", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
 	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyAsleep() == "": // A sleeping model goes on with its rollout when it wakes.
-		add(Finding{State: "rollout frozen at zero", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
+		add(Finding{State: "rollout suspended at zero replicas", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&
 		(c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed) {
 		add(Finding{State: "no gang scheduling", Why: []string{c.Message}})
 	}
 	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).Refusal(); refusal != nil {
-		add(Finding{State: "new Pods are not scheduled", Why: []string{refusal.Message}})
+		add(Finding{State: "new Pods cannot be scheduled", Why: []string{refusal.Message}})
 	}
 	// The observed condition, because few users may read the configuration of the scheduler.
 	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionSchedulingSupported); c != nil {
-		add(Finding{State: "the scheduler ignores a part of the spec", Why: []string{c.Message}})
+		add(Finding{State: "the scheduler ignores part of the spec", Why: []string{c.Message}})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionRouteReady); c != nil && c.Status != metav1.ConditionTrue {
 		add(routeFinding(c, x.writesOf("route")))
@@ -445,8 +445,8 @@ func (x *explanation) stuckPods() []Finding {
 		return nil
 	}
 	return []Finding{{
-		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods cannot stop", Why: []string{c.Message},
-		Advice: "they may hold GPUs, so Gangway does not force their deletion: repair or restart the node",
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods are stuck terminating", Why: []string{c.Message},
+		Advice: "repair or restart the node; Gangway does not force delete these Pods, because they may still be using GPUs",
 	}}
 }
 
@@ -463,8 +463,8 @@ func (x *explanation) unusedPrefill() []Finding {
 		return nil
 	}
 	return []Finding{{
-		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "prefill servers get no requests",
-		Why:    []string{"only new Pods get " + engine.EnvSideChannelHost + ", so decode could not read from " + list(pods)},
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "prefill servers receive no requests",
+		Why:    []string{"only newly created Pods have " + engine.EnvSideChannelHost + ", so decode servers would be unable to read from " + list(pods)},
 		Advice: "replace them with kubectl gangway restart ms/" + x.ms.Name,
 	}}
 }
@@ -475,8 +475,8 @@ func hungEngines(kind, name string, conditions []metav1.Condition, next []Step) 
 		return nil
 	}
 	return []Finding{{
-		Subject: kind, Names: []string{name}, State: "engines hang", Why: []string{c.Message}, Next: next,
-		Advice: "if it happens again, look at the logs of the engine and at the GPUs of its node",
+		Subject: kind, Names: []string{name}, State: "engines are hung", Why: []string{c.Message}, Next: next,
+		Advice: "if this happens again, check the engine's logs and the GPUs on its node",
 	}}
 }
 

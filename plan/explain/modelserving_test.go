@@ -48,12 +48,12 @@ func TestModelServing(t *testing.T) {
 				f.AddEvent(f.Pod("ms-2-a-0-0").Obj(), "Pod", "spec.containers{server}", "Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 503")
 			},
 			want: `
-				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-2" to become available; 1 of 3 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout is waiting for ServingGroup "ms-2" to become available; 1 of 3 ServingGroups are at revision ms-HASH
 				ServingGroup ms-2: not available
 				  why: Pod "ms-2-a-0-0": its containers are not Ready yet (for 40s): Readiness probe failed: HTTP probe failed with statuscode: 503
-				  next: waits for the Pods to become Ready: large models take long to load
+				  next: waits for the Pods to become Ready; large models can take a long time to load
 				ServingGroup ms-0, ms-1: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
 				  next: waits for ServingGroup ms-2 to serve, because 2 of 3 must (maxUnavailable) | replaces the ServingGroup
 			`,
 		},
@@ -65,11 +65,11 @@ func TestModelServing(t *testing.T) {
 				pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}
 			},
 			want: `
-				ModelServing "ms" is not Ready: Pod "ms-0-a-0-0", container "server" has ended and will not be restarted: exit code 1
+				ModelServing "ms" is not Ready: Pod "ms-0-a-0-0", container "server" terminated and will not be restarted: exit code 1
 				ServingGroup ms-0: not available
-				  why: Pod "ms-0-a-0-0", container "server" has ended and will not be restarted: exit code 1
+				  why: Pod "ms-0-a-0-0", container "server" terminated and will not be restarted: exit code 1
 				  why: role replica a-0 was recreated 0s ago after a failure
-				  next: | deletes 1 Pod, because a Pod has failed (recoveryPolicy)
+				  next: | deletes 1 Pod, because a Pod failed (recoveryPolicy)
 			`,
 		},
 		"a Pod cannot stop": {
@@ -80,16 +80,16 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is not Ready: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
-				ModelServing ms: Pods cannot stop
-				  why: Pod "ms-0-a-0-0" is stuck in Terminating: the kubelet of node "node-0" has not stopped it; replacements get other names
-				  advice: they may hold GPUs, so Gangway does not force their deletion: repair or restart the node
+				ModelServing ms: Pods are stuck terminating
+				  why: Pod "ms-0-a-0-0" is stuck in Terminating: the kubelet of node "node-0" has not stopped it; their replacements use different names
+				  advice: repair or restart the node; Gangway does not force delete these Pods, because they may still be using GPUs
 				ServingGroup ms-1: not available
 				  why: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
 				  why: role replica a-0 was recreated 0s ago after a failure
 				  next: | creates 1 PodGroup and 1 Pod, because the spec requires it
 				ServingGroup ms-0: being deleted
-				  why: a stand-in has replaced it, or is no longer needed
-				  next: | deletes 1 PodGroup, because a stand-in has replaced it, or is no longer needed
+				  why: a replacement replica took over, or the replacement is no longer needed
+				  next: | deletes 1 PodGroup, because a replacement replica took over, or the replacement is no longer needed
 			`,
 		},
 		"a scale-down waits for the Gateway": {
@@ -102,8 +102,8 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 2 of 2 ServingGroups are available
 				ModelServing ms: about to scale down
-				  why: the Gateway is asked which replicas do not answer, and which have the least open work
-				  next: waits for the answer of the Gateway, for at most 10s
+				  why: waiting for the Gateway to report which replicas are unresponsive and which are the least busy
+				  next: waits for the Gateway to respond, for at most 10s
 			`,
 		},
 		"a scale-down waits for requests": {
@@ -122,7 +122,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				ServingGroup ms-1: being deleted
 				  why: spec.replicas is 1
-				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most 8m more (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
+				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most 8m (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
 			`,
 		},
 		"a notice surges": {
@@ -137,12 +137,12 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
 				Node node-0: going away
-				  why: the taint karpenter.sh/disrupted announces its end
+				  why: the taint karpenter.sh/disrupted is a termination notice
 				  why: it has the Pods ms-0-a-0-0 and ms-1-a-0-0
-				  advice: check that other nodes have room for the replacements: kubectl gangway gpus
-				ServingGroup ms-1: added as a stand-in
-				  why: node node-0 has the taint karpenter.sh/disrupted, and the model has a maxSurge
-				  next: waits for the stand-in to serve, and the replica on node node-0 to stop; if that replica keeps its node, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
+				  advice: check that other nodes have capacity for the replacements: kubectl gangway gpus
+				ServingGroup ms-1: added as a replacement
+				  why: node node-0 has the taint karpenter.sh/disrupted, and the model sets maxSurge
+				  next: waits for the replacement to serve and the replica on node node-0 to stop; if that replica keeps its node, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces
 			`,
 		},
 		"a drain surges": {
@@ -157,8 +157,8 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
 				ServingGroup ms-1: added for a drain
-				  why: an eviction was refused for the minimum, and the model has a maxSurge
-				  next: waits for the eviction from node node-0, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
+				  why: an eviction was rejected to keep the minimum available, and the model sets maxSurge
+				  next: waits for the eviction from node node-0, which is allowed once the replacement is serving; if the node is uncordoned first, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces
 			`,
 		},
 		"a minimum above the replicas blocks a drain": {
@@ -173,12 +173,12 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
-				ModelServing ms: blocks a node drain, even with a stand-in
+				ModelServing ms: blocks node drains, even with a replacement replica
 				  why: evictionStrategy.minAvailable is 2, but replicas is only 1
-				  advice: write that minimum as a percentage, such as "100%" with a maxSurge, or raise the replicas; with an autoscaler, raise its minReplicas
+				  advice: set that minimum as a percentage, such as "100%" together with maxSurge, or increase replicas; if you use an autoscaler, raise its minReplicas
 				ServingGroup ms-1: added for a drain
-				  why: an eviction was refused for the minimum, and the model has a maxSurge
-				  next: waits for the eviction from node node-0, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
+				  why: an eviction was rejected to keep the minimum available, and the model sets maxSurge
+				  next: waits for the eviction from node node-0, which is allowed once the replacement is serving; if the node is uncordoned first, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces
 			`,
 		},
 		"an eviction is on its way": {
@@ -195,7 +195,7 @@ func TestModelServing(t *testing.T) {
 				ServingGroup ms-0: not available
 				  why: ServingGroup "ms-0": role replica a-0 is being recreated after a failure
 				  why: role replica a-0 was recreated 0s ago after a failure: recreating role replica ms-0/a-0: a Pod of role replica "a-0" was deleted
-				  next: at 15:00:12 waits for the API server to finish the eviction of ms-0-a-0-0, which would delete a new Pod of that name | creates the missing Pods of role replica a-0
+				  next: at 15:00:12 waits for the API server to finish evicting ms-0-a-0-0, because the eviction would also delete a new Pod with the same name | creates the missing Pods of role replica a-0
 				  next: at 15:30:00 | recreates the ServingGroup if the recreated role replica is not Ready by then (progressDeadlineSeconds)
 			`,
 		},
@@ -210,8 +210,8 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is Ready: spec.replicas is 0 and no Pods are left
-				ModelServing ms: rollout frozen at zero
-				  why: the rollout continues when there are ServingGroups; 0 of 0 ServingGroups have revision ms-HASH
+				ModelServing ms: rollout suspended at zero replicas
+				  why: the rollout continues when there are ServingGroups; 0 of 0 ServingGroups are at revision ms-HASH
 				  advice: scale up, or change the template again to end this rollout
 			`,
 		},
@@ -223,11 +223,11 @@ func TestModelServing(t *testing.T) {
 				f.Reconcile()
 			},
 			want: `
-				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-0" to become available; 1 of 1 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout is waiting for ServingGroup "ms-0" to become available; 1 of 1 ServingGroups are at revision ms-HASH
 				ServingGroup ms-0: not available
 				  why: Pod "ms-0-a-0-0": its role replica is being updated in place
-				  next: | updates 1 Pod, because only images have changed (updateMethod InPlace)
-				  next: | updates 1 PodGroup, because there is a difference to the spec, or a change by another client
+				  next: | updates 1 Pod, because only the images changed (updateMethod InPlace)
+				  next: | updates 1 PodGroup, because the current state differs from the spec, or was changed outside Gangway
 				  next: waits for the containers to restart and become Ready; after rolloutStrategy.progressDeadlineSeconds, recoveryPolicy applies | completes the in-place update of role replica a-0
 			`,
 		},
@@ -241,12 +241,12 @@ func TestModelServing(t *testing.T) {
 				f.Reconcile()
 			},
 			want: `
-				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups serve
 				ServingGroup ms-0: serving, but not available, earlier revision
 				  why: Pod "ms-0-b-1-0": it is not scheduled yet (for 0s)
-				  next: | updates 1 PodGroup, because there is a difference to the spec, or a change by another client
+				  next: | updates 1 PodGroup, because the current state differs from the spec, or was changed outside Gangway
 				  next: waits for a Ready replica of role b with the new template (roleCoordination.dependencies) | gives role replica a-0 and role replica a-1 the new template
-				  next: waits for the old replicas of role a to be replaced (roleCoordination.dependencies) | replaces role replica b-0, the last old one of its role
+				  next: waits for the old replicas of role a to be replaced (roleCoordination.dependencies) | replaces role replica b-0, the last old replica of its role
 			`,
 		},
 		"a recovery waits for the back-off": {
@@ -258,7 +258,7 @@ func TestModelServing(t *testing.T) {
 				f.Pod("ms-0-a-1-0").Failed(f.Now, "Evicted", "The node was low on resource: memory.")
 			},
 			want: `
-				ModelServing "ms" is not Ready: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.; Pod "ms-0-a-1-0" is in phase Failed Evicted; its recreation waits for the back-off; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.; Pod "ms-0-a-1-0" is in phase Failed Evicted; it will be recreated after the back-off; 1 of 1 ServingGroups serve
 				ServingGroup ms-0: serving, but not available
 				  why: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.
 				  why: role replica a-1 was recreated 5s ago after a failure, the 2nd in a row
@@ -269,7 +269,7 @@ func TestModelServing(t *testing.T) {
 			ms:     model(1, 1).GraceSeconds(60),
 			change: func(f *fixture.Fixture) { f.Pod("ms-0-a-0-0").Restarted(f.Now.Add(-20 * time.Second)) },
 			want: `
-				ModelServing "ms" is not Ready: Pod "ms-0-a-0-0", container "server": exit code 1: Error; container "server" of Pod "ms-0-a-0-0" restarted; its recreation waits for the grace period
+				ModelServing "ms" is not Ready: Pod "ms-0-a-0-0", container "server": exit code 1: Error; container "server" of Pod "ms-0-a-0-0" restarted; it will be recreated after the grace period
 				ServingGroup ms-0: not available
 				  why: Pod "ms-0-a-0-0", container "server": exit code 1: Error
 				  next: at 15:00:40 | recreates role replica a-0, unless its Pods are Ready again by then (restartGracePeriodSeconds)
@@ -288,11 +288,11 @@ func TestModelServing(t *testing.T) {
 				}}
 			},
 			want: `
-				ModelServing "ms" is not Ready: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue
+				ModelServing "ms" is not Ready: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano reports insufficient capacity in the cluster or in the queue
 				ServingGroup ms-0: not available
-				  why: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue
+				  why: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano reports insufficient capacity in the cluster or in the queue
 				  next: waits for the scheduler to place all required Pods of the gang
-				  advice: add nodes or free resources, or lower the requests
+				  advice: add nodes, free up resources, or lower the resource requests
 			`,
 		},
 		"a paused rollout": {
@@ -301,33 +301,33 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 2 of 2 ServingGroups are available
 				ServingGroup ms-0, ms-1: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
-				  next: waits for the end of the pause (spec.rolloutStrategy.paused) | replaces the ServingGroup
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
+				  next: waits for the rollout to be resumed (spec.rolloutStrategy.paused) | replaces the ServingGroup
 			`,
 		},
 		"a partition protects some ServingGroups": {
 			ms:     model(3, 1).Partition("2"),
 			change: func(f *fixture.Fixture) { f.SetImage("registry.example/llm:2") },
 			want: `
-				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-2" to become available; 0 of 3 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout is waiting for ServingGroup "ms-2" to become available; 0 of 3 ServingGroups are at revision ms-HASH
 				ServingGroup ms-0, ms-1: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
-				  next: waits for a lower partition | replaces the ServingGroup
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
+				  next: waits for the partition to be lowered | replaces the ServingGroup
 				ServingGroup ms-2: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
-				  next: | deletes 1 Pod and 1 PodGroup, because the template has changed
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
+				  next: | deletes 1 Pod and 1 PodGroup, because the template changed
 			`,
 		},
 		"a rollout of roles": {
 			ms:     model(1, 3).Rollout(workloadv1alpha1.RoleRollingUpdate),
 			change: func(f *fixture.Fixture) { f.SetImage("registry.example/llm:2") },
 			want: `
-				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups serve
 				ServingGroup ms-0: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
-				  next: | deletes 1 Pod, because the template has changed
-				  next: | updates 1 PodGroup, because there is a difference to the spec, or a change by another client
-				  next: waits for role replica a-2 to be available (maxUnavailable of the role) | replaces role replica a-0 and role replica a-1
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
+				  next: | deletes 1 Pod, because the template changed
+				  next: | updates 1 PodGroup, because the current state differs from the spec, or was changed outside Gangway
+				  next: waits for role replica a-2 to be available (the role's maxUnavailable) | replaces role replica a-0 and role replica a-1
 			`,
 		},
 		"ServingGroups are deleted, and a node does not respond": {
@@ -367,14 +367,14 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is not Ready: Pod "ms-1-a-0-0": exceeded quota: pods
 				ModelServing ms: the API server rejects its objects
 				  why: Pod "ms-1-a-0-0": exceeded quota: pods
-				  next: | tries again with a back-off, at least once a minute
+				  next: | retries with a back-off, at least once a minute
 				  advice: raise the quota, or lower replicas to 1
 				ServingGroup ms-1: not available
 				  why: some of its Pods do not exist yet
 				  next: | creates 1 Pod, because the spec requires it
 				ServingGroup ms-2: not available
 				  why: some of its Pods do not exist yet
-				  next: waits for the Pods that the model needs more, because a ResourceQuota limits the number of Pods | creates the missing Pods
+				  next: waits for the model's more important Pods to be created, because a ResourceQuota limits the number of Pods | creates the missing Pods
 			`,
 		},
 		"the ControllerRevision of a protected ServingGroup was deleted": {
@@ -387,8 +387,8 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				ServingGroup ms-0: earlier revision
-				  why: it has revision ms-HASH, and that of the spec is ms-HASH
-				  next: waits for ControllerRevision ms-HASH, which was deleted, or for a rollout that may replace the ServingGroup (partition, paused) | can create Pods in the ServingGroup again
+				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
+				  next: waits for ControllerRevision ms-HASH to be restored, or for a rollout that is allowed to replace the ServingGroup (partition, paused) | can create Pods in the ServingGroup again
 			`,
 		},
 		"no replica of Gangway runs": {
@@ -403,8 +403,8 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				Gangway: not running
-				  why: no replica has renewed Lease gangway-system/gangway for 10m, so Gangway changes nothing
-				  advice: look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
+				  why: no manager replica has renewed Lease gangway-system/gangway for 10m, so Gangway is not making any changes
+				  advice: check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
 			`,
 		},
 		"no replica of Gangway has ever run": {
@@ -416,8 +416,8 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				Gangway: not running
-				  why: no replica has a Lease for the leader election, so Gangway changes nothing
-				  advice: look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
+				  why: no manager replica holds the leader election Lease, so Gangway is not making any changes
+				  advice: check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
 			`,
 		},
 		"a change that is not processed yet": {
@@ -428,10 +428,10 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is not Ready: ServingGroup "ms-1" is being created
-				Gangway: the latest change of the spec is not processed yet
-				  why: status.observedGeneration is 1, and metadata.generation is 2
+				Gangway: the latest spec change has not been processed yet
+				  why: status.observedGeneration is 1, but metadata.generation is 2
 				  next: | processes it
-				  advice: if this takes longer than a few seconds, look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
+				  advice: if this takes longer than a few seconds, check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
 				ServingGroup ms-1, ms-2, ms-3, ms-4, ms-5: not available
 				  why: some of its Pods do not exist yet
 				  next: | creates 1 PodGroup and 1 Pod, because the spec requires it
@@ -445,9 +445,9 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is being deleted
 				ModelServing ms: being deleted
-				  why: a client has deleted it 60s ago
+				  why: it was deleted 60s ago
 				  why: it still has 1 Pod
-				  next: waits for the garbage collector of Kubernetes, which deletes its objects
+				  next: waits for the Kubernetes garbage collector to delete the objects that it owns
 			`,
 		},
 		"an invalid spec": {
@@ -457,7 +457,7 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is not Ready: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
-				ModelServing ms: invalid spec, so Gangway changes nothing
+				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
 				  advice: correct the field that the message names
 			`,

@@ -34,7 +34,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 			podNames = append(podNames, pod.Name)
 		}
 		f.Subject, f.Names = "Node", []string{name}
-		f.Why = append(f.Why, "it has "+words.Plural(len(own), "Pod ", "the Pods ")+list(podNames))
+		f.Why = append(f.Why, "it hosts "+words.Plural(len(own), "Pod ", "Pods ")+list(podNames))
 		findings = append(findings, *f)
 	}
 	return findings
@@ -53,15 +53,15 @@ func (x *explanation) downNode(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	switch ready := nodestate.ReadyCondition(node); {
 	case ready == nil && slices.ContainsFunc(pods, isMarkedForItsNode):
 		return &Finding{
-			State: "lost or not Ready", Why: []string{"Kubernetes has marked a Pod as not Ready, although its containers were Ready at the last report of the kubelet"},
-			Advice: "have an administrator look at the node: " + describe,
+			State: "lost or not Ready", Why: []string{"Kubernetes marked a Pod as not Ready, although its containers were Ready when the kubelet last reported"},
+			Advice: "ask an administrator to check the node: " + describe,
 		}
 	case ready == nil, ready.Status == corev1.ConditionTrue:
 		return nil
 	case nodestate.IsShuttingDown(node):
-		return &Finding{State: "shutting down", Why: []string{"its kubelet stops all Pods, because the machine shuts down"}, Advice: checkRoom}
+		return &Finding{State: "shutting down", Why: []string{"the machine is shutting down, so its kubelet is stopping all Pods"}, Advice: checkRoom}
 	case ready.Status == corev1.ConditionFalse:
-		return &Finding{State: "not Ready", Why: []string{"its kubelet reports: " + cmp.Or(ready.Message, ready.Reason)}, Advice: "look at the node: " + describe}
+		return &Finding{State: "not Ready", Why: []string{"its kubelet reports: " + cmp.Or(ready.Message, ready.Reason)}, Advice: "check the node: " + describe}
 	default:
 		return x.lostNode(node, ready)
 	}
@@ -70,12 +70,12 @@ func (x *explanation) downNode(node *corev1.Node, pods []*corev1.Pod) *Finding {
 func (x *explanation) lostNode(node *corev1.Node, ready *corev1.NodeCondition) *Finding {
 	f := &Finding{
 		State: "lost", Why: []string{"it has been unreachable for " + duration.HumanDuration(x.Now.Sub(ready.LastTransitionTime.Time))},
-		Advice: "if the machine is off and will not return, free its Pods with kubectl delete node " + node.Name,
+		Advice: "if the machine is permanently off, release its Pods with kubectl delete node " + node.Name,
 	}
 	// Only the snapshot of a ModelServing has all nodes of the cluster.
 	if x.ms != nil && nodestate.AreMostUnreachable(x.nodes) {
-		f.Why = append(f.Why, "most nodes are unreachable, so the fault may be the network's, and Gangway starts no stand-in")
-		f.Advice = "check the network between the nodes and the API server; kubectl get nodes lists the nodes that are affected"
+		f.Why = append(f.Why, "most nodes are unreachable, which suggests a network failure, so Gangway does not start replacement replicas")
+		f.Advice = "check the network between the nodes and the API server; to list the affected nodes, run kubectl get nodes"
 	}
 	return f
 }
@@ -88,14 +88,14 @@ func isMarkedForItsNode(pod *corev1.Pod) bool {
 	return isMarked && containers != nil && containers.Status == corev1.ConditionTrue
 }
 
-const checkRoom = "check that other nodes have room for the replacements: kubectl gangway gpus"
+const checkRoom = "check that other nodes have capacity for the replacements: kubectl gangway gpus"
 
 func announcedEnd(node *corev1.Node) *Finding {
 	notice := nodestate.Notice(node)
 	if notice == nil {
 		return nil
 	}
-	return &Finding{State: "going away", Why: []string{"the taint " + notice.Key + " announces its end"}, Advice: checkRoom}
+	return &Finding{State: "about to be terminated", Why: []string{"the taint " + notice.Key + " is a termination notice"}, Advice: checkRoom}
 }
 
 // unhealthyDevices only informs, because a device plugin can mark all GPUs of a node by mistake.
@@ -114,11 +114,11 @@ func unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
 		return nil
 	}
 	slices.Sort(why)
-	remedy := "keep new Pods off the node until its repair with kubectl cordon " + node.Name
+	remedy := "until the node is repaired, keep new Pods off it with kubectl cordon " + node.Name
 	if i := slices.IndexFunc(pods, failsToStart); i >= 0 {
 		remedy = moveByHand(pods[i])
 	}
-	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: "Gangway stops no Pod for this report; " + remedy}
+	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: "Gangway does not stop Pods because of this report; " + remedy}
 }
 
 func unhealthyDevicesOf(pod *corev1.Pod) (sentences []string) {

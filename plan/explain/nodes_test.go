@@ -43,10 +43,10 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 		{nil, isMarked, "lost or not Ready", "kubectl describe node gpu-1"},
 		{withReady(corev1.ConditionFalse, "PLEG is not healthy"), loads, "not Ready", "kubectl describe node gpu-1"},
 		{withReady(corev1.ConditionFalse, "node is shutting down"), serves, "shutting down", "kubectl gangway gpus"},
-		{&corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted"}}}}, serves, "going away", "kubectl gangway gpus"},
+		{&corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted"}}}}, serves, "about to be terminated", "kubectl gangway gpus"},
 		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, serves, "unhealthy device", "kubectl cordon gpu-1"},
-		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, crashes, "unhealthy device", "report; if the node is at fault"},
-		{nil, crashes, "failed starts", "kubectl cordon gpu-1"},
+		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, crashes, "unhealthy device", "report; if the node is the cause"},
+		{nil, crashes, "failed startups", "kubectl cordon gpu-1"},
 	} {
 		t.Run(tc.state, func(t *testing.T) {
 			f := fixture.New(t, model(1, 1).RecoveryPolicy(workloadv1alpha1.RecoverNone)).Converge()
@@ -62,7 +62,7 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 			ofDeploymentPod, _ := explain.VLLMServicePod(s, o, p.Name)
 			for _, answer := range []explain.Answer{explain.ModelServing(f.Snapshot, o), ofPod, explain.VLLMService(s, o), ofDeploymentPod} {
 				got := format(answer)
-				if !strings.Contains(got, "Node gpu-1: "+tc.state+"\n") || !strings.Contains(got, tc.command) || strings.Contains(got, "long to load") {
+				if !strings.Contains(got, "Node gpu-1: "+tc.state+"\n") || !strings.Contains(got, tc.command) || strings.Contains(got, "long time to load") {
 					t.Errorf("want the state %q and the command %q in:\n%s", tc.state, tc.command, got)
 				}
 			}

@@ -118,11 +118,11 @@ func (x *explanation) whyNotWanted(p position) string {
 	case x.whyAsleep() != "":
 		return x.whyAsleep()
 	case g == nil || !g.Wanted:
-		return fmt.Sprintf("spec.replicas is %d, and ServingGroup %s is not one of them", ptr.Deref(x.ms.Spec.Replicas, 1), p.group)
+		return fmt.Sprintf("spec.replicas is %d, which does not include ServingGroup %s", ptr.Deref(x.ms.Spec.Replicas, 1), p.group)
 	case p.index > int(roles[i].WorkerReplicas):
-		return fmt.Sprintf("workerReplicas of role %s is %d", p.role, roles[i].WorkerReplicas)
+		return fmt.Sprintf("role %s has workerReplicas: %d", p.role, roles[i].WorkerReplicas)
 	default:
-		return fmt.Sprintf("replicas of role %s is %d, and %s is not one of them", p.role, ptr.Deref(roles[i].Replicas, 1), p.roleID)
+		return fmt.Sprintf("role %s has replicas: %d, which does not include %s", p.role, ptr.Deref(roles[i].Replicas, 1), p.roleID)
 	}
 }
 
@@ -146,7 +146,7 @@ func (x *explanation) missingPod(p position, existed bool) Answer {
 		f.Why, f.Advice = append(f.Why, failed[0].Why...), failed[0].Advice
 	}
 	f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)
-	return Answer{Summary: fmt.Sprintf("Pod %q does not exist, and the spec requires it", p.pod), Findings: []Finding{f}}
+	return Answer{Summary: fmt.Sprintf("Pod %q does not exist, but the spec requires it", p.pod), Findings: []Finding{f}}
 }
 
 // failureOf returns the failure whose recovery is not due yet; "" for none.
@@ -198,7 +198,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		a.Summary = fmt.Sprintf("Pod %q is terminating", p.pod)
 	case pod.Updating && state.IsReady(pod.Pod):
 		f.State = "being updated in place"
-		f.Why = []string{"its role replica gets no requests until all of its Pods are Ready with the new images"}
+		f.Why = []string{"its role replica receives no requests until all of its Pods are Ready with the new images"}
 		f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)
 		a.Summary = fmt.Sprintf("Pod %q is %s", p.pod, f.State)
 	case pod.Ready:
@@ -237,19 +237,19 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 // whyTerminating returns who deleted a Pod that still exists.
 func (x *explanation) whyTerminating(p position, pod *state.Pod) string {
 	if !pod.Removing {
-		return "another client has deleted it, for example kubectl or a drain of its node"
+		return "something other than Gangway deleted it, such as kubectl or a node drain"
 	}
 	if cause := x.deletionCause(p, x.Now); cause != "" {
 		return cause
 	}
 	if !x.isWanted(p) {
-		return "Gangway deletes it: " + x.whyNotWanted(p)
+		return "Gangway is deleting it: " + x.whyNotWanted(p)
 	}
-	return "Gangway deletes it"
+	return "Gangway is deleting it"
 }
 
 // unknownCause is the cause of a deletion that Gangway has not reported.
-const unknownCause = "Events do not say who has deleted it: probably another client, for example kubectl or a drain of its node"
+const unknownCause = "no Event shows what deleted it; it was probably something other than Gangway, such as kubectl or a node drain"
 
 // recreated explains why a Pod has replaced an earlier one of that name; nil if it probably has not.
 func (x *explanation) recreated(p position, pod *state.Pod, past []*corev1.Event) *Finding {
@@ -289,7 +289,7 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 	case recovered == nil && deleted == nil:
 		return x.recordedRecovery(p, until)
 	case deleted == nil, recovered != nil && lastTime(recovered).After(lastTime(deleted)):
-		return "a recovery has deleted it: " + recovered.Message
+		return "it was deleted during a recovery: " + recovered.Message
 	}
 	var reasons []string
 	for _, reason := range []string{"Rollout", "ScaleDown", "StandIn", "MakeRoom", "Regroup"} {
@@ -297,7 +297,7 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 			reasons = append(reasons, writeReasons[reason])
 		}
 	}
-	return "Gangway has deleted it, because " + strings.Join(reasons, " or ")
+	return "Gangway deleted it because " + strings.Join(reasons, " or ")
 }
 
 // recordedRecovery is deletionCause for a recovery whose Event does not exist any more.
@@ -306,7 +306,7 @@ func (x *explanation) recordedRecovery(p position, until time.Time) string {
 		includesPod := r.Group == p.group && (r.RoleID == p.roleID || r.RoleID == "")
 		hadBegun := r.Count > 0 && !r.LastRecoveryTime.After(until.Add(slack))
 		if includesPod && hadBegun {
-			return fmt.Sprintf("a recovery of %s has deleted it %s ago (status.recoveries)", unit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
+			return fmt.Sprintf("it was deleted during a recovery of %s %s ago (status.recoveries)", unit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
 		}
 	}
 	return ""

@@ -43,7 +43,7 @@ func TestPod(t *testing.T) {
 				Pod ms-0-a-0-0: Pending
 				  why: Pod "ms-0-a-0-0": 0/5 nodes are available: 5 Insufficient nvidia.com/gpu (for 3h)
 				  next: waits for the scheduler to place the Pod
-				  advice: add nodes or free resources, or lower the requests
+				  advice: add nodes, free up resources, or lower the resource requests
 			`,
 		},
 		"its container crashes": {
@@ -58,7 +58,7 @@ func TestPod(t *testing.T) {
 				Pod "ms-0-a-0-0" is not Ready, created 3h ago
 				Pod ms-0-a-0-0: not Ready
 				  why: Pod "ms-0-a-0-0", container "server": exit code 1: Error; CrashLoopBackOff: back-off 40s (for 60m)
-				  next: waits for the kubelet, which restarts the container with a back-off
+				  next: waits for the kubelet to restart the container after a back-off
 				  advice: read its logs: kubectl logs ms-0-a-0-0 -c server --previous
 			`,
 		},
@@ -78,9 +78,9 @@ func TestPod(t *testing.T) {
 				Pod ms-0-a-1-0: Pending
 				  why: ServingGroup "ms-0": 1 of the 2 Pods that its gang requires are scheduled: scheduler "volcano" has not processed them; check that it is running, and that queue "default" exists and is open
 				  next: waits for the scheduler to place all required Pods of the gang
-				  advice: install and start that scheduler, or name another one in schedulerName
+				  advice: install and start that scheduler, or set schedulerName to another one
 				Pod ms-0-a-1-0: recreated 60s ago
-				  why: a recovery has deleted it: recreating role replica ms-0/a-1: Pod "ms-0-a-1-0" is in phase Failed Evicted
+				  why: it was deleted during a recovery: recreating role replica ms-0/a-1: Pod "ms-0-a-1-0" is in phase Failed Evicted
 			`,
 		},
 		"it was recreated by a rollout": {
@@ -97,7 +97,7 @@ func TestPod(t *testing.T) {
 			want: `
 				Pod "ms-0-a-0-0" has been Ready for 60s
 				Pod ms-0-a-0-0: recreated 60s ago
-				  why: Gangway has deleted it, because the template has changed
+				  why: Gangway deleted it because the template changed
 			`,
 		},
 		"a user deletes it": {
@@ -107,7 +107,7 @@ func TestPod(t *testing.T) {
 			want: `
 				Pod "ms-0-a-0-0" is terminating
 				Pod ms-0-a-0-0: terminating
-				  why: another client has deleted it, for example kubectl or a drain of its node
+				  why: something other than Gangway deleted it, such as kubectl or a node drain
 				  next: waits for ms-0-a-0-0 to terminate, because the replacements need the same names | creates the missing Pods
 				  next: at 15:00:30 | force deletes ms-0-a-0-0 if the node does not respond by then
 			`,
@@ -122,7 +122,7 @@ func TestPod(t *testing.T) {
 			},
 			pod: "ms-0-a-0-0",
 			want: `
-				Pod "ms-0-a-0-0" does not exist, and the spec requires it
+				Pod "ms-0-a-0-0" does not exist, but the spec requires it
 				Pod ms-0-a-0-0: does not exist
 				  why: a Pod of role replica "a-0" was deleted
 				  next: at 15:01:10 | recreates role replica a-0, because a Pod of role replica "a-0" was deleted; this is the 5th recovery in a row
@@ -140,8 +140,8 @@ func TestPod(t *testing.T) {
 			want: `
 				Pod "ms-2-a-0-0" no longer exists, and the spec does not require it
 				Pod ms-2-a-0-0: does not exist
-				  why: Gangway has deleted it, because the spec requires fewer replicas
-				  why: spec.replicas is 1, and ServingGroup ms-2 is not one of them
+				  why: Gangway deleted it because the spec requires fewer replicas
+				  why: spec.replicas is 1, and ServingGroup ms-2
 			`,
 		},
 		"its ModelServing is being deleted": {
@@ -153,9 +153,9 @@ func TestPod(t *testing.T) {
 			want: `
 				Pod "ms-0-a-0-0" is Ready
 				ModelServing ms: being deleted
-				  why: a client has deleted it 60s ago
+				  why: it was deleted 60s ago
 				  why: it still has 1 Pod
-				  next: waits for the garbage collector of Kubernetes, which deletes its objects
+				  next: waits for the Kubernetes garbage collector to delete the objects that it owns
 			`,
 		},
 		"the spec is invalid": {
@@ -169,7 +169,7 @@ func TestPod(t *testing.T) {
 				Pod "ms-0-a-0-0" is not Ready
 				Pod ms-0-a-0-0: not Ready
 				  why: Pod "ms-0-a-0-0" is in phase Failed: Evicted: The node was low on resource: memory. (for 0s)
-				ModelServing ms: invalid spec, so Gangway changes nothing
+				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
 				  advice: correct the field that the message names
 			`,
@@ -185,8 +185,8 @@ func TestPod(t *testing.T) {
 			want: `
 				Pod "ms-0-a-0-0" does not exist
 				Pod ms-0-a-0-0: does not exist
-				  why: Events do not say who has deleted it: probably another client, for example kubectl or a drain of its node
-				ModelServing ms: invalid spec, so Gangway changes nothing
+				  why: no Event shows what deleted it; it was probably something other than Gangway, such as kubectl or a node drain
+				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
 				  advice: correct the field that the message names
 			`,

@@ -189,23 +189,23 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	if len(set) > 1 {
 		account = x.Capacity.Explain(pods)
 	}
-	f.State = "waits for " + cmp.Or(account.Lack, "nodes")
+	f.State = "waiting for " + cmp.Or(account.Lack, "nodes")
 	need := subject + " " + capacity.Need(pods)
 	switch {
 	case w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture:
-		need = "it is a stand-in because " + w.standIn.Cause + ", and " + need
+		need = "it is a replacement replica because " + w.standIn.Cause + ", and " + need
 	case w.standIn != nil:
-		need = "the drain of node " + w.standIn.For[0] + " waits for a stand-in, and " + need
+		need = "the drain of node " + w.standIn.For[0] + " is waiting for a replacement replica, and " + need
 	case w.replaced != nil:
 		need = "the rollout adds a replica before it removes one (maxSurge), and " + need
 	case w.isServing:
-		f.State = "serving, but a role replica " + f.State
+		f.State = "serving, but a role replica is " + f.State
 	}
 	obstacles := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
 	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles)
 	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, ownWays))
 	if forQueue := volcano.Advice(strings.Join(obstacles, "; ")); forQueue != "" && len(account.Exceeded) == 0 {
-		f.Advice = strings.TrimSuffix(forQueue+"; and also "+f.Advice, "; and also ")
+		f.Advice = strings.TrimSuffix(forQueue+"; in addition, "+f.Advice, "; in addition, ")
 	}
 	return []Finding{f}
 }
@@ -221,9 +221,9 @@ func afterTheScheduler(set []waiter, account capacity.Account, ownWays []string)
 			f.Advice = capacity.Advice(append([]string{f.Advice}, ownWays...))
 		case !account.HasRoom, volcano.Advice(f.Why[0]) != "": // The usual advice holds.
 		case slices.ContainsFunc(w.obstacles, volcano.IsTopology):
-			f.Advice = "raise highestTierAllowed, use the mode soft, or free nodes that are close to each other"
+			f.Advice = "raise highestTierAllowed, use mode: soft, or free up nodes that are close to each other"
 		default:
-			f.Advice = "correct what the scheduler's reason names"
+			f.Advice = "fix the problem that the scheduler reports"
 		}
 		findings = append(findings, f)
 	}
@@ -247,7 +247,7 @@ func (x *explanation) smallerWays(w waiter, fewer []string) (ways []string) {
 		return nil
 	}
 	if w.standIn != nil {
-		return []string{"end the drain with kubectl uncordon " + w.standIn.For[0]}
+		return []string{"cancel the drain with kubectl uncordon " + w.standIn.For[0]}
 	}
 	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.MayHaveRoom(w.fewest) {
 		var roles []string
@@ -268,5 +268,5 @@ func (x *explanation) nodeAutoscaler(pods []*corev1.Pod) []string {
 	if len(events) == 0 {
 		return nil
 	}
-	return []string{"the autoscaler of nodes says: " + events[len(events)-1].Message}
+	return []string{"the node autoscaler reports: " + events[len(events)-1].Message}
 }

@@ -41,7 +41,7 @@ func TestRoom(t *testing.T) {
 				f.Pod("ms-0-a-0-0").Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
 				return "ms-0-a-0-0"
 			},
-			want: `volume node affinity conflict|the nodes have room, going by requests, selectors and taints|not counted: volumes|advice: correct what the scheduler's reason names`,
+			want: `volume node affinity conflict|the nodes have enough capacity, based on requests, selectors and taints|not counted: volumes|advice: fix the problem that the scheduler reports`,
 		},
 		"a pool scales from zero": {
 			ms: withoutGangs(role().Obj()),
@@ -50,7 +50,7 @@ func TestRoom(t *testing.T) {
 				f.AddEvent(f.Pod("ms-0-a-0-0").Obj(), "Pod", "", "TriggeredScaleUp", "pod triggered scale-up: [{gpus 0->1 (max: 4)}]")
 				return "ms-0-a-0-0"
 			},
-			want: `waits for GPUs|the cluster has no nodes|the autoscaler of nodes says: pod triggered scale-up`,
+			want: `waits for GPUs|the cluster has no nodes|the node autoscaler reports: pod triggered scale-up`,
 		},
 		"fewer replicas would not end a rollout whose new Pods are too large": {
 			ms: withoutGangs(role().Obj()).Replicas(2), nodes: 2,

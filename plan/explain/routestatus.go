@@ -15,7 +15,7 @@ func otherModels(kind, name string, observed []metav1.Condition) (findings []Fin
 			findings = append(findings, Finding{Subject: kind, Names: []string{name}, State: state, Why: []string{c.Message}})
 		}
 	}
-	add(conditions.ModelFallbackResolved, metav1.ConditionFalse, "its fallback has no effect, so clients get its errors")
-	add(conditions.ModelGuardsDiffer, metav1.ConditionTrue, "shares an alias with a model that has other guards")
+	add(conditions.ModelFallbackResolved, metav1.ConditionFalse, "its fallback has no effect, so clients receive the model's errors")
+	add(conditions.ModelGuardsDiffer, metav1.ConditionTrue, "shares an alias with a model that has different access policies")
 	return findings
 }

@@ -14,7 +14,7 @@ func whyAwake(conditions []metav1.Condition) string {
 	case c == nil || c.Status != metav1.ConditionFalse:
 		return ""
 	case c.Reason == turn.ReasonFailedToStart:
-		return "; the model gives way to others, because its turn has failed: " + c.Message
+		return "; the model yields its GPUs to other models, because it failed to start after it was swapped in: " + c.Message
 	default:
 		return "; " + c.Message
 	}

@@ -106,7 +106,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 // finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
 func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 	newest := slices.MaxFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	f := Finding{Subject: "Pod", State: "ended, and no longer counted as a replica", Next: next}
+	f := Finding{Subject: "Pod", State: "terminated, and no longer counted as a replica", Next: next}
 	for _, pod := range pods {
 		f.Names = append(f.Names, pod.Name)
 	}
@@ -114,7 +114,7 @@ func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 		f.Why = []string{cause}
 	}
 	if node := newest.Spec.NodeName; node != "" {
-		f.Advice = fmt.Sprintf("if more Pods end on node %q, keep them off it with kubectl cordon %s", node, node)
+		f.Advice = fmt.Sprintf("if more Pods terminate on node %q, keep new Pods off it with kubectl cordon %s", node, node)
 	}
 	return f
 }
@@ -137,7 +137,7 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 	named := slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool { return pod.Name != name })
 	answer.Findings = append(x.nodesOfDeployment(named, s.Pods), answer.Findings...)
 	if !exists {
-		answer.Summary = fmt.Sprintf("Pod %q no longer exists; its Deployment replaces Pods under new names", name)
+		answer.Summary = fmt.Sprintf("Pod %q no longer exists; its Deployment gives replacement Pods new names", name)
 	}
 	answer.History = entries(events)
 	return answer, exists || len(events) > 0

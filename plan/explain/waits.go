@@ -42,7 +42,7 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 			s.WaitsFor = cmp.Or(x.openRequests(w.For), s.WaitsFor)
 		}
 		if seconds := x.ms.Spec.MinReadySeconds; w.Reason == action.WaitUnproven && seconds > 0 {
-			s.WaitsFor += fmt.Sprintf("; the proof takes %d s (minReadySeconds)", seconds)
+			s.WaitsFor += fmt.Sprintf("; the new Pods must stay Ready for %d s (minReadySeconds)", seconds)
 		}
 		if !w.Until.IsZero() {
 			s.At = ptr.To(metav1.NewTime(w.Until))
@@ -71,7 +71,7 @@ func (x *explanation) openRequests(pods []string) string {
 	if len(all) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s to finish, for at most %s more (gatewayRef.maxDrainSeconds)", list(all), duration.HumanDuration(last.Sub(x.Now)))
+	return fmt.Sprintf("%s to finish, for at most another %s (gatewayRef.maxDrainSeconds)", list(all), duration.HumanDuration(last.Sub(x.Now)))
 }
 
 func expand(words, unitName, waitsFor string) string {
@@ -96,13 +96,13 @@ func (x *explanation) rolloutWaitsFor(w action.Wait) string {
 	}
 	switch {
 	case len(w.For) == 0:
-		return "a maxUnavailable above 0"
+		return "maxUnavailable to be raised above 0"
 	case w.RoleID != "" && w.Reason == action.WaitRollout:
-		return fmt.Sprintf("role replica %s to be available%s (maxUnavailable of the role)", list(w.For), lasting)
+		return fmt.Sprintf("role replica %s to be available%s (the role's maxUnavailable)", list(w.For), lasting)
 	case len(x.plan.Status.Evictions) > 0:
 		until = "to serve after the admitted evictions"
 	case w.Reason == action.WaitRollout && slices.ContainsFunc(x.plan.Groups, isServing):
 		until = "to serve with the gang minimum and as many Ready role replicas as the next group"
 	}
-	return fmt.Sprintf("ServingGroup %s %s, because %d of %d must (maxUnavailable)", list(w.For), until+lasting, x.plan.MinAvailable, ptr.Deref(x.ms.Spec.Replicas, 1))
+	return fmt.Sprintf("ServingGroup %s %s, because %d of %d must be serving (maxUnavailable)", list(w.For), until+lasting, x.plan.MinAvailable, ptr.Deref(x.ms.Spec.Replicas, 1))
 }

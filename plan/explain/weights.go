@@ -21,9 +21,9 @@ func (x *explanation) missingWeights(kind, name string, conditions []metav1.Cond
 	f := Finding{Subject: kind, Names: []string{name}, State: "its weights cannot be downloaded", Why: []string{c.Message}}
 	if c.Reason == weights.ReasonDownloading {
 		f.State = "its weights are being downloaded"
-		f.Next = []Step{{WaitsFor: "the download"}}
+		f.Next = []Step{{WaitsFor: "the download to finish"}}
 	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs()) == 0 && weights.IsFailureOfJob(c.Reason) {
-		f.Advice = fmt.Sprintf("read the log of the download: kubectl logs -n %s %s", pod.Namespace, pod.Name)
+		f.Advice = fmt.Sprintf("check the download log: kubectl logs -n %s %s", pod.Namespace, pod.Name)
 	}
 	var pods []*corev1.Pod
 	for _, job := range append([]weightsjob.Observed{observed}, observed.NodeJobs()...) {

@@ -117,7 +117,7 @@ func TestGatewayControllerAcceptsTheRoute(t *testing.T) {
 func TestEndlessChangesAreAnError(t *testing.T) {
 	in := apply(settled(t, serving(3).Obj()), setImage(newImage))
 	_, err := forecast.RunEachPlan(in, 4) // This rollout needs more plans.
-	want := `the controllers would never stop to change ModelServing "llm": no end after 4 plans; the last one is: Create PodGroup llm-2 (Create), `
+	want := `the controllers would never stop changing ModelServing "llm": it has not converged after 4 plans; the last one is: Create PodGroup llm-2 (Create), `
 	if err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("error %v, want %s...", err, want)
 	}

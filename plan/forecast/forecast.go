@@ -166,7 +166,7 @@ func run(in Input, limit int, repeat bool) (Forecast, error) {
 	if len(s.rounds) > 0 {
 		last = "the last one is: " + s.rounds[len(s.rounds)-1].step.String()
 	}
-	return s.withSteps(), fmt.Errorf("the controllers would never stop to change ModelServing %q: no end after %d plans; %s", ms.Name, limit, last)
+	return s.withSteps(), fmt.Errorf("the controllers would never stop changing ModelServing %q: it has not converged after %d plans; %s", ms.Name, limit, last)
 }
 
 // plan carries out one plan, and lets the time pass until the next. recorded is true if the plan has added to the steps,

@@ -32,7 +32,7 @@ func (d *decision) escalate() {
 		d.out.EscalationDue = true
 	default:
 		d.recoverGroup(workloadv1alpha1.EventRecoveryEscalated, &failure{
-			what: fmt.Sprintf("role replica %s is not Ready %s after it was recreated", late, d.Deadline),
+			what: fmt.Sprintf("role replica %s is still not Ready %s after it was recreated", late, d.Deadline),
 			exit: d.records[late].LastExit,
 		})
 	}

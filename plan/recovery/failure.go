@@ -107,7 +107,7 @@ func checkDeleted(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *
 func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *failure {
 	if !p.IsFinished() {
 		if c := ended.Container(p.Pod); c != nil {
-			return &failure{what: fmt.Sprintf("container %q of Pod %q has ended and will not be restarted", c.Name, p.Name), exit: exitOf(c), due: now}
+			return &failure{what: fmt.Sprintf("container %q of Pod %q terminated and will not be restarted", c.Name, p.Name), exit: exitOf(c), due: now}
 		}
 		return nil
 	}

@@ -231,7 +231,7 @@ func (d *decision) replacePods() {
 			d.requeueAt(at)
 			d.out.Waits = append(d.out.Waits, action.Wait{Reason: action.WaitBackOff, RoleID: r.ID, Until: at, Cause: f.what})
 			if d.out.Pending == "" {
-				d.out.Pending = f.what + "; its replacement waits for the back-off"
+				d.out.Pending = f.what + "; it will be replaced after the back-off"
 			}
 			continue
 		}
@@ -299,7 +299,7 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 	}
 	var first *failure
 	if !r.MissedDeadline.IsZero() && d.Grace >= 0 {
-		first = &failure{what: fmt.Sprintf("the in-place update of role replica %q has missed its deadline", r.ID), due: r.MissedDeadline.Add(d.Grace)}
+		first = &failure{what: fmt.Sprintf("the in-place update of role replica %q missed its deadline", r.ID), due: r.MissedDeadline.Add(d.Grace)}
 	}
 	for _, p := range r.Pods {
 		first = earlier(first, findFailure(p, unit, d.Grace, d.Now))
@@ -316,9 +316,9 @@ func (d *decision) hasRecordedLoss(unit string) bool {
 // postpone blocks a failed unit whose grace period or back-off is not over, and reports whether it did. It also records a
 // deleted Pod, which later snapshots would not show.
 func (d *decision) postpone(unit string, f *failure) bool {
-	at, waits, reason := f.due, action.WaitGracePeriod, "its recreation waits for the grace period"
+	at, waits, reason := f.due, action.WaitGracePeriod, "it will be recreated after the grace period"
 	if notBefore := d.records.NotBefore(unit); notBefore.After(at) {
-		at, waits, reason = notBefore, action.WaitBackOff, "its recreation waits for the back-off"
+		at, waits, reason = notBefore, action.WaitBackOff, "it will be recreated after the back-off"
 	}
 	if !d.Now.Before(at) {
 		return false

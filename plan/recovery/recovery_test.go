@@ -168,7 +168,7 @@ func TestDecide(t *testing.T) {
 			withRecords(input(byRole, replicaOf("a-0", restarted("a", ago(time.Second)))), record("a-0", 2, now.Add(time.Hour))),
 			Output{
 				Blocked: map[string]bool{"a-0": true},
-				Pending: `container "server" of Pod "a" restarted; its recreation waits for the back-off`,
+				Pending: `container "server" of Pod "a" restarted; it will be recreated after the back-off`,
 				Records: records{record("a-0", 2, now)},
 				Next:    now.Add(20 * time.Second),
 				Waits:   []action.Wait{{Reason: action.WaitBackOff, RoleID: "a-0", Until: now.Add(20 * time.Second), Cause: `container "server" of Pod "a" restarted`}},
@@ -178,7 +178,7 @@ func TestDecide(t *testing.T) {
 			grace(input(byRole, replicaOf("a-0", restarted("a", ago(20*time.Second)))), time.Minute),
 			Output{
 				Blocked: map[string]bool{"a-0": true},
-				Pending: `container "server" of Pod "a" restarted; its recreation waits for the grace period`,
+				Pending: `container "server" of Pod "a" restarted; it will be recreated after the grace period`,
 				Next:    now.Add(40 * time.Second),
 				Waits:   []action.Wait{{Reason: action.WaitGracePeriod, RoleID: "a-0", Until: now.Add(40 * time.Second), Cause: `container "server" of Pod "a" restarted`}},
 			},
@@ -307,7 +307,7 @@ func TestDecide(t *testing.T) {
 			Output{
 				Blocked: map[string]bool{"a-0": true},
 				Records: records{record("a-0", 1, ago(4*time.Second), progressing(ago(4*time.Second)))},
-				Pending: `container "server" of Pod "a" restarted; its recreation waits for the back-off`,
+				Pending: `container "server" of Pod "a" restarted; it will be recreated after the back-off`,
 				Next:    now.Add(6 * time.Second),
 				Waits:   []action.Wait{{Reason: action.WaitDeadline, Until: ago(4 * time.Second).Add(30 * time.Minute)}, {Reason: action.WaitBackOff, RoleID: "a-0", Until: now.Add(6 * time.Second), Cause: `container "server" of Pod "a" restarted`}},
 			},
@@ -325,7 +325,7 @@ func TestDecide(t *testing.T) {
 			Output{
 				Blocked: map[string]bool{"a-0": true},
 				Records: records{record("a-0", 1, ago(4*time.Second), progressing(ago(4*time.Second)), podDeleted)},
-				Pending: `Pod "a" was deleted; its recreation waits for the back-off`,
+				Pending: `Pod "a" was deleted; it will be recreated after the back-off`,
 				Next:    now.Add(6 * time.Second),
 				Waits:   []action.Wait{{Reason: action.WaitDeadline, Until: ago(4 * time.Second).Add(30 * time.Minute)}, {Reason: action.WaitBackOff, RoleID: "a-0", Until: now.Add(6 * time.Second), Cause: `Pod "a" was deleted`}},
 			},
@@ -387,7 +387,7 @@ func TestDecide(t *testing.T) {
 			withRecords(input(none, replicaOf("a-0", readyPod("a").Failed(ago(time.Second), "Evicted", ""), readyPod("b"))), record("a-0", 1, ago(time.Second))),
 			Output{
 				Records: records{record("a-0", 1, ago(time.Second))},
-				Pending: `Pod "a" is in phase Failed Evicted; its replacement waits for the back-off`,
+				Pending: `Pod "a" is in phase Failed Evicted; it will be replaced after the back-off`,
 				Next:    now.Add(9 * time.Second),
 				Waits:   []action.Wait{{Reason: action.WaitBackOff, RoleID: "a-0", Until: now.Add(9 * time.Second), Cause: `Pod "a" is in phase Failed Evicted`}},
 			},

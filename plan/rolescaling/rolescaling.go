@@ -63,7 +63,7 @@ func Compute(ms *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleS
 		d := &out[i]
 		role := d.Adapter.Spec.Role
 		if other, ok := oldest[role]; ok {
-			d.notReady(gangwayv1alpha1.ReasonOtherAdapter, "RoleScalingAdapter %q is older and scales role %q: delete one of the two", other, role)
+			d.notReady(gangwayv1alpha1.ReasonOtherAdapter, "the older RoleScalingAdapter %q already scales role %q: delete one of the two", other, role)
 			continue
 		}
 		oldest[role] = d.Adapter.Name
@@ -99,7 +99,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 	}
 	groups, current := int64(ptr.Deref(ms.Spec.Replicas, 1)), ptr.Deref(roles[i].Replicas, 1)
 	if groups == 0 {
-		d.ready(gangwayv1alpha1.ReasonScaledToZero, "ModelServing %q has no ServingGroup; role %q is scaled when it has one", ms.Name, spec.Role)
+		d.ready(gangwayv1alpha1.ReasonScaledToZero, "ModelServing %q has no ServingGroups; role %q will be scaled once it has one", ms.Name, spec.Role)
 		return
 	}
 	wanted, whenAllServe := current, current
@@ -117,7 +117,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 	}
 	d.ready(gangwayv1alpha1.ReasonScaled, "replicas of role %q in each ServingGroup: %d", spec.Role, wanted)
 	if whenAllServe != wanted {
-		d.Ready.Message += fmt.Sprintf(", and %d when all %d ServingGroups serve", whenAllServe, groups)
+		d.Ready.Message += fmt.Sprintf(", and %d when all %d ServingGroups are serving", whenAllServe, groups)
 	}
 }
 

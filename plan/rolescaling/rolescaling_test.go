@@ -103,8 +103,8 @@ func TestCompute(t *testing.T) {
 		{
 			name: "no ServingGroup", ms: twoRoles(0), adapters: []gangwayv1alpha1.RoleScalingAdapter{adapter("a", "decode", nil), adapter("b", "prefill", ptr.To[int32](4))},
 			want: []string{
-				`a current=0 True ScaledToZero: ModelServing "ms" has no ServingGroup; role "decode" is scaled when it has one`,
-				`b current=0 True ScaledToZero: ModelServing "ms" has no ServingGroup; role "prefill" is scaled when it has one`,
+				`a current=0 True ScaledToZero: ModelServing "ms" has no ServingGroups; role "decode" will be scaled once it has one`,
+				`b current=0 True ScaledToZero: ModelServing "ms" has no ServingGroups; role "prefill" will be scaled once it has one`,
 			},
 		},
 		{
@@ -124,9 +124,9 @@ func TestCompute(t *testing.T) {
 			},
 			want: []string{
 				`b initial=3 current=3 True Scaled: replicas of role "decode" in each ServingGroup: 3`,
-				`c current=0 False OtherAdapter: RoleScalingAdapter "b" is older and scales role "decode": delete one of the two`,
+				`c current=0 False OtherAdapter: RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
 				`e current=2 True Scaled: replicas of role "prefill" in each ServingGroup: 2`,
-				`a current=0 False OtherAdapter: RoleScalingAdapter "b" is older and scales role "decode": delete one of the two`,
+				`a current=0 False OtherAdapter: RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
 			},
 		},
 	} {

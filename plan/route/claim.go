@@ -163,20 +163,20 @@ func conflictMessage(in Input, c *hosts.Conflict, rival Claim) string {
 	case c.Kind == hosts.NotAllowed:
 		return fmt.Sprintf("%s belongs to %s; ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host or listener", host, other, in.Owner.Namespace)
 	case c.Kind == hosts.HidesModels:
-		return fmt.Sprintf("the default of %s would get requests for the models of %s; set gatewayRef.models, or use another host or listener", host, other)
+		return fmt.Sprintf("as the default backend of %s, this model would receive requests for the models of %s; set gatewayRef.models, or use another host or listener", host, other)
 	case c.Name == hosts.Default:
 		return fmt.Sprintf("%s is already used by %s; use another host or listener", host, other)
 	case c.Kind == hosts.AboutToShare:
-		return fmt.Sprintf("model %q of %s is shared as soon as the HTTPRoute of %s has it as an alias with a weight", c.Name, host, other)
+		return fmt.Sprintf("model %q on %s will be shared once the HTTPRoute of %s lists it as an alias with a weight", c.Name, host, other)
 	}
 	wayOut := "use another name in gatewayRef." + field
 	if c.Kind == hosts.StandsBy {
-		wayOut = "remove it there to move it here, or " + wayOut
+		wayOut = "remove the name from that object to move it to this one, or " + wayOut
 	}
 	if how := howToShare(in, rival, c.Name); how != "" {
 		wayOut += "; " + how
 	}
-	return fmt.Sprintf("model %q of %s is already served by %s; %s", c.Name, host, other, wayOut)
+	return fmt.Sprintf("model %q on %s is already served by %s; %s", c.Name, host, other, wayOut)
 }
 
 // compareAge orders claims by their Tenure, then by the age, namespace, name and kind of their objects.

@@ -66,7 +66,7 @@ func corsHint(in Input) string {
 	if in.cors == nil || isStored {
 		return ""
 	}
-	return "; if this lasts, its CRD refuses gatewayRef.cors: install Gateway API 1.5 or later, or remove the field"
+	return "; if this persists, the HTTPRoute CRD rejects gatewayRef.cors: install Gateway API 1.5 or later, or remove the field"
 }
 
 // listOr converts a list, or the defaults if it is empty.

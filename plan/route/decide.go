@@ -207,10 +207,10 @@ func routeActions(in Input) ([]action.Action, metav1.Condition) {
 	updated, changed, specChanged := httpRouteUpdate(in, in.HTTPRoute)
 	ready := gatewayStatus(in, in.HTTPRoute)
 	if specChanged {
-		ready = waiting("the HTTPRoute is being updated; no Gateway controller has reported the status of the update yet" + corsHint(in))
+		ready = waiting("the HTTPRoute is being updated; no Gateway controller has reported a status for the update yet" + corsHint(in))
 	}
 	if lacksTimeouts(in) {
-		ready = waiting("the HTTPRoute does not have gatewayRef.timeouts yet; if this lasts, its CRD drops them: install Gateway API 1.2 or later")
+		ready = waiting("the HTTPRoute does not include gatewayRef.timeouts yet; if this persists, the HTTPRoute CRD drops them: install Gateway API 1.2 or later")
 	}
 	if !changed {
 		return nil, ready

@@ -79,7 +79,7 @@ func TestDecide(t *testing.T) {
 			in: readyInput(noObjects, noGateway, func(in *Input) { in.Installed = false }),
 			want: result{
 				Writes: [][]string{{"Create Service/qwen"}}, Status: metav1.ConditionFalse, Reason: "GatewayAPINotInstalled",
-				Message: "the CRDs of Gateway and HTTPRoute (gateway.networking.k8s.io/v1) are not installed; install the Gateway API, or remove gatewayRef",
+				Message: "the Gateway and HTTPRoute CRDs (gateway.networking.k8s.io/v1) are not installed; install the Gateway API, or remove gatewayRef",
 			},
 		},
 		"the Gateway was deleted: the HTTPRoute is deleted, and the Gateway is checked again after a minute": {
@@ -177,13 +177,13 @@ func TestDecide(t *testing.T) {
 
 		"an HTTPRoute that a user changed is updated, and its old status is ignored": {
 			in:   readyInput(func(in *Input) { in.HTTPRoute.Spec.Hostnames[0] = "evil.example.com" }),
-			want: waits("the HTTPRoute is being updated; no Gateway controller has reported the status of the update yet", []string{"Update HTTPRoute/qwen"}),
+			want: waits("the HTTPRoute is being updated; no Gateway controller has reported a status for the update yet", []string{"Update HTTPRoute/qwen"}),
 		},
 		"a timeout that a user added is removed": {
 			in: readyInput(func(in *Input) {
 				in.HTTPRoute.Spec.Rules[0].Timeouts = &gatewayv1.HTTPRouteTimeouts{Request: ptr.To(gatewayv1.Duration("1s"))}
 			}),
-			want: waits("the HTTPRoute is being updated; no Gateway controller has reported the status of the update yet", []string{"Update HTTPRoute/qwen"}),
+			want: waits("the HTTPRoute is being updated; no Gateway controller has reported a status for the update yet", []string{"Update HTTPRoute/qwen"}),
 		},
 		"a missing label is restored, and the route stays accepted": {
 			in:   readyInput(func(in *Input) { in.HTTPRoute.Labels = nil }),

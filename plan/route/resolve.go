@@ -36,7 +36,7 @@ const (
 func notInstalled() Resolution {
 	return Resolution{
 		Reason: GatewayAPINotInstalled,
-		Message: "the CRDs of Gateway and HTTPRoute (gateway.networking.k8s.io/v1) are not installed; " +
+		Message: "the Gateway and HTTPRoute CRDs (gateway.networking.k8s.io/v1) are not installed; " +
 			"install the Gateway API, or remove gatewayRef",
 	}
 }

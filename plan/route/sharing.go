@@ -69,7 +69,7 @@ func hasServerReport(in Input) bool { return reported(in, servers.ConditionType)
 // howToShare says what keeps the object from sharing a name with a rival, or nothing if they are not meant to share it.
 func howToShare(in Input, rival Claim, name string) string {
 	if in.weight != nil && ignoresWeights(in) {
-		return "gatewayRef.weight needs Gangway's own Gateway and data plane"
+		return "gatewayRef.weight requires Gangway's own Gateway and data plane"
 	}
 	return in.offer().Advice(sharedalias.Of(rival), name)
 }

@@ -23,15 +23,15 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 	switch idle := reported(in, names.ConditionIdle); {
 	case idle == nil:
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
-		c.Message = "the model stays awake until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
+		c.Message = "the model cannot scale to zero until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
 	case rollingOut && modelinfo.TakesTurns(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasAsleep):
-		c.Reason, c.Message = turn.ReasonCannotGiveWay, "the model neither sleeps nor gives way until its rollout is complete"
+		c.Reason, c.Message = turn.ReasonCannotGiveWay, "the model does not scale to zero or yield its GPUs until its rollout is complete"
 	case idle.Status != metav1.ConditionTrue:
-		c.Message = "the model is awake: " + idle.Message
+		c.Message = "the model is not scaled to zero: " + idle.Message
 	case rollingOut && !wasAsleep:
-		c.Message = "the model is idle, and sleeps when its rollout is complete"
+		c.Message = "the model is idle and will scale to zero when its rollout is complete"
 	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, workloadv1alpha1.ReasonIdle, "the model sleeps: "+idle.Message
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, workloadv1alpha1.ReasonIdle, "the model is scaled to zero: "+idle.Message
 		if idle.Reason == workloadv1alpha1.ReasonGaveWay || idle.Reason == workloadv1alpha1.ReasonWaitingForTurn {
 			c.Reason = idle.Reason
 		}

@@ -87,13 +87,13 @@ func (r *report) updateInProgress(found *problem) metav1.Condition {
 	if !r.rollout.updating {
 		if outdated := r.outdatedGroups(); outdated > 0 {
 			return condition(t, false, workloadv1alpha1.ReasonUpToDate,
-				fmt.Sprintf("no ServingGroup waits for revision %s; the partition keeps %d at an earlier revision", r.st.UpdateRevision, outdated))
+				fmt.Sprintf("no ServingGroup is waiting for revision %s; the partition keeps %d at an earlier revision", r.st.UpdateRevision, outdated))
 		}
-		return condition(t, false, workloadv1alpha1.ReasonUpToDate, fmt.Sprintf("no ServingGroup waits for revision %s", r.st.UpdateRevision))
+		return condition(t, false, workloadv1alpha1.ReasonUpToDate, fmt.Sprintf("no ServingGroup is waiting for revision %s", r.st.UpdateRevision))
 	}
 	// The count comes last, because "1 of 1" reads as success, also if that group never starts.
 	reason, obstacle := r.obstacle(found)
-	return condition(t, true, reason, fmt.Sprintf("%s; %d of %d ServingGroups have revision %s",
+	return condition(t, true, reason, fmt.Sprintf("%s; %d of %d ServingGroups are at revision %s",
 		obstacle, r.st.UpdatedReplicas, r.Replicas, r.st.UpdateRevision))
 }
 
@@ -105,11 +105,11 @@ func (r *report) obstacle(found *problem) (reason, message string) {
 	case r.Paused:
 		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused"
 	case r.download != nil:
-		return r.download.reason, "the rollout waits for the weights"
+		return r.download.reason, "the rollout is waiting for the weights"
 	case r.rollout.waitsFor != "":
 		return workloadv1alpha1.ReasonScaledToZero, "the rollout continues when there are " + r.rollout.waitsFor
 	case refusal != nil:
-		return refusal.Reason, "the rollout waits: " + refusal.Message
+		return refusal.Reason, "the rollout is waiting: " + refusal.Message
 	case r.rollout.stalled:
 		message = fmt.Sprintf("the rollout has made no progress for %s", r.ProgressDeadline)
 		if found != nil {
@@ -126,11 +126,11 @@ func (r *report) awaited(found *problem) string {
 	starting := slices.IndexFunc(r.Groups, func(g Group) bool { return g.isComingBack() })
 	switch {
 	case found != nil && found.transient && found.reason == workloadv1alpha1.ReasonWeightsPending:
-		return "the rollout waits: " + found.message // It can take hours.
+		return "the rollout is waiting: " + found.message // It can take hours.
 	case len(r.st.OpenRequests) > 0:
-		return fmt.Sprintf("the rollout waits: Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
+		return fmt.Sprintf("the rollout is waiting: Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
 	case starting >= 0:
-		return fmt.Sprintf("the rollout waits for ServingGroup %q to become available", r.Groups[starting].Name)
+		return fmt.Sprintf("the rollout is waiting for ServingGroup %q to become available", r.Groups[starting].Name)
 	default:
 		return "the rollout is not finished"
 	}

@@ -100,7 +100,7 @@ func (d *diagnoser) noPair(g *Group) *problem {
 		return nil
 	}
 	return &problem{reason: workloadv1alpha1.ReasonNoPair, message: fmt.Sprintf(
-		"ServingGroup %q has no pair: its replicas of %s and of %s have the weights of different revisions", g.Name, roles.PrefillRole, roles.DecodeRole)}
+		"ServingGroup %q has no matching pair: its %s and %s replicas have weights from different revisions", g.Name, roles.PrefillRole, roles.DecodeRole)}
 }
 
 // withheld explains a group that lacks Pods only because another model takes its turn.
@@ -111,7 +111,7 @@ func (d *diagnoser) withheld(g *Group) *problem {
 	}
 	return &problem{
 		reason: workloadv1alpha1.ReasonWithheld, transient: true,
-		message: fmt.Sprintf("ServingGroup %q gets its missing Pods when the model whose turn it is has nodes", g.Name),
+		message: fmt.Sprintf("the missing Pods of ServingGroup %q will be created once the model that is being swapped in is scheduled", g.Name),
 	}
 }
 
@@ -201,7 +201,7 @@ func podFailed(p *state.Pod) *problem {
 	if !p.IsFinished() {
 		if c := ended.Container(p.Pod); c != nil {
 			return &problem{reason: workloadv1alpha1.ReasonPodFailed, message: fmt.Sprintf(
-				"Pod %q, container %q has ended and will not be restarted: %s", p.Name, c.Name, exitlog.Describe(c.State.Terminated))}
+				"Pod %q, container %q terminated and will not be restarted: %s", p.Name, c.Name, exitlog.Describe(c.State.Terminated))}
 		}
 		return nil
 	}
@@ -332,7 +332,7 @@ func joinReason(reason, message string) string {
 // leaving says what the Pods of a group do that Gangway is deleting.
 func (d *diagnoser) leaving(g *Group) string {
 	if facts.IsAwaited(d.Base.OpenRequests, g.Name) {
-		return "waits for the open requests of its ServingGroup"
+		return "is waiting for its ServingGroup's open requests to finish"
 	}
 	return "is terminating"
 }

@@ -32,7 +32,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 					Message: "2/2 tasks in gang unschedulable: pod group is not ready",
 				}}
 			},
-			want: summary{"False", "GangPending", `ServingGroup "ms-1": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue`},
+			want: summary{"False", "GangPending", `ServingGroup "ms-1": 0 of the 2 Pods that its gang requires are scheduled: Volcano reports insufficient capacity in the cluster or in the queue`},
 		},
 		"a gang that fits in no HyperNode": {
 			change: func(s *fixture) {
@@ -162,9 +162,9 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 				s.pods["ms-0-prefill-0-0"].Failed(now, "Evicted", "low on memory")
 			},
 			input: func(in *Input) {
-				in.Groups[0].PendingRecovery = `Pod "ms-0-prefill-0-0" is in phase Failed Evicted; its recreation waits for the back-off`
+				in.Groups[0].PendingRecovery = `Pod "ms-0-prefill-0-0" is in phase Failed Evicted; it will be recreated after the back-off`
 			},
-			want: summary{"False", "PodFailed", `Pod "ms-0-prefill-0-0" is in phase Failed: Evicted: low on memory; Pod "ms-0-prefill-0-0" is in phase Failed Evicted; its recreation waits for the back-off`},
+			want: summary{"False", "PodFailed", `Pod "ms-0-prefill-0-0" is in phase Failed: Evicted: low on memory; Pod "ms-0-prefill-0-0" is in phase Failed Evicted; it will be recreated after the back-off`},
 		},
 		"a PodGroup that a finalizer keeps": {
 			change: func(s *fixture) {
@@ -179,9 +179,9 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 		"a recovery that is delayed": {
 			change: func(s *fixture) { s.starting("ms-0-prefill-0-0") },
 			input: func(in *Input) {
-				in.Groups[0].PendingRecovery = `Pod "x" was deleted; its recreation waits for the back-off`
+				in.Groups[0].PendingRecovery = `Pod "x" was deleted; it will be recreated after the back-off`
 			},
-			want: summary{"False", "Recovering", `ServingGroup "ms-0": Pod "x" was deleted; its recreation waits for the back-off`},
+			want: summary{"False", "Recovering", `ServingGroup "ms-0": Pod "x" was deleted; it will be recreated after the back-off`},
 		},
 		"a recovery in progress": {
 			change: func(s *fixture) { s.starting("ms-0-prefill-0-0") },
@@ -215,7 +215,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 			input: func(in *Input) {
 				in.Groups[0].Outdated, in.Groups[0].AwaitsUpdate, in.Groups[0].Updated = true, true, false
 			},
-			want: summary{"False", "RollingUpdate", `the rollout waits for ServingGroup "ms-1" to become available; 1 of 2 ServingGroups have revision ms-HASH`},
+			want: summary{"False", "RollingUpdate", `the rollout is waiting for ServingGroup "ms-1" to become available; 1 of 2 ServingGroups are at revision ms-HASH`},
 		},
 		"a finalizer keeps a Pod during a rollout": {
 			change: func(s *fixture) {

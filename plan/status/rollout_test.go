@@ -17,7 +17,7 @@ import (
 func TestARolloutLeadsWithWhatIsWrong(t *testing.T) {
 	const (
 		noImage   = `Pod "ms-1-prefill-0-0", container "server": ErrImagePull: no such host`
-		waits     = `the rollout waits for ServingGroup "ms-1" to become available`
+		waits     = `the rollout is waiting for ServingGroup "ms-1" to become available`
 		isStalled = "the rollout has made no progress for 1m0s: "
 	)
 	for name, tc := range map[string]struct {
@@ -55,7 +55,7 @@ func TestARolloutLeadsWithWhatIsWrong(t *testing.T) {
 				return meta.FindStatusCondition(out.Status.Conditions, condition).Message
 			}
 			update := messageOf(workloadv1alpha1.ConditionUpdateInProgress)
-			if !strings.HasPrefix(update, tc.update) || !strings.Contains(update, " ServingGroups have revision ") {
+			if !strings.HasPrefix(update, tc.update) || !strings.Contains(update, " ServingGroups are at revision ") {
 				t.Errorf("UpdateInProgress says %q, want %q and the count", update, tc.update)
 			}
 			if ready := messageOf(workloadv1alpha1.ConditionReady); !strings.HasPrefix(ready, tc.ready) {

@@ -141,7 +141,7 @@ func TestReport(t *testing.T) {
 		LabelSelector: "modelserving.volcano.sh/entry=true,modelserving.volcano.sh/name=ms,modelserving.volcano.sh/role-id=prefill-0",
 		Roles:         []workloadv1alpha1.RoleStatus{{Name: "prefill", Replicas: 2, ReadyReplicas: 1, UpdatedReplicas: 2}},
 		Conditions: []metav1.Condition{
-			condition("UpdateInProgress", "False", "UpToDate", "no ServingGroup waits for revision "+update),
+			condition("UpdateInProgress", "False", "UpToDate", "no ServingGroup is waiting for revision "+update),
 			condition("Available", "False", "PodsNotReady", "1 of 2 ServingGroups are available: "+problem),
 			condition("Progressing", "True", "PodsNotReady", problem),
 			condition("GangSchedulingReady", "True", "GangScheduled", "the gangs of all ServingGroups are scheduled"),

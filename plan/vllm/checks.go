@@ -106,7 +106,7 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 	}
 	switch {
 	case s.awaitsWeights():
-		r := pending(workloadv1alpha1.ReasonWeightsPending, fmt.Sprintf("Deployment %q waits for the weights", name))
+		r := pending(workloadv1alpha1.ReasonWeightsPending, fmt.Sprintf("Deployment %q is waiting for the weights", name))
 		r.exists = d != nil
 		return r
 	case d == nil:
@@ -121,7 +121,7 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 		r = checkRollout(d, s.replicas())
 	}
 	if s.withheld > 0 && r.reason == v1alpha1.ReasonDeploymentProgressing {
-		return pending(workloadv1alpha1.ReasonWithheld, "further replicas get their Pods when the model whose turn it is has nodes")
+		return pending(workloadv1alpha1.ReasonWithheld, "Pods for additional replicas will be created once the model that is being swapped in is scheduled")
 	}
 	return r
 }
@@ -142,7 +142,7 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 			return pending(v1alpha1.ReasonReplicaFailure, fmt.Sprintf("Deployment %q cannot create Pods: %s", d.Name, c.Message))
 		case c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse &&
 			c.Reason == "ProgressDeadlineExceeded":
-			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("the rollout of Deployment %q makes no progress: %s", d.Name, c.Message))
+			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("the rollout of Deployment %q is not progressing: %s", d.Name, c.Message))
 		}
 	}
 	// The counts come last, because "1 of 1" reads as success, also if that replica never starts.
@@ -216,7 +216,7 @@ func checkStorage(pvc *corev1.PersistentVolumeClaim, v *v1alpha1.VLLMService) re
 		return pending(v1alpha1.ReasonPVCNotFound, fmt.Sprintf("PersistentVolumeClaim %q does not exist in namespace %q; create it, or correct storage.pvcName",
 			name, v.Namespace))
 	case pvc.Status.Phase == corev1.ClaimLost:
-		return failed(v1alpha1.ReasonPVCLost, fmt.Sprintf("PersistentVolumeClaim %q has lost its volume; restore the volume, or create the claim again", name))
+		return failed(v1alpha1.ReasonPVCLost, fmt.Sprintf("PersistentVolumeClaim %q has lost its volume; restore the volume, or recreate the claim", name))
 	case pvc.Status.Phase != corev1.ClaimBound:
 		return pending(v1alpha1.ReasonPVCNotBound, fmt.Sprintf("PersistentVolumeClaim %q is not bound to a volume yet (phase %q)",
 			name, cmp.Or(string(pvc.Status.Phase), string(corev1.ClaimPending))))
@@ -232,7 +232,7 @@ func checkServiceMonitor(s Snapshot, faults []action.Fault) result {
 	case !s.ServiceMonitorInstalled:
 		return result{
 			status: metav1.ConditionFalse, reason: v1alpha1.ReasonPrometheusOperatorNotInstalled,
-			message: "the CRD of ServiceMonitor (monitoring.coreos.com/v1) is not installed; install the Prometheus operator, or set monitoring.enabled to false",
+			message: "the ServiceMonitor CRD (monitoring.coreos.com/v1) is not installed; install the Prometheus operator, or set monitoring.enabled to false",
 		}
 	case current != nil && !s.Route.Owner.Owns(current):
 		return nameConflict(s, "ServiceMonitor", current)

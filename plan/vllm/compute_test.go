@@ -168,7 +168,7 @@ func TestCompute(t *testing.T) {
 				Others: map[string]string{"DeploymentReady": "DeploymentProgressing"},
 			},
 		},
-		"the rollout makes no progress": {
+		"the rollout is not progressing": {
 			readySnapshot(deployment(func(d *appsv1.Deployment) {
 				d.Status.ReadyReplicas, d.Status.AvailableReplicas = 1, 1
 				d.Status.Conditions = []appsv1.DeploymentCondition{{
@@ -310,7 +310,7 @@ func TestCompute(t *testing.T) {
 		"the claim has lost its volume": {
 			readySnapshot(func(s *Snapshot) { s.PVC.Status.Phase = corev1.ClaimLost }),
 			result{
-				Phase: "Failed", Ready: "PVCLost", Message: `PersistentVolumeClaim "models" has lost its volume; restore the volume, or create the claim again`,
+				Phase: "Failed", Ready: "PVCLost", Message: `PersistentVolumeClaim "models" has lost its volume; restore the volume, or recreate the claim`,
 				Others: map[string]string{"StorageReady": "PVCLost"},
 			},
 		},

@@ -83,7 +83,7 @@ func (h hangs) describe(all *conditions) {
 	}
 	c := hang.Condition(h.pods)
 	if h.awaited != "" {
-		c.Message += fmt.Sprintf("; the next deletion waits for Pod %q to start or stop", h.awaited)
+		c.Message += fmt.Sprintf("; the next deletion is waiting for Pod %q to start or stop", h.awaited)
 	}
 	all.set(c.Type, result{status: c.Status, reason: c.Reason, message: c.Message})
 }

@@ -32,16 +32,16 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		age              time.Duration
 		deleted, message string
 	}{
-		"the others are Ready":     {ready("other"), 0, "a", "the same holds for b"},
-		"one stops":                {ready("other").Terminating(now), 0, "", `waits for Pod "other"`},
-		"one drains for long":      {deletedEarlier(730), 0, "a", "the same holds for b"},
-		"a hung one is not gone":   {deletedEarlier(1), 0, "", `waits for Pod "other"`},
-		"one starts":               {ownPod("other", time.Minute), 0, "", `waits for Pod "other"`},
-		"one has missed its start": {ownPod("other", 24*time.Hour), 0, "a", "the same holds for b"},
-		"one waits for a node":     {unschedulable(time.Second), 0, "", `waits for Pod "other"`},
-		"one finds no node":        {unschedulable(time.Minute), 0, "a", "the same holds for b"},
-		"one fails its probe":      {ownPod("other", 2*time.Minute).Ready(now.Add(-time.Minute)).NotReady(now), 0, "a", "the same holds for b"},
-		"one was rejected":         {rejectedPod("other", time.Second), 0, "a", "the same holds for b"},
+		"the others are Ready":     {ready("other"), 0, "a", "this also affects b"},
+		"one stops":                {ready("other").Terminating(now), 0, "", `is waiting for Pod "other"`},
+		"one drains for long":      {deletedEarlier(730), 0, "a", "this also affects b"},
+		"a hung one is not gone":   {deletedEarlier(1), 0, "", `is waiting for Pod "other"`},
+		"one starts":               {ownPod("other", time.Minute), 0, "", `is waiting for Pod "other"`},
+		"one has missed its start": {ownPod("other", 24*time.Hour), 0, "a", "this also affects b"},
+		"one waits for a node":     {unschedulable(time.Second), 0, "", `is waiting for Pod "other"`},
+		"one finds no node":        {unschedulable(time.Minute), 0, "a", "this also affects b"},
+		"one fails its probe":      {ownPod("other", 2*time.Minute).Ready(now.Add(-time.Minute)).NotReady(now), 0, "a", "this also affects b"},
+		"one was rejected":         {rejectedPod("other", time.Second), 0, "a", "this also affects b"},
 		"the report is old":        {ready("other"), time.Minute, "", ""},
 	} {
 		s := readySnapshot()

@@ -103,7 +103,7 @@ func checkRequests(s Snapshot, entries []judged.Entry) result {
 		return passed("", "")
 	}
 	if failure := judged.FailureOf(entries, deployedRevision(s.Deployment)); failure != nil {
-		return pending(workloadv1alpha1.ReasonNewRevisionFails, judged.Describe(failure)+"; a Deployment does not stop for that, so apply the earlier manifest")
+		return pending(workloadv1alpha1.ReasonNewRevisionFails, judged.Describe(failure)+"; a Deployment does not stop its rollout for failed requests, so apply the previous manifest")
 	}
 	return passed("", "")
 }

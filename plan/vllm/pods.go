@@ -74,7 +74,7 @@ func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
 	args := &s.VLLMService.Spec.EngineArgs
 	isOmitted := args.Omit != nil && slices.Contains(*args.Omit, v1alpha1.EngineArgMaxModelLen)
 	if strings.Contains(message, contextTooLong) && !isOmitted {
-		message = "engineArgs.maxModelLen is more than the context of the model: lower it, " +
+		message = "engineArgs.maxModelLen exceeds the model's context window: lower it, " +
 			"or remove it and set engineArgs: {omit: [maxModelLen]}; " + message
 	}
 	return reason, message, transient
@@ -92,7 +92,7 @@ func deleteFinishedPods(s Snapshot) []action.Action {
 		_, cause, _ := status.DiagnosePods([]*corev1.Pod{pod})
 		deletions = append(deletions, action.Action{Verb: action.Delete, Object: pod, Reason: reasonFinished, Event: &action.Event{
 			Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonPodFailed,
-			Message: fmt.Sprintf("deleting a Pod that has ended on node %q: %s", pod.Spec.NodeName, cause),
+			Message: fmt.Sprintf("deleting a Pod that terminated on node %q: %s", pod.Spec.NodeName, cause),
 		}})
 	}
 	return deletions

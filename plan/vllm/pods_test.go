@@ -68,7 +68,7 @@ func TestRejectedPodsDoNotPileUp(t *testing.T) {
 }
 
 func TestAContextThatIsTooLongNamesItsField(t *testing.T) {
-	const advice = "engineArgs.maxModelLen is more than the context of the model: lower it, or remove it and set engineArgs: {omit: [maxModelLen]}"
+	const advice = "engineArgs.maxModelLen exceeds the model's context window: lower it, or remove it and set engineArgs: {omit: [maxModelLen]}"
 	for name, tc := range map[string]struct {
 		log        string
 		ready      int32

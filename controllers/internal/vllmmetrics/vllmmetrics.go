@@ -15,7 +15,7 @@ import (
 var (
 	replicasDesired = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_replicas_desired",
-		Help: "Number of Pods that the spec requires. 0 while the model is asleep.",
+		Help: "Number of Pods that the spec requires. 0 while the model is scaled to zero.",
 	}, []string{"namespace", "name"})
 
 	replicasReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -25,7 +25,7 @@ var (
 
 	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_new_revision_fails",
-		Help: "1 while the model has a version that has failed requests which the old Pods answered, otherwise 0.",
+		Help: "1 while the model has a version that failed requests that the old Pods then served, otherwise 0.",
 	}, []string{"namespace", "name"})
 )
 

@@ -47,7 +47,7 @@ func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 		*pod, err = *next, nextErr
 	}
 	if err != nil && lacksRoomForFiles(&pod.Spec, err.Error()) {
-		return fmt.Errorf("%w; each Pod downloads the weights to its ephemeral storage: allow more, or set weights.claimName", err)
+		return fmt.Errorf("%w; each Pod downloads the weights to its ephemeral storage: raise the limit, or set weights.claimName", err)
 	}
 	return err
 }

@@ -27,8 +27,8 @@ type Scheduler struct {
 	Served bool
 }
 
-const notServed = "the Pods are scheduled one by one, because the cluster serves no PodGroups of scheduling.k8s.io/v1beta1 " +
-	"that Gangway may read; enable that API and the feature gate GenericWorkload of Kubernetes 1.37, or use Volcano"
+const notServed = "the Pods are scheduled individually, because the cluster does not serve scheduling.k8s.io/v1beta1 PodGroups " +
+	"that Gangway can read; enable that API and the GenericWorkload feature gate in Kubernetes 1.37, or use Volcano"
 
 // IsAskedFor reports whether a spec wants these gangs.
 func IsAskedFor(ms *workloadv1alpha1.ModelServing) bool {
@@ -86,7 +86,7 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 			first = role
 		case classOf(role) != classOf(first):
 			add(at+".entryTemplate.spec.priorityClassName", fmt.Sprintf(
-				"a PodGroup has one priority, so the replicas of this role are scheduled apart from those of role %q; use the same class in both", first.Name))
+				"a PodGroup has a single priority, so the replicas of this role are scheduled separately from those of role %q; use the same class in both", first.Name))
 		}
 	}
 	return findings
@@ -96,8 +96,8 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 func whyNotInGang(role *workloadv1alpha1.Role) (field, why string) {
 	const (
 		outside    = "the Pods of this role are not in the gang of their ServingGroup, because "
-		ownGroup   = outside + "a template names a PodGroup; remove the field"
-		responders = outside + "Kubernetes allows no evictionResponders in a PodGroup; remove the field"
+		ownGroup   = outside + "a template specifies a PodGroup; remove the field"
+		responders = outside + "Kubernetes does not allow evictionResponders in a PodGroup; remove the field"
 	)
 	switch {
 	case role.EntryTemplate.Spec.SchedulingGroup != nil:
@@ -112,7 +112,7 @@ func whyNotInGang(role *workloadv1alpha1.Role) (field, why string) {
 		return ".workerTemplate.spec.evictionResponders", responders
 	case role.WorkerTemplate.Spec.PriorityClassName != classOf(role):
 		return ".workerTemplate.spec.priorityClassName",
-			"a PodGroup has one priority, so the Pods of this role are scheduled one by one; use the class of the entryTemplate"
+			"a PodGroup has a single priority, so the Pods of this role are scheduled individually; use the same class as the entryTemplate"
 	default:
 		return "", ""
 	}
@@ -139,7 +139,7 @@ func (s Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message strin
 		return s.GangOf(pod) == pg.Name && !ptr.Equal(pod.Spec.Priority, pg.Spec.Priority)
 	}
 	if slices.ContainsFunc(waiting, hasOtherPriority) {
-		obstacles = append(obstacles, "a policy or a new default PriorityClass has given Pods another priority than their PodGroup; "+
+		obstacles = append(obstacles, "a policy or a new default PriorityClass gave Pods a different priority than their PodGroup; "+
 			"set priorityClassName in all templates")
 	}
 	return message, obstacles

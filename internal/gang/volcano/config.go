@@ -86,7 +86,7 @@ func (c *Config) flag(pluginName, argument string) (value, set bool) {
 // without completes a sentence about what Volcano does without a setting.
 func (c *Config) without(setting string) string {
 	if c == nil {
-		return " without " + setting + ", which its default configuration lacks; check the configuration of its scheduler"
+		return " without " + setting + ", which is not in its default configuration; check the Volcano scheduler configuration"
 	}
 	return " without " + setting + "; add that to ConfigMap " + ConfigNamespace + "/" + ConfigName
 }

@@ -34,19 +34,19 @@ func mayPreempt(spec *corev1.PodSpec) bool {
 
 // whyNoPreemption returns what keeps a gang from preempting those of lower priority; "" for nothing.
 func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
-	const nothing = "Volcano preempts nothing for a priority"
+	const nothing = "Volcano does not preempt Pods by priority"
 	c := s.Config
 	switch priority, gangs := c.plugin("priority"), c.plugin("gang"); {
 	case c.hasAction("gangpreempt"):
 		return ""
 	case hasTopology:
-		return "Volcano's action preempt skips gangs with a networkTopology; remove that, or use the action gangpreempt of Volcano 1.15"
+		return "Volcano's preempt action skips gangs with a networkTopology; remove that field, or use the gangpreempt action in Volcano 1.15"
 	case !c.hasAction("preempt"):
-		return nothing + c.without("the action preempt")
+		return nothing + c.without("the preempt action")
 	case priority == nil || !ptr.Deref(priority.Preemptable, true):
-		return nothing + c.without("the plugin priority with enablePreemptable: true")
+		return nothing + c.without("the priority plugin with enablePreemptable: true")
 	case gangs != nil && ptr.Deref(gangs.Preemptable, true):
-		return "Volcano protects the required Pods of other gangs from a priority" + c.without("enablePreemptable: false for the plugin gang")
+		return "Volcano does not preempt the required Pods of other gangs" + c.without("enablePreemptable: false for the gang plugin")
 	default:
 		return ""
 	}

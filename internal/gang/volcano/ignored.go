@@ -38,7 +38,7 @@ func (s *Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) []gang.Finding {
 	}
 	r := review{Scheduler: s, priority: gangPriority(ms)}
 	if p := s.Config.plugin("gang"); s.Config != nil && (p == nil || !ptr.Deref(p.JobReady, true)) {
-		r.add("spec.schedulerName", true, "Volcano schedules the Pods one by one"+s.Config.without("the plugin gang with enableJobReady: true"))
+		r.add("spec.schedulerName", true, "Volcano schedules the Pods individually"+s.Config.without("the gang plugin with enableJobReady: true"))
 	}
 	if t := ms.Spec.Template.NetworkTopology; t != nil {
 		r.topology("spec.template.networkTopology.groupPolicy", t.GroupPolicy, false)
@@ -74,22 +74,22 @@ func (r *review) topology(field string, t *workloadv1alpha1.NetworkTopologySpec,
 	hard := t.Mode != string(schedulingv1beta1.SoftNetworkTopologyMode)
 	switch {
 	case ofRole && !r.Support.SubGroups:
-		r.add(field, true, "the installed Volcano has no network topology for role replicas; upgrade it to 1.14, or remove the field")
+		r.add(field, true, "the installed Volcano does not support network topology for role replicas; upgrade it to 1.14, or remove the field")
 		return
 	case r.Support.NoNetworkTopology:
-		r.add(field, true, "the installed Volcano has no network topology; upgrade it to 1.12, or remove the field")
+		r.add(field, true, "the installed Volcano does not support network topology; upgrade it to 1.12, or remove the field")
 		return
 	case t.HighestTierName != "" && !r.Support.SubGroups:
-		r.add(field+".highestTierName", true, "the installed Volcano has no names of tiers, and uses tier 1; upgrade it to 1.14, or use highestTierAllowed")
+		r.add(field+".highestTierName", true, "the installed Volcano does not support tier names and uses tier 1 instead; upgrade it to 1.14, or use highestTierAllowed")
 	case t.HighestTierName != "" && ofRole:
 		r.add(field+".highestTierName", false, "Volcano before 1.15 may ignore it for role replicas; use highestTierAllowed")
 	case hard && r.Support.SubGroups && t.HighestTierName == "" && t.HighestTierAllowed == nil:
-		r.add(field, true, "Volcano ignores the mode hard without a tier; set highestTierAllowed")
+		r.add(field, true, "Volcano ignores hard mode without a tier; set highestTierAllowed")
 	}
 	r.hasTopology = true
 	if r.Config.plugin("network-topology-aware") == nil {
 		// Before 1.14, a hard constraint may hold without the plugin.
-		r.add(field, r.Config != nil && (r.Support.SubGroups || !hard), "Volcano ignores the network topology"+r.Config.without("the plugin network-topology-aware"))
+		r.add(field, r.Config != nil && (r.Support.SubGroups || !hard), "Volcano ignores the network topology"+r.Config.without("the network-topology-aware plugin"))
 	}
 }
 
@@ -107,7 +107,7 @@ func (r *review) role(field string, ms *workloadv1alpha1.ModelServing, role *wor
 	}
 	// The action backfill places such Pods as soon as the gang has its minimum, without a look at their subgroup. It is
 	// not certain, because a LimitRange can add requests.
-	const apart = "Volcano schedules Pods without resource requests apart from the rest of their role replica, so "
+	const apart = "Volcano schedules Pods without resource requests separately from the rest of their role replica, so "
 	switch entryRequests, workerRequests := requests(entry, ""), requests(worker, ""); {
 	case !entryRequests && workerRequests:
 		r.add(entryField+firstResources, false, apart+"the entry Pod can start without its workers; request some cpu or memory")
@@ -116,7 +116,7 @@ func (r *review) role(field string, ms *workloadv1alpha1.ModelServing, role *wor
 	}
 	if replicas := int(ptr.Deref(role.Replicas, 1)); !r.Support.SubGroups && gang.Required(ms, role.Name, replicas) < replicas {
 		r.add("spec.template.gangPolicy.minRoleReplicas", false,
-			"the installed Volcano counts Pods instead of role replicas, so it can schedule a part of a replica; upgrade it to 1.14, or require all replicas")
+			"the installed Volcano counts Pods instead of role replicas, so it can schedule a partial replica; upgrade it to 1.14, or require all replicas")
 	}
 }
 
@@ -125,7 +125,7 @@ const firstResources = ".containers[0].resources"
 func (r *review) pod(field string, spec *corev1.PodSpec) {
 	c := r.Config
 	// Not certain: the class of a Pod still counts within its gang and for the kubelet.
-	const onePriority = "Volcano ranks a gang by one priority, that of the first entry template that has one; "
+	const onePriority = "Volcano gives a gang a single priority, taken from the first entry template that sets one; "
 	switch class := spec.PriorityClassName; {
 	case class == "":
 	case r.priority == "":
@@ -144,20 +144,20 @@ func (r *review) pod(field string, spec *corev1.PodSpec) {
 		if certain {
 			who = "Volcano"
 		}
-		r.add(field+".resourceClaims", certain, who+" allocates no claims"+c.without(dra+": true for the plugin predicates"))
+		r.add(field+".resourceClaims", certain, who+" does not allocate resource claims"+c.without(dra+": true for the predicates plugin"))
 	}
 	const vgpu = "deviceshare.VGPUEnable"
 	// Whoever has installed the device plugin has probably set this, so an unknown configuration gets no warning.
 	if on, _ := c.flag("deviceshare", vgpu); c != nil && !on && requests(spec, "volcano.sh/vgpu-") {
-		r.add(field+firstResources, true, "Volcano assigns no vGPUs"+c.without(vgpu+": true for the plugin deviceshare"))
+		r.add(field+firstResources, true, "Volcano does not assign vGPUs"+c.without(vgpu+": true for the deviceshare plugin"))
 	}
 	if spec.Resources != nil && len(spec.Resources.Requests)+len(spec.Resources.Limits) > 0 {
-		r.add(field+".resources", false, "Volcano 1.14 and earlier ignores Pod-level resources, so it may choose a node without room; set the requests of the containers")
+		r.add(field+".resources", false, "Volcano 1.14 and earlier ignores Pod-level resources, so it may choose a node without enough capacity; set requests on the containers")
 	}
 	switch {
 	case requests(spec, ""):
 	case c != nil && !c.hasAction("backfill"):
-		r.add(field+firstResources, false, "Volcano schedules no Pods that request nothing"+c.without("the action backfill"))
+		r.add(field+firstResources, false, "Volcano does not schedule Pods that have no resource requests"+c.without("the backfill action"))
 	case r.hasTopology:
 		r.add(field+firstResources, false, "Volcano ignores the network topology for Pods without resource requests; request some cpu or memory")
 	}

@@ -13,7 +13,7 @@ var boilerplate = regexp.MustCompile(`^(\d+/\d+ tasks in gang unschedulable(: )?
 	`(Pod \S+ can possibly be assigned to \S+, once [^;]*)?`)
 
 // noReason is what Volcano means if it gives no reason. It adds up the requests of a gang before it looks at any node.
-const noReason = "Volcano finds too little room in the cluster or in the queue"
+const noReason = "Volcano reports insufficient capacity in the cluster or in the queue"
 
 // Reason returns a message about an unschedulable gang or Pod without Volcano's boilerplate. The messages of other
 // schedulers stay as they are.

@@ -167,14 +167,14 @@ func IsGuess(obstacle string) bool { return strings.HasSuffix(obstacle, clusterH
 // Advice returns what to do about a message of Diagnose that blames the queue, which more nodes do not mend; "" for any
 // other message.
 func Advice(message string) string {
-	const find = "those gangs have the phase Inqueue in kubectl get podgroups.scheduling.volcano.sh -A"
+	const find = "to find those gangs, look for the Inqueue phase in kubectl get podgroups.scheduling.volcano.sh -A"
 	switch {
 	case strings.Contains(message, queueHeldAdvice):
-		return "shrink or delete what holds the queue, raise its capability, or use another queue; " + find
+		return "shrink or delete the gangs that are blocking the queue, raise its capability, or use another queue; " + find
 	case strings.Contains(message, shortageAdvice):
-		return "raise the capability of the queue or free some of it, use another queue, or lower the requests"
+		return "raise the queue's capability, free up resources in the queue, use another queue, or lower the resource requests"
 	case strings.Contains(message, clusterHeldAdvice):
-		return "shrink or delete what holds the queue or, if the nodes are full, add some; " + find
+		return "shrink or delete the gangs that are blocking the queue, or add nodes if the existing ones are full; " + find
 	default:
 		return ""
 	}

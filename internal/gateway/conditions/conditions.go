@@ -70,7 +70,7 @@ const (
 	// StoredUsageNote is the same for a TokenPolicy that keeps usage in a store.
 	StoredUsageNote = "Usage is kept in the rateLimitStore."
 	// StoreAdvice says how a Gateway gets a store.
-	StoreAdvice = "set the Gateway's parameter rateLimitStore, or the chart's value gateway.store.enabled"
+	StoreAdvice = "set the Gateway parameter rateLimitStore, or the chart value gateway.store.enabled"
 )
 
 // NoKeepAliveOnEnvoyNote is a part of the message of Accepted of a BackendLBPolicy.

@@ -28,12 +28,12 @@ type Settings struct {
 // AddFlags adds a flag for each field.
 func (s *Settings) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&s.URL, "http-proxy", "",
-		"The `URL` of the proxy for issuers, providers and Wasm modules, without a password. Default: none, whatever HTTPS_PROXY says.")
-	fs.StringVar(&s.Secret, "http-proxy-secret", "", "The `name` of a Secret with the keys username and password, for the proxy.")
-	fs.StringSliceVar(&s.Namespaces, "http-proxy-namespaces", nil, "The `names` of the namespaces whose data planes get that password.")
-	fs.StringSliceVar(&s.Bypass, "http-proxy-bypass", nil, "The `hosts` that are reached without the proxy: domains, addresses and ranges.")
-	fs.StringSliceVar(&s.Resolves, "http-proxy-resolves", nil, "The `domains` whose names go to the proxy although Gangway cannot resolve them.")
-	fs.StringVar(&s.ConfigMap, "http-proxy-ca-configmap", "", "The `name` of a ConfigMap with the certificates of further authorities.")
+		"The `URL` of the HTTP proxy for issuers, providers and Wasm modules, without a password. Default: none, regardless of HTTPS_PROXY.")
+	fs.StringVar(&s.Secret, "http-proxy-secret", "", "The `name` of a Secret that contains the HTTP proxy's credentials in the keys username and password.")
+	fs.StringSliceVar(&s.Namespaces, "http-proxy-namespaces", nil, "The `names` of the namespaces whose proxy Pods receive the HTTP proxy password.")
+	fs.StringSliceVar(&s.Bypass, "http-proxy-bypass", nil, "The `hosts` that bypass the HTTP proxy: domains, addresses and ranges.")
+	fs.StringSliceVar(&s.Resolves, "http-proxy-resolves", nil, "The `domains` whose hosts are sent to the HTTP proxy even if Gangway cannot resolve them.")
+	fs.StringVar(&s.ConfigMap, "http-proxy-ca-configmap", "", "The `name` of a ConfigMap with additional CA certificates.")
 }
 
 // Validate returns all errors. None of them quotes the URL, which may have a password.
@@ -61,11 +61,11 @@ func (s *Settings) Validate() (errs field.ErrorList) {
 func (s *Settings) ruleOfURL() string {
 	switch {
 	case s.URL == "" && (s.Secret != "" || len(s.Namespaces)+len(s.Bypass)+len(s.Resolves) > 0):
-		return "is missing, so the other flags for the proxy have no effect; set it, or remove them"
+		return "is missing, so the other HTTP proxy flags have no effect; set it, or remove them"
 	case strings.Contains(s.URL, "@"):
-		return "must have no user and no password; put them into the Secret of --http-proxy-secret"
+		return "must not contain a username or password; put them in the Secret specified by --http-proxy-secret"
 	case s.URL != "" && !isProxyURL(s.URL):
-		return "must be http:// or https:// with a host, and at most a port from 1 to 65535, such as http://proxy.example.com:3128"
+		return "must be http:// or https:// followed by a host and an optional port from 1 to 65535, such as http://proxy.example.com:3128"
 	}
 	return ""
 }
@@ -96,14 +96,14 @@ func (s *Settings) Read(namespace string, secret *corev1.Secret, configMap *core
 	if s.ConfigMap != "" {
 		p.Authorities = authoritiesIn(configMap)
 		if p.Authorities == "" {
-			p.Problem = "the authority of the HTTP proxy is missing; put its certificate into the ConfigMap " + namespace + "/" + s.ConfigMap
+			p.Problem = "the HTTP proxy's CA certificate is missing; add it to the ConfigMap " + namespace + "/" + s.ConfigMap
 		}
 	}
 	if p.NeedsLogin {
 		p.Login = loginIn(secret)
 		if p.Login == "" {
-			p.Problem = "the password of the HTTP proxy is missing; provide the Secret " + namespace + "/" + s.Secret +
-				" with the keys username, which has no colon, and password"
+			p.Problem = "the HTTP proxy password is missing; provide the Secret " + namespace + "/" + s.Secret +
+				" with the keys username and password; the username must not contain a colon"
 		}
 	}
 	return p

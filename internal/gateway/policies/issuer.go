@@ -72,7 +72,7 @@ func AuthorityWithoutTLS(issuer *gangwayv1alpha1.TokenPolicyIssuer) string {
 	case issuer.CAConfigMap == "" || scheme == "https":
 		return ""
 	case field == "issuer":
-		return "issuer has http: set jwksURL to an https URL, or remove this field"
+		return "issuer uses http: set jwksURL to an https URL, or remove this field"
 	}
-	return field + " has http: change that to https, or remove this field"
+	return field + " uses http: change it to https, or remove this field"
 }

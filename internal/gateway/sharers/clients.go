@@ -23,7 +23,7 @@ func (p pair) checkClients() string {
 	if ofStrict == nil || ofStrict == ofOpen || !admitsMore(newChain(above, ofOpen), newChain(above, ofStrict), p.alias) {
 		return ""
 	}
-	return fmt.Sprintf("%s answers clients that TokenPolicy %q keeps from %s: %s", p.open, ofStrict.Name, p.strict, howToGuard(p.open, ofOpen, ofStrict))
+	return fmt.Sprintf("%s serves clients that TokenPolicy %q blocks from %s: %s", p.open, ofStrict.Name, p.strict, howToGuard(p.open, ofOpen, ofStrict))
 }
 
 // ownPolicy returns the policy that is meant to guard the route of a model, or nil. That is the policy in force, unless another
@@ -51,7 +51,7 @@ func howToGuard(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
 	case own != nil:
 		return fmt.Sprintf("give TokenPolicy %q the same %s as %q", own.Name, words.Join(differingFields(&own.Spec, &wanted.Spec)), wanted.Name)
 	case len(wanted.Spec.TargetRefs) >= maxTargets:
-		return "that policy can have no more targets, so create a copy whose targetRefs has only " + target
+		return "that policy cannot have more targets, so create a copy whose targetRefs contains only " + target
 	}
 	return fmt.Sprintf("add %s to the targetRefs of that policy", target)
 }

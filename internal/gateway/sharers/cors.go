@@ -31,10 +31,10 @@ func (p pair) checkCORS() string {
 	}
 	fix := fmt.Sprintf("copy gatewayRef.cors from %q to %q", p.strict.id.Name, p.open.id.Name)
 	if p.open.cors == nil {
-		return fmt.Sprintf("%s lacks the CORS of %s, so its engine decides which origins can read its answers: %s", p.open, p.strict, fix)
+		return fmt.Sprintf("%s does not have the CORS settings of %s, so its engine decides which origins can read its responses: %s", p.open, p.strict, fix)
 	}
 	if field := widerField(p.open.cors, p.strict.cors); field != "" {
-		return fmt.Sprintf("%s allows web pages more in cors.%s than %s: %s", p.open, field, p.strict, fix)
+		return fmt.Sprintf("%s is more permissive in cors.%s than %s: %s", p.open, field, p.strict, fix)
 	}
 	return ""
 }

@@ -35,9 +35,9 @@ func (p pair) checkPaths() string {
 	}
 	fix := fmt.Sprintf("set gatewayRef.paths of %q to [%s]", p.open.id.Name, strings.Join(p.strict.paths, ", "))
 	if len(p.strict.paths) == 0 {
-		fix = fmt.Sprintf("remove gatewayRef.paths of %q", p.open.id.Name)
+		fix = fmt.Sprintf("remove gatewayRef.paths from %q", p.open.id.Name)
 	}
-	return fmt.Sprintf("%s serves %s that %s closes: %s", p.open, extra, p.strict, fix)
+	return fmt.Sprintf("%s serves %s that %s blocks: %s", p.open, extra, p.strict, fix)
 }
 
 // pathsBeyond describes paths that a model serves and another closes, or returns "".

@@ -24,7 +24,7 @@ func NearestFinders(ways []Way) (nearest []*Finder) {
 // silently gets the terms of the rest, or is kept from its own model.
 func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Finder) (found []Mistake) {
 	if len(finders) == 0 && len(p.Spec.Clients) > 0 {
-		return []Mistake{{"spec.clients", fmt.Sprintf("no request is from %q, because no policy asks for a key or a token", p.Spec.Clients[0].Name), AddFinder}}
+		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddFinder}}
 	}
 	isToReport := func(name string) bool {
 		return len(finders) > 0 && len(found) < most && !slices.ContainsFunc(finders, func(f *Finder) bool { return f.mayFind(name) })
@@ -33,7 +33,7 @@ func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Finder) (found [
 		if isToReport(name) {
 			problem, fix := finders[0].explain(p, name)
 			if len(finders[0].openIssuers) > 0 {
-				fix += ". A client of allowUnlisted is written as ISSUER#VALUE"
+				fix += ". Write a client admitted by allowUnlisted as ISSUER#VALUE"
 			}
 			found = append(found, Mistake{fmt.Sprintf("spec.allowedClients[%d]", i), problem, fix})
 		}
@@ -50,18 +50,18 @@ func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Finder) (found [
 // explain says why a name in a policy is no client of the Finder. It never names a client that only a Secret has, and tells
 // another namespace neither the Secret nor the clients of the Finder.
 func (f *Finder) explain(p *gangwayv1alpha1.TokenPolicy, name string) (problem, fix string) {
-	lacks := fmt.Sprintf("TokenPolicy %s finds the clients, and has none with the name %.253q", f.policy, name)
+	lacks := fmt.Sprintf("TokenPolicy %s identifies the clients, and it has no client named %.253q", f.policy, name)
 	switch owner := f.ownerOfValue[name]; {
 	case f.policy.Namespace != p.Namespace:
 		return lacks, "correct the name, or ask the owner of that policy to add the client"
 	case owner != "":
-		return fmt.Sprintf("%.253q is a value of a claim, and its client has another name", name), fmt.Sprintf("write %q", owner)
+		return fmt.Sprintf("%.253q is a claim value, and its client has a different name", name), fmt.Sprintf("write %q", owner)
 	case !canBeListed(name):
-		return lacks, "write the name of a client that has a key or claimValues"
+		return lacks, "use the name of a client that has a key or claimValues"
 	case f.secret != "":
 		return fmt.Sprintf("the Secret %s/%s has no entry %q", p.Namespace, f.secret, name), "add it there, or correct the name"
 	default:
-		return fmt.Sprintf("no token belongs to %q, because a name is not compared with claims", name),
+		return fmt.Sprintf("no token belongs to %q, because client names are not compared with claims", name),
 			fmt.Sprintf("give the client claimValues in TokenPolicy %s, or correct the name", f.policy.Name)
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // UseClientsAbove is the way out for a policy whose keys the policies above it refuse.
-const UseClientsAbove = "remove apiKeys and jwt from this policy, and name clients of the policy above it in allowedClients"
+const UseClientsAbove = "remove apiKeys and jwt from this policy, and list clients of the policy above it in allowedClients"
 
 // NoCommonCredential returns a mistake if no key and no token passes both a policy and those on one of the ways to it. A request
 // could still pass with two credentials in two headers, but the clients of OpenAI and Anthropic take one key.
@@ -28,7 +28,7 @@ func NoCommonCredential(own *Finder, ways []Way) []Mistake {
 		if own.secret == "" {
 			field = "spec.jwt"
 		}
-		problem := fmt.Sprintf("no key or token of this policy also passes %s, so each request with a single credential gets status 401", list(names))
+		problem := fmt.Sprintf("no key or token that this policy accepts also passes %s, so every request with a single credential fails with status 401", list(names))
 		return []Mistake{{field, problem, UseClientsAbove}}
 	}
 	return nil

@@ -99,12 +99,12 @@ func (c *catalog) explain(written string) (problem, fix string) {
 	isWritten := func(name string) bool { return strings.EqualFold(name, written) }
 	hasObjectName := func(m Model) bool { return strings.EqualFold(path.Base(m.ID), path.Base(written)) }
 	if meant := c.where(func(m Model) bool { return slices.ContainsFunc(m.Names, isWritten) }); len(meant) > 0 {
-		return fmt.Sprintf("%q is a name for %s, but a price needs the exact name of the object", written, describe(meant)), c.fix(meant)
+		return fmt.Sprintf("%q refers to %s, but a price requires the exact name of the object", written, describe(meant)), c.fix(meant)
 	}
 	if meant := c.where(hasObjectName); len(meant) > 0 {
-		return fmt.Sprintf("%q differs from %s in its case or its namespace", written, describe(meant)), c.fix(meant)
+		return fmt.Sprintf("%q differs from %s in letter case or namespace", written, describe(meant)), c.fix(meant)
 	}
-	problem = fmt.Sprintf("the policy applies to no model with the name %q", written)
+	problem = fmt.Sprintf("the policy does not apply to any model named %q", written)
 	unpriced := c.unpriced(c.models)
 	if len(unpriced) == 0 {
 		return problem, "remove the price, or create the model"
@@ -112,7 +112,7 @@ func (c *catalog) explain(written string) (problem, fix string) {
 	if best, isSimilar := nearest.Name(written, unpriced); isSimilar {
 		unpriced = []string{best}
 	}
-	return problem, "remove the price, or name an object that has no price, such as " + quotedList(unpriced)
+	return problem, "remove the price, or specify an object that has no price, such as " + quotedList(unpriced)
 }
 
 func (c *catalog) where(matches func(Model) bool) (found []Model) {
@@ -128,7 +128,7 @@ func (c *catalog) where(matches func(Model) bool) (found []Model) {
 func (c *catalog) fix(meant []Model) string {
 	switch unpriced := c.unpriced(meant); len(unpriced) {
 	case 0:
-		return "remove this entry, since the price of an object holds for all its names"
+		return "remove this entry, because an object's price applies to all of its names"
 	case 1:
 		return "write " + quotedList(unpriced)
 	default:

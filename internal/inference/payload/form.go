@@ -22,12 +22,12 @@ func formError(rule string) error { return fmt.Errorf("%w: %s", ErrSyntax, rule)
 func (r *Request) scanForm(contentType string) error {
 	_, parameters, err := mime.ParseMediaType(contentType)
 	if err != nil || parameters["boundary"] == "" || extendedParameter.MatchString(contentType) {
-		return formError("the Content-Type of a form needs a boundary")
+		return formError("the Content-Type of a form must include a boundary")
 	}
 	delimiter := []byte("\n--" + parameters["boundary"])
 	rest, ok := bytes.CutPrefix(bytes.TrimLeft(r.Data, "\r\n"), delimiter[1:])
 	if !ok {
-		return formError("a form starts with its boundary")
+		return formError("a form must start with its boundary")
 	}
 	for range maxParts + 1 {
 		if string(bytes.TrimRight(rest, "\r\n")) == "--" {
@@ -38,7 +38,7 @@ func (r *Request) scanForm(contentType string) error {
 		header, value, hasHeader := bytes.Cut(part, []byte("\r\n\r\n"))
 		header, startsLine := bytes.CutPrefix(header, []byte("\r\n"))
 		if !closed || !endsLine || !hasHeader || !startsLine || len(header) > maxPartHeader {
-			return formError("each part of a form has at most 8 KiB of headers, and stands between boundaries on lines that end with CRLF")
+			return formError("each part of a form must have at most 8 KiB of headers, and must be enclosed by boundary lines that end with CRLF")
 		}
 		end := len(r.Data) - len(rest) + len(part)
 		if err := r.recordPart(string(header), Span{end - len(value), end}); err != nil {
@@ -46,7 +46,7 @@ func (r *Request) scanForm(contentType string) error {
 		}
 		rest = next
 	}
-	return formError(fmt.Sprintf("a form has at most %d parts", maxParts))
+	return formError(fmt.Sprintf("a form must have at most %d parts", maxParts))
 }
 
 func (r *Request) recordPart(header string, value Span) error {
@@ -55,13 +55,13 @@ func (r *Request) recordPart(header string, value Span) error {
 	for line := range strings.SplitSeq(header, "\r\n") {
 		key, text, ok := strings.Cut(line, ":")
 		if !ok || strings.ContainsAny(key, " \t") || strings.ContainsAny(line, "\r\n") {
-			return formError("each header in a form is one line with a name and a value")
+			return formError("each header in a form must be a single line with a name and a value")
 		}
 		switch strings.ToLower(key) {
 		case "content-disposition":
 			kind, parameters, err := mime.ParseMediaType(text)
 			if err != nil || kind != "form-data" || disposition != nil || extendedParameter.MatchString(text) {
-				return formError(`each part of a form has one Content-Disposition, such as form-data; name="model"`)
+				return formError(`each part of a form must have exactly one Content-Disposition, such as form-data; name="model"`)
 			}
 			disposition = parameters
 		case "content-transfer-encoding":

@@ -26,11 +26,11 @@ const MaxDepth = 256
 
 var (
 	// ErrSyntax says that a body is neither a JSON object nor a form.
-	ErrSyntax = errors.New("the body of the request must be a JSON object in UTF-8, or multipart/form-data")
+	ErrSyntax = errors.New("the request body must be a JSON object in UTF-8, or multipart/form-data")
 	// ErrTooDeep says that a body exceeds MaxDepth.
-	ErrTooDeep = fmt.Errorf("the JSON of the request must not be nested more than %d levels deep", MaxDepth)
+	ErrTooDeep = fmt.Errorf("the JSON in the request must not be nested more than %d levels deep", MaxDepth)
 	// ErrAmbiguousModel says that servers could read different models from a body.
-	ErrAmbiguousModel = errors.New(`the body of the request must have "model" only once, in lower case and as plain text`)
+	ErrAmbiguousModel = errors.New(`the request body must contain "model" only once, in lowercase and as plain text`)
 )
 
 // Member is a top-level member of a JSON object, or a field of a form.

@@ -19,7 +19,7 @@ import (
 const LeaseName = "gangway"
 
 // ErrLeaseExpired is the error of writes after the Lease has expired.
-var ErrLeaseExpired = errors.New("the Lease of this replica has expired, so another one may be the leader")
+var ErrLeaseExpired = errors.New("this replica's Lease has expired, so another replica may be the leader")
 
 // leaseGuard rejects writes after the Lease has expired. A leader whose process or machine was suspended
 // continues where it stopped, with old caches, and client-go notices the loss of the Lease only after the renew

@@ -104,8 +104,8 @@ func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warn
 		a, ref := &s.Items[i], s.Items[i].Spec.ScaleTargetRef
 		isTarget := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind) == old.GroupVersionKind() && ref.Name == old.GetName()
 		if isTarget && isActive(a) {
-			return kept, fmt.Sprintf("spec.replicas: stays %d, because ModelAutoscaler %q sets it; "+
-				"change minReplicas or maxReplicas of the autoscaler, delete it, or use kubectl scale", kept, a.Name)
+			return kept, fmt.Sprintf("spec.replicas: remains %d, because ModelAutoscaler %q sets it; "+
+				"change the autoscaler's minReplicas or maxReplicas, delete the autoscaler, or use kubectl scale", kept, a.Name)
 		}
 	}
 	return 0, ""

@@ -40,10 +40,10 @@ func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64
 		return nil
 	}
 	if others > 0 {
-		beside = " beside those of the other models"
+		beside = " in addition to those of the other models"
 	}
-	return fmt.Errorf("the model would have %d Pods, and the %d MiB of Gangway's manager hold %d%s; "+
-		"use fewer, or raise resources.limits.memory of the manager (and GOMEMLIMIT, if it is set) to %dMi or more",
+	return fmt.Errorf("the model would have %d Pods, but with %d MiB of memory Gangway's manager can handle only %d%s; "+
+		"use fewer Pods, or raise the manager's resources.limits.memory (and GOMEMLIMIT, if it is set) to %dMi or more",
 		pods, l>>20, fit, beside, (base+others+Need(spec, pods))>>20+1)
 }
 

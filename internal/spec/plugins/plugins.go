@@ -79,7 +79,7 @@ func Validate(p workloadv1alpha1.PluginSpec, path *field.Path) field.ErrorList {
 	case p.Name == HeadlessService:
 		errs = append(errs, field.Invalid(at, target, "use All, since all Pods of a role replica share the Service"))
 	case IsEngine(p):
-		errs = append(errs, field.Invalid(at, target, "use All, since the entry and its workers form one server"))
+		errs = append(errs, field.Invalid(at, target, "use All, since the entry Pod and its workers form one server"))
 	case target != targetEntry && target != targetWorker:
 		errs = append(errs, field.Invalid(at, target, "use All, Entry or Worker"))
 	}

@@ -25,7 +25,7 @@ func At(spec *gangwayv1alpha1.ModelAutoscalerSpec, now time.Time) (status gangwa
 	for i := range windows {
 		found, err := spansOf(&windows[i], now)
 		if err != nil {
-			firstErr = cmp.Or(firstErr, fmt.Errorf("window %q: %w", windows[i].Name, err))
+			firstErr = cmp.Or(firstErr, fmt.Errorf("schedule %q: %w", windows[i].Name, err))
 		}
 		all = append(all, found...)
 	}
@@ -66,7 +66,7 @@ func (all spans) nextChange(now time.Time) time.Time {
 }
 
 func (all spans) status(now time.Time) gangwayv1alpha1.ScheduleStatus {
-	status := gangwayv1alpha1.ScheduleStatus{Message: "no window holds"}
+	status := gangwayv1alpha1.ScheduleStatus{Message: "no schedule is active"}
 	if w := all.holding(now); w != nil {
 		status.Window, status.MinReplicas, status.Message = w.Name, w.MinReplicas, describe(w)
 	}
@@ -84,5 +84,5 @@ func (all spans) status(now time.Time) gangwayv1alpha1.ScheduleStatus {
 }
 
 func describe(w *gangwayv1alpha1.ScheduleWindow) string {
-	return fmt.Sprintf("the window %q keeps at least %s", w.Name, words.Count(int(w.MinReplicas), "replica"))
+	return fmt.Sprintf("schedule %q keeps at least %s", w.Name, words.Count(int(w.MinReplicas), "replica"))
 }

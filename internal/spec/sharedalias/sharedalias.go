@@ -30,27 +30,27 @@ func (o Offer) isAlias(name string) bool { return slices.Contains(o.Aliases, nam
 func (o Offer) Advice(rival Offer, name string) string {
 	if o.Namespace != rival.Namespace {
 		if o.weighs(name) {
-			return "a weight shares an alias only within one namespace"
+			return "a weight can split an alias's traffic only within one namespace"
 		}
 		return ""
 	}
-	const makeItAnAlias = "to share it, make it an alias %s, with a weight and another name in models"
+	const makeItAnAlias = "to share it, make it an alias %s, set a weight, and use a different name in models"
 	isListedByRival := rival.isAlias(name) || slices.Contains(rival.Models, name)
 	switch {
 	case !o.HasWeight && !rival.HasWeight, !isListedByRival, o.Shares(rival, name):
 		return ""
 	case !o.isAlias(name) && !rival.isAlias(name):
-		return fmt.Sprintf(makeItAnAlias, "here and there")
+		return fmt.Sprintf(makeItAnAlias, "on both models")
 	case !o.isAlias(name):
-		return fmt.Sprintf(makeItAnAlias, "here")
+		return fmt.Sprintf(makeItAnAlias, "on this model")
 	case !rival.isAlias(name):
-		return fmt.Sprintf(makeItAnAlias, "there")
+		return fmt.Sprintf(makeItAnAlias, "on the other model")
 	case !o.HasWeight:
-		return "to share it, set gatewayRef.weight here too"
+		return "to share it, also set gatewayRef.weight on this model"
 	case !rival.HasWeight:
-		return "to share it, set gatewayRef.weight there too"
+		return "to share it, also set gatewayRef.weight on the other model"
 	}
-	return "to share it, give both the same gatewayRef.host"
+	return "to share it, give both models the same gatewayRef.host"
 }
 
 // Carrier takes an Offer from the planner to admission inside of a released type, which embeds it. It has no exported field or

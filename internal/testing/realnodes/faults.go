@@ -30,15 +30,15 @@ var Faults = map[string]Fault{
 	},
 	"toolkit-no-driver": {
 		"RunContainerError", "nvidia-container-cli: initialization error: load library failed: libnvidia-ml.so.1: cannot open shared object file",
-		"does not work on the node", "nvidia-smi",
+		"on the node is not working", "nvidia-smi",
 	},
 	"vllm-no-gpu": {
 		"Error", "RuntimeError: Failed to infer device type, please set the environment variable `VLLM_LOGGING_LEVEL=DEBUG`\n",
-		"has no GPU, or no driver", "runtimeClassName: nvidia",
+		"has no GPU or no GPU driver", "runtimeClassName: nvidia",
 	},
 	"linker-noexec": {
 		"Error", "ImportError: /gangway/caches/Qwen--Qwen3-8B/triton/A/cuda_utils.so: failed to map segment from shared object\n",
-		"that disk has noexec", "TRITON_CACHE_DIR",
+		"that disk is mounted with noexec", "TRITON_CACHE_DIR",
 	},
 	"containerd-no-runtime": {
 		"FailedCreatePodSandBox", `Failed to create pod sandbox: rpc error: code = Unknown desc = no runtime for "nvidia" is configured`,
@@ -58,20 +58,20 @@ var Faults = map[string]Fault{
 	},
 	"kubelet-read-only": {
 		"FailedMount", `MountVolume.SetUp failed for volume "models" : mkdir /mnt/models: read-only file system`,
-		"read-only part of the node", "/var/lib/models",
+		"read-only file system of the node", "/var/lib/models",
 	},
 	"containerd-read-only": {
 		"CreateContainerError", `failed to generate spec: failed to mkdir "/mnt/models/team": mkdir /mnt/models: read-only file system`,
-		"read-only part of the node", "/var/lib/models",
+		"read-only file system of the node", "/var/lib/models",
 	},
 	"python-read-only": {
 		"Error", "OSError: [Errno 30] Read-only file system: '/root/.cache'\n",
-		"writes to a path that is read-only", "a writable volume",
+		"tried to write to a read-only path", "a writable volume",
 	},
 	"python-strict": {
 		"Error", "httpx.ConnectError: [SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: CA cert does not include key usage extension (_ssl.c:1032)\n" +
 			"OSError: We couldn't connect to the hub to load the files\n",
-		"the strict check", "keyUsage",
+		"the strict validation in", "keyUsage",
 	},
 }
 

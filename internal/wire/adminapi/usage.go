@@ -59,7 +59,7 @@ func ParseUsageQuery(values url.Values) (spending.Query, error) {
 		case ByModel:
 			q.ByModel = true
 		default:
-			return q, fmt.Errorf("usage cannot be summed up by %.40q; use client, user, model or day, or several with commas", column)
+			return q, fmt.Errorf("usage cannot be grouped by %.40q; use client, user, model or day, or several of them separated by commas", column)
 		}
 	}
 	return q, q.Validate()

@@ -128,7 +128,7 @@ func TestSum(t *testing.T) {
 		planes []Plane
 		want   Total
 	}{
-		"no data plane": {nil, Total{Missing: "no data plane runs"}},
+		"no data plane": {nil, Total{Missing: "no proxy Pod is running"}},
 		"complete": {
 			[]Plane{plane("a", "", a), plane("b", "", b)},
 			Total{Load: Load{Requests: both, Draining: map[string]int{"ended": 0, "busy": 2}, Hung: []string{"for-all"}}},

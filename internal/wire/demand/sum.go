@@ -38,14 +38,14 @@ type Source interface {
 // Sum returns the Total of a model.
 func Sum(planes []Plane, model string) Total {
 	if len(planes) == 0 {
-		return Total{Missing: "no data plane runs"}
+		return Total{Missing: "no proxy Pod is running"}
 	}
 	var missing string
 	loads := make([]Load, len(planes))
 	for i, p := range planes {
 		loads[i] = p.Report[model]
 		if p.Missing != "" {
-			missing = cmp.Or(missing, "data plane "+p.Name+" "+p.Missing)
+			missing = cmp.Or(missing, "proxy Pod "+p.Name+" "+p.Missing)
 		}
 	}
 	total := Total{Load: Add(loads), Missing: missing}

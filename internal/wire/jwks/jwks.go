@@ -62,7 +62,7 @@ func Parse(document []byte) (Set, error) {
 		}
 	}
 	if len(set) == 0 {
-		return nil, fmt.Errorf("it has no key for signatures with RSA of %d to %d bits, ECDSA or Ed25519", minRSABits, maxRSABits)
+		return nil, fmt.Errorf("it has no signing key of type RSA (%d to %d bits), ECDSA or Ed25519", minRSABits, maxRSABits)
 	}
 	// Some issuers list their keys in another order each time, which must not count as a change.
 	slices.SortStableFunc(set, func(a, b jose.JSONWebKey) int { return cmp.Compare(a.KeyID, b.KeyID) })

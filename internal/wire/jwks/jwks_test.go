@@ -37,7 +37,7 @@ func TestOnlyPublicKeysForSignaturesAreKept(t *testing.T) {
 func TestDocumentsWithoutUsableKeys(t *testing.T) {
 	for document, want := range map[string]string{
 		"<html>":      "not a JSON Web Key Set",
-		`{"keys":[]}`: "no key for signatures",
+		`{"keys":[]}`: "no signing key of type",
 		string(oidctest.KeySet(make([]object, 101)...)): "has 101 keys",
 	} {
 		if _, err := Parse([]byte(document)); err == nil || !strings.Contains(err.Error(), want) {

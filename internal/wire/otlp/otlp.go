@@ -32,11 +32,11 @@ func ParseEndpoint(text string) (Endpoint, error) {
 	grpc, hasPath := strings.HasPrefix(u.Scheme, "grpc"), strings.Trim(u.Path, "/") != ""
 	switch {
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "":
-		return Endpoint{}, errors.New("must have no user, query or fragment; let a collector in the cluster add the credentials of a vendor")
+		return Endpoint{}, errors.New("must not contain a user, query or fragment; use a collector in the cluster to add vendor credentials")
 	case grpc && (hasPath || u.Port() == ""):
 		return Endpoint{}, errors.New("must have a port and no path with gRPC, for example grpc://collector.monitoring.svc:4317")
 	case !grpc && !hasPath && u.Port() == grpcPort:
-		return Endpoint{}, errors.New("has the port of OTLP over gRPC; use the scheme grpc or grpcs, or the port 4318")
+		return Endpoint{}, errors.New("uses the port for OTLP over gRPC; use the grpc or grpcs scheme, or port 4318")
 	}
 	if u.Scheme, u.Path, u.RawPath = schemes[u.Scheme], strings.TrimRight(u.Path, "/"), ""; !grpc {
 		u.Path = strings.TrimSuffix(u.Path, tracesPath) + tracesPath

@@ -24,7 +24,7 @@ func TestEndpoints(t *testing.T) {
 		"http://c:99999":        "must be a URL such as",
 		"http://c/$(POD_NAME)":  "must be a URL such as",
 		"https://user:secret@c": "no user",
-		"https://c?key=secret":  "no user, query",
+		"https://c?key=secret":  "not contain a user, query",
 		"grpc://c":              "must have a port",
 		"grpc://c:4317/v1":      "no path",
 		"http://c:4317":         "use the scheme grpc",

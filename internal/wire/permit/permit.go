@@ -37,7 +37,7 @@ func Sign(certificate *tls.Certificate, gateway string, now time.Time) (string, 
 func Verify(permit string, roots *x509.CertPool, host, gateway string, now time.Time) error {
 	token, err := jwt.ParseSigned(permit, []jose.SignatureAlgorithm{jose.ES256})
 	if err != nil {
-		return errors.New("the request has no permit of the control plane")
+		return errors.New("the request has no permit from the control plane")
 	}
 	chains, err := token.Headers[0].Certificates(x509.VerifyOptions{
 		Roots: roots, DNSName: host, CurrentTime: now, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
@@ -50,7 +50,7 @@ func Verify(permit string, roots *x509.CertPool, host, gateway string, now time.
 		err = claims.Validate(jwt.Expected{AnyAudience: jwt.Audience{gateway}, Time: now})
 	}
 	if err != nil {
-		return fmt.Errorf("the permit of the request is not valid: %w", err)
+		return fmt.Errorf("the request's permit is not valid: %w", err)
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func ParseAliases(text string) (Aliases, error) {
 	for _, model := range aliases {
 		// The name goes into a header and into forms as it is.
 		if model == "" || len(model) > maxModel || strings.ContainsFunc(model, func(r rune) bool { return r <= ' ' || r > '~' }) {
-			return Aliases{}, errors.New("use models of 1 to 256 characters, in printable ASCII without spaces")
+			return Aliases{}, errors.New("use model names of 1 to 256 characters, in printable ASCII without spaces")
 		}
 	}
 	return aliases, nil

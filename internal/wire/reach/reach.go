@@ -72,7 +72,7 @@ func Decode(id string) (r Rules, ok bool) {
 // would get.
 func (r Rules) Refusal(method, escapedPath string) string {
 	if r.Unlisted {
-		return "the model does not serve this path; to open it, add it to gatewayRef.paths"
+		return "the model does not serve this path; to allow it, add it to gatewayRef.paths"
 	}
 	if method == http.MethodPost && escapedPath == "/v1/chat/completions" {
 		return "" // Most requests are chats, which then need no search among the closed paths.
@@ -81,5 +81,5 @@ func (r Rules) Refusal(method, escapedPath string) string {
 	if name == "" || name == r.Open || r.Open == AllPaths {
 		return ""
 	}
-	return "this path is for the operator of the model, and closed; to open it, name it in gatewayRef.paths, or in a match of your own HTTPRoute"
+	return "this path is reserved for the model's operator and is blocked; to allow it, list it in gatewayRef.paths or in a match of your own HTTPRoute"
 }

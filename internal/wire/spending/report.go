@@ -40,9 +40,9 @@ func (q Query) Days() (days []time.Time, _ error) {
 	to, toErr := time.Parse(time.DateOnly, q.To)
 	switch {
 	case fromErr != nil || toErr != nil:
-		return nil, fmt.Errorf("the period from %.20q to %.20q is invalid; write days like 2026-12-01", q.From, q.To)
+		return nil, fmt.Errorf("the period from %.20q to %.20q is invalid; write dates like 2026-12-01", q.From, q.To)
 	case to.Before(from):
-		return nil, fmt.Errorf("the period from %s to %s ends before it begins; swap the days", q.From, q.To)
+		return nil, fmt.Errorf("the period from %s to %s ends before it begins; swap the dates", q.From, q.To)
 	case to.After(from.AddDate(0, 0, RetentionDays)):
 		return nil, fmt.Errorf("the period from %s to %s is longer than the %d days for which usage is kept; choose a shorter one", q.From, q.To, RetentionDays)
 	}

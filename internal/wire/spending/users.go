@@ -15,9 +15,9 @@ const (
 func CheckUserName(name string) error {
 	switch {
 	case len(name) > MaxUserName:
-		return fmt.Errorf("has %d bytes, but at most %d are allowed; use a shorter name, such as the user's id", len(name), MaxUserName)
+		return fmt.Errorf("is %d bytes long, but at most %d are allowed; use a shorter name, such as the user's ID", len(name), MaxUserName)
 	case name == OtherUsers:
-		return fmt.Errorf("is %s, which stands for the users beyond a client's first %d; use another name", OtherUsers, MaxUsers)
+		return fmt.Errorf("is %s, which is reserved for the users beyond a client's first %d; use another name", OtherUsers, MaxUsers)
 	}
 	return nil
 }

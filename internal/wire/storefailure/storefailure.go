@@ -20,16 +20,16 @@ const (
 )
 
 var explanations = map[Reason]string{
-	Unreachable: "the server, or a shard of its cluster, does not answer in time; check that it runs, that data planes can reach it, " +
-		"and that the URL begins with rediss:// if and only if it has TLS",
-	TLSFailed: "the TLS handshake fails; check the host in the URL, and ca.crt, tls.crt and tls.key in the Secret that rateLimitStoreSecret names",
-	AccessDenied: "the server denies access; check username and password in the Secret that rateLimitStoreSecret names, " +
+	Unreachable: "the server, or a shard of its cluster, is not responding in time; check that it is running, that proxy Pods can reach it, " +
+		"and that the URL begins with rediss:// if and only if the server uses TLS",
+	TLSFailed: "the TLS handshake failed; check the host in the URL, and ca.crt, tls.crt and tls.key in the Secret specified by rateLimitStoreSecret",
+	AccessDenied: "the server denies access; check username and password in the Secret specified by rateLimitStoreSecret, " +
 		"and that this user may run scripts on the keys gangway:quota:*",
-	InvalidDatabase: "the server does not have the database of the URL; leave its number out",
-	ReadOnly:        "the server is a replica; use an address that leads to the primary",
+	InvalidDatabase: "the server does not have the database specified in the URL; omit the database number",
+	ReadOnly:        "the server is a replica; use the address of the primary",
 	OutOfMemory:     "the server is out of memory; raise its maxmemory",
 	ClusterDown:     "the cluster does not serve all hash slots; check it with valkey-cli --cluster check",
-	Other:           "a command fails; check that the server is Valkey, or Redis 6 or later, and that it allows scripts",
+	Other:           "a command failed; check that the server is Valkey, or Redis 6 or later, and that it allows scripts",
 }
 
 // Known returns Other for a Reason that this release does not have.
@@ -55,8 +55,8 @@ const UsageAccess = "~gangway:usage:* +hget +hset +hscan +exists +del +expire +i
 // ExplainUsage is Explain for the commands of usage.
 func ExplainUsage(r Reason) string {
 	if r == AccessDenied {
-		return "the server denies access to usage; add " + UsageAccess + " to the access list of its user, " +
-			"or check username and password in the Secret that rateLimitStoreSecret names"
+		return "the server denies access to usage data; add " + UsageAccess + " to the user's ACL, " +
+			"or check username and password in the Secret specified by rateLimitStoreSecret"
 	}
 	return Explain(r)
 }

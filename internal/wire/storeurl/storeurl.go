@@ -27,7 +27,7 @@ var usesTLS = map[string]bool{"redis": false, "valkey": false, "rediss": true, "
 // Parse returns a URL, or the rule that the text breaks.
 func Parse(text string) (URL, error) {
 	if strings.Contains(text, "@") {
-		return URL{}, errors.New("must have no user name or password; put them into the Secret of the parameter rateLimitStoreSecret")
+		return URL{}, errors.New("must not contain a username or password; put them in the Secret specified by the rateLimitStoreSecret parameter")
 	}
 	invalid := errors.New("must be a URL such as redis://valkey.ai.svc:6379, or rediss://HOST:PORT/DATABASE?timeout=500ms with TLS")
 	u, err := url.Parse(text)

@@ -46,13 +46,13 @@ const (
 
 // These continue a sentence about a key, and have none of its text.
 var (
-	errPlain = errors.New("has a space or a character that is not printable ASCII; write one key on each line, and nothing else; " +
+	errPlain = errors.New("contains a space or a character that is not printable ASCII; write one key on each line, and nothing else; " +
 		"kubectl gangway key create can give a key a user or an expiry")
 	errHash      = errors.New("has no valid hash; write sha256, a space, and 64 hexadecimal digits")
-	errTime      = errors.New("has a time that is not valid; write it like expires=2027-03-29T10:00:00Z")
-	errAttribute = errors.New("has more after its hash than one each of ends=, created=, expires=, user= and for-users; remove the rest, and write a space in a name as %20")
-	errUser      = errors.New("has a user that is not valid; write the name in UTF-8 without quotes, with %20 for a space and %25 for %, like user=Alice%20Smith")
-	errTwoUsers  = errors.New("has both user= and for-users; keep user= for a person, or for-users for an application that names its users")
+	errTime      = errors.New("has an invalid time; write it like expires=2027-03-29T10:00:00Z")
+	errAttribute = errors.New("has unexpected text after its hash, where only one each of ends=, created=, expires=, user= and for-users is allowed; remove the rest, and write a space in a name as %20")
+	errUser      = errors.New("has an invalid user; write the name in UTF-8 without quotes, with %20 for a space and %25 for %, like user=Alice%20Smith")
+	errTwoUsers  = errors.New("has both user= and for-users; keep user= for a person, or for-users for an application that identifies its users")
 )
 
 // NewKey returns what a Secret keeps of a key.

@@ -32,7 +32,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 			return budget.Unit{Name: g.Name, InUse: m.IsGroupLoaded(g, before), Counts: m.View.IsServing(g, counted(before))}
 		})
 		if !b.Allows(g.Name) {
-			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
+			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which would leave %d, but minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
 		}
 	}
 	if standInKeeps(m, g, minRoles, counted(before)) {
@@ -48,7 +48,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		}
 		isAllowed := roles[r.Role].Take(r.ID)
 		if !isAllowed {
-			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, and roleMinAvailable is %d",
+			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, but roleMinAvailable is %d",
 				r.Role, g.Name, g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), minRoles[r.Role])
 		}
 	}

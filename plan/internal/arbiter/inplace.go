@@ -39,7 +39,7 @@ func templateObstacle(revisions *state.Revisions, from *state.Revision, role str
 	if from.Template.DiffersOnlyInImages(revisions.Update.Template, role) {
 		return ""
 	}
-	return fmt.Sprintf("role %s changes in more than the images of its containers", role)
+	return fmt.Sprintf("the change to role %s affects more than container images", role)
 }
 
 // replicaObstacle is like groupObstacle.
@@ -72,12 +72,12 @@ func podObstacle(p *state.Pod, images map[string]string) string {
 	case p.Status.Phase != corev1.PodRunning:
 		return fmt.Sprintf("Pod %q is not running", p.Name)
 	case !restarts:
-		return fmt.Sprintf("Pod %q has another restartPolicy than Always", p.Name)
+		return fmt.Sprintf("Pod %q has a restartPolicy other than Always", p.Name)
 	case stopping:
 		// The kubelet may restart it for both changes, for one, or not at all.
 		return fmt.Sprintf("Pod %q has not restarted for the previous update yet", p.Name)
 	case unchanged < len(images) && !p.AwaitsImages:
-		return fmt.Sprintf("a webhook or another client has changed the images of Pod %q", p.Name)
+		return fmt.Sprintf("a webhook or another client changed the images of Pod %q", p.Name)
 	}
 	return ""
 }

@@ -119,13 +119,13 @@ func (o *Outcome) ExhaustedBudgets() []string {
 			case action.WaitQueue:
 				budgets["queue "+o.Refusal.Queue+" to be open"] = true
 			case WaitHold:
-				budgets["a revision that answers its requests"] = true
+				budgets["a revision that does not fail requests"] = true
 			case WaitWeights:
 				budgets["the weights"] = true
 			case action.WaitUnproven:
 				budgets["a proven revision"] = true
 			case WaitPartner, WaitLastPartner:
-				budgets["a pair of prefill and decode"] = true
+				budgets["a matching prefill and decode pair"] = true
 			case action.WaitSkew:
 				budgets["maxSkew"] = true
 			case action.WaitDependency, action.WaitCallers:

@@ -126,7 +126,7 @@ func heedsAnnouncement(p *state.Pod, node *corev1.Node) bool {
 
 func describeAnnouncement(node *corev1.Node) string {
 	if nodestate.IsShuttingDown(node) {
-		return fmt.Sprintf("node %s shuts down", node.Name)
+		return fmt.Sprintf("node %s is shutting down", node.Name)
 	}
 	return fmt.Sprintf("node %s has the taint %s", node.Name, nodestate.Notice(node).Key)
 }

@@ -60,7 +60,7 @@ func Condition(hung []*corev1.Pod) metav1.Condition {
 		for _, pod := range hung[1:] {
 			others = append(others, pod.Name)
 		}
-		message += "; the same holds for " + strings.Join(others, ", ")
+		message += "; this also affects " + strings.Join(others, ", ")
 	}
 	return metav1.Condition{Type: workloadv1alpha1.ConditionEnginesHung, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonNoToken, Message: message}
 }

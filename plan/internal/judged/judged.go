@@ -79,5 +79,5 @@ func Describe(f *workloadv1alpha1.RevisionFailure) string {
 	if len(statuses) > 0 {
 		text += " with status " + words.Join(statuses)
 	}
-	return text + ", which old Pods then answered"
+	return text + ", which old Pods then served successfully"
 }

@@ -137,5 +137,5 @@ func (e *Entry) Begin(now time.Time) {
 
 // Cause describes the Failure.
 func (e *Entry) Cause() string {
-	return fmt.Sprintf("the engine of Pod %q keeps failing to start on node %q", e.Failure.Pod.Name, e.Failure.Pod.Spec.NodeName)
+	return fmt.Sprintf("the engine in Pod %q keeps failing to start on node %q", e.Failure.Pod.Name, e.Failure.Pod.Spec.NodeName)
 }

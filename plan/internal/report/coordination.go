@@ -21,11 +21,11 @@ type obstacle struct {
 
 var (
 	coordinationWaits = map[action.WaitReason]obstacle{
-		action.WaitDependency:   {1, workloadv1alpha1.ReasonDependencyNotReady, "waits for a Ready replica with the new template of"},
-		action.WaitSkew:         {2, workloadv1alpha1.ReasonMaxSkewLimitReached, "has reached maxSkew, and waits for more Ready replicas with the new template of"},
-		action.WaitCallers:      {3, workloadv1alpha1.ReasonOldVersionDependencyPresent, "keeps its last old replica for the old replicas of"},
-		arbiter.WaitPartner:     {4, workloadv1alpha1.ReasonPartnerNotReady, "waits for a Ready replica with the new weights of"},
-		arbiter.WaitLastPartner: {5, workloadv1alpha1.ReasonLastPartnerKept, "keeps its last replica with the old weights for the old replicas of"},
+		action.WaitDependency:   {1, workloadv1alpha1.ReasonDependencyNotReady, "is waiting for a Ready replica with the new template in"},
+		action.WaitSkew:         {2, workloadv1alpha1.ReasonMaxSkewLimitReached, "has reached maxSkew and is waiting for more Ready replicas with the new template in"},
+		action.WaitCallers:      {3, workloadv1alpha1.ReasonOldVersionDependencyPresent, "is keeping its last old replica for the old replicas of"},
+		arbiter.WaitPartner:     {4, workloadv1alpha1.ReasonPartnerNotReady, "is waiting for a Ready replica with the new weights in"},
+		arbiter.WaitLastPartner: {5, workloadv1alpha1.ReasonLastPartnerKept, "is keeping its last replica with the old weights for the old replicas of"},
 	}
 	notReady   = obstacle{6, workloadv1alpha1.ReasonTargetReplicaNotReady, "has replicas with the new template that are not Ready"}
 	noObstacle = obstacle{rank: 7}
@@ -36,7 +36,7 @@ var (
 func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 	out := metav1.Condition{
 		Type: workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, Status: metav1.ConditionFalse,
-		Reason: workloadv1alpha1.ReasonUpToDate, Message: "no role waits for another one",
+		Reason: workloadv1alpha1.ReasonUpToDate, Message: "no role is waiting for another role",
 	}
 	if len(o.CoordinationErrors) > 0 {
 		out.Reason, out.Message = workloadv1alpha1.ReasonInvalidSpec, "roles are updated independently: "+o.CoordinationErrors[0].Error()

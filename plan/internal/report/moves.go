@@ -50,8 +50,8 @@ func describeMove(e *moves.Entry) string {
 	case workloadv1alpha1.ReasonNoOtherNode:
 		return e.Cause() + ", and no other Ready node matches its selectors, tolerations and devices"
 	case workloadv1alpha1.ReasonMovingHasNotHelped:
-		return fmt.Sprintf("moving has not helped: %s still fails to start after %s from %s", unit, words.Count(len(e.Record.Moves), "move"), left)
+		return fmt.Sprintf("moving did not help: %s still fails to start after %s from %s", unit, words.Count(len(e.Record.Moves), "move"), left)
 	default:
-		return fmt.Sprintf("%s has failed to start on %s, so its new Pods prefer other nodes", unit, left)
+		return fmt.Sprintf("%s failed to start on %s, so its new Pods prefer other nodes", unit, left)
 	}
 }

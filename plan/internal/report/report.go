@@ -62,7 +62,7 @@ func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
 		out.Outdated = out.Outdated || g.Target() != o.Update || o.Trial.Fallback != nil
 	}
 	if g.Target() == nil {
-		out.PendingRecovery = fmt.Sprintf("its ControllerRevision %s does not exist or is invalid, so that no Pods can be created in the group; allow the rollout to replace the group (partition, paused)", out.RevisionName)
+		out.PendingRecovery = fmt.Sprintf("its ControllerRevision %s does not exist or is invalid, so no Pods can be created in the group; allow the rollout to replace the group (partition, paused)", out.RevisionName)
 	}
 	if i := slices.IndexFunc(g.Recovery.Records, func(r workloadv1alpha1.RecoveryStatus) bool { return r.Count > 0 }); i >= 0 {
 		out.ActiveRecovery = describeRecovery(&g.Recovery.Records[i])

@@ -26,7 +26,7 @@ func AddStandIns(o *arbiter.Outcome, out *status.Output) {
 		if d.Cause != "" && !slices.ContainsFunc(o.Status.StandIns, isRecorded) {
 			out.Events = append(out.Events, action.Event{
 				Type: corev1.EventTypeNormal, Reason: eventNodeGoingAway, Field: names.RecoveryField(group, roleID),
-				Message: fmt.Sprintf("adding %s as a stand-in: %s", facts.DescribeUnit(group, roleID), d.Cause),
+				Message: fmt.Sprintf("adding %s as a replacement: %s", facts.DescribeUnit(group, roleID), d.Cause),
 			})
 		}
 	}

@@ -31,7 +31,7 @@ func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 	causes = words.Limit(causes, most, "%d more Pods are stuck")
 	c := metav1.Condition{
 		Type: t, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonPodTerminating,
-		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; replacements get other names"),
+		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; their replacements use different names"),
 		ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
 	}
 	// The comparison only keeps the same text from being shown twice.

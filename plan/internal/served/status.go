@@ -37,7 +37,7 @@ func (l Lineup) FindUnserved(routed []string, isPaused bool) string {
 	}
 	// A model can be Ready without some of its replicas, such as the surge of a paused rollout.
 	if i := firstUnknown(func(m member) int { return m.available }); i >= 0 {
-		return fmt.Sprintf("no available Pod knows the name %q, so its requests fail: check the Pods that are not ready", routed[i])
+		return fmt.Sprintf("no available Pod serves the model name %q, so requests for it fail: check the Pods that are not ready", routed[i])
 	}
 	return ""
 }
@@ -49,9 +49,9 @@ func (l Lineup) whyUnwanted(name string, isPaused bool) string {
 	}
 	switch {
 	case !l.allLack(name, l.newest):
-		return fmt.Sprintf("no Pod knows the new name %q, because all replicas are kept on an earlier revision: %s", name, wayOut)
+		return fmt.Sprintf("no Pod serves the new model name %q, because all replicas are kept at an earlier revision: %s", name, wayOut)
 	case len(l.earlier) > 0 && !l.allLack(name, l.earlier...):
-		return fmt.Sprintf("no Pod knows the earlier name %q, so its requests fail; no replica has its revision: make it an alias, or %s", name, wayOut)
+		return fmt.Sprintf("no Pod serves the previous model name %q, so requests for it fail; no replica is at that revision: make the name an alias, or %s", name, wayOut)
 	default:
 		return l.FindRefused(name)
 	}
@@ -63,6 +63,6 @@ func (l Lineup) FindRefused(models ...string) string {
 	if i < 0 {
 		return ""
 	}
-	return fmt.Sprintf("no Pod knows the name %q of gatewayRef.models, so its requests fail; the engine knows the model as %q: "+
-		"list that first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", models[i], l.newest.Base[0])
+	return fmt.Sprintf("no Pod serves the name %q in gatewayRef.models, so requests for it fail; the engine serves the model as %q: "+
+		"list that name first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", models[i], l.newest.Base[0])
 }

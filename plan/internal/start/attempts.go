@@ -49,7 +49,7 @@ func failedAttempts(pods []*state.Pod, since time.Time) (all []attempt) {
 		// The reason of a Pod, such as Evicted, says more than the exit codes of the containers that were killed for it.
 		if p.IsFinished() && (len(runs) == 0 || p.Status.Reason != "") {
 			created := p.CreationTimestamp.Time
-			cause := withDetails("a Pod has ended", cmp.Or(p.Status.Message, p.Status.Reason))
+			cause := withDetails("a Pod terminated", cmp.Or(p.Status.Message, p.Status.Reason))
 			runs = []attempt{{began: created, ended: created, cause: cause}}
 		}
 		all = append(all, runs...)
@@ -77,7 +77,7 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 		runs = append(runs, attempt{
 			// A container whose command does not exist has no time of its start.
 			began: later(created, exit.StartedAt.Time), ended: later(created, exit.FinishedAt.Time),
-			cause:      fmt.Sprintf("container %q ended with %s", c.Name, exitlog.Describe(exit)),
+			cause:      fmt.Sprintf("container %q terminated with %s", c.Name, exitlog.Describe(exit)),
 			isRepeated: exits > 1 && !created.Before(since),
 		})
 	}

@@ -152,7 +152,7 @@ func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
 	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
 		asleep.Reason = turn.ReasonNoRoom // The message is from the Gateway, and says who answers meanwhile.
 	case v.hasNoRoom:
-		asleep.Reason, asleep.Message = turn.ReasonNoRoom, "the model is awake, but there is no room for its first replica"
+		asleep.Reason, asleep.Message = turn.ReasonNoRoom, "the model is scaling up from zero, but there is no capacity for its first replica"
 	}
 	return asleep
 }

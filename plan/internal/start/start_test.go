@@ -30,7 +30,7 @@ func restarted(count int32, began, ended int) corev1.ContainerStatus {
 func placed(pods ...*state.Pod) Observed { return Observed{IsPlaced: true, Pods: pods} }
 
 func TestJudge(t *testing.T) {
-	const crashes, noRoom = `container "vllm" ended with exit code 2: wrong flag`, "the model is awake, but there is no room for its first replica"
+	const crashes, noRoom = `container "vllm" ended with exit code 2: wrong flag`, "the model is scaling up from zero, but there is no capacity for its first replica"
 	const notCreated = "its Pods cannot be created: no"
 	waiting := func(reason string) Observed {
 		return placed(podWith(0, corev1.ContainerStatus{Name: "vllm", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}}}))
@@ -72,7 +72,7 @@ func TestJudge(t *testing.T) {
 		"an edit":                     {{9, twice, crashes}, {10, Observed{TemplateHash: "new", Pods: twice.Pods}, ""}},
 		"an init container":           {{9, initializing(restarted(2, 6, 9)), crashes}},
 		"an ignored container":        {{9, placed(ignored), ""}},
-		"failed Pods":                 {{5, evicted(0), ""}, {6, evicted(0), ""}, {9, evicted(7), "a Pod has ended: Evicted"}},
+		"failed Pods":                 {{5, evicted(0), ""}, {6, evicted(0), ""}, {9, evicted(7), "a Pod terminated: Evicted"}},
 		"one failed pull":             {{1, waiting("ErrImagePull"), ""}, {30, placed(), ""}},
 		"a missing image":             {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
 		"a missing Secret":            {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}, {900, placed(), ""}},

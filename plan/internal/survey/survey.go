@@ -58,7 +58,7 @@ func (s *Survey) IsEmpty() bool { return len(s.servers) == 0 }
 func (s *Survey) Question(generation int64) metav1.Condition {
 	return metav1.Condition{
 		Type: servers.ConditionScaleDownPending, Status: metav1.ConditionTrue, Reason: "WaitingForGateway",
-		Message:            "the Gateway is asked which replicas do not answer, and which have the least open work",
+		Message:            "waiting for the Gateway to report which replicas are unresponsive and which are the least busy",
 		ObservedGeneration: generation, LastTransitionTime: metav1.NewTime(s.asked),
 	}
 }

@@ -39,9 +39,9 @@ func sleepCondition(f *facts.Model, strategy Strategy, groups []*Group) *metav1.
 	switch why := wakeObstacle(f, strategy, groups); {
 	case why == "":
 	case modelinfo.TakesTurns(f.View.Route.ScaleToZero):
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, turn.ReasonCannotGiveWay, "the model neither sleeps nor gives way, because it could not wake again: "+why
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, turn.ReasonCannotGiveWay, "the model does not scale to zero or yield its GPUs, because it would be unable to scale up again: "+why
 	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake, "the model is idle, but could not wake again: "+why
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake, "the model is idle, but would be unable to scale up again from zero: "+why
 	}
 	return c
 }
@@ -60,10 +60,10 @@ func wakeObstacle(f *facts.Model, strategy Strategy, groups []*Group) string {
 	// A new group has the full minimum. One that has reached it shows that it fits.
 	lowered := facts.Count(f.Status.Groups, func(g workloadv1alpha1.GroupStatus) bool { return len(g.MinRoleReplicas) > 0 })
 	if lowered > 0 && lowered >= int(f.Status.ServingReplicas) {
-		return "its gangs would require role replicas that have found no nodes; lower gangPolicy.minRoleReplicas, or the replicas of the role or its RoleScalingAdapter"
+		return "its gangs would require role replicas that could not be scheduled; lower gangPolicy.minRoleReplicas, or the replicas of the role or its RoleScalingAdapter"
 	}
 	if !wakesWithSameRevisions(f, strategy, groups) {
-		return "its ServingGroups would not get the revisions that they have now; finish the rollout, or undo it"
+		return "its ServingGroups would not come back at their current revisions; finish or undo the rollout"
 	}
 	return ""
 }

@@ -77,7 +77,7 @@ func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
 	case pod.Status.Reason != "":
 		a.detail = pod.Status.Reason + ": " + pod.Status.Message
 	case exit.Reason == "OOMKilled":
-		a.detail = "it ran out of memory; raise the memory limit in weights.jobPod.resources, or add HF_HUB_DISABLE_XET=1 to the Secret of weights.secretName"
+		a.detail = "it ran out of memory; raise the memory limit in weights.jobPod.resources, or add HF_HUB_DISABLE_XET=1 to the Secret in weights.secretName"
 	case exit.Reason == "StartError" || exit.Reason == "ContainerCannotRun":
 		a.detail = exitlog.Describe(exit) + "; " + adviceImage
 	default:
@@ -86,7 +86,7 @@ func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
 	return a
 }
 
-const adviceImage = "if the image has no python3 with huggingface_hub, set weights.image"
+const adviceImage = "if the image does not include python3 with huggingface_hub, set weights.image"
 
 // These begin the details of a Job that has got no Pod or no node.
 const (
@@ -104,13 +104,13 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	case o.JobPod == nil && o.Warning != "":
 		// Each try of the Job controller has another name for the Pod, and each would be a write of the status.
 		refusal := regexp.MustCompile(regexp.QuoteMeta(o.Job.Name)+`-\w{5}`).ReplaceAllLiteralString(o.Warning, o.Job.Name)
-		return attempt{phase: blocked, detail: detailNoPod + ": " + refusal + "; give the Pod what it lacks in weights.jobPod, or change the rule"}
+		return attempt{phase: blocked, detail: detailNoPod + ": " + refusal + "; add the required settings in weights.jobPod, or change the rule"}
 	case o.JobPod == nil:
 		return attempt{phase: blocked, detail: fmt.Sprintf(
-			detailNoPod+", which a quota, a policy or a missing ServiceAccount can cause; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}
+			detailNoPod+", possibly because of a quota, a policy or a missing ServiceAccount; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}
 	case schedulingProblem(o.JobPod) != "" && o.Job.Annotations[annotationAvoidsDisks] != "" && !isAboutVolume(o.JobPod):
-		return attempt{phase: blocked, detail: detailNoNode + " whose disk can hold its image: " + schedulingProblem(o.JobPod) +
-			"; add a node for the engine unless an autoscaler does, or set weights.image to a small image with huggingface_hub"}
+		return attempt{phase: blocked, detail: detailNoNode + " with enough disk space for its image: " + schedulingProblem(o.JobPod) +
+			"; add a node for the engine unless an autoscaler adds one, or set weights.image to a small image with huggingface_hub"}
 	case schedulingProblem(o.JobPod) != "":
 		return attempt{phase: blocked, detail: detailNoNode + " that suits both the engine's Pods and the claim: " + schedulingProblem(o.JobPod)}
 	}
@@ -118,7 +118,7 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	if o.Warning != "" {
 		return attempt{phase: blocked, detail: o.Warning + "; " + describe}
 	}
-	return attempt{phase: starting, detail: "its Pod waits for the image or the volume; " + describe}
+	return attempt{phase: starting, detail: "its Pod is waiting for the image or the volume; " + describe}
 }
 
 // kubeletProblem returns why the kubelet cannot start a container of the Job, or "".

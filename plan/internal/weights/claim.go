@@ -33,20 +33,20 @@ func describeUnboundClaim(in *Input) string {
 	var cause string
 	switch {
 	case spec.VolumeName != "":
-		cause = fmt.Sprintf("PersistentVolume %q is missing, taken or does not fit", spec.VolumeName)
+		cause = fmt.Sprintf("PersistentVolume %q is missing, already bound, or does not match the claim", spec.VolumeName)
 	case spec.StorageClassName == nil:
-		cause = "it names no StorageClass, and the cluster has no default one"
+		cause = "it does not specify a StorageClass, and the cluster has no default StorageClass"
 	case class == "":
-		cause = "its storageClassName is empty, and no free PersistentVolume fits"
+		cause = "its storageClassName is empty, and no available PersistentVolume matches"
 	default:
-		cause = fmt.Sprintf("StorageClass %q has provided no volume", class)
+		cause = fmt.Sprintf("StorageClass %q has not provisioned a volume", class)
 		if slices.Contains(spec.AccessModes, corev1.ReadWriteMany) {
-			cause += " with ReadWriteMany, which classes of disks cannot"
+			cause += " with ReadWriteMany, which block storage classes do not support"
 		}
 	}
 	if evidence := cmp.Or(in.ClaimWarning, schedulingProblem(in.JobPod)); evidence != "" {
 		cause += " (" + strings.TrimRight(evidence, ". ") + ")"
 	}
-	return fmt.Sprintf("PersistentVolumeClaim %q is not bound: %s; create it again with a class and an access mode that the cluster has, "+
-		"or remove weights.claimName, so that each Pod downloads the files", in.Spec.ClaimName, cause)
+	return fmt.Sprintf("PersistentVolumeClaim %q is not bound: %s; recreate it with a StorageClass and an access mode that the cluster supports, "+
+		"or remove weights.claimName so that each Pod downloads the files", in.Spec.ClaimName, cause)
 }

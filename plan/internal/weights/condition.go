@@ -45,7 +45,7 @@ func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (re
 			record.ClaimName, in.Owner.GetNamespace())
 	case isClaimDeleted(in):
 		return reasonClaimNotFound, fmt.Sprintf("PersistentVolumeClaim %q is being deleted, so no new Pod can mount it; "+
-			"set weights.claimName to another claim, or scale the model to 0 and create the claim again", record.ClaimName)
+			"set weights.claimName to another claim, or scale the model to 0 and recreate the claim", record.ClaimName)
 	case waitsForClaim(in, a):
 		return reasonClaimNotBound, describeUnboundClaim(in)
 	case a.phase == failed && a.report.Reason != "":
@@ -81,11 +81,11 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		// Only the manager can see the Job, or knows that it was refused.
 		return cmp.Or(last.Reason, ReasonDownloading), cmp.Or(last.Message, downloads)
 	case in.Forbidden != "":
-		return ReasonJobCannotStart, in.Forbidden + "; apply the roles of this release of Gangway"
+		return ReasonJobCannotStart, in.Forbidden + "; apply the RBAC roles for this Gangway release"
 	case refusal != "":
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot be created: %s", job, refusal)
 	case a.phase == failed:
-		return reasonJobFailed, withRetry(in, fmt.Sprintf("Job %q has failed: %s", job, a.detail))
+		return reasonJobFailed, withRetry(in, fmt.Sprintf("Job %q failed: %s", job, a.detail))
 	case a.phase == blocked:
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot start: %s", job, a.detail)
 	case a.phase == running && strings.HasPrefix(last.Message, downloads+": "):
@@ -118,7 +118,7 @@ func withRetry(in *Input, cause string) string {
 	if in.node.name != "" {
 		cause = fmt.Sprintf("on node %q: %s", in.node.name, cause)
 	}
-	return fmt.Sprintf("%s. Gangway tries again; to do so now, run kubectl delete job -n %s %s",
+	return fmt.Sprintf("%s. Gangway retries automatically; to retry now, run kubectl delete job -n %s %s",
 		strings.TrimRight(cause, ". "), in.Owner.GetNamespace(), in.jobName())
 }
 

@@ -156,7 +156,7 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 	default:
 		current = readAttempt(in.Observed, cmp.Or(record.Commit, record.PendingCommit) != "", in.Now)
 		if current.report.Complete && len(current.report.Additional) != len(record.Additional) {
-			current.phase, current.detail = failed, "its report does not have the commits of weights.additional"
+			current.phase, current.detail = failed, "its report does not include the commits for weights.additional"
 		}
 		recordAttempt(record, in.Job, &current)
 		out.add(followJob(in, &current, record))

@@ -114,9 +114,9 @@ func TestAClaimThatDoesNotBindSaysWhy(t *testing.T) {
 		"no default class": {func(m *model) {
 			m.Claim.Spec.StorageClassName = nil
 			unschedulable(m, "pod has unbound immediate PersistentVolumeClaims")
-		}, "ClaimNotBound", "the cluster has no default one"},
+		}, "ClaimNotBound", "the cluster has no default StorageClass"},
 		"a missing class":  {func(m *model) { m.ClaimWarning = `storageclass "disk" not found` }, "ClaimNotBound", `"disk" not found`},
-		"a class of disks": {func(*model) {}, "ClaimNotBound", `"disk" has provided no volume with ReadWriteMany`},
+		"a class of disks": {func(*model) {}, "ClaimNotBound", `"disk" has not provisioned a volume with ReadWriteMany`},
 		"a missing volume": {func(m *model) { m.Claim.Spec.VolumeName = "nfs" }, "ClaimNotBound", `PersistentVolume "nfs"`},
 		"no node":          {func(m *model) { unschedulable(m, "Insufficient cpu") }, "JobCannotStart", "Insufficient cpu"},
 		"no Pod":           {func(m *model) { m.JobPod, m.Warning = nil, "exceeded quota" }, "JobCannotStart", "exceeded quota"},

@@ -71,7 +71,7 @@ func describeNode(on *Input, record *workloadv1alpha1.WeightsStatus, a *attempt)
 	reason, message := describe(on, record, a)
 	if on.JobPod != nil && strings.HasPrefix(on.JobPod.Status.Reason, "OutOf") {
 		// The kubelet rejects a Pod that no scheduler has placed, and the engines may have requested the whole node.
-		message += ". To make the Job fit beside the engines, lower the requests in weights.jobPod.resources"
+		message += ". To make the Job fit alongside the engines, lower the requests in weights.jobPod.resources"
 	}
 	state := nodeState{reason: reason, message: message, rank: 1}
 	switch {

@@ -21,7 +21,7 @@ import (
 func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) string {
 	place := "each Pod"
 	if record.HostPath != "" {
-		place = fmt.Sprintf("%s of each node", record.HostPath)
+		place = fmt.Sprintf("%s on each node", record.HostPath)
 	}
 	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", describeRepositories(record), place, record.Commit)
 	pod := weightsfetch.FirstRunning(in.Pods)

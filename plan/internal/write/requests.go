@@ -118,7 +118,7 @@ func (d *drainer) openRequests(waits bool) (requests []workloadv1alpha1.OpenRequ
 		case v == timedOut && last > 0:
 			timeouts = append(timeouts, action.Event{
 				Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.EventDrainTimeout, Field: names.UnitField(d.g.Name, r.ID),
-				Message: fmt.Sprintf("the drain of Pod %q ends after %s with %s; to let them finish, raise gatewayRef.maxDrainSeconds",
+				Message: fmt.Sprintf("the drain of Pod %q timed out after %s with %s; to give requests more time, raise gatewayRef.maxDrainSeconds",
 					p.Name, d.o.DrainLimit, facts.DescribeRequests(int32(open))),
 			})
 		}

@@ -50,10 +50,10 @@ func (t *Table) compare(standIn, holder *Unit, departure facts.Departure) (waits
 		// Both would have to load, and the stand-in is ahead. But the holder's other Pods stay if the stand-in cannot start.
 		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(standIn.Ordinal)
 	case hasLeft && (t.cluster.CanStart(standIn.Ordinal) || !t.cluster.IsAsStrong(holder.Ordinal, standIn.Ordinal)):
-		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica has lost node " + node}, false
+		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
 	case holder.Health < facts.Fresh && t.cluster.CanStart(standIn.Ordinal):
 		// After a reboot, the holder loads anew.
-		return facts.Departure{Node: node, Cause: "the replica on node " + node + " does not serve again yet"}, false
+		return facts.Departure{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
 	default:
 		return facts.Departure{}, false
 	}
