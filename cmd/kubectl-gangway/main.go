@@ -26,10 +26,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-const long = `Serve models, show what Gangway does with them and why, and change them.
+const long = `Deploy, inspect, troubleshoot, and update the models that Gangway serves on Kubernetes.
 
-Objects are named as in kubectl: ms/NAME is a ModelServing, and vllm/NAME is a VLLMService. The flags of kubectl for the
-cluster are accepted too; kubectl options prints them.`
+Refer to objects as you do in kubectl: ms/NAME is a ModelServing, and vllm/NAME is a VLLMService. The standard kubectl
+connection flags also work. To list them, run kubectl options.`
 
 func main() {
 	// The commands print what users need to know. The log of the client libraries would add lines to it.
@@ -47,7 +47,7 @@ func main() {
 func newCommand(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:           "kubectl gangway",
-		Short:         "Show and change models that Gangway runs",
+		Short:         "Deploy and manage LLM inference with Gangway",
 		Long:          long,
 		Version:       command.BuildVersion().String(),
 		SilenceErrors: true,

@@ -57,7 +57,7 @@ func (b *bundle) addObjects(name string, objects []unstructured.Unstructured) {
 		b.redactor.Object(&objects[i])
 	}
 	if len(objects) > maxObjects {
-		b.shortened = append(b.shortened, fmt.Sprintf("%s: the first %d of %d objects", name, maxObjects, len(objects)))
+		b.shortened = append(b.shortened, fmt.Sprintf("%s: only the first %d of %d objects are included", name, maxObjects, len(objects)))
 		objects = objects[:maxObjects]
 	}
 	b.files = append(b.files, file{name: name, objects: objects})
@@ -130,17 +130,17 @@ func (b *bundle) readme() string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "Written by kubectl gangway debug at %s.\n", b.clock.Now().UTC().Format("2006-01-02 15:04:05 MST"))
 	out.WriteString(`
-status.txt    the state of the model and its parts
-why.txt       what is not as the spec wants, why, and what happens next
-versions.txt  versions of Kubernetes, Gangway, Volcano, the Gateway API and cert-manager
-model/        objects, Events and logs of the model
-gangway/      objects, Events and logs of Gangway
+status.txt    the status of the model and its components
+why.txt       what differs from the spec, why, and what happens next
+versions.txt  the versions of Kubernetes, Gangway, Volcano, the Gateway API, and cert-manager
+model/        the model's objects, Events, and logs
+gangway/      Gangway's own objects, Events, and logs
 `)
 	for _, section := range []struct {
 		title string
 		lines []string
 	}{
-		{"Removed, because they look like secrets", b.redactor.Removed()}, {"Not read", b.unreadable}, {"Shortened", b.shortened},
+		{"Redacted because they look like secrets", b.redactor.Removed()}, {"Not collected", b.unreadable}, {"Shortened", b.shortened},
 	} {
 		fmt.Fprintf(&out, "\n%s:\n", section.title)
 		for _, line := range section.lines {

@@ -20,10 +20,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-const example = `  # A model and the installation of Gangway
+const example = `  # Collect data about a model and the Gangway installation
   kubectl gangway debug ms/sample
 
-  # Only the installation
+  # Collect data about the installation only
   kubectl gangway debug`
 
 // reports are the commands whose output is in the bundle, by the name of the file.
@@ -40,18 +40,19 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
 		Use:   "debug [ms/NAME | vllm/NAME]",
-		Short: "Collect objects, Events and logs in one file, without secrets",
-		Long: `Write a .tar.gz file with what is needed to analyze a problem: the objects of a model, their Events, the logs of its Pods
-and of Gangway, and the versions of what is installed.
+		Short: "Collect objects, Events, and logs in a support bundle, with secrets redacted",
+		Long: `Write a support bundle (a .tar.gz file) for troubleshooting. The bundle contains a model's objects and Events, logs from
+its Pods and from Gangway, and the versions of the installed components.
 
-Secrets are not read. Values of environment variables, arguments and annotations with names such as TOKEN, PASSWORD or KEY
-are removed from all files. Missing permissions do not stop the command: the file lists what could not be read.`,
+The command does not read Secrets. It also redacts the values of environment variables, arguments, and annotations with
+names such as TOKEN, PASSWORD, or KEY. If you are missing a permission, the command continues, and the bundle lists what
+could not be collected.`,
 		Example:           example,
 		Args:              cli.Arguments(0, "ms/NAME"),
 		ValidArgsFunction: o.CompleteNames(cli.ModelServing, cli.VLLMService),
 		RunE:              func(cmd *cobra.Command, args []string) error { return run(cmd.Context(), o, file, args) },
 	}
-	cmd.Flags().StringVarP(&file, "file", "f", "", "The name of the new file. Default: gangway-debug-NAME.tar.gz in the working directory.")
+	cmd.Flags().StringVarP(&file, "file", "f", "", "Name of the file to create. Default: gangway-debug-NAME.tar.gz in the working directory.")
 	return cmd
 }
 
@@ -102,7 +103,7 @@ func create(file, name string) (*os.File, error) {
 	if file != "" {
 		out, err := os.OpenFile(file, mode, 0o600)
 		if errors.Is(err, fs.ErrExist) {
-			return nil, fmt.Errorf("--file=%s exists: delete it, or choose another name", file)
+			return nil, fmt.Errorf("--file=%s already exists: delete it or choose another name", file)
 		}
 		return out, err
 	}
@@ -145,14 +146,14 @@ func (b *bundle) summarize(out io.Writer, file string, size int64) {
 			return
 		}
 		fmt.Fprintf(out, "\n%s\n", title)
-		for _, line := range words.Limit(lines, maxLines, "and %d more: see README.txt in the file") {
+		for _, line := range words.Limit(lines, maxLines, "and %d more: see README.txt in the bundle") {
 			fmt.Fprintln(out, "  "+line)
 		}
 	}
-	section("Removed, because they look like secrets:", b.redactor.Removed())
-	section("Not read:", b.unreadable)
+	section("Redacted because they look like secrets:", b.redactor.Removed())
+	section("Not collected:", b.unreadable)
 	section("Shortened:", b.shortened)
-	fmt.Fprintf(out, "\nIt contains specs, Events and logs. Look at them before you share the file: tar -xzf %s\n", file)
+	fmt.Fprintf(out, "\nThe bundle contains specs, Events, and logs. Review them before you share it: tar -xzf %s\n", file)
 }
 
 // maxLines is the number of lines of a section that the command prints.

@@ -91,7 +91,7 @@ func (b *bundle) versions(ctx context.Context, images []string) string {
 	line := func(name, version string) { fmt.Fprintf(&out, "%-16s %s\n", name+":", version) }
 	line("kubectl gangway", command.BuildVersion().String())
 	if v, err := b.pods.Discovery().ServerVersion(); err != nil {
-		b.addUnreadable("version of Kubernetes", err)
+		b.addUnreadable("Kubernetes version", err)
 	} else {
 		line("Kubernetes", v.GitVersion)
 	}

@@ -51,7 +51,8 @@ func (b *bundle) addLogs(folder string, objects []unstructured.Unstructured) {
 	}
 	slices.SortStableFunc(pods, func(x, y corev1.Pod) int { return cmp.Compare(rank(&x), rank(&y)) })
 	if len(pods) > maxLogs {
-		b.shortened = append(b.shortened, fmt.Sprintf("%s/logs: logs of %d of %d Pods; those that are not Ready or have restarted come first", folder, maxLogs, len(pods)))
+		b.shortened = append(b.shortened, fmt.Sprintf("%s/logs: logs are included for %d of %d Pods, starting with Pods that are not Ready or have restarted",
+			folder, maxLogs, len(pods)))
 		pods = pods[:maxLogs]
 	}
 	for i := range pods {

@@ -24,17 +24,17 @@ const envExternalDiff = "KUBECTL_EXTERNAL_DIFF"
 
 const diffLong = `Show the differences between two revisions of a ModelServing.
 
-By default, it compares the revision of the ServingGroups that are not updated yet with that of the spec or, without a
-rollout, the revision before that of the spec with that of the spec.
+During a rollout, the default is to compare the current revision (ServingGroups that are not updated yet) with the update
+revision (the spec). If no rollout is in progress, the default is to compare the previous revision with the spec.
 
-The environment variable KUBECTL_EXTERNAL_DIFF selects another program for the comparison, as for kubectl diff.
+To use another diff program, set the KUBECTL_EXTERNAL_DIFF environment variable, as you would for kubectl diff.
 
-The exit code is 0 without differences, 1 with differences, and 2 after an error.`
+The exit code is 0 if there are no differences, 1 if there are differences, and 2 if an error occurs.`
 
-const diffExample = `  # What the rollout in progress or the latest rollout changes
+const diffExample = `  # Show the changes in the current or most recent rollout
   kubectl gangway diff ms/sample
 
-  # What kubectl gangway undo ms/sample --to-revision=2 would change
+  # Show what kubectl gangway undo ms/sample --to-revision=2 would change
   kubectl gangway diff ms/sample --to-revision=2`
 
 func newDiff(o *cli.Options) *cobra.Command {
@@ -50,8 +50,9 @@ func newDiff(o *cli.Options) *cobra.Command {
 			return runDiff(cmd.Context(), o, args[0], from, to)
 		},
 	}
-	cmd.Flags().Int64Var(&from, "revision", 0, "The first revision. Default: with --to-revision that of the spec, otherwise the current or previous one.")
-	cmd.Flags().Int64Var(&to, "to-revision", 0, "The second revision. Default: that of the spec.")
+	cmd.Flags().Int64Var(&from, "revision", 0, "Revision to compare from. Default: the spec's revision if --to-revision is set, "+
+		"otherwise the current or previous revision.")
+	cmd.Flags().Int64Var(&to, "to-revision", 0, "Revision to compare to. Default: the spec's revision.")
 	cli.CompleteFlag(cmd, "revision", completeRevisions(o))
 	cli.CompleteFlag(cmd, "to-revision", completeRevisions(o))
 	return cli.ErrorsExitWith2(cmd)
@@ -87,7 +88,7 @@ func runDiff(ctx context.Context, o *cli.Options, argument string, from, to int6
 		return nil
 	}
 	if sides[0].text == sides[1].text {
-		fmt.Fprintf(o.ErrOut, "note: the revisions %d and %d have the same template\n", a.Revision, b.Revision)
+		fmt.Fprintf(o.ErrOut, "note: revisions %d and %d have the same template\n", a.Revision, b.Revision)
 		return nil
 	}
 	if program := strings.Fields(os.Getenv(envExternalDiff)); len(program) > 0 {
@@ -137,7 +138,7 @@ func (h *history) pair(from, to int64) (a, b *appsv1.ControllerRevision, err err
 	case len(h.revisions) == 0:
 		return nil, nil, h.errNoRevisions()
 	case a == nil || b == nil:
-		return nil, nil, fmt.Errorf("the revision of the spec of ModelServing %q is not stored yet: add --revision and --to-revision", h.ms.Name)
+		return nil, nil, fmt.Errorf("the latest spec of ModelServing %q is not stored as a revision yet: add --revision and --to-revision", h.ms.Name)
 	}
 	return a, b, nil
 }

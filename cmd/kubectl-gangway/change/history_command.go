@@ -19,10 +19,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-const historyExample = `  # All revisions, and what changed in each
+const historyExample = `  # List all revisions and what changed in each
   kubectl gangway history ms/sample
 
-  # The template of a revision, as part of a manifest
+  # Print the template of one revision as a manifest fragment
   kubectl gangway history ms/sample --revision=2`
 
 func newHistory(o *cli.Options) *cobra.Command {
@@ -30,16 +30,16 @@ func newHistory(o *cli.Options) *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "history ms/NAME",
-		Short: "Show the revisions of a model",
-		Long: `Show the revisions of a ModelServing: the templates that Gangway has stored for rollbacks.
+		Short: "Show the revision history of a model",
+		Long: `Show the revision history of a ModelServing. Each revision is a template that Gangway stores so that you can roll back.
 
-The revision "update" is that of the spec, and "current" that of the ServingGroups that are not updated yet. With -o wide,
-show all changes of each revision.`,
+The "update" revision matches the spec. The "current" revision runs in the ServingGroups that are not updated yet.
+To see every change in each revision, use -o wide.`,
 		Example:           historyExample,
 		Args:              cli.Arguments(1, "ms/NAME"),
 		ValidArgsFunction: o.CompleteNames(cli.ModelServing),
 	}
-	cmd.Flags().Int64Var(&number, "revision", 0, "Print the template of this revision in YAML or, with -o json, in JSON.")
+	cmd.Flags().Int64Var(&number, "revision", 0, "Print the template of this revision as YAML, or as JSON with -o json.")
 	cli.AddOutputFlag(cmd, &output, "json", "yaml", "name", "wide")
 	cli.CompleteFlag(cmd, "revision", completeRevisions(o))
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -76,7 +76,7 @@ func (h *history) print(ctx context.Context, o *cli.Options, c client.Client, ou
 		return fmt.Errorf("read the Pods of ModelServing %q: %w", h.ms.Name, err)
 	}
 	if h.update == nil {
-		fmt.Fprintln(o.ErrOut, "note: Gangway has not stored the revision of the spec yet")
+		fmt.Fprintln(o.ErrOut, "note: Gangway has not stored the latest spec as a revision yet")
 	}
 	revisions := h.describe(pods.Items)
 	if output == "json" || output == "yaml" {

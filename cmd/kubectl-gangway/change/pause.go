@@ -15,9 +15,9 @@ import (
 func newPause(o *cli.Options) *cobra.Command {
 	return newPauseCommand(o, &cobra.Command{
 		Use:   "pause ms/NAME",
-		Short: "Pause the rollouts of a model",
-		Long: `Pause the rollouts of a ModelServing. A rollout in progress stops before its next step, and a change of the template
-starts none. Scaling and recovery continue.`,
+		Short: "Pause rolling updates of a model",
+		Long: `Pause rolling updates of a ModelServing. A rollout in progress stops before its next step, and template changes do not
+start a new rollout. Scaling and failure recovery continue.`,
 		Example: `  kubectl gangway pause ms/sample`,
 	}, func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 		if rollout.IsPaused(&ms.Spec) {
@@ -30,9 +30,9 @@ starts none. Scaling and recovery continue.`,
 // describePause warns that a scale-down can remove a canary. It warns even if no canary exists yet, because the rollout may
 // just have made room for the canary.
 func describePause(ms *workloadv1alpha1.ModelServing) string {
-	text := "no Pods are updated until kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
+	text := "Pods are not updated until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
 	if ms.Status.CurrentRevision != ms.Status.UpdateRevision && ms.Status.NameSplit == nil {
-		text += "; a canary that a scale-down removes does not return, so with an autoscaler, raise minReplicas or use a partition instead"
+		text += "; if a scale-down removes a canary, it is not recreated, so with an autoscaler, raise minReplicas or use a partition instead"
 	}
 	return text
 }
@@ -40,8 +40,8 @@ func describePause(ms *workloadv1alpha1.ModelServing) string {
 func newResume(o *cli.Options) *cobra.Command {
 	return newPauseCommand(o, &cobra.Command{
 		Use:     "resume ms/NAME",
-		Short:   "Resume the rollouts of a model",
-		Long:    `Resume the rollouts of a ModelServing that kubectl gangway pause has paused.`,
+		Short:   "Resume rolling updates of a model",
+		Long:    "Resume rolling updates of a ModelServing that you paused with kubectl gangway pause.",
 		Example: `  kubectl gangway resume ms/sample`,
 	}, func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 		if !rollout.IsPaused(&ms.Spec) {

@@ -21,21 +21,22 @@ import (
 
 const restartLong = `Restart the Pods of a model.
 
-By default, this starts a rollout with an annotation in the Pod templates, as kubectl rollout restart does. It replaces
-the Pods within the limits of the rollout settings.
+By default, the command adds an annotation to the Pod templates, like kubectl rollout restart. This starts a rolling update,
+which replaces the Pods according to the model's rollout settings.
 
-With --role, only the template of that role changes. Only a RoleRollingUpdate keeps the Pods of the other roles.
+With --role, only that role's template changes. The other roles keep their Pods only if the rollout strategy is
+RoleRollingUpdate.
 
-With --group, the Pods of one ServingGroup are deleted at once, and Gangway creates them again. It reports this as the
-recovery of deleted Pods. Several restarts within 10 minutes are delayed by its back-off.`
+With --group, the command immediately deletes the Pods of one ServingGroup. Gangway recreates them and reports a recovery
+from deleted Pods. If you restart a group several times within 10 minutes, the recovery back-off delays the new Pods.`
 
-const restartExample = `  # All ServingGroups, one after the other
+const restartExample = `  # Restart all ServingGroups with a rolling update
   kubectl gangway restart ms/sample
 
-  # One ServingGroup, now
+  # Restart one ServingGroup immediately
   kubectl gangway restart ms/sample --group=1
 
-  # The Deployment of a VLLMService
+  # Restart the Deployment of a VLLMService
   kubectl gangway restart vllm/qwen-demo`
 
 // restart has the flags of the command.
@@ -49,14 +50,14 @@ type restart struct {
 func newRestart(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "restart (ms/NAME | vllm/NAME)",
-		Short:             "Restart the Pods of a model, a ServingGroup or a role",
+		Short:             "Restart the Pods of a model, a ServingGroup, or a role",
 		Long:              restartLong,
 		Example:           restartExample,
 		Args:              cli.Arguments(1, "ms/NAME"),
 		ValidArgsFunction: o.CompleteNames(cli.ModelServing, cli.VLLMService),
 	}
 	r := &restart{writer: newWriter(o, cmd)}
-	cmd.Flags().IntVar(&r.group, "group", 0, "Restart only the ServingGroup with this number.")
+	cmd.Flags().IntVar(&r.group, "group", 0, "Restart only the ServingGroup with this ordinal.")
 	cmd.Flags().StringVar(&r.role, "role", "", "Restart only this role.")
 	cli.CompleteFlag(cmd, "group", completeGroups(o))
 	cli.CompleteFlag(cmd, "role", completeRoles(o))
@@ -127,7 +128,7 @@ func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.
 	if r.role != "" {
 		done += " role " + r.role
 	}
-	return outcome{done: done, reapplied: "will remove the annotation of the restart, and the Pods will restart again; server-side apply keeps it"}, nil
+	return outcome{done: done, reapplied: "will remove the restart annotation, which restarts the Pods again; server-side apply keeps the annotation"}, nil
 }
 
 // now returns the value of the annotation. It has fractions of a second, so that two restarts always differ.

@@ -45,9 +45,9 @@ func (r *restart) restartGroup(ctx context.Context, c client.Client, ms *workloa
 	if r.role != "" && ms.Spec.RecoveryPolicy != workloadv1alpha1.RecoverServingGroup {
 		what = "role " + r.role + " of " + what
 	}
-	next := "Gangway creates its Pods again"
+	next := "Gangway recreates its Pods"
 	if slices.ContainsFunc(ms.Status.Recoveries, func(s workloadv1alpha1.RecoveryStatus) bool { return s.Group == group && s.Count > 0 }) {
-		next += ", after the back-off of earlier recoveries"
+		next += " after the back-off from earlier recoveries"
 	}
 	ms.SetGroupVersionKind(workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.ModelServingKind))
 	return r.print(ms, outcome{done: "restarted " + what, next: next})

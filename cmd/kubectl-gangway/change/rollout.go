@@ -100,23 +100,23 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 	limits, err := rollout.GroupLimits(&ms.Spec, replicas)
 	switch {
 	case err != nil:
-		return "Gangway reports an error, because the rollout settings are invalid"
+		return "Gangway reports an error because the rollout settings are invalid"
 	case rollout.IsPaused(&ms.Spec):
-		return "the rollout is paused until kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
+		return "the rollout is paused until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
 	case replicas == 0, meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep):
 		return "there are no Pods to replace"
 	case groups == nil:
-		return "Gangway replaces the Pods that have another template, within the limits of the rollout"
+		return "Gangway replaces the Pods whose template differs, within the rollout limits"
 	case *groups == outdatedGroups{}:
 		return "there are no Pods to replace"
 	case groups.replaced+groups.protected == 0:
-		return "Gangway deletes " + words.Count(groups.surplus, "surplus ServingGroup") + ", and keeps the others"
+		return "Gangway deletes " + words.Count(groups.surplus, "surplus ServingGroup") + " and keeps the others"
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
-		return "Gangway replaces the changed roles, within the limits of each role"
+		return "Gangway replaces the changed roles, within each role's rollout limits"
 	case groups.protected == replicas:
 		return fmt.Sprintf("the partition protects all %s from the rollout", words.Count(replicas, "ServingGroup"))
 	case groups.replaced == 0:
-		return fmt.Sprintf("Gangway replaces no ServingGroup, and the partition protects %d", groups.protected)
+		return fmt.Sprintf("Gangway does not replace any ServingGroups, and the partition protects %d", groups.protected)
 	}
 	text := "Gangway replaces " + words.Count(groups.replaced, "ServingGroup")
 	if groups.protected > 0 {
@@ -126,7 +126,7 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 	case 0:
 		return text + "; all of them stay available"
 	case replicas:
-		return text + "; until then, the model is not available"
+		return text + "; the model is unavailable in the meantime"
 	default:
 		return fmt.Sprintf("%s; at most %d unavailable at a time", text, unavailable)
 	}
@@ -135,7 +135,7 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 // describeRestart also names a wait for the weights. A rollback cannot do that, because it may change them.
 func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
-		return "no Pod restarts until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
+		return "Pods are not restarted until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
 	}
 	return describeRollout(ms, groups)
 }

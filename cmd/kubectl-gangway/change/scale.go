@@ -22,13 +22,14 @@ func newScale(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "scale",
 		Short: "Scale a role of a model",
-		Long: `Scale a role of a ModelServing with the subcommand role.
+		Long: `To scale one role of a ModelServing, use the role subcommand.
 
 To change the number of ServingGroups, use kubectl scale ms/NAME --replicas=N.`,
 		Example: `  kubectl gangway scale role ms/sample decode --replicas=6`,
 		Args:    cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return fmt.Errorf("scale a role with %s role ms/NAME ROLE --replicas=N, and the number of ServingGroups with kubectl scale ms/NAME --replicas=N", cmd.CommandPath())
+			return fmt.Errorf("to scale a role, use %s role ms/NAME ROLE --replicas=N; to change the number of ServingGroups, use kubectl scale ms/NAME --replicas=N",
+				cmd.CommandPath())
 		},
 	}
 	cmd.FParseErrWhitelist.UnknownFlags = true // The error says which command has the flag --replicas.
@@ -40,18 +41,18 @@ func newScaleRole(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "role ms/NAME ROLE --replicas=N",
 		Short: "Set the number of replicas of a role in each ServingGroup",
-		Long: `Set the number of replicas of a role in each ServingGroup of a ModelServing. Pods of other role replicas keep running.
-The limits of rollouts do not apply.`,
+		Long: `Set the number of replicas of a role in each ServingGroup of a ModelServing. The Pods of other role replicas keep running.
+Rollout limits do not apply to scaling.`,
 		Example: `  kubectl gangway scale role ms/sample decode --replicas=6
 
-  # Only if there are 4 now
+  # Scale only if the role currently has 4 replicas
   kubectl gangway scale role ms/sample decode --current-replicas=4 --replicas=6`,
 		Args: cli.Arguments(2, "ms/NAME", "ROLE"),
 	}
 	var replicas, current int32
 	w := newWriter(o, cmd)
 	cmd.Flags().Int32Var(&replicas, "replicas", 0, "The new number of replicas. Required.")
-	cmd.Flags().Int32Var(&current, "current-replicas", 0, "The number of replicas that the role must have now.")
+	cmd.Flags().Int32Var(&current, "current-replicas", 0, "Scale only if the role currently has this number of replicas.")
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		if len(args) == 1 {
 			return completeRoles(o)(cmd, args, toComplete)

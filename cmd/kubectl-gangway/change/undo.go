@@ -21,18 +21,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-const undoLong = `Apply the template and the weights of an earlier revision to a ModelServing.
+const undoLong = `Roll back a ModelServing to the template and weights of an earlier revision.
 
-The numbers of replicas, the gang policy and the rollout settings stay as they are. The rollout to the earlier revision
-has the same limits as any other. A held rollout returns to the last version that has worked.
+Replica counts, the gang policy, and the rollout settings do not change. A rollback follows the same limits as any other
+rolling update. If a rollout is held, the command returns to the last version that worked.
 
-The gatewayRef changes only if a name would otherwise be lost, if working Pods would be replaced, or if the revisions
-differ in nothing else. It then gets back its models and its port, and the newer name of the model becomes an alias.`
+The command changes gatewayRef only if a model name would otherwise be lost, if working Pods would otherwise be replaced,
+or if the revisions differ in nothing else. In those cases, it restores the earlier models and port, and keeps the newer
+model name as an alias.`
 
-const undoExample = `  # Back to the previous revision
+const undoExample = `  # Roll back to the previous revision
   kubectl gangway undo ms/sample
 
-  # Back to revision 2, after a look at the differences
+  # Review the differences, then roll back to revision 2
   kubectl gangway diff ms/sample --to-revision=2
   kubectl gangway undo ms/sample --to-revision=2`
 
@@ -40,14 +41,14 @@ func newUndo(o *cli.Options) *cobra.Command {
 	var number int64
 	cmd := &cobra.Command{
 		Use:               "undo ms/NAME [--to-revision=REVISION]",
-		Short:             "Return to an earlier revision of a model",
+		Short:             "Roll back a model to an earlier revision",
 		Long:              undoLong,
 		Example:           undoExample,
 		Args:              cli.Arguments(1, "ms/NAME"),
 		ValidArgsFunction: o.CompleteNames(cli.ModelServing),
 	}
 	w := newWriter(o, cmd)
-	cmd.Flags().Int64Var(&number, "to-revision", 0, "The revision. Default: the one before that of the spec.")
+	cmd.Flags().Int64Var(&number, "to-revision", 0, "Revision to roll back to. Default: the previous revision.")
 	cli.CompleteFlag(cmd, "to-revision", completeRevisions(o))
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return w.undo(cmd.Context(), args[0], number) }
 	return cmd

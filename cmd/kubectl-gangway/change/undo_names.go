@@ -123,7 +123,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 		case v.isNewAdapter(name) && isRoutedAsAlias(name, observed):
 			formerAliases = append(formerAliases, name)
 		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
-			return nil, nil, fmt.Errorf("it lacks the adapter %q; to give that up, remove it from gatewayRef.models first", name)
+			return nil, nil, fmt.Errorf("that revision does not have the adapter %q; to stop serving the adapter, remove it from gatewayRef.models first", name)
 		case v.isNewAdapter(name): // It has never started, and goes with its revision.
 		case slices.Contains(v.newer.names.Base, name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
 			renamed = append(renamed, name)
@@ -138,7 +138,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 	}
 	// An alias stands for the first of the models.
 	if len(models) == 0 || len(renamed) > 0 && !slices.Contains(v.earlier.names.Base, models[0]) {
-		return nil, nil, errors.New("it has other adapters; apply the earlier manifest instead")
+		return nil, nil, errors.New("that revision has different adapters; apply the earlier manifest instead")
 	}
 	isModel := func(name string) bool { return slices.Contains(models, name) }
 	return models, slices.DeleteFunc(slices.Concat(aliasesOf(v.ms), renamed, formerAliases), isModel), nil

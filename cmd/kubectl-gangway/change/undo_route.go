@@ -83,7 +83,7 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	needsSameFlags := r.isInUse(versions.earlier, observed.Pods) || versions.differsOnlyInRoute()
 	if !losesName && !needsSameFlags {
 		// All Pods are replaced anyway, and the new Pods know today's names.
-		result.done += ", except for the flags that follow from spec.gatewayRef, which had " + asJSON(versions.earlierRoute)
+		result.done += ", except for the flags derived from spec.gatewayRef, which was " + asJSON(versions.earlierRoute)
 		return result, nil
 	}
 
@@ -92,9 +92,9 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 		err = r.setFields(obj, fields, needsSameFlags)
 	}
 	if err != nil {
-		return outcome{}, fmt.Errorf("undo to revision %d would make requests fail, so nothing was changed: %w", r.target.Revision, err)
+		return outcome{}, fmt.Errorf("rolling back to revision %d would make requests fail, so nothing was changed: %w", r.target.Revision, err)
 	}
-	fmt.Fprintf(r.warnings, "Warning: the Pods of revision %d need other values in spec.gatewayRef, so undo also sets %s\n", r.target.Revision, asJSON(fields))
+	fmt.Fprintf(r.warnings, "Warning: the Pods of revision %d need different values in spec.gatewayRef, so undo also sets %s\n", r.target.Revision, asJSON(fields))
 	return result, nil
 }
 
@@ -178,7 +178,7 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 		return err
 	}
 	if earlier, _ := revision.Decode(r.target); needsSameFlags && !maps.Equal(version.template.RoleHashes, earlier.RoleHashes) {
-		return errors.New("its Pods have flags that follow from a gatewayRef which undo cannot restore; apply the earlier manifest instead")
+		return errors.New("its Pods have flags derived from a gatewayRef that undo cannot restore; apply the earlier manifest instead")
 	}
 	observed, err := r.observe(restored)
 	if err != nil || observed.Route.Ref == nil {
@@ -201,9 +201,9 @@ func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed rout
 	for _, w := range warnings {
 		switch {
 		case w.Rule == "gateway-aliases-not-rewritten" && gainsAlias:
-			return errors.New("its Pods know the model by another name, and the Gateway has no aliases; apply the earlier manifest instead")
+			return errors.New("its Pods serve the model under a different name, and the Gateway does not support aliases; apply the earlier manifest instead")
 		case (w.Rule == "model-claimed" || w.Rule == "alias-not-shared") && slices.Contains(regained, w.Field):
-			return fmt.Errorf("another model holds a name that it needs: %s", w.Message)
+			return fmt.Errorf("another model uses a name that this revision needs: %s", w.Message)
 		}
 	}
 	return nil

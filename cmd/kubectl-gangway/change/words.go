@@ -39,7 +39,7 @@ func describeChanges(from, to revision.Template) []string {
 		}
 	}
 	if len(c.texts) == 0 && !slices.Equal(roleNames(from), roleNames(to)) {
-		c.add("order of the roles", "")
+		c.add("role order", "")
 	}
 	all := make([]string, 0, len(c.texts))
 	for _, text := range c.texts {

@@ -41,7 +41,8 @@ func newWriter(o *cli.Options, cmd *cobra.Command) *writer {
 	w.printFlags.AddFlags(cmd)
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Name != "output" }) // The details of templates, as in kubectl.
 	w.dryRun = "none"
-	cli.AddChoiceFlag(cmd, &w.dryRun, "dry-run", "", `"server" checks the change on the API server and does not store it. "none" stores it.`, "none", "server")
+	cli.AddChoiceFlag(cmd, &w.dryRun, "dry-run", "", `With "server", validate the change on the API server without saving it. With "none", save the change.`,
+		"none", "server")
 	cli.CompleteFlag(cmd, "output", cobra.FixedCompletions(w.printFlags.AllowedFormats(), cobra.ShellCompDirectiveNoFileComp))
 	return w
 }
@@ -181,5 +182,5 @@ func explainUnknownField(kind string, err error) error {
 	if match == nil {
 		return err
 	}
-	return fmt.Errorf("the cluster's API of %ss has no field %s, so nothing was changed: upgrade Gangway with its CRDs", kind, match[1])
+	return fmt.Errorf("the cluster's API for %ss does not have the field %s, so nothing was changed: upgrade Gangway and its CRDs", kind, match[1])
 }

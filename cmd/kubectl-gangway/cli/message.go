@@ -38,10 +38,10 @@ func message(err error) string {
 func missingAPI(err error) string {
 	if kind := (*meta.NoKindMatchError)(nil); errors.As(err, &kind) &&
 		(kind.GroupKind.Group == workloadv1alpha1.GroupName || kind.GroupKind.Group == aiinfrav1alpha1.GroupName) {
-		return fmt.Sprintf("the cluster has no %ss: Gangway is not installed, or --context selects another cluster", kind.GroupKind.Kind)
+		return fmt.Sprintf("the cluster does not support %ss: Gangway is not installed, or --context selects the wrong cluster", kind.GroupKind.Kind)
 	}
 	if isMissingAPI(err) {
-		return "the cluster does not serve an API that this command needs: Gangway is not installed, or --context selects another cluster"
+		return "the cluster does not serve an API that this command needs: Gangway is not installed, or --context selects the wrong cluster"
 	}
 	return ""
 }
@@ -68,7 +68,7 @@ func missingPermission(err error) string {
 			role = "view"
 		}
 	}
-	return fmt.Sprintf("%s; the ClusterRole %q contains this permission", match[0], role)
+	return fmt.Sprintf("%s; the ClusterRole %q grants this permission", match[0], role)
 }
 
 // noConnection explains that no API server answers.
@@ -89,7 +89,7 @@ func noConnection(err error) string {
 		cause = network.Err
 	}
 	if request.Timeout() || errors.Is(err, context.DeadlineExceeded) {
-		cause = errors.New("it does not answer")
+		cause = errors.New("it is not responding")
 	}
 	return fmt.Sprintf("cannot connect to the API server %s://%s: %s; check the kubeconfig and --context", address.Scheme, address.Host,
 		strings.TrimPrefix(cause.Error(), "connect: "))
@@ -101,7 +101,7 @@ func (o *Options) NoteMissing(missing []string, effect string) {
 	if len(missing) == 0 {
 		return
 	}
-	fmt.Fprintf(o.ErrOut, "note: %s, because you may not read %s\n", effect, Shorten(unreadable.Kinds(missing), 5))
+	fmt.Fprintf(o.ErrOut, "note: %s because you do not have permission to read %s\n", effect, Shorten(unreadable.Kinds(missing), 5))
 }
 
 // Shorten joins names and counts those after the first n.

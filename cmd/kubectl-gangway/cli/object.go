@@ -60,7 +60,7 @@ func Parse(argument string, accepted ...Kind) (Kind, string, error) {
 	for i, k := range accepted {
 		want[i] = k.Argument("NAME")
 	}
-	return Kind{}, "", fmt.Errorf("%q is not the name of an object for this command: use %s", argument, strings.Join(want, " or "))
+	return Kind{}, "", fmt.Errorf("%q is not a valid object name for this command: use %s", argument, strings.Join(want, " or "))
 }
 
 // Get reads the object that an argument names from the namespace of the flags. See Parse for the argument.

@@ -26,7 +26,7 @@ func (p *planner) followAdapters(ctx context.Context, result *applied, scalers a
 	all, err := adapters.Of(ctx, p.applier.reader, client.ObjectKeyFromObject(result.after))
 	if apierrors.IsForbidden(err) {
 		if result.unchecked && result.before != nil && len(changedFields(result.before, result.after, "spec")) > 0 {
-			result.warnings = append(result.warnings, "you may not list RoleScalingAdapters, so the forecast assumes that there are none")
+			result.warnings = append(result.warnings, "you do not have permission to list RoleScalingAdapters, so the plan assumes that there are none")
 		}
 		return nil
 	}
@@ -104,7 +104,8 @@ func scaleRoles(obj *unstructured.Unstructured, serving int32, all []gangwayv1al
 	ms.Status.ServingReplicas = ptr.Deref(ms.Spec.Replicas, 1)
 	for _, d := range rolescaling.Compute(ms, all) {
 		if c := d.Change; c != nil && serving > 0 && serving < ms.Status.ServingReplicas && c.To < c.From {
-			later = append(later, fmt.Sprintf("when all ServingGroups serve, RoleScalingAdapter %q lowers the replicas of role %q in each from %d to %d", d.Adapter.Name, c.Role, c.From, c.To))
+			later = append(later, fmt.Sprintf("when all ServingGroups are serving, RoleScalingAdapter %q lowers the replicas of role %q in each group from %d to %d",
+				d.Adapter.Name, c.Role, c.From, c.To))
 		}
 	}
 	return later, setReplicas(obj, accepted)

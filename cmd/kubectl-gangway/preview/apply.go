@@ -78,7 +78,7 @@ func (a *applier) apply(ctx context.Context, local *unstructured.Unstructured) (
 	case !errors.As(err, &status) || status.Status().Code >= 500 || apierrors.IsUnauthorized(err):
 		return result, fmt.Errorf("apply %s %q in a dry run: %w", local.GetKind(), local.GetName(), err)
 	case apierrors.IsForbidden(err) && !a.isAllowed(ctx, local, result.before == nil):
-		a.notAsked = append(a.notAsked, fmt.Sprintf("you may not apply %s %q", local.GetKind(), local.GetName()))
+		a.notAsked = append(a.notAsked, fmt.Sprintf("you do not have permission to apply %s %q", local.GetKind(), local.GetName()))
 		err = a.withoutCluster(ctx, local, &result)
 		return result, err
 	case apierrors.IsNotFound(err) && a.createsNamespace(local.GetNamespace()):

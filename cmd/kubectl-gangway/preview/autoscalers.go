@@ -31,7 +31,7 @@ func (p *planner) planAutoscalers(ctx context.Context, input []*unstructured.Uns
 		}
 		result, err := p.applier.apply(ctx, local)
 		if apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
-			p.skipped = append(p.skipped, fmt.Sprintf("%v, so the plan leaves it out", err))
+			p.skipped = append(p.skipped, fmt.Sprintf("%v, so the plan ignores it", err))
 			continue
 		}
 		if err != nil {
@@ -186,7 +186,7 @@ func limitReplicas(all autoscalers.Set, kind string, target client.Object, repli
 	if limited == replicas {
 		return replicas, nil
 	}
-	warning := fmt.Sprintf("ModelAutoscaler %q scales %s %q from %d to %d replicas, because it keeps them between %d and %d",
+	warning := fmt.Sprintf("ModelAutoscaler %q scales %s %q from %d to %d replicas to stay between %d and %d",
 		a.Name, kind, target.GetName(), replicas, limited, least, most)
 	if limited == windows.MinReplicas {
 		warning += "; " + windows.Message

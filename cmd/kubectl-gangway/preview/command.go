@@ -20,26 +20,27 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 )
 
-const long = `Show what kubectl apply would do with ModelServings and VLLMServices: whether they are accepted, which Pods are
-created, recreated or deleted, in which order, and how much of a model stays available. ModelAutoscalers are checked too,
-and their minReplicas and maxReplicas apply to the models.
+const long = `Preview what kubectl apply would do to ModelServings and VLLMServices. The plan shows whether the objects are accepted,
+which Pods are created, recreated, or deleted and in what order, and how much of each model stays available. The command
+also validates ModelAutoscalers and applies their minReplicas and maxReplicas to the models.
 
-The command changes nothing. It asks the API server in a dry run, reads the existing objects, and then runs Gangway's
-planner until nothing is left to do. It assumes that new Pods get nodes and become Ready, and notes whether they have room
-now. With -o wide, it prints all steps and values.
+The command does not change anything. It sends a dry-run request to the API server, reads the existing objects, and then
+simulates the rollout with Gangway's planner. The simulation assumes that new Pods are scheduled and become Ready, and
+reports whether the cluster currently has capacity for them. To print every step and value, use -o wide.
 
-With --from-dir, it contacts no cluster. The directory contains the existing objects: the output of kubectl get -o yaml,
-or the manifests that were applied before. An empty directory means that nothing exists yet.
+With --from-dir, the command reads the existing objects from a directory instead of a cluster. The directory can contain
+the output of kubectl get -o yaml or the manifests that you applied earlier. An empty directory means that nothing exists yet.
 
-With --from-kthena, it needs no manifests and no Gangway in the cluster. It shows what Gangway would do with each
-ModelServing once it replaces Kthena, in all namespaces or in that of --namespace. Exit code 2 then means that Pods change.
+With --from-kthena, the command shows what Gangway would do to each ModelServing after replacing Kthena. You do not need
+manifests or a Gangway installation. The plan covers all namespaces unless you set --namespace. In this mode, exit code 2
+means that Pods would change.
 
-The exit code is 0 if kubectl apply would change nothing, 2 if it would, and 1 after an error.`
+The exit code is 0 if kubectl apply would not change anything, 2 if it would, and 1 if an error occurs.`
 
-const examples = `  # Before an update
+const examples = `  # Preview an update
   kubectl gangway plan -f model.yaml
 
-  # In a pull request, without a cluster: compare with the manifests of the branch main
+  # Check a pull request without a cluster by comparing it with the main branch
   git worktree add ../main origin/main
   kubectl gangway plan -f models/ --from-dir=../main/models`
 
@@ -58,12 +59,12 @@ type options struct {
 // NewCommand returns the command plan.
 func NewCommand(o *cli.Options) *cobra.Command {
 	p := &options{Options: o, files: genericclioptions.FileNameFlags{
-		Usage:     "The files, directories or URLs with the objects; - is standard input.",
+		Usage:     "Files, directories, or URLs that contain the objects. Use - for standard input.",
 		Filenames: &[]string{}, Kustomize: ptr.To(""), Recursive: ptr.To(false),
 	}}
 	cmd := &cobra.Command{
 		Use:     "plan (-f FILENAME | -k DIRECTORY | --from-kthena)",
-		Short:   "Show what kubectl apply would do with running models",
+		Short:   "Preview what kubectl apply would do to running models",
 		Long:    long,
 		Example: examples,
 		Args:    cli.Arguments(0),
@@ -71,12 +72,12 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	p.files.AddFlags(flags)
-	flags.StringVar(&p.fromDir, "from-dir", "", "Read the existing objects from the files below this directory, and contact no cluster.")
-	flags.BoolVar(&p.fromKthena, "from-kthena", false, "Show what Gangway would do with the ModelServings that Kthena manages now.")
+	flags.StringVar(&p.fromDir, "from-dir", "", "Read the existing objects from the files under this directory instead of from a cluster.")
+	flags.BoolVar(&p.fromKthena, "from-kthena", false, "Show what Gangway would do to the ModelServings that Kthena currently manages.")
 	cli.AddOutputFlag(cmd, &p.output, "json", "yaml", "wide")
 	flags.BoolVar(&p.serverSide, "server-side", false, "Show what kubectl apply --server-side would do.")
 	flags.BoolVar(&p.forceConflicts, "force-conflicts", false, "With --server-side, change fields that other field managers own.")
-	flags.StringVar(&p.fieldManager, "field-manager", "", "The field manager of kubectl apply, if it is not the default.")
+	flags.StringVar(&p.fieldManager, "field-manager", "", "Field manager that you use with kubectl apply, if it is not the default.")
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
 	_ = cmd.MarkFlagDirname("from-dir")
 	return cmd
@@ -86,7 +87,7 @@ func (o *options) validate() error {
 	files := o.files.ToOptions()
 	switch {
 	case o.fromKthena && (len(files.Filenames) > 0 || files.Kustomize != "" || o.serverSide):
-		return errors.New("--from-kthena applies nothing: remove -f, -k and --server-side")
+		return errors.New("--from-kthena does not take manifests: remove -f, -k and --server-side")
 	case !o.fromKthena && len(files.Filenames) == 0 && files.Kustomize == "":
 		return errors.New("the input is missing: add -f FILENAME or -k DIRECTORY")
 	case len(files.Filenames) > 0 && files.Kustomize != "":
@@ -94,7 +95,7 @@ func (o *options) validate() error {
 	case o.forceConflicts && !o.serverSide:
 		return errors.New("--force-conflicts requires --server-side")
 	case o.serverSide && o.fromDir != "":
-		return errors.New("--server-side cannot be used with --from-dir, because only the API server decides about conflicts between field managers")
+		return errors.New("--server-side cannot be used with --from-dir, because only the API server can detect conflicts between field managers")
 	}
 	return nil
 }

@@ -51,11 +51,11 @@ func (o *options) directory(ctx context.Context, namespace string, schemas admis
 		}
 		invalid, err := store(ctx, obj, schemas)
 		if err != nil {
-			return nil, fmt.Errorf("read %s %q below %s: %w", obj.GetKind(), obj.GetName(), o.fromDir, err)
+			return nil, fmt.Errorf("read %s %q under %s: %w", obj.GetKind(), obj.GetName(), o.fromDir, err)
 		}
 		// An invalid manifest is no error, because the input may be what corrects it. Kthena's CRD has other rules.
 		if len(invalid) > 0 && !o.fromKthena {
-			o.note(fmt.Sprintf("%s %q below %s cannot have been applied, so the plan leaves it out: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
+			o.note(fmt.Sprintf("%s %q under %s cannot have been applied, so the plan ignores it: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
 			continue
 		}
 		all = append(all, obj)

@@ -44,7 +44,7 @@ func readDir(dir string) ([]*unstructured.Unstructured, error) {
 	info, err := os.Stat(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("--from-dir=%s: there is no such directory; use an empty one if nothing runs yet", dir)
+		return nil, fmt.Errorf("--from-dir=%s: there is no such directory; if nothing is deployed yet, use an empty directory", dir)
 	case err != nil:
 		return nil, fmt.Errorf("--from-dir: %w", err)
 	case !info.IsDir():
@@ -87,11 +87,11 @@ func objects(builder *resource.Builder) ([]*unstructured.Unstructured, error) {
 func syntaxAdvice(message string) string {
 	switch {
 	case strings.Contains(message, "cannot start any token"):
-		return "; indent with spaces instead of tabs, remove ``` lines of Markdown, and quote values that start with @ or `"
+		return "; indent with spaces instead of tabs, remove Markdown ``` lines, and quote values that start with @ or `"
 	case strings.Contains(message, "mapping values are not allowed"), strings.Contains(message, "could not find expected ':'"):
-		return "; check the indentation there and in the line before, and that each key ends with a colon and a space, not a no-break space"
+		return "; check the indentation of that line and the previous one, and that each key ends with a colon and a regular space, not a no-break space"
 	case strings.Contains(message, "'Kind' is missing"):
-		return "; each object, also in a List, needs a kind, and an apiVersion with at most one /"
+		return "; each object, including those in a List, needs a kind and an apiVersion with at most one /"
 	case strings.Contains(message, "no Items field"):
 		return "; a List cannot contain a List"
 	}
@@ -129,7 +129,7 @@ func setNamespace(obj *unstructured.Unstructured, namespace string, enforced boo
 	case actual == "":
 		obj.SetNamespace(namespace)
 	case enforced && actual != namespace:
-		return fmt.Errorf("%s %q has the namespace %q, and --namespace is %q: remove the flag, or correct one of them",
+		return fmt.Errorf("%s %q has the namespace %q, but --namespace is %q: remove the flag, or correct one of them",
 			obj.GetKind(), obj.GetName(), actual, namespace)
 	}
 	return nil

@@ -100,5 +100,5 @@ func describeMisspelling(obj *unstructured.Unstructured, meant schema.GroupVersi
 	if obj.GetKind() == meant.Kind {
 		subject = meant.Kind
 	}
-	return fmt.Sprintf("%s %q has %s, which Gangway does not have: use %s", subject, obj.GetName(), strings.Join(wrong, " and "), strings.Join(right, " and "))
+	return fmt.Sprintf("%s %q has %s, which Gangway does not support: use %s", subject, obj.GetName(), strings.Join(wrong, " and "), strings.Join(right, " and "))
 }

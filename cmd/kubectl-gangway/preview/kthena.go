@@ -71,7 +71,7 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	}
 	for _, path := range unknown {
 		if strings.HasPrefix(path, "spec.") {
-			o.Warnings = append(o.Warnings, path+": Gangway does not have this field, so the API server drops it")
+			o.Warnings = append(o.Warnings, path+": Gangway does not support this field, so the API server drops it")
 		}
 	}
 	if stored.GetDeletionTimestamp() != nil {
@@ -87,7 +87,7 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	o.check(nil, warnings)
 	o.Warnings = slices.Concat(o.Warnings, ownerWarnings(stored), lostRevisionWarnings(&end))
 	for _, err := range errs {
-		o.Warnings = append(o.Warnings, err.Error()+" (it stays stored, but could not be created again)")
+		o.Warnings = append(o.Warnings, err.Error()+" (the stored object is kept, but could not be created again)")
 	}
 	return o, nil
 }
@@ -100,7 +100,7 @@ func ownerWarnings(ms *unstructured.Unstructured) (warnings []string) {
 		}
 		resource := strings.ToLower(schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupKind().String())
 		warnings = append(warnings, fmt.Sprintf("metadata.ownerReferences: deleting %s %q or its CRD would delete this model; "+
-			"when Kthena has stopped, run: kubectl -n %s delete %s %s --cascade=orphan", owner.Kind, owner.Name, ms.GetNamespace(), resource, owner.Name))
+			"after you stop Kthena, run: kubectl -n %s delete %s %s --cascade=orphan", owner.Kind, owner.Name, ms.GetNamespace(), resource, owner.Name))
 	}
 	return warnings
 }
@@ -118,8 +118,9 @@ func lostRevisionWarnings(end *state.Snapshot) (warnings []string) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
-		warnings = append(warnings, fmt.Sprintf("spec.rolloutStrategy: a lost Pod of %s would not come back as it is: ControllerRevision %q does not exist, "+
-			"and the Pods cannot be copied safely; lower the partition, so that the rollout replaces them", strings.Join(sets.List(groups[name]), ", "), name))
+		warnings = append(warnings, fmt.Sprintf("spec.rolloutStrategy: a lost Pod of %s would not be recreated with the same spec: "+
+			"ControllerRevision %q does not exist, and the Pods cannot be copied safely; lower the partition so that the rollout replaces them",
+			strings.Join(sets.List(groups[name]), ", "), name))
 	}
 	return warnings
 }

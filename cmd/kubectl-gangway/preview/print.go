@@ -56,9 +56,9 @@ func (p *printer) object(o *Object) {
 	if o.Deployment != nil {
 		p.deployment(o)
 	}
-	p.lines("Room", o.Room)
+	p.lines("Capacity", o.Room)
 	if o.failsRequests {
-		p.line("Requests", p.style.Bad, "some can fail although Pods serve; see the warnings")
+		p.line("Requests", p.style.Bad, "some may fail even though Pods are serving; see the warnings")
 	}
 	p.fields(o.Changes)
 	p.engineCommands(o.Commands)
@@ -156,7 +156,7 @@ func (p *printer) forecast(o *Object) {
 	p.download(f.Download)
 	changed := changedPods(f)
 	if o.Result == Unchanged && changed > 0 && !o.wakes {
-		fmt.Fprintln(p.out, "  An earlier change is not complete yet. The controllers continue with it:")
+		fmt.Fprintln(p.out, "  An earlier change is still in progress. The controllers will continue with it:")
 	}
 	if o.Result != Unchanged || changed > 0 {
 		pods := cmp.Or(counts(len(f.Created), len(f.Recreated), len(f.Restarted), len(f.Deleted), len(f.Kept)-len(f.Restarted)), "none")
@@ -216,7 +216,7 @@ func whyOutdated(f *forecast.Forecast) string {
 	case len(f.WaitsFor) > 0:
 		return "the rollout waits for " + strings.Join(f.WaitsFor, " and ")
 	default:
-		return "the rollout cannot continue before more of them serve"
+		return "the rollout cannot continue until more of them are serving"
 	}
 }
 

@@ -53,7 +53,7 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 	case err != nil:
 		return err
 	case found.Cluster == nil:
-		o.note("you may not list nodes, so the plan does not say whether the new Pods have room")
+		o.note("you do not have permission to list nodes, so the plan does not show whether the new Pods fit")
 	}
 	var earlier room.Demand
 	for i := range objects {
@@ -63,7 +63,7 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 			if fits {
 				earlier = earlier.Plus(d.AtEnd)
 			} else if objects[i].takesTurns {
-				objects[i].Room = append(objects[i].Room, "not counted: idle models that give way to its first replica when it gets a request")
+				objects[i].Room = append(objects[i].Room, "not counted: idle models that would yield their GPUs to this model's first replica when it receives a request")
 			}
 		}
 	}
@@ -92,12 +92,12 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 	}
 	alone := d.AtEnd.Explain(view)
 	if alone.Lack != "" {
-		return noRoom("none now for "+capacity.Need(d.AtEnd.Pods), alone), false
+		return noRoom("currently insufficient for "+capacity.Need(d.AtEnd.Pods), alone), false
 	}
 	if len(earlier.Pods) > 0 {
 		together := d.AtEnd.Plus(earlier).Explain(view)
 		if together.Lack != "" {
-			return noRoom("none now beside the new Pods of the models above", together), false
+			return noRoom("currently insufficient after adding the new Pods of the models above", together), false
 		}
 	}
 	if len(d.AtFirst.Pods) > 0 {
@@ -106,7 +106,7 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 			if other := d.WithoutSurge(); len(other.Pods) > 0 && other.Explain(view).Lack == "" {
 				first.Ways = slices.Insert(first.Ways, 0, "set maxSurge to 0 and maxUnavailable to 1")
 			}
-			return noRoom("none now for the first step of the rollout: "+capacity.Need(d.AtFirst.Pods), first), true
+			return noRoom("currently insufficient for the first step of the rollout: "+capacity.Need(d.AtFirst.Pods), first), true
 		}
 	}
 	if !room.KnowsNodes(view) {

@@ -35,7 +35,7 @@ func (a *applier) dryRunServerSide(ctx context.Context, local, live *unstructure
 			remaining = append(remaining, cause)
 			continue
 		}
-		a.warnings.add(fmt.Sprintf("%s: stays as it is, but kubectl apply --server-side needs --force-conflicts for a %s", field, cause.Message))
+		a.warnings.add(fmt.Sprintf("%s: unchanged, but kubectl apply --server-side needs --force-conflicts because of a %s", field, cause.Message))
 	}
 	if len(remaining) > 0 {
 		conflict.ErrStatus.Details.Causes = remaining

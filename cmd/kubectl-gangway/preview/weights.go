@@ -20,6 +20,6 @@ func afterDownload(s vllm.Snapshot, now time.Time) (after vllm.Snapshot, pending
 func (p *printer) download(pending string) {
 	if pending != "" {
 		p.line("Weights", nil, pending)
-		p.line("", nil, "no Pod gets the new spec until they are there; the plan assumes that the download succeeds")
+		p.line("", nil, "Pods are not updated until the weights are downloaded; the plan assumes that the download succeeds")
 	}
 }

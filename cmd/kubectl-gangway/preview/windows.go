@@ -37,9 +37,9 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	}
 	a := &p.autoscalers[i]
 	o.wakes = true
-	warning := fmt.Sprintf("the model sleeps, and the window %q of ModelAutoscaler %q wakes it", p.openedWindow(a), a.Name)
+	warning := fmt.Sprintf("the model is scaled to zero, and the schedule %q of ModelAutoscaler %q scales it up", p.openedWindow(a), a.Name)
 	if modelinfo.TakesTurns(in.ScaleToZero) {
-		warning += " when it gets its turn; a busy model, or a model in a window of its own, does not give way"
+		warning += " when it can be swapped in; models that are busy or have an active schedule do not yield their GPUs"
 	}
 	o.Warnings = append(o.Warnings, warning)
 	in.HTTPRoute = in.HTTPRoute.DeepCopy()

@@ -17,13 +17,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-const example = `  # All models of the namespace
+const example = `  # List all models in the namespace
   kubectl gangway status
 
-  # What is wrong with a model, and what happens next?
+  # Show a model's problems and what happens next
   kubectl gangway status ms/sample
 
-  # Follow a rollout
+  # Watch a rolling update
   kubectl gangway status ms/sample --watch`
 
 // runner runs the command once.
@@ -39,17 +39,17 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	r := runner{Options: o}
 	cmd := &cobra.Command{
 		Use:   "status [ms/NAME | vllm/NAME]",
-		Short: "Show the state of a model and of its parts, or of all models",
-		Long: `Show whether a model works, what is wrong, what Gangway does next, and the state of its ServingGroups, Pods and other
-objects. Parts that work, and parts that are in the same state, are summarized.
+		Short: "Show the status of one model and its components, or list all models",
+		Long: `Show whether a model is healthy, what is wrong with it, and what Gangway will do next. The output includes the state of the
+model's ServingGroups, Pods, and other objects. Components that are healthy or in the same state are summarized.
 
-Without an argument, show one line for each model.`,
+Without an argument, the command prints one line for each model.`,
 		Example:           example,
 		Args:              cli.Arguments(0, "ms/NAME"),
 		ValidArgsFunction: o.CompleteNames(cli.ModelServing, cli.VLLMService),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if r.allNamespaces && len(args) > 0 {
-				return errors.New("--all-namespaces is only for the list of all models: remove it, or the name")
+				return errors.New("--all-namespaces cannot be used with a model name: remove one of them")
 			}
 			r.all = r.all || r.output == "wide"
 			var err error
@@ -68,9 +68,9 @@ Without an argument, show one line for each model.`,
 		},
 	}
 	cli.AddOutputFlag(cmd, &r.output, "json", "yaml", "name", "wide")
-	cmd.Flags().BoolVar(&r.all, "all", false, "Show all parts of the model, also those that work, as --output=wide does.")
-	cmd.Flags().BoolVarP(&r.allNamespaces, "all-namespaces", "A", false, "Show the models of all namespaces.")
-	cmd.Flags().BoolVarP(&r.watch, "watch", "w", false, "Show changes until the command is interrupted or the model is deleted.")
+	cmd.Flags().BoolVar(&r.all, "all", false, "Show all components of the model, including healthy ones. Same as --output=wide.")
+	cmd.Flags().BoolVarP(&r.allNamespaces, "all-namespaces", "A", false, "List models in all namespaces.")
+	cmd.Flags().BoolVarP(&r.watch, "watch", "w", false, "Watch for changes until you interrupt the command or the model is deleted.")
 	return cmd
 }
 

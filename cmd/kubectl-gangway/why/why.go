@@ -19,10 +19,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-const example = `  # What is not as the spec wants, why, and what does Gangway do next?
+const example = `  # Explain what is wrong with a model and what Gangway will do next
   kubectl gangway why ms/sample
 
-  # Why is this Pod Pending, or why was it recreated?
+  # Explain why a Pod is Pending or why it was recreated
   kubectl gangway why ms/sample sample-0-prefill-0-0`
 
 // Answer is the output with -o json and -o yaml.
@@ -37,11 +37,11 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	output := ""
 	cmd := &cobra.Command{
 		Use:   "why (ms/NAME | vllm/NAME) [POD]",
-		Short: "Explain the state of a model or of a Pod, and what happens next",
-		Long: `Explain what is not as the spec wants, why, what Gangway does next, and what it waits for.
+		Short: "Explain the state of a model or Pod and what happens next",
+		Long: `Explain how and why a model differs from its spec, what Gangway will do next, and what Gangway is waiting for.
 
-With the name of a Pod, explain why it is Pending or not Ready, or why it was deleted or recreated. The Pod may no longer
-exist.`,
+If you specify a Pod, the command explains why the Pod is Pending or not Ready, or why it was deleted or recreated.
+This works even if the Pod no longer exists.`,
 		Example: example,
 		Args:    cli.Arguments(1, "ms/NAME", "POD"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -49,7 +49,7 @@ exist.`,
 			if err != nil {
 				return err
 			}
-			o.NoteMissing(a.Missing, "the answer may be incomplete")
+			o.NoteMissing(a.Missing, "the explanation may be incomplete")
 			return write(o, a, output)
 		},
 	}

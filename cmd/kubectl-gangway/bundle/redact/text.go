@@ -68,12 +68,12 @@ var formats = []struct {
 	what    string
 	pattern *regexp.Regexp
 }{
-	{"an HTTP authorization", regexp.MustCompile(`(?i)(\b(?:authorization\\?["']?\s*[:=]\s*\\?["']?(?:bearer|basic)|bearer)\s+)[\w.~+/=-]{6,}`)},
+	{"an HTTP Authorization header", regexp.MustCompile(`(?i)(\b(?:authorization\\?["']?\s*[:=]\s*\\?["']?(?:bearer|basic)|bearer)\s+)[\w.~+/=-]{6,}`)},
 	{"a password in a URL", regexp.MustCompile(`(://[^/\s:@"']*:)[^/\s@"']+@`)},
 	{"a token in a URL", regexp.MustCompile(`(https?://)[^/\s:@"'?#]+@`)},
 	{"a signature in a URL", regexp.MustCompile(`(?i)(://[^\s"']*?[?&](?:[\w-]*signature|sig|key|auth)=)[^\s&"']+`)},
-	{"a token of Hugging Face", regexp.MustCompile(`()\bhf_[A-Za-z0-9]{16,}`)},
-	{"a token of GitHub", regexp.MustCompile(`()\bgh[pousr]_[A-Za-z0-9]{20,}`)},
+	{"a Hugging Face token", regexp.MustCompile(`()\bhf_[A-Za-z0-9]{16,}`)},
+	{"a GitHub token", regexp.MustCompile(`()\bgh[pousr]_[A-Za-z0-9]{20,}`)},
 	{"a JSON Web Token", regexp.MustCompile(`()\beyJ[\w-]{10,}\.[\w-]{10,}\.[\w-]*`)},
 	{"a private key", regexp.MustCompile(`(?s)()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)`)},
 }

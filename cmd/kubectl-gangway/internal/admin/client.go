@@ -36,10 +36,10 @@ type Connection struct {
 
 // AddFlags adds those that set the Connection.
 func (c *Connection) AddFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&c.namespace, "gangway-namespace", "", "Namespace of the control plane. Default: that of the Service "+service+".")
+	flags.StringVar(&c.namespace, "gangway-namespace", "", "Namespace of the control plane. Default: the namespace of the Service "+service+".")
 	flags.StringVar(&c.url, "admin-url", "", "Connect to the admin API at this URL instead of through the API server, for example after kubectl port-forward.")
-	flags.StringVar(&c.caFile, "admin-ca-file", "", "File with the CA of the control plane, for --admin-url.")
-	flags.StringVar(&c.tokenFile, "admin-token-file", "", "File with a token for the admin API. Default: a new one of the ServiceAccount "+viewer+".")
+	flags.StringVar(&c.caFile, "admin-ca-file", "", "File that contains the control plane's CA certificate, for use with --admin-url.")
+	flags.StringVar(&c.tokenFile, "admin-token-file", "", "File that contains a token for the admin API. Default: a new token for the ServiceAccount "+viewer+".")
 }
 
 // Client calls the admin API. It is safe for concurrent use, and renews its tokens.
@@ -113,8 +113,8 @@ func findNamespace(ctx context.Context, core typedcorev1.CoreV1Interface) (strin
 	}
 	switch {
 	case len(namespaces) == 0:
-		return "", errors.New("the cluster has no Service " + service + ": this command needs Gangway's own Gateway; " +
-			"install it with the Helm value gateway.enabled=true, or with config/gateway")
+		return "", errors.New("the cluster has no Service " + service + ": this command requires Gangway's own Gateway; " +
+			"install it with the Helm value gateway.enabled=true or with config/gateway")
 	case len(namespaces) == 1:
 		return namespaces[0], nil
 	case slices.Contains(namespaces, cluster.DefaultNamespace):
@@ -149,17 +149,18 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 		return &refusalError{status, refusal.Error}
 	case c.connection.url != "":
 		// Wrapped, it would be reported as an error of the API server.
-		return fmt.Errorf("the admin API does not answer: %s; check --admin-url and --admin-ca-file", err.Error())
+		return fmt.Errorf("the admin API is not responding: %s; check --admin-url and --admin-ca-file", err.Error())
 	case status == http.StatusForbidden && path == adminapi.UsagePath:
 		// The Role for the other commands would allow it too, but also shows all Gateways.
-		return fmt.Errorf("you may not reach the admin API; an administrator can allow it with kubectl -n %s create role NAME "+
-			"--verb=get --resource=services/proxy --resource-name=https:%s:admin, and a RoleBinding", c.connection.namespace, service)
+		return fmt.Errorf("you do not have permission to reach the admin API; "+
+			"an administrator can grant it with kubectl -n %s create role NAME --verb=get --resource=services/proxy --resource-name=https:%s:admin, "+
+			"and a RoleBinding", c.connection.namespace, service)
 	case status == http.StatusForbidden:
 		return c.forbidden()
 	case status == 0:
 		return err
 	default:
-		return fmt.Errorf("the API server does not reach the admin API: %s; check the Pods of Deployment %s/%s, or use kubectl port-forward and --admin-url",
+		return fmt.Errorf("the API server cannot reach the admin API: %s; check the Pods of Deployment %s/%s, or use kubectl port-forward and --admin-url",
 			result.Error().Error(), c.connection.namespace, service)
 	}
 }

@@ -38,8 +38,9 @@ func (c *Client) viewerToken(ctx context.Context) (string, error) {
 }
 
 func (c *Client) forbidden() error {
-	return fmt.Errorf("you may not use the admin API in namespace %[1]s; an administrator can allow it with "+
-		"kubectl -n %[1]s create rolebinding NAME --role=%[2]s --user=USER. If Gangway is in another namespace, set --gangway-namespace", c.connection.namespace, viewer)
+	return fmt.Errorf("you do not have permission to use the admin API in namespace %[1]s; "+
+		"an administrator can grant it with kubectl -n %[1]s create rolebinding NAME --role=%[2]s --user=USER. "+
+		"If Gangway is in another namespace, set --gangway-namespace", c.connection.namespace, viewer)
 }
 
 // tokenOf returns a token of a ServiceAccount that is valid only for the admin API.

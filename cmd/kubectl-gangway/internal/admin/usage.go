@@ -57,8 +57,8 @@ func (c *Client) FindGateways(ctx context.Context, o *cli.Options, name string, 
 		where = "namespace " + namespace
 	}
 	if apierrors.IsForbidden(err) {
-		return nil, fmt.Errorf("you may not list the ServiceAccounts of %s, by which this command finds Gateways; "+
-			"set --namespace to that of your Gateway, or ask its owner for the permission", where)
+		return nil, fmt.Errorf("you do not have permission to list the ServiceAccounts of %s, which this command uses to find Gateways; "+
+			"set --namespace to your Gateway's namespace, or ask its owner for the permission", where)
 	}
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (c *Client) FindGateways(ctx context.Context, o *cli.Options, name string, 
 	maps.DeleteFunc(found, func(gateway, _ string) bool { return name != "" && name != gateway && name != path.Base(gateway) })
 	switch {
 	case len(existing) == 0:
-		return nil, fmt.Errorf("%s has none of Gangway's own Gateways, which count usage; kubectl get gateways -A lists all", where)
+		return nil, fmt.Errorf("%s has none of Gangway's own Gateways, and only those track usage; to list all Gateways, run kubectl get gateways -A", where)
 	case len(found) == 0:
 		return nil, fmt.Errorf("--gateway=%s: %s has no such Gateway; it has %s", name, where, cli.Shorten(existing, 10))
 	}
@@ -105,7 +105,7 @@ func (c *Client) ReadUsage(ctx context.Context, gateways Accounts, q spending.Qu
 	for _, q.Gateway = range slices.Sorted(maps.Keys(gateways)) {
 		usage, err := c.readGateway(ctx, gateways[q.Gateway], q)
 		if err != nil {
-			failures = append(failures, fmt.Errorf("no usage of Gateway %s: %w", q.Gateway, err))
+			failures = append(failures, fmt.Errorf("cannot read the usage of Gateway %s: %w", q.Gateway, err))
 			continue
 		}
 		all = append(all, GatewayUsage{Gateway: q.Gateway, From: q.From, To: q.To, Usage: usage})
@@ -117,8 +117,9 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 	namespace := path.Dir(q.Gateway)
 	token, err := c.tokenOf(ctx, namespace, account)
 	if apierrors.IsForbidden(err) {
-		return usage, fmt.Errorf("you may not request a token of its ServiceAccount; the owner of the namespace can allow it with "+
-			"kubectl -n %s create role NAME --verb=create --resource=serviceaccounts/token --resource-name=%s, and a RoleBinding", namespace, account)
+		return usage, fmt.Errorf("you do not have permission to request a token for its ServiceAccount; "+
+			"the namespace owner can grant it with kubectl -n %s create role NAME --verb=create --resource=serviceaccounts/token --resource-name=%s, "+
+			"and a RoleBinding", namespace, account)
 	}
 	if err != nil {
 		return usage, err
@@ -128,7 +129,7 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 		var answer adminapi.Usage
 		err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &answer)
 		if refused, isRefusal := errors.AsType[*refusalError](err); isRefusal && refused.status == http.StatusBadRequest && q.ByUser {
-			return usage, fmt.Errorf("users need a control plane of 0.7.0 or later, so upgrade Gangway; this one answers: %w", err)
+			return usage, fmt.Errorf("per-user usage requires control plane version 0.7.0 or later, so upgrade Gangway; the control plane returned: %w", err)
 		}
 		if err != nil {
 			return usage, err

@@ -18,10 +18,11 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
 )
 
-const long = `Serve a page on this machine that shows all models, their problems and traffic, their rollouts and their usage, and has a chat
-with each. It changes nothing, has the permissions of your kubeconfig, and runs until it is interrupted.
+const long = `Start a local web console that shows your models, including their problems, traffic, rollouts, and usage. You can also chat
+with each model. The console is read-only, uses the permissions in your kubeconfig, and runs until you interrupt it.
 
-It covers all namespaces if you may list their models, or else your own. It prints its URL, which has the token for the page.`
+The console shows all namespaces if you have permission to list their models, and otherwise only your own namespace.
+The command prints a URL that includes the access token for the console.`
 
 // flags are those of the command.
 type flags struct {
@@ -35,25 +36,25 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
 		Use:   "console",
-		Short: "Open a page with all models, their rollouts and usage, and a chat",
+		Short: "Open a web console to monitor models and chat with them",
 		Long:  long,
 		Example: `  kubectl gangway console
 
-  # On a machine without a browser, behind ssh -L 8800:127.0.0.1:8800
+  # Run on a remote machine that you reach with ssh -L 8800:127.0.0.1:8800
   kubectl gangway console --no-browser --port=8800`,
 		Args:              cli.Arguments(0),
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return f.run(cmd.Context(), o) },
 	}
-	cmd.Flags().IntVar(&f.port, "port", 0, "Port on 127.0.0.1. Default: a free one.")
-	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "Only print the URL.")
+	cmd.Flags().IntVar(&f.port, "port", 0, "Port to listen on at 127.0.0.1. Default: any free port.")
+	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "Print the URL without opening a browser.")
 	f.connection.AddFlags(cmd.Flags())
 	return cmd
 }
 
 func (f *flags) run(ctx context.Context, o *cli.Options) error {
 	if f.port < 0 || f.port > math.MaxUint16 {
-		return fmt.Errorf("--port=%d is invalid: use a number up to %d, or leave it out for a free port", f.port, math.MaxUint16)
+		return fmt.Errorf("--port=%d is invalid: use a number up to %d, or omit the flag to use a free port", f.port, math.MaxUint16)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -66,13 +67,13 @@ func (f *flags) run(ctx context.Context, o *cli.Options) error {
 	}
 	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: f.port})
 	if err != nil {
-		return fmt.Errorf("--port=%d cannot be used: %w; choose another, or leave it out for a free port", f.port, err)
+		return fmt.Errorf("--port=%d cannot be used: %w; choose another port, or omit the flag to use a free port", f.port, err)
 	}
 	g := guard.New(listener.Addr().(*net.TCPAddr))
 	server := &http.Server{Handler: protect(g, views), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { server.Close() })
 
-	fmt.Fprintln(o.ErrOut, "The console runs until you press Ctrl-C. Whoever has this URL on this machine sees what you see:")
+	fmt.Fprintln(o.ErrOut, "The console runs until you press Ctrl-C. Anyone on this machine who has this URL can see what you see:")
 	fmt.Fprintln(o.Out, g.URL())
 	if !f.noBrowser {
 		go openBrowser(g.OneTimeURL(), o.ErrOut) // Some browsers return only when they are closed.
@@ -86,6 +87,6 @@ func (f *flags) run(ctx context.Context, o *cli.Options) error {
 func openBrowser(address string, notes io.Writer) {
 	browser.Stdout, browser.Stderr = io.Discard, io.Discard
 	if browser.OpenURL(address) != nil {
-		fmt.Fprintln(notes, "note: no browser could be opened, so open the URL yourself")
+		fmt.Fprintln(notes, "note: could not open a browser, so open the URL yourself")
 	}
 }

@@ -126,7 +126,7 @@ func monthOf(r *http.Request) (time.Time, error) {
 	text := cmp.Or(r.FormValue("month"), current)
 	month, err := time.Parse(page.MonthLayout, text)
 	if err != nil {
-		return month, fmt.Errorf("month=%.20q is not a month; write it like %s", text, current)
+		return month, fmt.Errorf("month=%.20q is not a month; use the format %s", text, current)
 	}
 	return month, nil
 }
@@ -185,12 +185,12 @@ func ask(lister fleet.Lister, relay chat.Relay) http.Handler {
 		case running <- struct{}{}:
 			defer func() { <-running }()
 		default:
-			http.Error(w, fmt.Sprintf("%d answers are being written. Wait for one, or stop it.", maxQuestions), http.StatusTooManyRequests)
+			http.Error(w, fmt.Sprintf("%d responses are already in progress. Wait for one to finish, or stop it.", maxQuestions), http.StatusTooManyRequests)
 			return
 		}
 		listing, err := lister.List(r.Context())
 		if err != nil {
-			http.Error(w, "The model cannot be read: "+err.Error(), http.StatusBadGateway)
+			http.Error(w, "Cannot read the model: "+err.Error(), http.StatusBadGateway)
 			return
 		}
 		m, exists := listing.Find(idOf(r))
@@ -200,7 +200,7 @@ func ask(lister fleet.Lister, relay chat.Relay) http.Handler {
 		}
 		target, err := chat.TargetOf(m)
 		if err != nil {
-			http.Error(w, "The model cannot be asked, because "+err.Error(), http.StatusConflict)
+			http.Error(w, "You cannot chat with this model because "+err.Error(), http.StatusConflict)
 			return
 		}
 		relay.Serve(w, r, target)

@@ -59,7 +59,7 @@ func lacksTarget(a *gangwayv1alpha1.ModelAutoscaler) bool {
 }
 
 func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string, now time.Time) explain.Finding {
-	f := explain.Finding{Subject: "ModelAutoscaler", Names: []string{a.Name}, State: "does nothing"}
+	f := explain.Finding{Subject: "ModelAutoscaler", Names: []string{a.Name}, State: "is inactive"}
 	if role != "" {
 		role = " of role " + role
 	}
@@ -78,8 +78,8 @@ func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string, now time
 	if change, err := time.Parse(time.RFC3339, schedule.NextChange); err == nil && now.Sub(change) > overdueAfter {
 		// The rest of the status is just as old, and would mislead.
 		f.State = "is overdue"
-		f.Why = []string{"a window should have begun or ended at " + schedule.NextChange + ", but the autoscaler has not acted"}
-		f.Advice = "check that the control plane, gangway-gateway, runs, and read its log"
+		f.Why = []string{"a schedule should have started or ended at " + schedule.NextChange + ", but the autoscaler has not acted"}
+		f.Advice = "check that the control plane, gangway-gateway, is running, and read its log"
 	}
 	return f
 }

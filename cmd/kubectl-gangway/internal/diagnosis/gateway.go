@@ -31,7 +31,7 @@ func (a *Answer) addGatewayLag(m evidence.Model) {
 	a.Findings = append(a.Findings, explain.Finding{
 		Subject: "Gateway",
 		Names:   []string{name},
-		State:   "its data planes lag behind",
+		State:   "its proxy Pods have an outdated configuration",
 		Why:     []string{behind.Message},
 		Advice:  fmt.Sprintf("see their state with kubectl gangway gateway nodes %s", name),
 	})

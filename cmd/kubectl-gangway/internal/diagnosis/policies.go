@@ -76,8 +76,8 @@ func (a *Answer) addPoliciesOfKind(kind string, all []metav1.Object, model route
 		switch {
 		case isForBackend && p != inForce:
 			// The status does not show that the policy of a Service takes the place of that of its model.
-			f.State, f.Advice = "has no effect on this model", "merge the two, or delete one"
-			f.Why = []string{fmt.Sprintf("%s %s has precedence, and a model has only one", kind, inForce.GetName())}
+			f.State, f.Advice = "has no effect on this model", "merge the two policies, or delete one"
+			f.Why = []string{fmt.Sprintf("%s %s takes precedence, and only one can apply to a model", kind, inForce.GetName())}
 			a.Findings = append(slices.DeleteFunc(a.Findings, isSamePolicy), f)
 		case problem == nil, slices.ContainsFunc(a.Findings, hasProblem): // The finding on its queue can have it.
 		case isForBackend, mayBeMistyped, isOnRoute(p, model):

@@ -78,7 +78,7 @@ func describeUncovered(r *gatewayv1.HTTPRoute, p *gangwayv1alpha1.TokenPolicy, n
 		advice = "give the HTTPRoute a TokenPolicy with the same allowedClients in its own namespace, or remove the model from its rules"
 	}
 	return explain.Finding{
-		Subject: "HTTPRoute", Names: []string{nameFrom(namespace, r)}, State: "can open this private model to other clients", Advice: advice,
+		Subject: "HTTPRoute", Names: []string{nameFrom(namespace, r)}, State: "can expose this private model to other clients", Advice: advice,
 		Why: []string{fmt.Sprintf("it has the model as a backend, and the allowedClients of TokenPolicy %s do not cover it", nameFrom(namespace, p))},
 	}
 }

@@ -61,19 +61,20 @@ func queueFinding(p *gangwayv1alpha1.BackendLBPolicy) explain.Finding {
 	}
 	if !accepted {
 		if len(f.Why) == 0 {
-			f.Why = []string{"no Gateway of Gangway has reported a status for it"}
+			f.Why = []string{"none of Gangway's own Gateways has reported a status for it"}
 		}
 		return f
 	}
 	q := p.Spec.Queue
-	f.State = fmt.Sprintf("each server runs %d requests; further ones wait in the Gateway for up to %s", q.RequestsPerServer, q.Timeout)
+	f.State = fmt.Sprintf("each server runs %d requests; additional requests are queued in the Gateway for up to %s", q.RequestsPerServer, q.Timeout)
 	if q.RequestsPerServer == 0 {
-		f.State = fmt.Sprintf("while the engines are full, requests wait in the Gateway for up to %s", q.Timeout)
+		f.State = fmt.Sprintf("while the engines are at capacity, requests are queued in the Gateway for up to %s", q.Timeout)
 		f.Why = append(f.Why, slotsOf(p)...)
 	}
 	if q.ReservedPercent > 0 {
-		f.Why = append(f.Why, fmt.Sprintf("priorities below %d also wait while only %d%% of the slots are left", ptr.Deref(q.ReservedForPriority, 1), q.ReservedPercent))
+		f.Why = append(f.Why, fmt.Sprintf("requests with a priority below %d are also queued when only %d%% of the slots are free",
+			ptr.Deref(q.ReservedForPriority, 1), q.ReservedPercent))
 	}
-	f.Advice = "see how many wait with kubectl gangway top"
+	f.Advice = "see the number of queued requests with kubectl gangway top"
 	return f
 }

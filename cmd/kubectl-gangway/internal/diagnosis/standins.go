@@ -35,7 +35,7 @@ func (a *Answer) addStandIns(ctx context.Context, c client.Reader, m evidence.Mo
 	}
 	// A user who may not list the other models still learns the name of the fallback.
 	all, _, err := modelstatus.List(ctx, c, own.ID.Namespace)
-	if err := unlessUnreadable("the models of the namespace", err); err != nil {
+	if err := unlessUnreadable("the models in the namespace", err); err != nil {
 		return err
 	}
 	var others []modelinfo.View
@@ -62,10 +62,10 @@ func (a *Answer) addStandIns(ctx context.Context, c client.Reader, m evidence.Mo
 func describeFallback(own modelinfo.View, others []modelinfo.View) string {
 	text := fmt.Sprintf("its fallback is %q", own.GatewayRef.Fallback)
 	if holders := describeHolders(others, own.GatewayRef.Fallback); holders != "" {
-		text += ", a name of " + holders
+		text += ", which is served by " + holders
 	}
 	if own.ScaleToZero() != nil {
-		text += "; a request first waits for this model to wake"
+		text += "; requests first wait for this model to scale up from zero"
 	}
 	return text
 }
@@ -79,7 +79,7 @@ func describeHolders(models []modelinfo.View, name string) string {
 		}
 		state := fmt.Sprintf("%d of %d available", m.Available, m.Replicas)
 		if meta.IsStatusConditionTrue(m.Conditions, workloadv1alpha1.ConditionAsleep) {
-			state = "asleep"
+			state = "scaled to zero"
 		}
 		holders = append(holders, fmt.Sprintf("%s (%s)", m.ID, state))
 	}

@@ -23,7 +23,8 @@ func Explain(ctx context.Context, c client.Reader) string {
 		// The vendors call their drivers gpu.nvidia.com, gpu.amd.com and gpu.intel.com.
 		driver, _, _ := unstructured.NestedString(slice.Object, "spec", "driver")
 		if strings.HasPrefix(driver, "gpu.") {
-			return fmt.Sprintf("DRA offers the GPUs (%s), and Gangway does not count its devices; use the manifest at %s with its resource claim", driver, page)
+			return fmt.Sprintf("the GPUs are allocated through DRA (%s), and Gangway does not count DRA devices; use the manifest at %s with its resource claim",
+				driver, page)
 		}
 	}
 	return ""

@@ -9,7 +9,7 @@ import (
 )
 
 // ComparisonNote says what a comparison counts. The metrics of the data planes do not have the name that a request has asked for.
-const ComparisonNote = "The figures count all requests to a model, also those for its other names."
+const ComparisonNote = "These numbers include all requests to a model, including requests that use its other names."
 
 // Compared is a model beside the other models of its alias.
 type Compared struct {
@@ -62,7 +62,7 @@ func describeWeight(weight int32, sum float64) string {
 // describeServers does not say "asleep", because a model that is waking looks the same to the Gateway.
 func describeServers(model adminapi.AliasModel) string {
 	if model.Servers == 0 && model.WakesOnRequest {
-		return "0 (wakes)"
+		return "0 (on demand)"
 	}
 	return strconv.Itoa(model.Servers)
 }

@@ -52,15 +52,16 @@ func Warnings(g adminapi.Traffic) (warnings []string) {
 }
 
 var checkResults = map[string]string{
-	"refused":     "refuses its health check, so a hang would not be found; look at healthCheck.apiKeySecret and model",
-	"unavailable": "is unavailable, and is avoided",
-	"silent":      "produces no tokens, and is avoided",
-	"hung":        "has produced no token for healthCheck.replaceAfter, and is replaced if all data planes agree",
+	"refused":     "rejects its health check, so a hang would not be detected; check healthCheck.apiKeySecret and model",
+	"unavailable": "is unavailable and receives no new requests",
+	"silent":      "is not producing tokens and receives no new requests",
+	"hung":        "has not produced a token within healthCheck.replaceAfter, and is replaced if all proxy Pods agree",
 }
 
 func describeCheck(c adminapi.Check) string {
 	if c.Result == adminapi.BackendIsDown {
-		return c.Backend + " is down: its servers are frozen or failing, so its fallback or the other models of its alias answer; read the logs of its Pods"
+		return c.Backend + " is down: its servers are unresponsive or failing, so requests go to its fallback or to other models with the same alias; " +
+			"check the logs of its Pods"
 	}
 	text := fmt.Sprintf("server %s of %s %s", c.Server, c.Backend, cmp.Or(checkResults[c.Result], "is "+c.Result))
 	if c.Code != "" {

@@ -18,6 +18,6 @@ func unpricedNotes(g admin.GatewayUsage) []string {
 	if more := len(g.Unpriced) - most; more > 0 {
 		list = words.AndMore(list, more) + ", which kubectl gangway usage -o json lists"
 	}
-	return []string{fmt.Sprintf("These models of Gateway %s have no price, so their requests cost nothing: %s. "+
-		`Add them to the prices of the TokenPolicy that checks the keys, with input: "0" if they are free.`, g.Gateway, list)}
+	return []string{fmt.Sprintf("These models on Gateway %s have no price, so their requests cost nothing: %s. "+
+		`Add them to prices in the TokenPolicy that validates the API keys. If they are free, set input: "0".`, g.Gateway, list)}
 }

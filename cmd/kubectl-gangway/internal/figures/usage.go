@@ -16,7 +16,8 @@ import (
 func UsageNotes(q spending.Query, gateways []admin.GatewayUsage) (notes []string) {
 	isEmpty := !slices.ContainsFunc(gateways, func(g admin.GatewayUsage) bool { return len(g.Rows) > 0 })
 	if isEmpty {
-		notes = append(notes, fmt.Sprintf("No usage from %s to %s. It is counted for a TokenPolicy with prices, a budget or usage: {}, and kept for %d days.",
+		notes = append(notes, fmt.Sprintf("No usage from %s to %s. Usage is tracked only for a TokenPolicy that has prices, a budget, or usage: "+
+			"{}, and is kept for %d days.",
 			q.From, q.To, spending.RetentionDays))
 	}
 	if q.ByUser && !isEmpty {
@@ -24,8 +25,9 @@ func UsageNotes(q spending.Query, gateways []admin.GatewayUsage) (notes []string
 	}
 	for _, g := range gateways {
 		if !g.Stored && !g.Since.IsZero() && (isEmpty || len(g.Rows) > 0) {
-			notes = append(notes, fmt.Sprintf("Gateway %s has no store, so this is only what its data planes have counted since they started, the first at %s. "+
-				"To keep usage, set the Helm value gateway.store.enabled=true.", g.Gateway, g.Since.UTC().Format("2006-01-02 15:04 MST")))
+			notes = append(notes, fmt.Sprintf("Gateway %s does not use Valkey, so this is only the usage that its proxy Pods have counted since they "+
+				"started (the earliest at %s). To persist usage, set the Helm value gateway.store.enabled=true.",
+				g.Gateway, g.Since.UTC().Format("2006-01-02 15:04 MST")))
 		}
 		notes = append(notes, unpricedNotes(g)...)
 		for _, problem := range g.Problems {

@@ -27,7 +27,8 @@ func userNotes(gateways []admin.GatewayUsage) []string {
 	for _, g := range gateways {
 		for i := range g.Rows {
 			if g.Rows[i].User == spending.OtherUsers {
-				return []string{fmt.Sprintf("%s stands for the users beyond a client's first %d of the month. They share one row and one userBudget.", spending.OtherUsers, spending.MaxUsers)}
+				return []string{fmt.Sprintf("%s represents all users after a client's first %d in the month. These users share one row and one userBudget.",
+					spending.OtherUsers, spending.MaxUsers)}
 			}
 			hasUsers = hasUsers || g.Rows[i].User != ""
 		}
@@ -35,5 +36,5 @@ func userNotes(gateways []admin.GatewayUsage) []string {
 	if hasUsers {
 		return nil
 	}
-	return []string{"No request was counted for a user. Users come from keys that were created with --user or --for-users, and from a sign-in with userClaim."}
+	return []string{"No requests were attributed to a user. Users are identified by keys created with --user or --for-users, or by single sign-on with userClaim."}
 }

@@ -38,8 +38,8 @@ func stateOf(b adminapi.Backlog) string {
 	case b.LeastBusy:
 		return "least busy"
 	case b.PassedOver:
-		return "passed over: it has just failed, or has no free slot"
+		return "skipped: it failed recently or has no free slot"
 	default:
-		return "chosen if its cache makes up for the wait"
+		return "chosen if its prefix cache makes up for the wait"
 	}
 }

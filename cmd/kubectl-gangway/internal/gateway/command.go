@@ -18,14 +18,15 @@ import (
 
 const scope = `
 
-It covers all of Gangway's own Gateways. With --namespace, it covers those of a namespace, and those that its routes use.`
+The command covers all of Gangway's own Gateways. With --namespace, it covers only the Gateways in that namespace and the
+Gateways that the namespace's routes use.`
 
 // NewCommand returns the command gateway.
 func NewCommand(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "gateway",
-		Short:   "Show what Gangway's own Gateways do",
-		Long:    "Show the Gateways, their routes and their data planes, and explain where a request would go." + scope,
+		Short:   "Inspect Gangway's own Gateways",
+		Long:    "Show Gateways, their routes, and their proxy Pods, or explain how a request would be routed." + scope,
 		Example: "  kubectl gangway gateway status",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -40,9 +41,9 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	}
 	cmd.AddCommand(
 		newList(o, "status", "Show the Gateways and their problems", view[adminapi.Gateway]{path: "/v1/summary", noun: "Gateways", print: printGateways}),
-		newList(o, "routes", "List the routes, and why they are not served", view[adminapi.Route]{path: "/v1/routes", noun: "routes", print: printRoutes}),
-		newList(o, "nodes", "List the data planes, and whether they have the current configuration",
-			view[adminapi.Node]{path: "/v1/nodes", noun: "data planes", print: printNodes}),
+		newList(o, "routes", "List routes, with the reason for any that are not served", view[adminapi.Route]{path: "/v1/routes", noun: "routes", print: printRoutes}),
+		newList(o, "nodes", "List proxy Pods and whether their configuration is up to date",
+			view[adminapi.Node]{path: "/v1/nodes", noun: "proxy Pods", print: printNodes}),
 		newExplain(o),
 	)
 	return cmd
@@ -59,8 +60,8 @@ type view[T any] struct {
 }
 
 func (v *view[T]) addFlags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&v.gateway, "gateway", "", "Only this Gateway: NAME or NAMESPACE/NAME.")
-	cmd.Flags().BoolVarP(&v.allNamespaces, "all-namespaces", "A", false, "Cover all namespaces, also with --namespace.")
+	cmd.Flags().StringVar(&v.gateway, "gateway", "", "Show only this Gateway, specified as NAME or NAMESPACE/NAME.")
+	cmd.Flags().BoolVarP(&v.allNamespaces, "all-namespaces", "A", false, "Include all namespaces, even if --namespace is set.")
 	v.connection.AddFlags(cmd.Flags())
 	cli.AddOutputFlag(cmd, &v.output, "json", "yaml")
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
@@ -108,7 +109,7 @@ func newList[T any](o *cli.Options, name, short string, v view[T]) *cobra.Comman
 		},
 	}
 	v.addFlags(cmd)
-	cmd.Flags().BoolVar(&problems, "problems", false, "Only "+v.noun+" that have a problem.")
+	cmd.Flags().BoolVar(&problems, "problems", false, "Show only "+v.noun+" that have a problem.")
 	return cmd
 }
 
@@ -118,8 +119,9 @@ func newExplain(o *cli.Options) *cobra.Command {
 	var headers []string
 	cmd := &cobra.Command{
 		Use:   "explain URL",
-		Short: "Explain which listener, route, policies and servers a request would get",
-		Long:  "Explain which listener, route, policies and servers a request would get, and why not the others. No request is sent." + scope,
+		Short: "Explain how a request would be routed",
+		Long: "Explain which listener, route, policies, and servers would handle a request, and why the others would not.\n" +
+			"The command does not send the request." + scope,
 		Example: `  kubectl gangway gateway explain http://llm.example.com:8080/v1/chat/completions --model=qwen
   kubectl gangway gateway explain https://chat.example.com/v1/files -X DELETE -H 'X-Canary: true'`,
 		Args: cli.Arguments(1, "URL"),
@@ -133,8 +135,8 @@ func newExplain(o *cli.Options) *cobra.Command {
 		},
 	}
 	v.addFlags(cmd)
-	cmd.Flags().StringVarP(&method, "method", "X", "", "Method of the request. Default: GET, or POST with --model.")
-	cmd.Flags().StringArrayVarP(&headers, "header", "H", nil, "Header of the request, as NAME: VALUE. Can be repeated.")
-	cmd.Flags().StringVar(&model, "model", "", "The field model in the body of the request.")
+	cmd.Flags().StringVarP(&method, "method", "X", "", "HTTP method of the request. Default: GET, or POST if --model is set.")
+	cmd.Flags().StringArrayVarP(&headers, "header", "H", nil, "Request header, in the form NAME: VALUE. Can be repeated.")
+	cmd.Flags().StringVar(&model, "model", "", "Value of the model field in the request body.")
 	return cmd
 }

@@ -99,7 +99,7 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		line("Listener:", fmt.Sprintf("%s (%s, port %d, %s)", name, l.Protocol, l.Port, cmp.Or(l.Hostname, "all hosts")), l.Problems...)
 	}
 	for _, c := range e.Sharers {
-		line("Share:", describeCandidate(c))
+		line("Split:", describeCandidate(c))
 	}
 	if r := e.Route; r != nil {
 		line("Route:", fmt.Sprintf("%s %s rules[%d].matches[%d] (host %s, %s)", r.Kind, r.Name, r.Rule, r.Match, e.Host, strings.Join(r.Conditions, ", ")))
@@ -135,13 +135,13 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 			line("Draining:", cli.Shorten(withRanks(&b.Backend, b.Draining), 8))
 		}
 		if len(b.Avoided) > 0 {
-			line("Avoided:", cli.Shorten(withRanks(&b.Backend, b.Avoided), 8)+" (of a revision without this name)")
+			line("Avoided:", cli.Shorten(withRanks(&b.Backend, b.Avoided), 8)+" (their revision does not serve this name)")
 		}
 		for _, ejection := range b.Ejections {
 			line("Ejected:", fmt.Sprintf("%s (%s) by %s", ejection.Server, ejection.Reason, cli.Shorten(ejection.Pods, 2)))
 		}
 		for _, name := range slices.Sorted(maps.Keys(b.Substitutes)) {
-			line("Alias:", fmt.Sprintf("sent as %q to %s (of a revision with that name)", name, cli.Shorten(b.Substitutes[name], 8)))
+			line("Alias:", fmt.Sprintf("sent as %q to %s (their revision serves that name)", name, cli.Shorten(b.Substitutes[name], 8)))
 		}
 		if b.Balancer != "" {
 			line("Choice:", b.Choice+" ("+b.Balancer+")")
@@ -154,7 +154,7 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 			line("Fallback:", fmt.Sprintf("%q, %s", f.Name, describeCandidate(c)))
 		}
 		if len(f.Routes) == 0 {
-			line("Fallback:", fmt.Sprintf("%q", f.Name), "no other route of the namespace forwards this request under that name")
+			line("Fallback:", fmt.Sprintf("%q", f.Name), "no other route in the namespace forwards this request under that name")
 		}
 	}
 	if e.Status == 0 {

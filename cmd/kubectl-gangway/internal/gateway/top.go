@@ -23,12 +23,12 @@ func NewTop(o *cli.Options) *cobra.Command {
 	watch := false
 	cmd := &cobra.Command{
 		Use:   "top [MODEL | ALIAS]",
-		Short: "Show the requests, tokens and latency of each model",
-		Long: `Measure the requests, tokens and latency of each model for a few seconds, in all data planes. Prometheus is not needed.
-A request and its tokens count when it ends, so use a longer window for long answers.
+		Short: "Show the request rate, token throughput, and latency of each model",
+		Long: `Measure the request rate, token throughput, and latency of each model across all proxy Pods for a few seconds. You do not
+need Prometheus. A request and its tokens are counted when the request finishes, so use a longer --window for long responses.
 
-Models that share an alias also stand side by side, with their weights. An argument selects a model, by the name of its object
-or by a name in requests, together with the models that share an alias with it.` + scope,
+Models that share an alias are also compared side by side, with their traffic weights. To select one model, pass its object
+name or the model name that clients use. The output then also includes the models that share an alias with it.` + scope,
 		Example: "  kubectl gangway top\n  kubectl gangway top -n ai-demo --window=30s --watch\n  kubectl gangway top chat",
 		Args:    cli.Arguments(0, "MODEL"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -57,8 +57,8 @@ or by a name in requests, together with the models that share an alias with it.`
 		},
 	}
 	v.addFlags(cmd)
-	cmd.Flags().DurationVar(&window, "window", 5*time.Second, "How long to measure, at most 30s.")
-	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "Measure again and again.")
+	cmd.Flags().DurationVar(&window, "window", 5*time.Second, "How long to measure, up to 30s.")
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "Repeat the measurement until interrupted.")
 	return cmd
 }
 
@@ -96,7 +96,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		}
 	}
 	if len(table) == 1 {
-		fmt.Fprintln(o.ErrOut, "No data plane reports requests to a model.")
+		fmt.Fprintln(o.ErrOut, "The proxy Pods have not reported any requests to a model.")
 	}
 	table.Write(o.Out, 0)
 	printAliases(o, gateways)
@@ -197,7 +197,7 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 	}
 	printFurther(o, table)
 	if omitted > 0 {
-		fmt.Fprintf(o.Out, "and %d more; --output=json has all\n", omitted)
+		fmt.Fprintf(o.Out, "and %d more; use --output=json to see all\n", omitted)
 	}
 }
 

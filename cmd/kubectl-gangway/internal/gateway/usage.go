@@ -29,11 +29,11 @@ func NewUsage(o *cli.Options) *cobra.Command {
 	var f usageFlags
 	cmd := &cobra.Command{
 		Use:   "usage",
-		Short: "Show the requests, tokens and cost of clients and users, and their budgets",
-		Long: `Show what the clients of Gangway's own Gateways have used in a month or on a day, in UTC. Usage is counted for a
-TokenPolicy with prices, a budget or usage: {}.
+		Short: "Show token usage, cost, and budgets by client and user",
+		Long: `Show the requests, tokens, and cost for clients of Gangway's own Gateways, by month or by day (UTC). Usage is tracked only
+for a TokenPolicy that has prices, a budget, or usage: {}.
 
-It covers the Gateways of all namespaces if you may list them, or else those of your namespace.`,
+The command covers Gateways in all namespaces if you have permission to list them, and otherwise only your own namespace.`,
 		Example: `  kubectl gangway usage
   kubectl gangway usage --by=client,user
   kubectl gangway usage --month=2026-12 --by=client,model -o csv
@@ -42,14 +42,15 @@ It covers the Gateways of all namespaces if you may list them, or else those of 
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return f.run(cmd, o) },
 	}
-	cmd.Flags().StringVar(&f.month, "month", "", "The month, such as 2026-12. Default: this one.")
-	cmd.Flags().StringVar(&f.day, "day", "", "One day instead of a month, such as 2026-12-24.")
-	cmd.Flags().StringVar(&f.by, "by", adminapi.ByClient, "One row for each client, user, model or day. Separate several with commas. Users always come with their clients.")
+	cmd.Flags().StringVar(&f.month, "month", "", "Month to show, such as 2026-12. Default: the current month.")
+	cmd.Flags().StringVar(&f.day, "day", "", "Show one day instead of a month, such as 2026-12-24.")
+	cmd.Flags().StringVar(&f.by, "by", adminapi.ByClient, "Group rows by client, user, model, or day. Separate multiple values with commas. "+
+		"Grouping by user also groups by client.")
 	cli.CompleteFlag(cmd, "by", cobra.FixedCompletions([]string{adminapi.ByClient, adminapi.ByUser, adminapi.ByModel, adminapi.ByDay}, cobra.ShellCompDirectiveNoFileComp))
-	cmd.Flags().StringVar(&f.gateway, "gateway", "", "Only this Gateway: NAME or NAMESPACE/NAME.")
-	cmd.Flags().BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "Cover all namespaces, also with --namespace.")
+	cmd.Flags().StringVar(&f.gateway, "gateway", "", "Show only this Gateway, specified as NAME or NAMESPACE/NAME.")
+	cmd.Flags().BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "Include all namespaces, even if --namespace is set.")
 	f.connection.AddFlags(cmd.Flags())
-	cmd.Flag("admin-token-file").Usage = "File with a full token for the admin API. Default: a new one of the ServiceAccount of each Gateway."
+	cmd.Flag("admin-token-file").Usage = "File that contains a full-access token for the admin API. Default: a new token for each Gateway's ServiceAccount."
 	cli.AddOutputFlag(cmd, &f.output, "csv", "json", "yaml")
 	return cmd
 }
@@ -94,17 +95,17 @@ func (f *usageFlags) query(now time.Time) (spending.Query, error) {
 	var err error
 	switch {
 	case f.month != "" && f.day != "":
-		return spending.Query{}, errors.New("--month and --day exclude each other; for each day of a month, use --by=day")
+		return spending.Query{}, errors.New("--month and --day cannot be used together; to see each day of a month, use --by=day")
 	case f.month != "":
 		start, err = time.Parse("2006-01", f.month)
 		if err != nil {
-			return spending.Query{}, fmt.Errorf("--month=%q is not a month; write it like %s", f.month, now.UTC().Format("2006-01"))
+			return spending.Query{}, fmt.Errorf("--month=%q is not a month; use the format %s", f.month, now.UTC().Format("2006-01"))
 		}
 	case f.day != "":
 		period = spending.Day
 		start, err = time.Parse(time.DateOnly, f.day)
 		if err != nil {
-			return spending.Query{}, fmt.Errorf("--day=%q is not a day; write it like %s", f.day, now.UTC().Format(time.DateOnly))
+			return spending.Query{}, fmt.Errorf("--day=%q is not a day; use the format %s", f.day, now.UTC().Format(time.DateOnly))
 		}
 	}
 	last := period.End(start).AddDate(0, 0, -1)

@@ -10,10 +10,10 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 )
 
-const example = `  # How many GPUs are free, who holds the others, and who waits?
+const example = `  # Show free, allocated, and requested GPUs
   kubectl gangway gpus
 
-  # The same for each node
+  # Show the details for each node
   kubectl gangway gpus -o wide`
 
 // NewCommand returns the command.
@@ -21,11 +21,13 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "gpus",
-		Short: "Show which GPUs are free, who holds the others, and who waits",
-		Long: `Show, for each type of GPU in the cluster, how many are free and how many of those one Pod can get. Show who holds the
-others, which of those models are idle, and who waits. The Pods of other tools count too.
+		Short: "Show free GPUs and the workloads that are using or waiting for GPUs",
+		Long: `For each GPU type in the cluster, show how many GPUs are free and how many of those a single Pod can use. The output also
+lists the workloads that hold GPUs, the models that are idle, and the workloads that are waiting for GPUs. Pods that
+Gangway does not manage are included.
 
-If you may not list the Pods of all namespaces, only those of your namespace are counted, and what is free is unknown.`,
+If you do not have permission to list Pods in all namespaces, the command counts only the Pods in your namespace and cannot
+show how many GPUs are free.`,
 		Example:           example,
 		Args:              cli.Arguments(0),
 		ValidArgsFunction: cobra.NoFileCompletions,

@@ -20,13 +20,14 @@ func adviceOnUsers(all []gangwayv1alpha1.TokenPolicy, secret, client string, key
 		hasHeader := slices.ContainsFunc(p.Spec.Clients, func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.Name == client && c.UserHeader != "" })
 		switch {
 		case key.ForUsers && !hasHeader:
-			return fmt.Sprintf("requests with this key have no user until the TokenPolicy %s names their header, as in clients: [{name: %s, userHeader: X-OpenWebUI-User-Email}]", p.Name, client)
+			return fmt.Sprintf("requests with this key are not attributed to a user until the TokenPolicy %s specifies the user header, as in clients: "+
+				"[{name: %s, userHeader: X-OpenWebUI-User-Email}]", p.Name, client)
 		case hasUser && !keepsUsage:
-			return fmt.Sprintf("the TokenPolicy %s keeps no usage; to see what each user spends, give it usage: {}", p.Name)
+			return fmt.Sprintf("the TokenPolicy %s does not track usage; to see what each user spends, add usage: {}", p.Name)
 		case !hasUser && hasHeader:
-			return "the client's userHeader does not count with this key; for a key that may name users, use key create --for-users"
+			return "the client's userHeader is ignored for this key; to create a key that can identify users, use key create --for-users"
 		case !hasUser && policies.Spending(&p.Spec).UserBudgetOf(client) != nil:
-			return "this key has no user, so no userBudget limits it; for a person's key, use key create --user"
+			return "this key has no user, so userBudget does not apply to it; to create a personal key, use key create --user"
 		}
 	}
 	return ""

@@ -51,18 +51,18 @@ func (e *entry) keysOfUser(user string) ([]*line, error) {
 	if len(hashes) > 0 {
 		return slices.DeleteFunc(e.keys(), func(l *line) bool { return !hashes.Has(l.Hash) }), nil
 	}
-	wayOut := "kubectl gangway key list shows the users that have keys"
+	wayOut := "to see which users have keys, run kubectl gangway key list"
 	if best, isSimilar := nearest.Name(user, sets.List(others)); isSimilar {
 		wayOut = fmt.Sprintf("did you mean %q?", best)
 	}
 	if e.hasKeyForUsers() {
 		// The name may belong to a user of the application, who has no key. Suggesting a similar name would then point to a colleague.
-		wayOut = lockOutInApplication + ". kubectl gangway key list shows who has a key"
+		wayOut = lockOutInApplication + ". To see which users have keys, run kubectl gangway key list"
 	}
 	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), wayOut)
 }
 
-const lockOutInApplication = "the users of an application share its key from --for-users, so lock such a user out in the application"
+const lockOutInApplication = "the users of an application share its --for-users key, so block such a user in the application"
 
 func (e *entry) hasKeyForUsers() bool {
 	return slices.ContainsFunc(e.keys(), func(l *line) bool { return l.ForUsers })
@@ -74,16 +74,16 @@ func withEnds(keys []*line, ends, owner string) ([]*line, error) {
 	hash, ends := tokenpolicy.Hash(ends), strings.TrimPrefix(ends, ellipsis)
 	keys = slices.DeleteFunc(keys, func(l *line) bool { return l.Hash != hash && (l.Ends == "" || l.Ends != ends) })
 	if len(keys) == 0 {
-		return nil, fmt.Errorf("--key matches no key of %s: use what kubectl gangway key list shows under KEY, or the whole key", owner)
+		return nil, fmt.Errorf("--key does not match any key of %s: use a value from the KEY column of kubectl gangway key list, or the full key", owner)
 	}
 	if !slices.ContainsFunc(keys, func(l *line) bool { return l.Hash != keys[0].Hash }) {
 		return keys, nil
 	}
-	wayOut := "leave --key out"
+	wayOut := "omit --key"
 	if slices.ContainsFunc(keys, func(l *line) bool { return l.User != keys[0].User }) {
 		wayOut = "add --user"
 	}
-	return nil, fmt.Errorf("--key matches %d keys of %s: use the whole key, or %s", len(keys), owner, wayOut)
+	return nil, fmt.Errorf("--key matches %d keys of %s: use the full key, or %s", len(keys), owner, wayOut)
 }
 
 // chooseToReplace returns keys that the key next can replace without locking anybody out. It copies their User and ForUsers to next.
@@ -97,11 +97,13 @@ func (e *entry) chooseToReplace(c choice, next *tokenpolicy.Key) ([]*line, error
 	usersDiffer := slices.ContainsFunc(valid, func(l *line) bool { return !l.HasSameUser(valid[0].Key) })
 	switch {
 	case isAll && slices.ContainsFunc(valid, func(l *line) bool { return l.User != "" }):
-		return nil, fmt.Errorf("the keys of %s have users, whom one new key would lock out: add --user or --key, as kubectl gangway key list shows them", e.client)
+		return nil, fmt.Errorf("the keys of %s belong to users, and a single new key would lock those users out: "+
+			"add --user or --key with a value from kubectl gangway key list", e.client)
 	case isAll && usersDiffer:
-		return nil, fmt.Errorf("only some keys of %s were created with --for-users, so one key cannot replace all: add --key, as kubectl gangway key list shows it", e.client)
+		return nil, fmt.Errorf("only some keys of %s were created with --for-users, so one key cannot replace them all: "+
+			"add --key with a value from kubectl gangway key list", e.client)
 	case usersDiffer:
-		return nil, fmt.Errorf("different users of %s have the same key: revoke it, and create a key for each", e.client)
+		return nil, fmt.Errorf("different users of %s have the same key: revoke it and create a key for each user", e.client)
 	}
 	next.User, next.ForUsers = valid[0].User, valid[0].ForUsers
 	return old, nil

@@ -18,16 +18,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-const long = `Create, list, rotate and revoke the API keys of a TokenPolicy.
+const long = `Create, list, rotate, and revoke the API keys of a TokenPolicy.
 
-The commands edit the Secret that the policies of the namespace name in apiKeys. It gets only the hash of a key, its last
-characters, its dates and its user. Data planes learn of a change within about a second.`
+These commands edit the Secret that the namespace's TokenPolicies reference in apiKeys. The Secret stores only each key's
+hash, last characters, dates, and user. Changes reach the proxy Pods in about a second.`
 
 // NewCommand returns the command key.
 func NewCommand(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "key",
-		Short:   "Create, list, rotate and revoke API keys",
+		Short:   "Create, list, rotate, and revoke API keys",
 		Long:    long,
 		Example: "  kubectl gangway key create research --user=alice --expires=90d",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -41,21 +41,21 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	return cmd
 }
 
-const expiresUsage = "When the new key expires: after a time such as 90d or 12h, at the start of a day in UTC such as 2027-04-01, or never."
+const expiresUsage = "When the new key expires: a duration such as 90d or 12h, a date such as 2027-04-01 (at 00:00 UTC), or never."
 
 func newCreate(o *cli.Options) *cobra.Command {
 	s, expires, user, forUsers := &secrets{Options: o}, expiry{}, userName(""), false
 	cmd := &cobra.Command{
 		Use:   "create CLIENT",
-		Short: "Create a key for a client, and print it",
-		Long: "Create a key for a client, and print it. It cannot be shown again.\n\n" +
-			"The client's other keys stay valid. The Secret is created if it does not exist.",
+		Short: "Create an API key for a client and print it",
+		Long: "Create an API key for a client and print it. The key cannot be shown again.\n\nThe client's other keys remain valid. " +
+			"If the Secret does not exist, the command creates it.",
 		Example: "  kubectl gangway key create research --user=alice --expires=90d\n  kubectl gangway key create chat-page --for-users\n" +
 			"  KEY=$(kubectl gangway key create batch --secret=api-keys)",
 		Args: cli.Arguments(1, "CLIENT"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if forUsers && user != "" {
-				return errors.New("--user and --for-users exclude each other: use --user for a person, or --for-users for an application that names its users")
+				return errors.New("--user and --for-users cannot be used together: use --user for a person, or --for-users for an application that identifies its users")
 			}
 			return s.issue(cmd.Context(), args[0], expires, func(_ *entry, key *tokenpolicy.Key) (string, error) {
 				key.User, key.ForUsers = string(user), forUsers
@@ -66,8 +66,9 @@ func newCreate(o *cli.Options) *cobra.Command {
 	}
 	s.addFlag(cmd)
 	cmd.Flags().Var(&expires, "expires", expiresUsage+" Default: never.")
-	cmd.Flags().Var(&user, "user", "The person within the client who gets the key. Requests with it count for both.")
-	cmd.Flags().BoolVar(&forUsers, "for-users", false, "The key is for an application, such as a chat page, that names the user of each request in the client's userHeader.")
+	cmd.Flags().Var(&user, "user", "User to create the key for. Requests with the key count toward both the user and the client.")
+	cmd.Flags().BoolVar(&forUsers, "for-users", false, "Create a key for an application, such as a chat UI, "+
+		"that identifies the user of each request in the client's userHeader.")
 	return cmd
 }
 
@@ -75,9 +76,10 @@ func newRotate(o *cli.Options) *cobra.Command {
 	s, expires, overlap, which := &secrets{Options: o}, expiry{}, span(day), choice{}
 	cmd := &cobra.Command{
 		Use:   "rotate CLIENT",
-		Short: "Give a client a new key, and let its others expire",
-		Long: "Give a client a new key, and print it. Its other keys stay valid for the overlap, and share their limits with the new one.\n\n" +
-			"If the client's keys have users, choose with --user or --key. The new key keeps the user, or --for-users.",
+		Short: "Create a new API key for a client and expire its old keys",
+		Long: "Create a new API key for a client and print it. The old keys remain valid for the --overlap period and share their limits\n" +
+			"with the new key.\n\nIf the client's keys belong to users, select the keys to replace with --user or --key. " +
+			"The new key inherits the user or the\n--for-users setting.",
 		Example: "  kubectl gangway key rotate batch --overlap=24h\n  kubectl gangway key rotate research --user=alice",
 		Args:    cli.Arguments(1, "CLIENT"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -100,19 +102,20 @@ func newRotate(o *cli.Options) *cobra.Command {
 		ValidArgsFunction: s.completeClients,
 	}
 	s.addFlag(cmd)
-	cmd.Flags().Var(&expires, "expires", expiresUsage+" Default: it lasts as long as the newest key that it replaces.")
-	cmd.Flags().Var(&overlap, "overlap", "How long the old keys stay valid, such as 24h, 7d or 0.")
+	cmd.Flags().Var(&expires, "expires", expiresUsage+" Default: the same lifetime as the newest key that it replaces.")
+	cmd.Flags().Var(&overlap, "overlap", "How long the old keys remain valid, such as 24h, 7d, or 0.")
 	cmd.Flags().Var(&which.user, "user", "Replace only the keys of this user.")
-	cmd.Flags().Var(&which.ends, "key", "Replace only the key with these last characters, as key list shows them.")
+	cmd.Flags().Var(&which.ends, "key", "Replace only the key that ends with these characters, as shown by key list.")
 	return cmd
 }
 
 func newRevoke(o *cli.Options) *cobra.Command {
 	s, which := &secrets{Options: o}, choice{}
 	cmd := &cobra.Command{
-		Use:     "revoke CLIENT",
-		Short:   "Remove the keys of a client",
-		Long:    "Remove the keys of a client and of all its users. New requests with them get status 401, and open ones finish.",
+		Use:   "revoke CLIENT",
+		Short: "Revoke the API keys of a client",
+		Long: "Revoke the API keys of a client and all of its users. New requests that use these keys are rejected with status 401.\n" +
+			"Requests in progress finish normally.",
 		Example: "  kubectl gangway key revoke batch\n  kubectl gangway key revoke research --user=alice\n  kubectl gangway key revoke research --key=9f3a",
 		Args:    cli.Arguments(1, "CLIENT"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -137,8 +140,8 @@ func newRevoke(o *cli.Options) *cobra.Command {
 		ValidArgsFunction: s.completeClients,
 	}
 	s.addFlag(cmd)
-	cmd.Flags().Var(&which.user, "user", "Remove only the keys of this user.")
-	cmd.Flags().Var(&which.ends, "key", "Remove only the key with these last characters, as key list shows them.")
+	cmd.Flags().Var(&which.user, "user", "Revoke only the keys of this user.")
+	cmd.Flags().Var(&which.ends, "key", "Revoke only the key that ends with these characters, as shown by key list.")
 	return cmd
 }
 
@@ -146,7 +149,7 @@ func newRevoke(o *cli.Options) *cobra.Command {
 // Only the key goes to stdout, so that a script can take it.
 func (s *secrets) issue(ctx context.Context, client string, expires expiry, prepare func(*entry, *tokenpolicy.Key) (string, error)) error {
 	if len(validation.IsConfigMapKey(client)) > 0 {
-		return fmt.Errorf("the client %.64q cannot be an entry of a Secret: use up to 253 letters, digits, -, _ and ., such as team-search", client)
+		return fmt.Errorf("the client name %.64q is not a valid Secret key: use up to 253 letters, digits, -, _ and ., such as team-search", client)
 	}
 	random := make([]byte, 24)
 	_, _ = rand.Read(random) // It never fails.
@@ -155,7 +158,7 @@ func (s *secrets) issue(ctx context.Context, client string, expires expiry, prep
 	wanted.Created = s.Clock.Now().Truncate(time.Second)
 	wanted.Expires = expires.from(wanted.Created)
 	if !wanted.Expires.IsZero() && !wanted.Expires.After(wanted.Created) {
-		return fmt.Errorf("--expires=%s is not in the future: use a later day, or a time such as 90d", &expires)
+		return fmt.Errorf("--expires=%s is not in the future: use a later date, or a duration such as 90d", &expires)
 	}
 
 	var key tokenpolicy.Key
@@ -180,7 +183,7 @@ func (s *secrets) issue(ctx context.Context, client string, expires expiry, prep
 	if !key.Expires.IsZero() {
 		validity = "It expires at " + formatTime(key.Expires) + "."
 	}
-	fmt.Fprintf(s.ErrOut, "Created a key for %s in the Secret %s. %s%s\nCopy it now, since it cannot be shown again.\n", owner, name, validity, note)
+	fmt.Fprintf(s.ErrOut, "Created a key for %s in the Secret %s. %s%s\nCopy the key now. It cannot be shown again.\n", owner, name, validity, note)
 	if _, err := fmt.Fprintln(s.Out, text); err != nil {
 		return fmt.Errorf("print the key: %w; revoke it with --key=%s", err, key.Ends)
 	}

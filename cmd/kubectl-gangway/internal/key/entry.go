@@ -86,7 +86,7 @@ func renewal(old []*line, now time.Time) (time.Time, error) {
 	case newest.problem == nil && newest.Expires.IsZero():
 		return time.Time{}, nil
 	case newest.Created.IsZero() || !newest.Expires.After(newest.Created):
-		return time.Time{}, errors.New("the Secret does not say how long the old key lasted: set --expires, such as 90d or never")
+		return time.Time{}, errors.New("the Secret does not record the old key's lifetime: set --expires to a value such as 90d or never")
 	default:
 		return now.Add(newest.Expires.Sub(newest.Created)), nil
 	}

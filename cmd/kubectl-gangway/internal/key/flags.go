@@ -28,7 +28,7 @@ func (s *span) Set(text string) error {
 		d = time.Duration(days) * day
 	}
 	if err != nil || d < 0 {
-		return errors.New("use a time such as 7d, 24h or 30m")
+		return errors.New("use a duration such as 7d, 24h or 30m")
 	}
 	*s = span(d)
 	return nil
@@ -43,7 +43,7 @@ func (*selector) Type() string { return "string" }
 
 func (s *selector) Set(text string) error {
 	if text == "" {
-		return errors.New("use the last characters of a key, or leave the flag out for all keys")
+		return errors.New("use the last characters of a key, or omit the flag to select all keys")
 	}
 	*s = selector(text)
 	return nil
@@ -58,7 +58,7 @@ func (*userName) Type() string { return "string" }
 
 func (u *userName) Set(text string) error {
 	if strings.TrimSpace(text) == "" || !utf8.ValidString(text) {
-		return errors.New("use a name in UTF-8, such as alice, or leave the flag out")
+		return errors.New("use a UTF-8 name such as alice, or omit the flag")
 	}
 	if err := spending.CheckUserName(text); err != nil {
 		return fmt.Errorf("the name %w", err)
@@ -91,7 +91,7 @@ func (e *expiry) Set(text string) error {
 	}
 	e.after = new(span)
 	if e.after.Set(text) != nil {
-		return errors.New("use a time such as 90d or 12h, a day such as 2027-04-01, or never")
+		return errors.New("use a duration such as 90d or 12h, a date such as 2027-04-01, or never")
 	}
 	return nil
 }

@@ -46,8 +46,8 @@ func newList(o *cli.Options) *cobra.Command {
 	s, output, user := &secrets{Options: o}, "", userName("")
 	cmd := &cobra.Command{
 		Use:     "list [CLIENT]",
-		Short:   "List the keys, with their dates",
-		Long:    "List the keys of the TokenPolicies in the namespace, with their users, their last characters and their dates.",
+		Short:   "List API keys and their dates",
+		Long:    "List the API keys of the TokenPolicies in the namespace, including each key's user, last characters, and dates.",
 		Example: "  kubectl gangway key list\n  kubectl gangway key list research --user=alice -o json",
 		Args:    cli.Arguments(0, "CLIENT"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -109,9 +109,9 @@ func rowsOf(secret string, data map[string][]byte, now time.Time) (rows []row) {
 			case l.problem != nil:
 				r.Status, r.Problem = statusInvalid, "it "+l.problem.Error()
 			case isRepeated && last.Client != client:
-				conflicts[l.Hash] = "another client has the same key; give each its own"
+				conflicts[l.Hash] = "another client has the same key; give each client its own key"
 			case isRepeated && !l.HasSameUser(last.key):
-				conflicts[l.Hash] = "another line has the same key with a different user; give each user their own"
+				conflicts[l.Hash] = "another line has the same key with a different user; give each user their own key"
 			case !l.Expires.IsZero() && !now.Before(l.Expires):
 				r.Status = statusExpired
 			}

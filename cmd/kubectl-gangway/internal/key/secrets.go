@@ -39,7 +39,7 @@ type secrets struct {
 }
 
 func (s *secrets) addFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&s.chosen, "secret", "", "The Secret with the keys. Default: that of the TokenPolicies in the namespace.")
+	cmd.Flags().StringVar(&s.chosen, "secret", "", "Secret that contains the keys. Default: the Secret that the namespace's TokenPolicies use.")
 }
 
 // find returns the names of the Secrets that a command concerns, at least one.
@@ -64,7 +64,7 @@ func (s *secrets) find(ctx context.Context) (_ []string, err error) {
 	case len(s.ofPolicies) > 0:
 		return sets.List(s.ofPolicies), nil
 	}
-	wayOut := "name the Secret, as in --secret=api-keys"
+	wayOut := "specify the Secret, as in --secret=api-keys"
 	all, _ := s.listPolicies(ctx, metav1.NamespaceAll) // This is only for a hint.
 	if elsewhere := secretsByNamespace(all); len(elsewhere) > 0 {
 		wayOut = fmt.Sprintf("add --namespace=%s, or %s", slices.Min(slices.Collect(maps.Keys(elsewhere))), wayOut)
@@ -97,7 +97,7 @@ func (s *secrets) read(ctx context.Context, name string) (*corev1.Secret, error)
 		return nil, fmt.Errorf("read the Secret %q: %w", name, err)
 	}
 	if secret.Type != "" && secret.Type != corev1.SecretTypeOpaque && !s.ofPolicies.Has(name) {
-		return nil, fmt.Errorf("the Secret %q has the type %s, so it is not one for API keys: name another with --secret", name, secret.Type)
+		return nil, fmt.Errorf("the Secret %q has the type %s, so it cannot hold API keys: specify another with --secret", name, secret.Type)
 	}
 	return secret, nil
 }
@@ -113,7 +113,7 @@ func (s *secrets) edit(ctx context.Context, clientName string, change func(*entr
 		return "", err
 	}
 	if len(names) > 1 {
-		return "", fmt.Errorf("the TokenPolicies in the namespace %q have several Secrets: choose with --secret one of %s", s.namespace, strings.Join(names, ", "))
+		return "", fmt.Errorf("the TokenPolicies in the namespace %q use several Secrets: set --secret to one of %s", s.namespace, strings.Join(names, ", "))
 	}
 	fullName := s.namespace + "/" + names[0]
 	var secret *corev1.Secret
@@ -139,7 +139,7 @@ func (s *secrets) edit(ctx context.Context, clientName string, change func(*entr
 
 func (s *secrets) write(ctx context.Context, secret *corev1.Secret, e *entry) (err error) {
 	if secret.Immutable != nil && *secret.Immutable {
-		return fmt.Errorf("the Secret %s is immutable: copy it to one that is not, and name that in apiKeys of the policy", e.secret)
+		return fmt.Errorf("the Secret %s is immutable: copy it to a mutable Secret, and reference the copy in the policy's apiKeys", e.secret)
 	}
 	if secret.Data == nil {
 		secret.Data = map[string][]byte{}
@@ -154,7 +154,7 @@ func (s *secrets) write(ctx context.Context, secret *corev1.Secret, e *entry) (e
 		err = s.client.Update(ctx, secret)
 	}
 	if apierrors.HasStatusCause(err, metav1.CauseTypeTooLong) {
-		return fmt.Errorf("the Secret %s is full: revoke keys that are not used, or give some routes a policy with another Secret", e.secret)
+		return fmt.Errorf("the Secret %s is full: revoke unused keys, or give some routes a policy with another Secret", e.secret)
 	}
 	if err != nil {
 		return fmt.Errorf("write the Secret %s: %w", e.secret, err)
@@ -165,10 +165,10 @@ func (s *secrets) write(ctx context.Context, secret *corev1.Secret, e *entry) (e
 // printNotes says why a change may not have the effect that the user expects.
 func (s *secrets) printNotes(secret *corev1.Secret) {
 	if s.ofPolicies != nil && !s.ofPolicies.Has(secret.Name) {
-		fmt.Fprintf(s.ErrOut, "note: no TokenPolicy uses this Secret yet; give one apiKeys: {secret: %s}\n", secret.Name)
+		fmt.Fprintf(s.ErrOut, "note: no TokenPolicy uses this Secret yet; add apiKeys: {secret: %s} to a policy\n", secret.Name)
 	}
 	if source := sourceOf(secret); source != "" {
-		fmt.Fprintf(s.ErrOut, "note: the Secret comes from %s, which can undo this change; make it there too\n", source)
+		fmt.Fprintf(s.ErrOut, "note: the Secret comes from %s, which can revert this change; make the change there too\n", source)
 	}
 }
 

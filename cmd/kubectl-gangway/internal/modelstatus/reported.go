@@ -52,7 +52,7 @@ func Reported(obj client.Object) Model {
 	case ready == nil:
 		m.Summary = "Gangway has not processed it yet"
 	case view.ObservedGeneration != obj.GetGeneration():
-		m.Summary = "Gangway has not processed the last change yet; before: " + reason(ready)
+		m.Summary = "Gangway has not processed the last change yet; previous status: " + reason(ready)
 	default:
 		m.Summary = reason(ready)
 	}

@@ -23,7 +23,8 @@ func (r *runner) readAdapter(ctx context.Context, repository *hub.Repository) (*
 		}
 	}
 	if name.Model == "" {
-		return nil, fmt.Errorf("%s is a LoRA adapter that names no base model on the hub: add it, as in --base-model=Qwen/Qwen3-8B", adapter.Model)
+		return nil, fmt.Errorf("%s is a LoRA adapter that does not specify a base model on the Hugging Face Hub: add one, as in --base-model=Qwen/Qwen3-8B",
+			adapter.Model)
 	}
 	var base *model.Model
 	repository, err = r.hub.Read(ctx, name)
@@ -31,7 +32,7 @@ func (r *runner) readAdapter(ctx context.Context, repository *hub.Repository) (*
 		base, err = model.Describe(repository, model.Task(r.task))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the base model of %s: %w; --base-model names another", adapter.Model, err)
+		return nil, fmt.Errorf("the base model of %s: %w; to use a different one, set --base-model", adapter.Model, err)
 	}
 	if adapter.HasTemplate() && base.Task == model.Completion {
 		base.Task = cmp.Or(model.Task(r.task), model.Chat)

@@ -19,17 +19,18 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 		return nil, err
 	}
 	if draft.Model != "" && !engine.IsRepository(draft.Model) {
-		notes = append(notes, "the draft is not named on the hub, so the estimate leaves it out; if the engine lacks memory, raise --gpus")
+		notes = append(notes, "the draft model is not specified as a Hugging Face repository, so the estimate excludes it; "+
+			"if the engine runs out of memory, raise --gpus")
 	}
 	for _, u := range usesOf(flags, draft, m) {
 		err := r.readUse(ctx, m, u)
 		switch {
 		case err == nil:
 		case r.wish.Source.IsOwn(): // The engine downloads the repository itself, and may reach another hub than this machine.
-			notes = append(notes, fmt.Sprintf("the estimate leaves out %s in the engine's flags: %v", u.role, err))
+			notes = append(notes, fmt.Sprintf("the estimate excludes %s in the engine's flags: %v", u.role, err))
 		case errors.Is(err, hub.ErrNoModel): // A relative folder in the image, such as adapters/sql, looks like a name on the hub.
 			m.NotOnHub = append(m.NotOnHub, u.Model)
-			notes = append(notes, fmt.Sprintf("the model starts only if %s is a folder in its container, since %v", u.Model, err))
+			notes = append(notes, fmt.Sprintf("the model starts only if %s is a directory in its container, because %v", u.Model, err))
 		default:
 			return nil, fmt.Errorf("%s in the engine's flags: %w", u.role, err)
 		}
@@ -49,7 +50,7 @@ type use struct {
 func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []use) {
 	if engine.IsRepository(draft.Model) {
 		add := func(r *hub.Repository) error { return m.AddDraft(r, draft.IsUndivided) }
-		uses = append(uses, use{hub.Name{Model: draft.Model, Revision: draft.Revision}, "the draft", add})
+		uses = append(uses, use{hub.Name{Model: draft.Model, Revision: draft.Revision}, "the draft model", add})
 	}
 	for _, name := range flags.AdapterRepositories() {
 		add := func(r *hub.Repository) error { return addAdapter(m, r, flags.Engine) }
@@ -86,7 +87,7 @@ func (r *runner) readUse(ctx context.Context, m *model.Model, u use) error {
 	}
 	repository, err := r.hub.Read(ctx, u.Name)
 	if err != nil {
-		return fmt.Errorf("%w; if you mean a folder, begin its path with / or ./", err)
+		return fmt.Errorf("%w; if you mean a directory, start its path with / or ./", err)
 	}
 	return u.add(repository)
 }

@@ -41,7 +41,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 		changes, outcome = fields.Compare("spec", specOf(before), specOf(after)), "unchanged"
 	}
 	if len(changes) > 0 && !r.overwrite {
-		return fmt.Errorf("%s exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
+		return fmt.Errorf("%s already exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
 	}
 	if before == nil || len(changes) > 0 {
 		if err := r.checkPods(ctx, &d, before, after); err != nil {
@@ -61,7 +61,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 		if err := createOrUpdate(ctx, r.client, secret); err != nil {
 			return fmt.Errorf("write the Secret %q: %w", secret.Name, err)
 		}
-		fmt.Fprintf(r.Out, "secret/%s has your token\n", secret.Name)
+		fmt.Fprintf(r.Out, "secret/%s contains your token\n", secret.Name)
 	}
 	if before == nil {
 		err = r.client.Create(ctx, withManifest(d.object, d), strict)

@@ -89,7 +89,7 @@ func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 	var nodes corev1.NodeList
 	err := r.client.List(ctx, &nodes)
 	if apierrors.IsForbidden(err) && !r.wish.CPU && r.wish.Hardware.GPUMemory == 0 {
-		return errors.New("you may not list the nodes, so their GPUs are unknown: add the memory of one, as in --gpu-memory=80Gi, or --cpu")
+		return errors.New("you do not have permission to list nodes, so their GPUs are unknown: specify the memory per GPU, as in --gpu-memory=80Gi, or add --cpu")
 	}
 	c.Nodes = nodes.Items
 	if err == nil && !r.wish.CPU && !r.wish.Hardware.FindsGPUs(c.Nodes) {
@@ -145,7 +145,7 @@ func (r *runner) listGateways(ctx context.Context, c *manifest.Cluster) (gateway
 	var all gatewayv1.GatewayList
 	err := r.client.List(ctx, &all)
 	if meta.IsNoMatchError(err) {
-		return nil, errors.New("the cluster has no Gateway API: install it and create a Gateway, as in Gangway's quick start")
+		return nil, errors.New("the Gateway API is not installed in the cluster: install it and create a Gateway, as described in Gangway's quick start")
 	}
 	if !apierrors.IsForbidden(err) {
 		return all.Items, ifAllowed("the Gateways", err)

@@ -30,32 +30,34 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-const long = `Serve a model from Hugging Face or your own weights, and print a request that it answers.
+const long = `Deploy a model from the Hugging Face Hub or from your own weights, and serve it through an OpenAI-compatible API. When the
+model is ready, the command prints an example request.
 
-The command reads the model's metadata, and the GPUs, Gateways and schedulers of the cluster. From these it writes an
-ordinary ModelServing: the number of GPUs, the parsers for tools and reasoning, the image and the route. Each choice has a
-flag, and the arguments after -- go to the engine.
+The command reads the model's metadata and inspects the cluster's GPUs, Gateways, and schedulers. It then creates a regular
+ModelServing with a suitable GPU count, inference engine image, tool-calling and reasoning parsers, and route. You can
+override each choice with a flag. Arguments after -- are passed to the inference engine.
 
-MODEL is OWNER/NAME, or the URL of its page. HF_TOKEN and HF_ENDPOINT work as with Hugging Face's own tools.
+For a model on the Hub, MODEL is OWNER/NAME or the URL of the model's page. The HF_TOKEN and HF_ENDPOINT environment
+variables work as they do in Hugging Face's own tools.
 
-For your own weights, MODEL is s3://BUCKET/FOLDER, gs://BUCKET/FOLDER, az://CONTAINER/FOLDER, pvc://CLAIM/FOLDER or
-oci://IMAGE:TAG, and --like says where the metadata is.`
+For your own weights, MODEL is s3://BUCKET/PATH, gs://BUCKET/PATH, az://CONTAINER/PATH, pvc://CLAIM/PATH, or
+oci://IMAGE:TAG. Use --like to specify where to read the model's metadata.`
 
 const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 
-  # Print the manifest, with the reason for each choice
+  # Print the manifest, with comments that explain each choice
   kubectl gangway serve Qwen/Qwen3-8B --dry-run > qwen.yaml
 
-  # Without a GPU
+  # Run a small model without a GPU
   kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu
 
-  # Keep the weights on the nodes, and give the engine a flag
+  # Cache the weights on the nodes, and pass a flag to the engine
   kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8
 
-  # Your own fine-tune, from a bucket
+  # Serve your own fine-tuned model from a bucket
   kubectl gangway serve s3://models/support-8b --like=Qwen/Qwen3-8B --secret=s3
 
-  # One of many models that take turns on few GPUs
+  # Share GPUs with other models through model swapping
   kubectl gangway serve Qwen/Qwen3-8B --share-gpus --host-path=/var/lib/models`
 
 // runner runs the command once.
@@ -76,7 +78,7 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	r := &runner{Options: o}
 	cmd := &cobra.Command{
 		Use:     "serve MODEL [flags] [-- ENGINE_FLAGS]",
-		Short:   "Serve a model from Hugging Face",
+		Short:   "Serve a model from Hugging Face or your own weights through an OpenAI-compatible API",
 		Long:    long,
 		Example: examples,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -158,7 +160,7 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 		return decision{}, err
 	}
 	if r.baseModel != "" && m.Adapter == nil {
-		return decision{}, errors.New("--base-model is set, and MODEL is no LoRA adapter on the hub: remove the flag")
+		return decision{}, errors.New("--base-model is set, but MODEL is not a LoRA adapter on the Hugging Face Hub: remove the flag")
 	}
 	ofAdditional, err := r.readAdditional(ctx, m)
 	if err != nil {

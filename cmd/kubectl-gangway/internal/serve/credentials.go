@@ -29,14 +29,14 @@ func isCredential(name, value string) bool {
 
 // showsCredential says what is wrong with a variable or flag with a name, which the user has written as an argument.
 func showsCredential(argument, name string) string {
-	way := "put it into a Secret, and name that with --secret"
+	way := "store it in a Secret, and specify the Secret with --secret"
 	switch {
 	case keyOfWeights.MatchString(name) && commandline.IsFlag(name):
-		way = "put it into a Secret as " + tokenKey + ", and name that with --secret"
+		way = "store it in a Secret as " + tokenKey + ", and specify the Secret with --secret"
 	case keyOfEngine.MatchString(name) || commandline.IsFlag(name):
-		way = "write $(NAME) for its value, and give that variable from a Secret in the manifest of --dry-run; for clients, the Gateway can require API keys"
+		way = "use $(NAME) as its value, and set that variable from a Secret in the --dry-run manifest; to authenticate clients, require API keys at the Gateway"
 	}
-	return fmt.Sprintf("%s=... would show a credential to everyone who may read the model: %s", words.Printable(argument), way)
+	return fmt.Sprintf("%s=... would expose a credential to everyone who can read the model: %s", words.Printable(argument), way)
 }
 
 // credentialNotes has a note for each flag of the engine with a credential. They are no errors, as they are in --env, because

@@ -36,7 +36,7 @@ func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1
 		keepEngineDownloads(&earlier.Containers[0], &pod.Containers[0])
 		keepAdapterDownload(d.Model.Adapter, earlier, pod)
 	}
-	d.Notes = append(d.Notes, "the model keeps the settings that an earlier serve has chosen, such as its recovery; --overwrite chooses them again")
+	d.Notes = append(d.Notes, "the model keeps the settings that an earlier version of serve chose, such as its recovery policy; to choose them again, add --overwrite")
 }
 
 func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.AdditionalWeights {

@@ -18,7 +18,7 @@ func parseEnv(assignments []string) (env []manifest.Variable, _ error) {
 		name, value, hasValue := strings.Cut(assignment, "=")
 		switch {
 		case !hasValue || !variableName.MatchString(name):
-			return nil, fmt.Errorf("--env number %d is invalid: write NAME=VALUE, as in --env=VLLM_LOGGING_LEVEL=DEBUG", i+1)
+			return nil, fmt.Errorf("--env number %d is invalid: use NAME=VALUE, as in --env=VLLM_LOGGING_LEVEL=DEBUG", i+1)
 		case isCredential(name, value):
 			return nil, errors.New(showsCredential("--env="+name, name))
 		}

@@ -24,56 +24,65 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags, w := cmd.Flags(), &r.wish
 	flags.SortFlags = false
 
-	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the manifest, and change nothing.")
-	flags.BoolVar(&r.overwrite, "overwrite", false, "Replace a model or a Secret of the same name that differs, and show the plan.")
-	flags.BoolVar(&w.AllowDowntime, "allow-downtime", false, "In a change, stop an old replica before its new one starts, so that no further room is needed.")
+	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the manifest without changing anything.")
+	flags.BoolVar(&r.overwrite, "overwrite", false, "Replace an existing model or Secret with the same name if it differs, and show the rollout plan.")
+	flags.BoolVar(&w.AllowDowntime, "allow-downtime", false, "When updating a model, stop an old replica before its replacement starts, "+
+		"so that no spare capacity is needed.")
 	flags.BoolVar(&r.wait, "wait", true, "Wait until the model is Ready.")
 	flags.DurationVar(&r.timeout, "timeout", 0, "How long to wait. Default: no limit.")
 
-	flags.StringVar(&w.Name, "name", "", "Name of the ModelServing. Default: from the model.")
-	flags.StringVar(&w.ServedName, "served-name", "", "The model in requests. Default: its name on the hub, or the end of its URL.")
-	flags.StringVar(&r.revision, "revision", "", "A branch, tag or commit of the model. Default: main.")
-	flags.StringVar(&r.baseModel, "base-model", "", "For a LoRA adapter: its base model, as OWNER/NAME[@REVISION]. Default: the one that it names.")
-	replicas := flags.Int32("replicas", 1, "Number of copies. A model that exists keeps its own.")
-	cli.AddChoiceFlag(cmd, &r.task, "task", "", "One of "+strings.Join(model.Tasks, ", ")+". Default: from the model's card.", model.Tasks...)
+	flags.StringVar(&w.Name, "name", "", "Name of the ModelServing. Default: derived from the model name.")
+	flags.StringVar(&w.ServedName, "served-name", "", "Model name that clients use in requests. Default: the name on the Hugging Face Hub, or the last part of the URL.")
+	flags.StringVar(&r.revision, "revision", "", "Branch, tag, or commit of the model. Default: main.")
+	flags.StringVar(&r.baseModel, "base-model", "", "Base model of a LoRA adapter, as OWNER/NAME[@REVISION]. Default: the base model that the adapter specifies.")
+	replicas := flags.Int32("replicas", 1, "Number of replicas. If omitted, an existing model keeps its replica count.")
+	cli.AddChoiceFlag(cmd, &r.task, "task", "", "Task that the model performs. One of "+strings.Join(model.Tasks, ", ")+". Default: read from the model card.",
+		model.Tasks...)
 
 	w.Engine = engine.VLLM.Name
-	cli.AddChoiceFlag(cmd, &w.Engine, "engine", "", "vllm or sglang.", engine.VLLM.Name, engine.SGLang.Name)
-	flags.StringVar(&w.Image, "image", "", "Image of the engine. Default: the official one for the GPUs.")
-	flags.StringVar(&w.ToolParser, "tool-parser", "", "The engine's parser for tool calls, or none. Default: that of the model's family.")
-	flags.StringVar(&w.ReasoningParser, "reasoning-parser", "", "The engine's parser for reasoning, or none. Default: that of the model's family.")
-	flags.IntVar(&w.Size.Context, "context-length", 0, "Tokens in the longest request. Default: what fits.")
-	env := flags.StringArray("env", nil, "A variable of the engine, as NAME=VALUE. Repeat the flag for more.")
+	cli.AddChoiceFlag(cmd, &w.Engine, "engine", "", "Inference engine: vllm or sglang.", engine.VLLM.Name, engine.SGLang.Name)
+	flags.StringVar(&w.Image, "image", "", "Container image of the engine. Default: the official image for the GPUs.")
+	flags.StringVar(&w.ToolParser, "tool-parser", "", "The engine's tool-call parser, or none. Default: the parser for the model family.")
+	flags.StringVar(&w.ReasoningParser, "reasoning-parser", "", "The engine's reasoning parser, or none. Default: the parser for the model family.")
+	flags.IntVar(&w.Size.Context, "context-length", 0, "Size of the context window, in tokens. Default: the largest size that fits in memory.")
+	env := flags.StringArray("env", nil, "Environment variable for the engine, as NAME=VALUE. Can be repeated.")
 
 	flags.BoolVar(&w.CPU, "cpu", false, "Run vLLM without a GPU.")
-	flags.IntVar(&w.Size.GPUs, "gpus", 0, "GPUs of one replica, on all of its nodes. Default: the fewest that fit.")
-	flags.IntVar(&w.Size.Nodes, "nodes", 0, "Nodes of one replica. Default: the fewest that fit.")
-	flags.BoolVar(&w.Size.ExpertParallel, "expert-parallel", false, "For a mixture of experts: make each GPU a data-parallel rank, with a part of the experts.")
-	memory := flags.String("gpu-memory", "", "Memory of one GPU, such as 80Gi. Default: from the labels of the nodes.")
+	flags.IntVar(&w.Size.GPUs, "gpus", 0, "Total number of GPUs per replica, across all of its nodes. Default: the fewest that fit the model.")
+	flags.IntVar(&w.Size.Nodes, "nodes", 0, "Number of nodes per replica. Default: the fewest that fit the model.")
+	flags.BoolVar(&w.Size.ExpertParallel, "expert-parallel", false, "For a mixture-of-experts model, "+
+		"make each GPU a data-parallel rank that holds a subset of the experts.")
+	memory := flags.String("gpu-memory", "", "Memory per GPU, such as 80Gi. Default: read from the node labels.")
 	var vendor string
-	cli.AddChoiceFlag(cmd, &vendor, "gpu-vendor", "", "nvidia or amd. Default: what the nodes have.", "nvidia", "amd")
-	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only the nodes with these labels, as KEY=VALUE.")
-	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of further taints that the Pods tolerate.")
-	flags.StringVar(&w.RuntimeClass, "runtime-class", "", "RuntimeClass of the Pods, such as nvidia on k3s and Talos. Default: the runtime of the nodes.")
-	flags.StringToStringVar(&w.Requests, "requests", nil, "Requests of each Pod, such as cpu=4,memory=32Gi.")
-	flags.StringToStringVar(&w.Limits, "limits", nil, "Limits of each Pod, in the same form, for a quota or a LimitRange. Default: only the GPUs.")
-	flags.BoolVar(&w.Restricted, "restricted", false, "Run without root, as Pod Security's level restricted asks. Default: if the namespace has that label.")
-	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Take turns on the GPUs with other such models: an idle one sleeps to make room. Add --host-path or --claim.")
-	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if the cluster has it.")
+	cli.AddChoiceFlag(cmd, &vendor, "gpu-vendor", "", "GPU vendor: nvidia or amd. Default: detected from the nodes.", "nvidia", "amd")
+	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only nodes that have these labels, as KEY=VALUE.")
+	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of additional taints for the Pods to tolerate.")
+	flags.StringVar(&w.RuntimeClass, "runtime-class", "", "RuntimeClass of the Pods, such as nvidia on k3s and Talos. Default: the nodes' default runtime.")
+	flags.StringToStringVar(&w.Requests, "requests", nil, "Resource requests for each Pod, such as cpu=4,memory=32Gi.")
+	flags.StringToStringVar(&w.Limits, "limits", nil, "Resource limits for each Pod, in the same format as --requests, "+
+		"to satisfy a quota or a LimitRange. Default: only GPUs are limited.")
+	flags.BoolVar(&w.Restricted, "restricted", false, "Run as a non-root user, as the restricted Pod Security level requires. Default: "+
+		"true if the namespace is labeled with that level.")
+	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Share GPUs with other models that use this flag: "+
+		"an idle model scales to zero when another needs its GPUs. Use with --host-path or --claim.")
+	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if it is installed.")
 
-	flags.StringVar(&r.like, "like", "", "For your own weights: their base model on the hub, or a local folder with their config.json.")
-	flags.StringVar(&w.ServiceAccount, "service-account", "", "ServiceAccount of the Pods, such as one that may read the bucket.")
-	flags.StringVar(&w.Claim, "claim", "", "Download the weights once, to this PersistentVolumeClaim. Default: into each Pod.")
-	flags.StringVar(&w.HostPath, "host-path", "", "Download the weights once for each node, to this folder.")
-	flags.StringVar(&w.Secret, "secret", "", "The Secret with HF_TOKEN, or with the key of a bucket or registry. Default: "+defaultSecret+", if the hub needs a token.")
-	flags.BoolVar(&r.storeToken, "store-token", false, "Write your token for the hub into that Secret.")
-	proxy := flags.String("proxy", "", "URL of the proxy by which the Pods leave the company. With a password, also put it into that Secret as HTTPS_PROXY.")
-	bundle := flags.String("ca-bundle", "", "CONFIGMAP or CONFIGMAP/KEY with the authorities that the Pods trust, in place of the public ones.")
+	flags.StringVar(&r.like, "like", "", "For your own weights: their base model on the Hugging Face Hub, or a local directory that contains their config.json.")
+	flags.StringVar(&w.ServiceAccount, "service-account", "", "ServiceAccount for the Pods, such as one that has read access to the bucket.")
+	flags.StringVar(&w.Claim, "claim", "", "Download the weights once, to this PersistentVolumeClaim. Default: each Pod downloads its own copy.")
+	flags.StringVar(&w.HostPath, "host-path", "", "Download the weights once per node, to this directory.")
+	flags.StringVar(&w.Secret, "secret", "", "Secret that contains HF_TOKEN or the credentials for a bucket or registry. Default: "+defaultSecret+
+		", if the Hugging Face Hub requires a token.")
+	flags.BoolVar(&r.storeToken, "store-token", false, "Save your Hugging Face token in the Secret that --secret specifies.")
+	proxy := flags.String("proxy", "", "URL of the corporate proxy for the Pods' outbound traffic. "+
+		"If the proxy requires a password, also store the full URL as HTTPS_PROXY in the Secret that --secret specifies.")
+	bundle := flags.String("ca-bundle", "", "CONFIGMAP or CONFIGMAP/KEY that contains the CA certificates for the Pods to trust instead of the public CAs.")
 
-	flags.StringVar(&w.Route.Gateway, "gateway", "", "NAME or NAMESPACE/NAME of the Gateway. Default: the only one, or that of the namespace's models.")
-	flags.StringVar(&w.Route.Listener, "listener", "", "Listener of the Gateway. Default: one that asks for API keys.")
-	flags.StringVar(&w.Route.Host, "host", "", "Host name of the model. Default: that of the namespace's models.")
-	flags.BoolVar(&w.Route.AllowUnauthenticated, "allow-unauthenticated", false, "Serve without API keys also if the Gateway can be reached from outside the cluster.")
+	flags.StringVar(&w.Route.Gateway, "gateway", "", "Gateway to attach to, as NAME or NAMESPACE/NAME. Default: "+
+		"the only Gateway, or the one that the namespace's models use.")
+	flags.StringVar(&w.Route.Listener, "listener", "", "Gateway listener to attach to. Default: a listener that requires API keys.")
+	flags.StringVar(&w.Route.Host, "host", "", "Hostname for the model. Default: the hostname that the namespace's models use.")
+	flags.BoolVar(&w.Route.AllowUnauthenticated, "allow-unauthenticated", false, "Serve without API keys even if the Gateway is reachable from outside the cluster.")
 
 	return func() (err error) {
 		if flags.Changed("replicas") {
@@ -96,7 +105,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		}
 		for _, name := range []string{"gpus", "nodes", "context-length"} {
 			if n, _ := flags.GetInt(name); flags.Changed(name) && n < 1 {
-				return fmt.Errorf("--%s=%d is invalid: use a positive number, or leave it out", name, n)
+				return fmt.Errorf("--%s=%d is invalid: use a positive number, or omit the flag", name, n)
 			}
 		}
 		if err := r.checkSharing(); err != nil {
@@ -109,9 +118,9 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 func (r *runner) checkSharing() error {
 	switch w := &r.wish; {
 	case w.ShareGPUs && w.CPU:
-		return errors.New("--share-gpus lets models take turns on GPUs, and --cpu uses none: remove one of them")
+		return errors.New("--share-gpus swaps models on shared GPUs, but --cpu does not use GPUs: remove one of the flags")
 	case w.ShareGPUs && w.Replicas != nil && *w.Replicas == 0:
-		return errors.New("no request wakes a model with --replicas=0: leave that flag out, since --share-gpus frees the GPUs of an idle model")
+		return errors.New("a model with --replicas=0 does not scale up on a request: omit that flag, because --share-gpus already frees the GPUs of an idle model")
 	}
 	return nil
 }
@@ -121,15 +130,15 @@ func (r *runner) checkFlags() error {
 	w := &r.wish
 	switch {
 	case w.Claim != "" && w.HostPath != "":
-		return errors.New("--claim and --host-path are two places for the weights: use one")
+		return errors.New("--claim and --host-path both set where to store the weights: use only one")
 	case w.CPU && (w.Size.GPUs > 0 || w.Size.Nodes > 0 || w.Hardware.GPUMemory > 0 || w.Hardware.Resource != ""):
-		return errors.New("--cpu runs one Pod without GPUs: remove it, or --gpus, --nodes, --gpu-memory and --gpu-vendor")
+		return errors.New("--cpu runs one Pod without GPUs: remove either --cpu, or --gpus, --nodes, --gpu-memory and --gpu-vendor")
 	case w.Size.ExpertParallel && (w.CPU || w.Size.GPUs == 1):
-		return errors.New("--expert-parallel needs several GPUs: remove it, or --cpu and --gpus=1")
+		return errors.New("--expert-parallel requires multiple GPUs: remove either --expert-parallel, or --cpu and --gpus=1")
 	case w.CPU && w.Engine != engine.VLLM.Name:
-		return errors.New("--cpu works only with vLLM: remove it, or --engine")
+		return errors.New("--cpu works only with vLLM: remove either --cpu or --engine")
 	case len(w.EngineArgs) > 0 && !strings.HasPrefix(w.EngineArgs[0], "-"):
-		return fmt.Errorf("%+.100q is no flag: after --, write only flags of the engine, such as --kv-cache-dtype=fp8", w.EngineArgs[0])
+		return fmt.Errorf("%+.100q is not a flag: after --, pass only engine flags, such as --kv-cache-dtype=fp8", w.EngineArgs[0])
 	}
 	if err := r.checkNodeFlags(); err != nil {
 		return err
@@ -143,7 +152,7 @@ func (r *runner) checkNodeFlags() error {
 		return fmt.Errorf("--runtime-class=%+.100q is invalid: use a name from kubectl get runtimeclasses, such as nvidia", w.RuntimeClass)
 	}
 	if _, err := labels.ValidatedSelectorFromSet(w.Hardware.NodeSelector); err != nil {
-		return fmt.Errorf("--node-selector=%+q is invalid: use labels of nodes, such as pool=h100", labels.Set(w.Hardware.NodeSelector).String())
+		return fmt.Errorf("--node-selector=%+q is invalid: use node labels, such as pool=h100", labels.Set(w.Hardware.NodeSelector).String())
 	}
 	for _, key := range w.Hardware.Tolerated {
 		if len(validation.IsQualifiedName(key)) > 0 {

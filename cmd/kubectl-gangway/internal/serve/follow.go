@@ -45,21 +45,21 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 		switch {
 		case ctx.Err() != nil:
 			p.endLine()
-			fmt.Fprintf(r.ErrOut, "Interrupted. %s stays as it is.\n%s\n", name, r.howToGoOn(object))
+			fmt.Fprintf(r.ErrOut, "Interrupted. %s remains in the cluster.\n%s\n", name, r.howToGoOn(object))
 			return nil, interrupted
 		case apierrors.IsNotFound(err), ms.DeletionTimestamp != nil:
 			return nil, fmt.Errorf("%s was deleted before it was Ready", name)
 		case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
 			return nil, fmt.Errorf("follow %s: %w", name, err)
 		case err != nil:
-			s = step{stage: "Waiting", message: "the API server does not answer"}
+			s = step{stage: "Waiting", message: "the API server is not responding"}
 		case s.isReady:
 			p.show(r.Clock.Now(), s)
 			return ms, nil
 		}
 		isLate := r.timeout > 0 && r.Clock.Since(p.start) > r.timeout
 		if isLate || s.needsUser || s.stage == workloadv1alpha1.ReasonWeightsFailed && r.podCannotDownload(ctx, ms) {
-			return nil, fmt.Errorf("%s is not Ready: %s; it stays as it is, and this says more: %s",
+			return nil, fmt.Errorf("%s is not Ready: %s; it remains in the cluster; for details, run %s",
 				name, words.Printable(s.message), r.kubectl(object.Namespace, "gangway", "why", name))
 		}
 		p.show(r.Clock.Now(), s)
@@ -84,7 +84,7 @@ func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServi
 	if failure.Template != turn.HashOfTemplate(revision.TemplateOf(ms).RoleHashes) { // The route learns of an edit a moment later.
 		return step{}
 	}
-	return step{message: "it sleeps, because its last start has failed: " + failure.Cause, needsUser: true}
+	return step{message: "it is scaled to zero because its last startup failed: " + failure.Cause, needsUser: true}
 }
 
 // podCannotDownload reports whether the download of a Pod needs the user. The conditions have that only for the Job. In a
@@ -102,7 +102,7 @@ func (r *runner) podCannotDownload(ctx context.Context, ms *workloadv1alpha1.Mod
 
 func (r *runner) howToGoOn(ms *workloadv1alpha1.ModelServing) string {
 	name := cli.ModelServing.Argument(ms.Name)
-	return fmt.Sprintf("To follow it: %s\nTo delete it: %s",
+	return fmt.Sprintf("To watch it: %s\nTo delete it: %s",
 		r.kubectl(ms.Namespace, "gangway", "status", name, "--watch"), r.kubectl(ms.Namespace, "delete", name))
 }
 

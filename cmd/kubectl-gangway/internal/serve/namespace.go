@@ -40,7 +40,7 @@ func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloa
 	}
 	unchecked, err := tenancy.Check(ctx, config, r.client, change)
 	if unchecked != "" {
-		notes = []string{fmt.Sprintf("it is not known whether namespace %s accepts the model's Pods: %s; if the model gets none, run %s",
+		notes = []string{fmt.Sprintf("could not check whether namespace %s accepts the model's Pods: %s; if no Pods are created, run %s",
 			d.Namespace, unchecked, r.kubectl(d.Namespace, "gangway", "why", cli.ModelServing.Argument(d.Name)))}
 	}
 	return notes, err

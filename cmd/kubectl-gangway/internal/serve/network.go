@@ -25,19 +25,19 @@ const defaultBundleKey = "ca.crt"
 // parseNetwork reads --proxy and --ca-bundle. No error repeats a URL, which may have a password.
 func parseNetwork(proxy, bundle string) (n manifest.Network, _ error) {
 	if strings.Contains(proxy, "@") {
-		return n, errors.New("--proxy has a user or a password, which everyone who may read the model would see: leave them out, " +
-			"put the whole URL as HTTPS_PROXY into a Secret, and name that with --secret")
+		return n, errors.New("--proxy contains a username or password, which would be visible to everyone who can read the model: " +
+			"remove them, store the full URL as HTTPS_PROXY in a Secret, and specify the Secret with --secret")
 	}
 	if proxy != "" {
 		u, err := url.Parse(strings.TrimSuffix(proxy, "/"))
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || *u != (url.URL{Scheme: u.Scheme, Host: u.Host}) {
-			return n, errors.New("--proxy is no URL of a proxy: write only the scheme, the host and the port, as in --proxy=http://proxy.example.com:3128")
+			return n, errors.New("--proxy is not a valid proxy URL: use only the scheme, host and port, as in --proxy=http://proxy.example.com:3128")
 		}
 		n.Proxy = u.String()
 	}
 	name, key, hasKey := strings.Cut(bundle, "/")
 	if bundle != "" && (len(validation.IsDNS1123Subdomain(name)) > 0 || hasKey && len(validation.IsConfigMapKey(key)) > 0) {
-		return n, fmt.Errorf("--ca-bundle=%+.100q is invalid: name a ConfigMap of the namespace, as in company-ca or company-ca/ca.crt", bundle)
+		return n, fmt.Errorf("--ca-bundle=%+.100q is invalid: specify a ConfigMap in the namespace, as in company-ca or company-ca/ca.crt", bundle)
 	}
 	n.Bundle, n.BundleKey = name, key
 	return n, nil
@@ -105,9 +105,10 @@ func (r *runner) readBundle(ctx context.Context, c client.Reader, name client.Ob
 	case err != nil:
 		return ifAllowed("the ConfigMap", err)
 	case !slices.Contains(keys, n.BundleKey):
-		r.network.missing = fmt.Sprintf("the ConfigMap %q has no key %q, only %q: name one as in --ca-bundle=%[1]s/KEY", name.Name, n.BundleKey, keys)
+		r.network.missing = fmt.Sprintf("the ConfigMap %q has no key %q, only %q: specify a key, as in --ca-bundle=%[1]s/KEY", name.Name, n.BundleKey, keys)
 	case !x509.NewCertPool().AppendCertsFromPEM(r.network.Authorities):
-		r.network.missing = fmt.Sprintf("the key %q of the ConfigMap %q has no certificate in PEM: convert the file with openssl x509 -in FILE -out ca.crt", n.BundleKey, name.Name)
+		r.network.missing = fmt.Sprintf("the key %q of the ConfigMap %q does not contain a PEM certificate: convert the file with openssl x509 -in FILE -out ca.crt",
+			n.BundleKey, name.Name)
 	}
 	if r.network.missing != "" && !r.dryRun {
 		return errors.New(r.network.missing)

@@ -25,16 +25,16 @@ func (r *runner) checkSource(argument string) error {
 	for flag, name := range map[string]string{"--secret": w.Secret, "--service-account": w.ServiceAccount} {
 		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
 			// The value may be the key itself.
-			return fmt.Errorf("%s is no name of an object: name one in the model's namespace, in lower case, as in %[1]s=models", flag)
+			return fmt.Errorf("%s is not a valid object name: specify the lowercase name of an object in the model's namespace, as in %[1]s=models", flag)
 		}
 	}
 	switch {
 	case w.Source.IsOwn():
 		return r.checkOwnSource()
 	case localPath.MatchString(argument):
-		return fmt.Errorf("the cluster cannot read a folder of this machine: copy it to %s, serve that URL, and name the folder with --like", source.Forms)
+		return fmt.Errorf("the cluster cannot read a directory on this machine: copy it to %s, serve that URL, and specify the directory with --like", source.Forms)
 	case r.like != "":
-		return fmt.Errorf("--like describes your own weights: remove it, or serve %s", source.Forms)
+		return fmt.Errorf("--like applies only to your own weights: remove it, or serve %s", source.Forms)
 	}
 	return nil
 }
@@ -42,16 +42,17 @@ func (r *runner) checkSource(argument string) error {
 func (r *runner) checkOwnSource() error {
 	switch w := &r.wish; {
 	case r.like == "":
-		return fmt.Errorf("the size and the family of %s are unknown, since only the Pods read it: name its base model, as in --like=Qwen/Qwen3-8B, "+
-			"or a folder with its config.json, as in --like=./my-model", w.Source)
+		return fmt.Errorf("the size and model family of %s are unknown because only the Pods read it: "+
+			"specify its base model, as in --like=Qwen/Qwen3-8B, or a directory with its config.json, as in --like=./my-model", w.Source)
 	case w.Claim != "" || w.HostPath != "":
-		return fmt.Errorf("--claim and --host-path keep a download from the hub, and %s needs none: remove the flag", w.Source)
+		return fmt.Errorf("--claim and --host-path cache downloads from the Hugging Face Hub, but %s does not need a download: remove the flag", w.Source)
 	case r.revision != "":
-		return errors.New("--revision is for weights from the hub: remove it, and put the version into the URL; for a revision of the base model, write --like=OWNER/NAME@REVISION")
+		return errors.New("--revision applies only to weights from the Hugging Face Hub: remove it, and put the version in the URL; " +
+			"for a revision of the base model, use --like=OWNER/NAME@REVISION")
 	case r.storeToken:
-		return fmt.Errorf("--store-token is for weights from the hub, and the Pods read only %s: remove it", w.Source)
+		return fmt.Errorf("--store-token applies only to weights from the Hugging Face Hub, but the Pods read only %s: remove the flag", w.Source)
 	case w.Source.Scheme == source.Claim && w.Secret != "":
-		return errors.New("--secret has the key of a bucket or a registry, and a claim needs none: remove it")
+		return errors.New("--secret provides credentials for a bucket or a registry, and a claim does not need them: remove the flag")
 	}
 	return nil
 }
@@ -63,7 +64,8 @@ func (r *runner) readLike(ctx context.Context) (*model.Model, error) {
 		return nil, fmt.Errorf("--like: %w", err)
 	}
 	if repository.IsAdapter() {
-		return nil, fmt.Errorf("--like: %s is a LoRA adapter, and the URL must have a whole model: merge the adapter into its base model, and name the result", repository.Model)
+		return nil, fmt.Errorf("--like: %s is a LoRA adapter, but the URL must point to a complete model: "+
+			"merge the adapter into its base model, and specify the result", repository.Model)
 	}
 	m, err := model.Describe(repository, model.Task(r.task))
 	if err != nil {
@@ -86,11 +88,12 @@ func (r *runner) readFolderOrHub(ctx context.Context, like string) (*hub.Reposit
 		return hub.ReadFolder(like)
 	}
 	if s, err := source.Parse(like); err != nil || s.IsOwn() {
-		return nil, errors.New("it takes a model on Hugging Face or a local folder: copy the config.json of your model to a folder, and name that, as in --like=./my-model")
+		return nil, errors.New("the value must be a model on Hugging Face or a local directory: " +
+			"copy your model's config.json to a directory, and specify it as in --like=./my-model")
 	}
 	repository, err := r.readHub(ctx, like)
 	if err != nil {
-		return nil, fmt.Errorf("%w; a local folder is written as in --like=./my-model", err)
+		return nil, fmt.Errorf("%w; for a local directory, use a path, as in --like=./my-model", err)
 	}
 	return repository, nil
 }

@@ -92,7 +92,8 @@ func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missin
 	// Beside the identity of a ServiceAccount, the Secret may have nothing but the proxy's password.
 	needsKey := c.EnvSecret == "" || c.ServiceAccount == "" || !c.Network.SecretHasProxy
 	if needsKey && secret.Name != "" && !slices.ContainsFunc(slices.Collect(maps.Keys(secret.Data)), form.key.MatchString) {
-		missing = append(missing, fmt.Sprintf("the Secret %q has no key that %s:// reads: name another with --secret, or delete it and run %s", c.Secret, c.Source.Scheme, create))
+		missing = append(missing, fmt.Sprintf("the Secret %q does not contain credentials for %s://: specify another with --secret, or delete it and run %s",
+			c.Secret, c.Source.Scheme, create))
 	}
 	return missing, nil
 }

@@ -36,7 +36,7 @@ func (r *runner) printChoices(c *manifest.Choices) {
 		row("Engine", "%s on %s with %s", c.Image, words.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
 	}
 	if c.ShareGPUs {
-		row("GPUs", "shared: the model sleeps while it is idle and another needs them, and a request wakes it")
+		row("GPUs", "shared: the model is swapped out when it is idle and another model needs the GPUs, and a request swaps it back in")
 	}
 	if c.Model.Task == model.Chat {
 		row("Parsers", "%s for tools, %s for reasoning", c.Tools, c.Reasoning)
@@ -54,13 +54,13 @@ const forwardedPort = "8080"
 // printRequest prints commands that get an answer on this machine. No DNS server needs to know the host.
 func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address string) {
 	address = strings.Replace(address, "*", "llm", 1)
-	fmt.Fprintf(r.Out, "\nThe model %s answers at %s/v1.", c.ServedName, address)
+	fmt.Fprintf(r.Out, "\nThe model %s is served at %s/v1.", c.ServedName, address)
 	switch guard := c.Listener.Guard; {
 	case guard == nil:
 	case guard.Spec.APIKeys == nil:
-		fmt.Fprintf(r.Out, " Set API_KEY to a token of %s.", guard.Spec.JWT[0].Issuer)
+		fmt.Fprintf(r.Out, " Set API_KEY to a token issued by %s.", guard.Spec.JWT[0].Issuer)
 	default: // The Secret may have only hashes.
-		fmt.Fprintf(r.Out, " Set API_KEY to a key of the Secret %s/%s; kubectl gangway key create makes one.", guard.Namespace, guard.Spec.APIKeys.Secret)
+		fmt.Fprintf(r.Out, " Set API_KEY to a key from the Secret %s/%s, or create one with kubectl gangway key create.", guard.Namespace, guard.Spec.APIKeys.Secret)
 	}
 	fmt.Fprint(r.Out, " Try it:\n\n")
 

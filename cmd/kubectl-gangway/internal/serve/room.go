@@ -60,7 +60,7 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 
 // notePods is checkPods for a dry run, which prints its manifest whatever it finds.
 func (r *runner) notePods(ctx context.Context, d decision) {
-	const unknown = "it is not known whether the nodes have room: "
+	const unknown = "could not check whether the nodes have enough capacity: "
 	if err := r.readRoom(ctx, &d); err != nil {
 		r.printNotes([]string{unknown + err.Error()})
 		return

@@ -32,7 +32,7 @@ func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
 	}
 	wish.Network.Hub = r.hub.Endpoint()
 	if r.storeToken && r.hub.Credentials() == nil {
-		return wish, errors.New("--store-token has no token to store: set HF_TOKEN, or run hf auth login")
+		return wish, errors.New("--store-token found no token to store: set HF_TOKEN, or run hf auth login")
 	}
 	if len(m.GatedRepositories()) > 0 || r.hub.HasPassword() || r.storeToken {
 		wish.Secret = cmp.Or(wish.Secret, defaultSecret)
@@ -63,7 +63,8 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 	switch {
 	case !r.storeToken && isMissing:
 		gated := cmp.Or(strings.Join(c.Model.GatedRepositories(), " and "), c.Model.Model)
-		return nil, fmt.Errorf("the download of %s needs your access to the hub in the Secret %q: add --store-token, or run %s", gated, c.Secret, r.secretCommand(c))
+		return nil, fmt.Errorf("downloading %s requires your Hugging Face credentials in the Secret %q: add --store-token, or run %s",
+			gated, c.Secret, r.secretCommand(c))
 	case !r.storeToken:
 		return nil, ifAllowed("the Secret", err)
 	case err != nil && !isMissing:
@@ -80,7 +81,8 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 		return nil, nil
 	}
 	if !isMissing && !r.overwrite {
-		return nil, fmt.Errorf("the Secret %q has other credentials, which other models may use: leave out --store-token, name another with --secret, or add --overwrite", c.Secret)
+		return nil, fmt.Errorf("the Secret %q contains different credentials, which other models may use: "+
+			"omit --store-token, specify another Secret with --secret, or add --overwrite", c.Secret)
 	}
 	secret.Data = data
 	return secret, nil

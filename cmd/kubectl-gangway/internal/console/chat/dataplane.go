@@ -26,7 +26,7 @@ func FindService(ctx context.Context, from client.Reader, t Target) (*corev1.Ser
 			}
 		}
 	}
-	return nil, corev1.ServicePort{}, fmt.Errorf("no Service with port %d has the label %s=%s; use the lines for curl beside the chat",
+	return nil, corev1.ServicePort{}, fmt.Errorf("no Service with port %d has the label %s=%s; use the curl example next to the chat",
 		t.Port(), names.LabelGateway, t.Gateway.Name)
 }
 

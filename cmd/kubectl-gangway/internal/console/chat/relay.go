@@ -47,12 +47,12 @@ func (r Relay) Recipient(t Target) string { return r.Cluster + "/" + t.Gateway.S
 // status of 400 or more.
 func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 	if in.Header.Get(recipientHeader) != r.Recipient(t) {
-		http.Error(w, fmt.Sprintf("The model has moved to Gateway %s, so nothing was sent. Ask again.", t.Gateway), http.StatusConflict)
+		http.Error(w, fmt.Sprintf("The model moved to Gateway %s, so your message was not sent. Send it again.", t.Gateway), http.StatusConflict)
 		return
 	}
 	question, err := io.ReadAll(http.MaxBytesReader(w, in.Body, maxQuestionBytes))
 	if err != nil {
-		http.Error(w, fmt.Sprintf("The conversation is larger than %d MiB. Begin a new one.", maxQuestionBytes>>20), http.StatusRequestEntityTooLarge)
+		http.Error(w, fmt.Sprintf("The conversation is larger than %d MiB. Start a new one.", maxQuestionBytes>>20), http.StatusRequestEntityTooLarge)
 		return
 	}
 	start := time.Now()
@@ -122,8 +122,8 @@ func send(ctx context.Context, conn net.Conn, address *url.URL, key string, ques
 func describeFailure(t Target, err error) string {
 	text := fmt.Sprintf("Gateway %s cannot be reached: %s.", t.Gateway, err)
 	if strings.Contains(err.Error(), "forbidden") { // The library for port-forward keeps only the text.
-		text += fmt.Sprintf(" The chat must list the Services and Pods of namespace %s, and create pods/portforward there;"+
-			" the ClusterRole \"edit\" allows that.", t.Gateway.Namespace)
+		text += fmt.Sprintf(" To chat, you need permission to list Services and Pods and to create pods/portforward in namespace %s. "+
+			`The ClusterRole "edit" grants these permissions.`, t.Gateway.Namespace)
 	}
 	return text
 }
@@ -135,15 +135,15 @@ func describeRefusal(answer *http.Response, hasKey bool) string {
 	said := strings.TrimSpace(cmp.Or(openAI.Error.Message, string(body), http.StatusText(answer.StatusCode)))
 	switch code := answer.StatusCode; {
 	case code == http.StatusUnauthorized && hasKey:
-		return "The key was refused (status 401): " + said
+		return "The API key was rejected (status 401): " + said
 	case code == http.StatusUnauthorized:
-		return "This model needs an API key (status 401). Paste one into the field above, and send again."
+		return "This model requires an API key (status 401). Paste one into the field above and send your message again."
 	case code/100 == 3:
-		return fmt.Sprintf("The Gateway redirects to %q (status %d), and the chat follows no redirect.", answer.Header.Get("Location"), code)
+		return fmt.Sprintf("The Gateway redirected the request to %q (status %d), but the chat does not follow redirects.", answer.Header.Get("Location"), code)
 	case answer.Header.Get(bymodel.AnswerHeader) != "":
-		return fmt.Sprintf("The request has failed at model %q (status %d): %s", answer.Header.Get(bymodel.AnswerHeader), code, said)
+		return fmt.Sprintf("The request failed at model %q (status %d): %s", answer.Header.Get(bymodel.AnswerHeader), code, said)
 	default:
-		return fmt.Sprintf("The request has failed (status %d): %s", code, said)
+		return fmt.Sprintf("The request failed (status %d): %s", code, said)
 	}
 }
 

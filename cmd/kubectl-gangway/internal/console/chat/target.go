@@ -33,7 +33,7 @@ type Target struct {
 func TargetOf(m fleet.Model) (Target, error) {
 	in, _ := route.For(m.Object)
 	if in.Ref == nil {
-		return Target{}, errors.New("it is on no Gateway; give it a gatewayRef")
+		return Target{}, errors.New("it is not attached to a Gateway; add a gatewayRef")
 	}
 	address, err := url.Parse(strings.Replace(m.Address, "*", "llm", 1))
 	if err != nil || address.Host == "" {

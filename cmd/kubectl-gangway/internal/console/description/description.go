@@ -96,7 +96,7 @@ func weightsOf(spec *workloadv1alpha1.WeightsSpec, defaultModel string, download
 	case spec.ClaimName != "":
 		w.Place = "on claim " + spec.ClaimName
 	case spec.HostPath != "":
-		w.Place = fmt.Sprintf("in %s of each node", spec.HostPath)
+		w.Place = fmt.Sprintf("in %s on each node", spec.HostPath)
 	}
 	// The first download is that of the spec, once Gangway has processed the spec.
 	if len(downloads) > 0 && downloads[0].Model == w.Model && downloads[0].Revision == w.Revision && downloads[0].Commit != w.Revision {

@@ -62,9 +62,9 @@ func (g *Guard) Local(next http.Handler) http.Handler {
 		h.Set("Cache-Control", "no-store")
 		switch origin := r.Header.Get("Origin"); {
 		case !g.isOwnHost(r.Host):
-			http.Error(w, fmt.Sprintf("The header Host is %.100q. The console answers only for %s.", r.Host, g.address), http.StatusForbidden)
+			http.Error(w, fmt.Sprintf("The Host header is %.100q. The console only accepts requests for %s.", r.Host, g.address), http.StatusForbidden)
 		case origin != "" && origin != "http://"+r.Host:
-			http.Error(w, fmt.Sprintf("The header Origin is %.100q. The console answers only its own page.", origin), http.StatusForbidden)
+			http.Error(w, fmt.Sprintf("The Origin header is %.100q. The console only accepts requests from its own page.", origin), http.StatusForbidden)
 		default:
 			next.ServeHTTP(w, r)
 		}

@@ -58,7 +58,7 @@ var converter = sync.OnceValue(func() goldmark.Markdown {
 func Serve(w http.ResponseWriter, r *http.Request) {
 	source, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBytes))
 	if err != nil || mostCells(source) > maxCells {
-		http.Error(w, "The text is too large to be formatted.", http.StatusRequestEntityTooLarge)
+		http.Error(w, "The text is too large to format.", http.StatusRequestEntityTooLarge)
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

@@ -153,11 +153,12 @@ func trafficGaps(r meter.Reading, frame Frame) (gaps []string) {
 	switch {
 	case frame.Outage != nil: // The frame says it.
 	case r.Err != nil && len(r.History) > 0:
-		gaps = append(gaps, fmt.Sprintf("The traffic is that of %s: %s", clock(r.Latest().Time), r.Err))
+		gaps = append(gaps, fmt.Sprintf("Traffic was last updated at %s: %s", clock(r.Latest().Time), r.Err))
 	case r.Err != nil:
 		gaps = append(gaps, "Traffic is not shown: "+r.Err.Error())
 	case len(r.History) > 0 && len(r.Gateways) == 0 && len(frame.Models) > 0:
-		gaps = append(gaps, "Traffic is not shown: only Gangway's own Gateway measures it. Create a Gateway of the class gangway, and name it in the gatewayRef of a model.")
+		gaps = append(gaps, "Traffic is not shown because only Gangway's own Gateway measures it. "+
+			"Create a Gateway with the class gangway, and reference it in a model's gatewayRef.")
 	}
 	return gaps
 }

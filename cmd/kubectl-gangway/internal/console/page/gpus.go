@@ -87,23 +87,23 @@ func (v GPUs) View(frame Frame) View {
 	c := v.Census
 	switch {
 	case errors.Is(v.Err, recent.ErrPending):
-		return notice{Title: "Counting the GPUs", Text: "The nodes and their Pods are being read."}.view("gpus", http.StatusOK)
+		return notice{Title: "Counting the GPUs", Text: "Loading nodes and their Pods."}.view("gpus", http.StatusOK)
 	case v.Err != nil:
-		return notice{Title: "The GPUs cannot be counted", Text: sentence(v.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
+		return notice{Title: "Cannot count the GPUs", Text: sentence(v.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
 	}
 	out := gpusValues{Headline: gpusHeadline(c), WithoutGPUs: c.WithoutGPUs, IsPartial: c.IsPartial}
 	namespace := ""
 	if c.IsPartial {
 		namespace = v.Namespace
 	}
-	out.Commands = []snippets.Snippet{{Title: "The same, with each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
+	out.Commands = []snippets.Snippet{{Title: "Show each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
 	for _, gap := range c.Gaps {
 		out.Gaps = append(out.Gaps, sentence(gap))
 	}
 	if v.Holder != "" {
-		out.Selection = "Only the nodes of " + v.Holder + " are shown."
+		out.Selection = "Showing only the nodes that " + v.Holder + " uses."
 	} else if v.ShowsAll {
-		out.Selection = "Everything is listed."
+		out.Selection = "Showing everything."
 	}
 	if !v.ShowsAll {
 		c, out.UnusedShares = c.WithoutUnusedShares()

@@ -79,15 +79,15 @@ func (l Log) values(frame Frame) *logValues {
 func (l Log) gaps() []string {
 	switch {
 	case errors.Is(l.Err, recent.ErrPending):
-		return []string{"The log is being read."}
+		return []string{"Loading the log."}
 	case apierrors.IsForbidden(l.Err):
 		// The refusal can also be that of a node, so its own words follow.
-		return []string{fmt.Sprintf("You may not read this log. That takes the right to get pods/log in namespace %s, "+
-			"which the ClusterRole \"view\" has. The API server says: %s", l.Namespace, l.Err)}
+		return []string{fmt.Sprintf("You do not have permission to read this log. "+
+			`You need get access to pods/log in namespace %s, which the ClusterRole "view" grants. The API server returned: %s`, l.Namespace, l.Err)}
 	case l.Err != nil:
-		return []string{fmt.Sprintf("The log cannot be read (%s). The console keeps trying.", l.Err)}
+		return []string{fmt.Sprintf("Cannot read the log (%s). The console will keep trying.", l.Err)}
 	case l.HasStarted && len(l.Lines) == 0:
-		return []string{"The container has written nothing."}
+		return []string{"The container has not written any output."}
 	default:
 		return nil
 	}

@@ -114,7 +114,7 @@ func (v Model) View(frame Frame) View {
 	if slices.ContainsFunc(t.history, func(s meter.Sample) bool { return t.in(s) != nil }) {
 		out.Charts = chartsOf(t)
 	} else if len(v.Traffic.Gateways) > 0 && v.Phase.Tone == fleet.Serving {
-		out.Gaps = append(out.Gaps, "Its plots begin with its first request through Gangway's own Gateway.")
+		out.Gaps = append(out.Gaps, "Charts appear after the model's first request through Gangway's own Gateway.")
 	}
 	for _, e := range found.Events {
 		out.Events = withEvent(out.Events, event{Entry: e, Age: ageOf(e.Time.Time, frame.Now)})
@@ -128,12 +128,12 @@ func ageOf(since, now time.Time) string { return duration.HumanDuration(max(0, n
 func (v Model) gaps(frame Frame) (gaps []string) {
 	switch {
 	case errors.Is(v.InspectionErr, recent.ErrPending):
-		gaps = append(gaps, "Its Pods are being read.")
+		gaps = append(gaps, "Loading the model's Pods.")
 	case v.InspectionErr != nil:
-		gaps = append(gaps, "Its objects cannot be read: "+v.InspectionErr.Error())
+		gaps = append(gaps, "Cannot read the model's objects: "+v.InspectionErr.Error())
 	}
 	if missing := v.Inspection.Why.Missing; len(missing) > 0 {
-		gaps = append(gaps, "This may be incomplete, because you may not read "+cli.Shorten(unreadable.Kinds(missing), 5)+".")
+		gaps = append(gaps, "This page may be incomplete because you do not have permission to read "+cli.Shorten(unreadable.Kinds(missing), 5)+".")
 	}
 	return append(gaps, trafficGaps(v.Traffic, frame)...)
 }
@@ -148,26 +148,26 @@ func findingOf(f explain.Finding, now time.Time) finding {
 }
 
 func chartsOf(t timeline) []chart {
-	requests, tokens := t.chart("Requests", meter.Span, openRequests, waitingRequests), t.chart("Tokens a second", meter.Span, outputTokens)
+	requests, tokens := t.chart("Requests", meter.Span, openRequests, waitingRequests), t.chart("Tokens per second", meter.Span, outputTokens)
 	cache := t.chart("Cache hits", meter.Span, cacheHits)
 	if m := t.latest(); m != nil && m.RequestsPerSecond > 0 {
-		requests.Note = short(m.RequestsPerSecond) + " a second"
+		requests.Note = short(m.RequestsPerSecond) + " per second"
 		if m.ErrorsPerSecond > 0 {
 			requests.Note += ", " + figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond) + " fail"
 		}
 		if m.ClientErrorsPerSecond() > 0 {
-			requests.Note += ", " + figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond) + " get 4xx"
+			requests.Note += ", " + figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond) + " return 4xx"
 		}
 		if m.InputTokensPerSecond > 0 {
 			tokens.Note = whole(m.InputTokensPerSecond) + " input"
 		} else {
-			cache.Note = "no input was reported"
+			cache.Note = "no input tokens reported"
 		}
 		if reportsNoHits(m) {
 			cache.Note = "none reported"
 		}
 	}
-	return []chart{requests, tokens, t.chart("First token", meter.Span, firstToken, firstTokenP95), cache}
+	return []chart{requests, tokens, t.chart("Time to first token", meter.Span, firstToken, firstTokenP95), cache}
 }
 
 // commands are what a user might do next. The console itself changes nothing.

@@ -92,13 +92,13 @@ func (v Models) View(frame Frame) View {
 	all := timeline{v.Traffic.History, func(s meter.Sample) *adminapi.Model { return sumOf(s, frame.Models) }}
 	out.Requests, out.Tokens = all.chart("", meter.Span, openRequests, waitingRequests), all.chart("", meter.Span, outputTokens)
 	if sum := all.latest(); sum != nil {
-		out.Requests.Note = fmt.Sprintf("of which %d waiting", sum.Waiting)
+		out.Requests.Note = fmt.Sprintf("including %d waiting", sum.Waiting)
 		out.Tokens.Note = "output · " + whole(sum.InputTokensPerSecond) + " input"
 		if out.Tone == fleet.Serving && sum.ErrorsPerSecond > notableErrors*sum.RequestsPerSecond {
 			out.Tone, out.Headline = fleet.Changing, out.Headline+", but "+roughPercent(sum.ErrorsPerSecond, sum.RequestsPerSecond)+" of the requests fail"
 		}
 	} else if len(v.Traffic.Gateways) > 0 {
-		out.Requests.Note, out.Tokens.Note = "no request yet", "no request yet"
+		out.Requests.Note, out.Tokens.Note = "no requests yet", "no requests yet"
 	}
 	shown := Matching(frame.Models, v.Filter)
 	out.Matches = len(shown)
@@ -115,7 +115,7 @@ func (v Models) View(frame Frame) View {
 		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // A tab in the background shows it.
 	}
 	if f, isDown := v.stoppedOperator(); isDown {
-		title, out.Tone, out.Headline = "(!) Models", fleet.Failing, "Gangway is not running, so these states may be old"
+		title, out.Tone, out.Headline = "(!) Models", fleet.Failing, "Gangway is not running, so these states may be out of date"
 		out.Gaps = append(out.Gaps, sentence(f.Why[0])+" You can "+f.Advice)
 	}
 	return View{Tab: "models", Title: title, template: "models.html", values: out}
@@ -139,8 +139,8 @@ func isStoppedOperator(f explain.Finding) bool {
 
 func (v Models) gaps(frame Frame) (gaps []string) {
 	if frame.IsNarrowed {
-		gaps = append(gaps, fmt.Sprintf("Only namespace %s is shown, because you may not list the models of all. "+
-			"A ClusterRoleBinding to the ClusterRole \"view\" allows that, and --namespace selects another.", frame.Namespace))
+		gaps = append(gaps, fmt.Sprintf("Only namespace %s is shown because you do not have permission to list models in all namespaces. "+
+			`A ClusterRoleBinding to the ClusterRole "view" grants that permission. To show a different namespace, use --namespace.`, frame.Namespace))
 	}
 	for _, missing := range frame.Missing {
 		gaps = append(gaps, "Some models are not shown: "+missing)
@@ -149,13 +149,13 @@ func (v Models) gaps(frame Frame) (gaps []string) {
 	for _, g := range v.Traffic.Gateways {
 		warnings = append(warnings, figures.Warnings(g)...)
 	}
-	warnings = words.Limit(warnings, maxWarnings, "There are %d more warnings; see all with kubectl gangway top")
+	warnings = words.Limit(warnings, maxWarnings, "There are %d more warnings; to see them all, run kubectl gangway top")
 	return slices.Concat(gaps, trafficGaps(v.Traffic, frame), warnings)
 }
 
 // count gets the models in the order of their tones.
 func (out *modelsValues) count(models []fleet.Model) {
-	labels := map[fleet.Tone]string{fleet.Failing: "failing", fleet.Changing: "changing", fleet.Serving: "ready", fleet.Resting: "at rest"}
+	labels := map[fleet.Tone]string{fleet.Failing: "failing", fleet.Changing: "changing", fleet.Serving: "ready", fleet.Resting: "scaled to zero"}
 	namespaces := map[string]bool{}
 	for _, m := range models {
 		namespaces[m.Namespace] = true

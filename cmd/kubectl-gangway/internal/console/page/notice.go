@@ -22,34 +22,35 @@ func (n notice) view(tab string, status int) View {
 }
 
 const (
-	serveOne   = "Serve one by its name on Hugging Face, and it appears here."
+	serveOne   = "Serve a model by its Hugging Face name, and it will appear here."
 	firstModel = "kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu"
 )
 
 // Locked answers a request without the token. It says nothing of the cluster.
 func Locked() View {
 	return notice{
-		Title: "This page needs its token", Text: "Open the URL that the command has printed. Each start of the console has a new token.",
+		Title: "This page requires an access token", Text: "Open the URL that the command printed. The console generates a new token each time it starts.",
 		Command: "kubectl gangway console",
 	}.view("", http.StatusUnauthorized)
 }
 
 // NoSuchPage answers an unknown path.
 func NoSuchPage() View {
-	return notice{Title: "There is no such page", HasWayBack: true}.view("models", http.StatusNotFound)
+	return notice{Title: "Page not found", HasWayBack: true}.view("models", http.StatusNotFound)
 }
 
 // NoSuchModel is also what remains of a model that is deleted while it is shown.
 func NoSuchModel(id modelinfo.ID) View {
 	return notice{
 		Title: fmt.Sprintf("There is no model %s/%s", id.Kind, id.Name), HasWayBack: true,
-		Text: fmt.Sprintf("It has been deleted from namespace %s, or the console does not cover that namespace. If it is created, it appears here.", id.Namespace),
+		Text: fmt.Sprintf("The model was deleted from namespace %s, or the console does not cover that namespace. If you create the model, it will appear here.",
+			id.Namespace),
 	}.view("models", http.StatusNotFound)
 }
 
 // NoChat is the chat without any model.
 func NoChat() View {
-	return notice{Title: "No model to talk to", Text: serveOne, Command: firstModel}.view("chat", http.StatusOK)
+	return notice{Title: "No models to chat with", Text: serveOne, Command: firstModel}.view("chat", http.StatusOK)
 }
 
 // Invalid answers a wrong parameter.
@@ -59,5 +60,5 @@ func Invalid(problem string) View {
 
 // Unreadable says why there is no list of models.
 func Unreadable(err error) View {
-	return notice{Title: "The models cannot be read", Text: sentence(err.Error())}.view("models", http.StatusServiceUnavailable)
+	return notice{Title: "Cannot read the models", Text: sentence(err.Error())}.view("models", http.StatusServiceUnavailable)
 }

@@ -87,11 +87,11 @@ func Write(w http.ResponseWriter, frame Frame, v View) {
 // OutageCause says what has happened, and what to do.
 func (f Frame) OutageCause() string {
 	if apierrors.IsUnauthorized(f.Outage.Cause) || strings.Contains(f.Outage.Cause.Error(), "getting credentials") {
-		return "The API server no longer accepts your credentials. Sign in again; if that changes your kubeconfig, also start the console again."
+		return "The API server no longer accepts your credentials. Sign in again. If that changes your kubeconfig, restart the console."
 	}
 	cause := f.Outage.Cause
 	if request, is := errors.AsType[*url.Error](cause); is {
 		cause = request.Err
 	}
-	return fmt.Sprintf("The API server does not answer (%s). The console keeps trying.", cause)
+	return fmt.Sprintf("The API server is not responding (%s). The console will keep trying.", cause)
 }

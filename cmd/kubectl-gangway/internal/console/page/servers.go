@@ -30,7 +30,7 @@ type server struct {
 // serversOf adds up the load from all Gateways, and names each server by its Pod.
 func serversOf(backends []adminapi.Backend, err error, pods map[string]fleet.Pod) (out servers) {
 	if err != nil && !errors.Is(err, recent.ErrPending) {
-		out.Gaps = []string{"The load cannot be read: " + err.Error()}
+		out.Gaps = []string{"Cannot read the load: " + err.Error()}
 	}
 	podAt := map[string]string{}
 	for name, pod := range pods {

@@ -107,7 +107,7 @@ func (v Usage) View(frame Frame) View {
 		out.Budgets = budgetsOf(v.Sums.ByClient, maxUsageRows)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+v.Month.Format(MonthLayout), "--by=day,client,model", "-o", "csv")
-	out.Commands = []snippets.Snippet{{Title: "For a spreadsheet", Text: export}}
+	out.Commands = []snippets.Snippet{{Title: "Export as CSV", Text: export}}
 	return View{Tab: "usage", Title: "Usage", template: "usage.html", values: out}
 }
 
@@ -129,13 +129,13 @@ func (v Usage) labelClient(gateway string, r spending.Row) (name, link string) {
 func (v Usage) gaps() (gaps []string) {
 	switch {
 	case errors.Is(v.Err, recent.ErrPending):
-		return []string{"The usage is being read."}
+		return []string{"Loading usage."}
 	case v.Err != nil && v.Sums.Time.IsZero():
 		return []string{"Usage is not shown: " + v.Err.Error()}
 	case v.Err != nil:
-		gaps = append(gaps, fmt.Sprintf("The usage is that of %s: %s", clock(v.Sums.Time), v.Err))
+		gaps = append(gaps, fmt.Sprintf("Usage was last updated at %s: %s", clock(v.Sums.Time), v.Err))
 	case v.Sums.Failures != nil:
-		gaps = append(gaps, "The sums are not complete: "+v.Sums.Failures.Error())
+		gaps = append(gaps, "The totals are incomplete: "+v.Sums.Failures.Error())
 	}
 	return append(gaps, figures.UsageNotes(v.Sums.Query, v.Sums.ByClient)...)
 }

@@ -65,7 +65,7 @@ func (v Users) View(frame Frame) View {
 		out.Budgets = budgetsOf(matching, maxUserBudgets)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+out.MonthInURL, "--by=client,user", "-o", "csv")
-	out.Commands = []snippets.Snippet{{Title: "For a spreadsheet", Text: export}}
+	out.Commands = []snippets.Snippet{{Title: "Export as CSV", Text: export}}
 	return View{Tab: "usage", Title: "Users", template: "users.html", values: out}
 }
 

@@ -25,7 +25,7 @@ func (l Look) String() string {
 
 // Label returns the words for a legend.
 func (l Look) Label() string {
-	return [...]string{"ready", "ready, earlier revision", "stopping", "starting", "without a node", "failing"}[l]
+	return [...]string{"ready", "ready, earlier revision", "stopping", "starting", "not scheduled", "failing"}[l]
 }
 
 func lookOfPod(pod modelstatus.Part, isEarlier bool) Look {

@@ -54,7 +54,7 @@ func Choose(pods []*corev1.Pod, wish Wish) (c Choice) {
 	})
 	pod := pods[max(0, slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == wish.Pod }))]
 	if wish.Pod != "" && wish.Pod != pod.Name {
-		c.Notes = append(c.Notes, fmt.Sprintf("The model has no Pod %.253q now, so this is another of its Pods.", wish.Pod))
+		c.Notes = append(c.Notes, fmt.Sprintf("The model no longer has a Pod named %.253q, so this log is from another of its Pods.", wish.Pod))
 	}
 	c.Pods = []string{pod.Name}
 	for _, other := range pods[:min(len(pods), maxPods)] {
@@ -139,20 +139,20 @@ func noteOn(pod *corev1.Pod, c *corev1.ContainerStatus, isPrevious bool) string 
 	last := c.LastTerminationState.Terminated
 	switch {
 	case isPrevious:
-		return fmt.Sprintf("This is the previous run, which has ended with exit code %d.", last.ExitCode)
+		return fmt.Sprintf("This is the previous run, which exited with code %d.", last.ExitCode)
 	case c.State.Running != nil && last != nil:
-		return "The container has been restarted. Its previous run is among the choices."
+		return "The container restarted. You can select its previous run from the list."
 	case c.State.Running != nil:
 		return ""
 	case c.State.Terminated != nil:
-		return fmt.Sprintf("This run has ended with exit code %d.", c.State.Terminated.ExitCode)
+		return fmt.Sprintf("This run exited with code %d.", c.State.Terminated.ExitCode)
 	case last != nil:
-		return fmt.Sprintf("This run has ended with exit code %d, and the container waits for its restart.", last.ExitCode)
+		return fmt.Sprintf("This run exited with code %d, and the container is waiting to restart.", last.ExitCode)
 	case pod.Status.Phase == corev1.PodFailed:
-		return "The Pod has ended before this container started."
+		return "The Pod terminated before this container started."
 	case pod.Spec.NodeName == "":
-		return "The Pod has no node yet. Its log appears here when it starts."
+		return "The Pod is not scheduled yet. Its log will appear here when it starts."
 	default:
-		return "The container has not started yet. Its log appears here when it does."
+		return "The container has not started yet. Its log will appear here when it starts."
 	}
 }

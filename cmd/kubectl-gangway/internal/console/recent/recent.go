@@ -18,7 +18,7 @@ const (
 )
 
 // ErrPending says that the first value of a key is still being loaded.
-var ErrPending = errors.New("it is still being read")
+var ErrPending = errors.New("it is still loading")
 
 // Cache has the latest value of each key. It is safe for concurrent use.
 type Cache[K comparable, V any] struct {

@@ -38,14 +38,14 @@ answer = client.messages.create(
     model=%s, max_tokens=1000,
     messages=[{"role": "user", "content": "Hello"}])
 print("".join(block.text for block in answer.content if block.type == "text"))`, quoted(address), name)},
-		{Title: "Claude Code", Hint: "Put the model's own context in the place of 32768.", Text: fmt.Sprintf(`export ANTHROPIC_BASE_URL=%s
+		{Title: "Claude Code", Hint: "Replace 32768 with the size of the model's context window.", Text: fmt.Sprintf(`export ANTHROPIC_BASE_URL=%s
 export ANTHROPIC_AUTH_TOKEN=$KEY
 export ANTHROPIC_MODEL=%[2]s
 export ANTHROPIC_DEFAULT_{OPUS,SONNET,HAIKU}_MODEL=%[2]s
 export CLAUDE_CODE_MAX_CONTEXT_TOKENS=32768
 export CLAUDE_CODE_MAX_OUTPUT_TOKENS=4096
 claude`, shell.Word(address), shell.Word(model))},
-		{Title: "Codex", Hint: "In ~/.codex/config.toml, with the model's own context:", Text: fmt.Sprintf(`model = %s
+		{Title: "Codex", Hint: "Add this to ~/.codex/config.toml, and replace 32768 with the size of the model's context window:", Text: fmt.Sprintf(`model = %s
 model_provider = "gangway"
 model_context_window = 32768
 web_search = "disabled"
@@ -54,7 +54,7 @@ web_search = "disabled"
 name = "Gangway"
 base_url = %s
 env_key = "KEY"`, name, base)},
-		{Title: "opencode", Hint: "In ~/.config/opencode/opencode.json, with the model's own context:", Text: fmt.Sprintf(`{
+		{Title: "opencode", Hint: "Add this to ~/.config/opencode/opencode.json, and replace 32768 with the size of the model's context window:", Text: fmt.Sprintf(`{
   "model": %s,
   "provider": {"gangway": {
     "npm": "@ai-sdk/openai-compatible",

@@ -11,18 +11,18 @@ import (
 func gaps(in Input) (gaps []string) {
 	switch {
 	case in.Cluster == nil:
-		gaps = append(gaps, "it is unknown how many GPUs exist and are free, because you may not list nodes")
+		gaps = append(gaps, "the numbers of total and free GPUs are unknown because you do not have permission to list nodes")
 	case !in.AllPods:
-		gaps = append(gaps, "it is unknown how many GPUs are free, because Pods that you may not list can hold them")
+		gaps = append(gaps, "the number of free GPUs is unknown because you do not have permission to list all Pods that might use them")
 	}
 	switch {
 	case in.Namespace != "":
-		gaps = append(gaps, fmt.Sprintf("only namespace %s is counted, because you may not list the Pods of all namespaces", in.Namespace))
+		gaps = append(gaps, fmt.Sprintf("only namespace %s is counted because you do not have permission to list Pods in all namespaces", in.Namespace))
 	case !in.AllPods:
-		return append(gaps, "no Pod is counted, because you may not list Pods; --namespace selects another namespace")
+		return append(gaps, "Pods are not counted because you do not have permission to list them; use --namespace to select another namespace")
 	}
 	if len(in.MissingOfModels) > 0 {
-		gaps = append(gaps, "more models may be idle or wait for their turn, because you may not list "+strings.Join(unreadable.Kinds(in.MissingOfModels), ", "))
+		gaps = append(gaps, "more models may be idle or waiting to be swapped in, because you do not have permission to list "+strings.Join(unreadable.Kinds(in.MissingOfModels), ", "))
 	}
 	return gaps
 }
@@ -31,12 +31,12 @@ func gaps(in Input) (gaps []string) {
 func withoutGPUs(in Input) string {
 	switch {
 	case in.Cluster != nil:
-		return "No node offers a GPU. A node that has some needs the device plugin of their vendor, as NVIDIA's GPU Operator installs it. " +
-			"A small model runs without a GPU: kubectl gangway serve MODEL --cpu"
+		return "No nodes report GPUs. GPU nodes need the vendor's device plugin, such as the one that the NVIDIA GPU Operator installs. " +
+			"To run a small model without a GPU, use kubectl gangway serve MODEL --cpu"
 	case in.AllPods:
-		return "No Pod holds a GPU."
+		return "No Pods are using GPUs."
 	case in.Namespace != "":
-		return fmt.Sprintf("No Pod of namespace %s holds a GPU.", in.Namespace)
+		return fmt.Sprintf("No Pods in namespace %s are using GPUs.", in.Namespace)
 	}
-	return `Nothing is known of the GPUs. The ClusterRole "view" allows listing Pods.`
+	return `No GPU information is available. The ClusterRole "view" grants permission to list Pods.`
 }

@@ -52,11 +52,11 @@ type Waiter struct {
 func (w Waiter) State() string {
 	switch {
 	case w.Reason == WaitingForTurn:
-		return "asleep until its turn"
+		return "waiting to be swapped in"
 	case w.Reason == QuotaExceeded:
-		return "waits for its quota"
+		return "waiting for quota"
 	case w.FullQueue != "":
-		return "waits for queue " + w.FullQueue
+		return "waiting for queue " + w.FullQueue
 	}
 	return "not scheduled"
 }

@@ -18,8 +18,8 @@ var Table = []Family{
 		Name: "gpt-oss", includes: ofType("gpt_oss"),
 		VLLM: Parsers{Tools: "openai"}, SGLang: Parsers{"gpt-oss", "gpt-oss"}, // vLLM selects its reasoning parser itself.
 		// vLLM brings the vocabulary along.
-		SGLangNote: "SGLang fetches the vocabulary of gpt-oss from openaipublic.blob.core.windows.net at each start; " +
-			"without access to that, mount a copy and set TIKTOKEN_ENCODINGS_BASE",
+		SGLangNote: "SGLang downloads the gpt-oss vocabulary from openaipublic.blob.core.windows.net at every startup; " +
+			"if the Pods cannot reach that host, mount a copy and set TIKTOKEN_ENCODINGS_BASE",
 	},
 
 	{
@@ -107,7 +107,7 @@ var Table = []Family{
 	{
 		Name: "DiffusionGemma", includes: ofType("diffusion_gemma*"),
 		VLLM: Parsers{"gemma4", "gemma4"}, SGLang: Parsers{"gemma4", "gemma4"},
-		VLLMNote: "vLLM reserves much memory for each sequence of DiffusionGemma; its recipe avoids running out with: -- --max-num-seqs=4",
+		VLLMNote: "vLLM reserves a lot of memory for each DiffusionGemma sequence; to avoid running out of memory, vLLM's recipe uses: -- --max-num-seqs=4",
 	},
 	{
 		Name: "Gemma 4", includes: ofType("gemma4*"),
@@ -257,8 +257,8 @@ var Table = []Family{
 	{
 		Name: "Command A+ and North", includes: ofType("cohere2_moe"),
 		SGLang: Parsers{"cohere_command4", "cohere_command4"},
-		VLLMNote: "vLLM's parsers for this model do not start without the package cohere-melody; with an image that has it, " +
-			"add --tool-parser=cohere_command4 --reasoning-parser=cohere_command4",
+		VLLMNote: "vLLM's parsers for this model require the cohere-melody package; " +
+			"if your image includes it, add --tool-parser=cohere_command4 --reasoning-parser=cohere_command4",
 	},
 
 	{

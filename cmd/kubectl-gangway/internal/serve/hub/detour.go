@@ -83,7 +83,7 @@ func (w *twoWays) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	response, err := w.second.RoundTrip(r)
 	if err != nil {
-		return nil, fmt.Errorf("this machine has no way of its own, and the proxy %s fails: %w", w.proxy, err)
+		return nil, fmt.Errorf("this machine cannot connect directly, and the proxy %s failed: %w", w.proxy, err)
 	}
 	return response, nil
 }

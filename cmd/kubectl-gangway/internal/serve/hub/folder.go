@@ -48,7 +48,7 @@ func unquoted(text string) string { return strings.Trim(strconv.Quote(text), `"`
 func (f folder) readSizes(r *Repository) error {
 	entries, err := os.ReadDir(string(f))
 	if err != nil {
-		return fmt.Errorf("cannot read the folder %q: %w; name a folder with the model's config.json", f, withoutPath(err))
+		return fmt.Errorf("cannot read the directory %q: %w; specify a directory that contains the model's config.json", f, withoutPath(err))
 	}
 	for _, entry := range entries {
 		// In Hugging Face's cache, each file is a link.
@@ -91,7 +91,8 @@ func (f folder) readConfig(r *Repository) (err error) {
 	configFiles := r.configFiles()
 	i := slices.IndexFunc(configFiles, r.Has)
 	if i < 0 {
-		return fmt.Errorf("the folder %q has no config.json: copy that file of your model into it, or name the base model on Hugging Face, as in --like=Qwen/Qwen3-8B", f)
+		return fmt.Errorf("the directory %q has no config.json: copy your model's config.json into it, or specify the base model on Hugging Face, "+
+			"as in --like=Qwen/Qwen3-8B", f)
 	}
 	r.Config, err = f.readObject(configFiles[i])
 	return err
@@ -145,10 +146,10 @@ func (f folder) readObject(file string) (gjson.Result, error) {
 	}
 	object, err := parseJSON(text)
 	if err == nil && !object.IsObject() {
-		err = errors.New("no JSON object")
+		err = errors.New("not a JSON object")
 	}
 	if err != nil {
-		return gjson.Result{}, fmt.Errorf("%q is %w: correct it, or copy it from your model again; JSON has no comments, single quotes or commas before a closing bracket",
+		return gjson.Result{}, fmt.Errorf("%q is %w: correct it, or copy it from your model again; JSON does not allow comments, single quotes, or trailing commas",
 			filepath.Join(string(f), file), err)
 	}
 	return object, nil
@@ -158,7 +159,7 @@ func (f folder) read(file string) ([]byte, error) {
 	path := filepath.Join(string(f), file)
 	opened, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("cannot read %q: %w; copy it to a folder that you may read", path, withoutPath(err))
+		return nil, fmt.Errorf("cannot read %q: %w; copy it to a directory that you can read", path, withoutPath(err))
 	}
 	defer opened.Close()
 	text, err := io.ReadAll(io.LimitReader(opened, maxFileBytes+1))
@@ -166,7 +167,7 @@ func (f folder) read(file string) ([]byte, error) {
 	case err != nil:
 		return nil, fmt.Errorf("cannot read %q: %w; copy it from your model again", path, withoutPath(err))
 	case len(text) > maxFileBytes:
-		return nil, fmt.Errorf("%q has more than %d MiB, which is too much for metadata: copy it from your model again", path, maxFileBytes>>20)
+		return nil, fmt.Errorf("%q is larger than %d MiB, which is too large for metadata: copy it from your model again", path, maxFileBytes>>20)
 	}
 	return text, nil
 }

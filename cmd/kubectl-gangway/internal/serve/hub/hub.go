@@ -45,12 +45,12 @@ type Hub struct {
 func FromEnvironment() (*Hub, error) {
 	endpoint, err := url.Parse(strings.TrimRight(cmp.Or(strings.TrimSpace(os.Getenv("HF_ENDPOINT")), publicEndpoint), "/"))
 	if err != nil || endpoint.Host == "" || endpoint.RawQuery != "" || endpoint.Scheme != "https" && endpoint.Scheme != "http" {
-		return nil, errors.New("HF_ENDPOINT is no URL of a hub: set it to one such as https://mirror.example.com/hub, or unset it")
+		return nil, errors.New("HF_ENDPOINT is not a valid URL: set it to a URL such as https://mirror.example.com/hub, or unset it")
 	}
 	h := &Hub{Timeout: 30 * time.Second, endpoint: *endpoint, user: endpoint.User, token: userToken()}
 	h.endpoint.User = nil
 	if strings.Contains(h.token, " ") || !httpguts.ValidHeaderFieldValue(h.token) {
-		return nil, errors.New("HF_TOKEN, or the file of hf auth login, has more than a token: set HF_TOKEN to the token alone")
+		return nil, errors.New("HF_TOKEN, or the token file from hf auth login, contains more than a token: set HF_TOKEN to only the token")
 	}
 	return h, nil
 }
@@ -101,7 +101,7 @@ type refusal struct {
 	code string
 }
 
-func (r refusal) Error() string { return fmt.Sprintf("it answers with status %d", r.status) }
+func (r refusal) Error() string { return fmt.Sprintf("it returned status %d", r.status) }
 
 func (r refusal) isDenial() bool {
 	return r.status == http.StatusUnauthorized || r.status == http.StatusForbidden
@@ -132,7 +132,7 @@ func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQue
 	case err != nil:
 		return nil, "", h.cause(err)
 	case len(body) > maxBytes:
-		return nil, "", fmt.Errorf("an answer has more than %d MiB, which is too much for metadata", maxBytes>>20)
+		return nil, "", fmt.Errorf("a response is larger than %d MiB, which is too large for metadata", maxBytes>>20)
 	}
 	return h.withoutToken(body), nextPage(response.Header), nil
 }
@@ -140,7 +140,7 @@ func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQue
 // checkRedirect keeps the credentials at the endpoint. Go would also send them to its subdomains and to its other ports.
 func (h *Hub) checkRedirect(next *http.Request, earlier []*http.Request) error {
 	if len(earlier) > maxRedirects {
-		return errors.New("it redirects in a circle")
+		return errors.New("it redirects in a loop")
 	}
 	if next.URL.Scheme != h.endpoint.Scheme || next.URL.Host != h.endpoint.Host {
 		next.Header.Del("Authorization")
@@ -162,7 +162,7 @@ func nextPage(header http.Header) (query string) {
 // cause returns an error of the network without its URL. It can quote a broken answer, so it is escaped.
 func (h *Hub) cause(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("it has not answered within %s", h.Timeout)
+		return fmt.Errorf("it did not respond within %s", h.Timeout)
 	}
 	if request, has := errors.AsType[*url.Error](err); has {
 		err = request.Err

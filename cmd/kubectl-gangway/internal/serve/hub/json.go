@@ -35,7 +35,7 @@ func parseJSON(text []byte) (gjson.Result, error) {
 	}
 	// Unlike gjson, this limits the depth.
 	if syntax, isBroken := errors.AsType[*json.SyntaxError](json.Unmarshal(text, new(json.RawMessage))); isBroken {
-		return gjson.Result{}, fmt.Errorf("not JSON in line %d", 1+bytes.Count(text[:max(syntax.Offset-1, 0)], []byte("\n")))
+		return gjson.Result{}, fmt.Errorf("not valid JSON (line %d)", 1+bytes.Count(text[:max(syntax.Offset-1, 0)], []byte("\n")))
 	}
 	return gjson.ParseBytes(text), nil
 }

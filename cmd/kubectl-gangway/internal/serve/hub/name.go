@@ -29,7 +29,7 @@ var (
 func (h *Hub) ParseName(text string) (Name, error) {
 	text = strings.TrimSpace(text)
 	if tokenForm.MatchString(text) {
-		return Name{}, errors.New("the name of the model contains a token: put the token into HF_TOKEN, and use a name such as Qwen/Qwen3-8B")
+		return Name{}, errors.New("the model name contains a token: put the token in HF_TOKEN, and use a name such as Qwen/Qwen3-8B")
 	}
 	text = strings.TrimPrefix(strings.TrimPrefix(text, "hf://models/"), "hf://")
 	if host, _, _ := strings.Cut(text, "/"); slices.Contains(publicHosts, host) {
@@ -45,7 +45,7 @@ func (h *Hub) ParseName(text string) (Name, error) {
 		}
 	}
 	if !download.IsHubName(name.Model) {
-		return Name{}, fmt.Errorf("%+.100q is no name of a model: use OWNER/NAME as on Hugging Face, such as Qwen/Qwen3-8B", name.Model)
+		return Name{}, fmt.Errorf("%+.100q is not a valid model name: use OWNER/NAME as on Hugging Face, such as Qwen/Qwen3-8B", name.Model)
 	}
 	return name, nil
 }
@@ -54,7 +54,8 @@ func (h *Hub) ParseName(text string) (Name, error) {
 func (h *Hub) parseURL(text string) (Name, error) {
 	page, err := url.Parse(text)
 	if err != nil || page.Host != h.endpoint.Host && !slices.Contains(publicHosts, page.Host) {
-		return Name{}, fmt.Errorf("the URL is no page of %s: use a name such as Qwen/Qwen3-8B, and set HF_ENDPOINT for a mirror; a bucket is written as s3://, gs:// or az://", h.Endpoint())
+		return Name{}, fmt.Errorf("the URL is not a page on %s: use a name such as Qwen/Qwen3-8B, and set HF_ENDPOINT if you use a mirror; "+
+			"for a bucket, use s3://, gs:// or az://", h.Endpoint())
 	}
 	path := page.EscapedPath()
 	if page.Host == h.endpoint.Host {
@@ -62,7 +63,7 @@ func (h *Hub) parseURL(text string) (Name, error) {
 	}
 	parts := strings.Split(strings.Trim(path, "/"), "/")
 	if slices.Contains([]string{"datasets", "spaces", "collections"}, parts[0]) {
-		return Name{}, fmt.Errorf("the URL is one of the hub's %s: use the page of a model, or a name such as Qwen/Qwen3-8B", parts[0])
+		return Name{}, fmt.Errorf("the URL points to the Hub's %s: use the URL of a model, or a name such as Qwen/Qwen3-8B", parts[0])
 	}
 	name := Name{Model: strings.TrimSuffix(strings.Join(parts[:min(2, len(parts))], "/"), ".git")}
 	if len(parts) >= 4 && slices.Contains([]string{"tree", "blob", "resolve", "commit"}, parts[2]) {

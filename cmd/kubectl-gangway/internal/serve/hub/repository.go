@@ -74,8 +74,8 @@ var (
 	// The first of these that a repository has is read.
 	filesWithTemplate = []string{"chat_template.json", "tokenizer_config.json"}
 
-	errNotJSON = errors.New("an answer is not JSON")
-	errNotAHub = errors.New("it does not answer as Hugging Face does")
+	errNotJSON = errors.New("a response is not JSON")
+	errNotAHub = errors.New("its response does not match the Hugging Face API")
 )
 
 // Read asks for the summary, the configuration, and the chat template unless the summary has it. A mirror whose summary
@@ -215,17 +215,18 @@ func (h *Hub) explain(r *Repository, err error) error {
 	}
 	switch {
 	case refused.code == "RevisionNotFound":
-		return fmt.Errorf("%s has no branch, tag or commit %+.100q: correct the revision, or leave it out", r.Model, r.revision())
+		return fmt.Errorf("%s has no branch, tag or commit %+.100q: correct the revision, or omit it", r.Model, r.revision())
 	case refused.isDenial() && isFound:
-		return fmt.Errorf("your token may not read %s: accept its terms at %s/%s, and set HF_TOKEN to a token of that account", what, h.Endpoint(), r.Model)
+		return fmt.Errorf("your token does not have access to %s: accept the model's terms at %s/%s, and set HF_TOKEN to a token for that account",
+			what, h.Endpoint(), r.Model)
 	case refused.status == http.StatusUnauthorized && h.Credentials() != nil:
 		return fmt.Errorf("%s does not accept your credentials: correct HF_TOKEN or the password in HF_ENDPOINT, or remove them", h.Endpoint())
 	case refused.isDenial(), refused.status == http.StatusNotFound && !isFound:
-		return fmt.Errorf("%s has %w %s that you may read: correct the name, or set HF_TOKEN if the model is private", h.Endpoint(), ErrNoModel, r.Model)
+		return fmt.Errorf("%s has %w %s that you can access: correct the name, or set HF_TOKEN if the model is private", h.Endpoint(), ErrNoModel, r.Model)
 	case refused.status == http.StatusTooManyRequests:
-		return fmt.Errorf("%s limits your requests: try again in some minutes, or set HF_TOKEN", h.Endpoint())
+		return fmt.Errorf("%s is rate limiting your requests: try again in a few minutes, or set HF_TOKEN", h.Endpoint())
 	case isOfFile && errors.Is(err, errNotJSON):
-		return fmt.Errorf("%s is not JSON at %s: use another revision, or ask its authors to correct the file", what, h.Endpoint())
+		return fmt.Errorf("%s is not valid JSON at %s: use another revision, or ask the model's authors to correct the file", what, h.Endpoint())
 	}
 	return fmt.Errorf("cannot read %s from %s: %w; try again, or set HF_ENDPOINT to a mirror", what, h.Endpoint(), err)
 }

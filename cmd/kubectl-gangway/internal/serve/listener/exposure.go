@@ -38,7 +38,7 @@ func (g *Gateway) IsInternal() bool { return g.exposure() == "" }
 // exposure returns why clients from outside the cluster may reach the Gateway, or "". In doubt, they may.
 func (g *Gateway) exposure() string {
 	if len(g.Services) == 0 {
-		return "it has no Service that you may read"
+		return "it has no Service that you can read"
 	}
 	for _, s := range g.Services {
 		if s.Spec.Type != corev1.ServiceTypeClusterIP {
@@ -53,7 +53,7 @@ func (g *Gateway) exposure() string {
 
 func (c Choice) lackOfKeys() string {
 	if !c.Gateway.IsGangways() {
-		return "Gangway cannot tell whether another implementation asks for keys"
+		return "Gangway cannot determine whether another Gateway implementation requires API keys"
 	}
-	return fmt.Sprintf("no TokenPolicy that you may read has apiKeys for its listener %q", c.Listener.Name)
+	return fmt.Sprintf("no TokenPolicy that you can read has apiKeys for its listener %q", c.Listener.Name)
 }

@@ -71,7 +71,7 @@ func Choose(c Cluster, name string, wish Wish) (Choice, error) {
 	}
 	best := slices.MaxFunc(choices, func(a, b Choice) int { return cmp.Compare(a.rank(), b.rank()) })
 	if exposure := best.Gateway.exposure(); best.Guard == nil && exposure != "" && !wish.AllowUnauthenticated {
-		return Choice{}, fmt.Errorf("anyone who reaches Gateway %s could use the model, because %s, and %s: require API keys, or add --allow-unauthenticated",
+		return Choice{}, fmt.Errorf("anyone who can reach Gateway %s could use the model, because %s, and %s: require API keys, or add --allow-unauthenticated",
 			best.Gateway.key(), exposure, best.lackOfKeys())
 	}
 	return best, nil
@@ -118,11 +118,11 @@ func (c Cluster) candidates(name string, wish Wish) (choices []Choice, _ error) 
 	case len(choices) > 0:
 		return choices, nil
 	case refusal != "":
-		return nil, fmt.Errorf("%s; change the Gateway, or choose with --gateway, --listener and --host", refusal)
+		return nil, fmt.Errorf("%s; change the Gateway, or set --gateway, --listener and --host", refusal)
 	case len(existing) > 0:
-		return nil, fmt.Errorf("there is no Gateway %q that you may read; %s", wish.Gateway, cli.Suggest(wish.Gateway, existing))
+		return nil, fmt.Errorf("there is no Gateway %q that you can read; %s", wish.Gateway, cli.Suggest(wish.Gateway, existing))
 	}
-	return nil, errors.New("there is no Gateway that you may read: create one as in Gangway's quick start, or name it with --gateway=NAMESPACE/NAME")
+	return nil, errors.New("there is no Gateway that you can read: create one as described in Gangway's quick start, or specify one with --gateway=NAMESPACE/NAME")
 }
 
 func sectionsOf(g *Gateway) (sections []string) {

@@ -34,7 +34,7 @@ func (c *Choices) chooseAdapters() error {
 	rank := 0
 	for _, a := range c.Model.Adapters {
 		if ownRank > 0 && ownRank < a.Rank {
-			return fmt.Errorf("vLLM would refuse %s with %s=%d, since it needs %d: remove the flag", a.Model, rankFlag, ownRank, a.Rank)
+			return fmt.Errorf("vLLM would reject %s with %s=%d, because the adapter needs %d: remove the flag", a.Model, rankFlag, ownRank, a.Rank)
 		}
 		rank = max(rank, a.Rank)
 	}
@@ -42,11 +42,11 @@ func (c *Choices) chooseAdapters() error {
 		return c.serveAdapter(c.Model.Adapter)
 	}
 	if len(c.RoutedNames()) > 1 {
-		c.add("The engine loads your adapters.", engine.EnableAdaptersFlag)
+		c.add("Lets the engine load your LoRA adapters.", engine.EnableAdaptersFlag)
 		c.noteLackOfAdapters()
 	}
 	if rank > defaultRank {
-		c.add("The largest rank of your adapters.", fmt.Sprint(rankFlag, "=", rank))
+		c.add("The highest rank among your adapters.", fmt.Sprint(rankFlag, "=", rank))
 	}
 	c.addAdapterEmbeddings()
 	return nil
@@ -56,15 +56,15 @@ func (c *Choices) chooseAdapters() error {
 func (c *Choices) serveAdapter(a *model.Adapter) error {
 	switch {
 	case !c.isVLLM():
-		return fmt.Errorf("%s is a LoRA adapter, and SGLang would answer for its name with the base model: remove --engine", a.Model)
+		return fmt.Errorf("%s is a LoRA adapter, and SGLang would serve the base model under the adapter's name: remove --engine", a.Model)
 	case c.written.Has(adapterFlag):
-		return fmt.Errorf("%s would replace the adapter %s: serve %s, and name all adapters in that flag", adapterFlag, a.Model, c.Model.Model)
+		return fmt.Errorf("%s would replace the adapter %s: serve %s, and list all adapters in that flag", adapterFlag, a.Model, c.Model.Model)
 	case c.written.Has(engine.ServedNameFlag):
-		return errors.New("the engine's --served-model-name would name the base model: name the adapter with --served-name, before --")
+		return errors.New("the engine's --served-model-name would rename the base model: to name the adapter, use --served-name before --")
 	case c.ServedName == c.Model.Model || strings.ContainsAny(c.ServedName, "=,{$"):
-		return fmt.Errorf("--served-name=%+.100q cannot name an adapter: use another name than its base model has, without any of =,{$", c.ServedName)
+		return fmt.Errorf("--served-name=%+.100q is not a valid adapter name: use a name that differs from the base model's and contains none of =,{$", c.ServedName)
 	}
-	c.add("The adapter answers under its own name.", engine.EnableAdaptersFlag, adapterFlag+"="+c.ServedName+"="+a.Model, fmt.Sprint(rankFlag, "=", a.Rank))
+	c.add("Serves the adapter under its own name.", engine.EnableAdaptersFlag, adapterFlag+"="+c.ServedName+"="+a.Model, fmt.Sprint(rankFlag, "=", a.Rank))
 	c.noteLackOfAdapters()
 	c.addAdapterEmbeddings()
 	c.addAdapterTemplate(a)
@@ -74,22 +74,24 @@ func (c *Choices) serveAdapter(a *model.Adapter) error {
 // addAdapterEmbeddings lets adapters change the first and the last layer. Without the flag, vLLM silently ignores these changes.
 func (c *Choices) addAdapterEmbeddings() {
 	if slices.ContainsFunc(c.Model.Adapters, func(a *model.Adapter) bool { return a.ChangesEmbeddings }) && c.runsKnownCode() {
-		c.add("An adapter also changes the first or the last layer.", "--enable-lora-embedding-modules")
+		c.add("An adapter also modifies the first or last layer.", "--enable-lora-embedding-modules")
 	}
 }
 
 func (c *Choices) addAdapterTemplate(a *model.Adapter) {
 	if a.HasTemplate() {
-		c.add("The adapter was trained with this template.", "--chat-template="+path.Join(weightsfetch.AdditionalFolder(a.Model, a.Commit), hub.TemplateFile))
+		c.add("The adapter was trained with this chat template.", "--chat-template="+path.Join(weightsfetch.AdditionalFolder(a.Model, a.Commit), hub.TemplateFile))
 	}
 	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.written.Has("--tokenizer-mode") {
-		c.note("Mistral's tokenizer takes no chat template; if the adapter was trained with another one than its base model, end the command with: -- --tokenizer-mode=hf")
+		c.note("Mistral's tokenizer does not accept a chat template; " +
+			"if the adapter was trained with a different template than its base model, end the command with: -- --tokenizer-mode=hf")
 	}
 }
 
 func (c *Choices) noteLackOfAdapters() {
 	if c.Model.Shape.Support.LacksAdapters && c.runsKnownCode() {
-		c.note("the model will probably not start: vLLM %s loads no adapters for the architecture %s; merge the adapter into its base model, and serve the result",
+		c.note("the model will probably not start: vLLM %s does not support adapters for the architecture %s; "+
+			"merge the adapter into its base model, and serve the result",
 			model.VLLMVersion(), c.Model.Architecture)
 	}
 }

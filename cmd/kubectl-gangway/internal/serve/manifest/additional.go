@@ -47,17 +47,17 @@ func (c *Choices) namesModelTwice() bool {
 func (c *Choices) provideAdditional() {
 	switch downloads := c.downloadsOfEngine(); {
 	case c.namesModelTwice() && !c.hasEnv(OfflineVariable):
-		c.setEnv(OfflineVariable, "0", "The engine downloads what your flags name.")
-		c.note("your flags name the model itself, so the engine downloads it again at each start, and without a token; " +
-			"write $(MODEL_PATH) in place of that name, within single quotes")
+		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
+		c.note("your flags refer to the model by name, so the engine downloads it again at every startup, without a token; " +
+			"replace that name with $(MODEL_PATH), in single quotes")
 	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
-		c.setEnv(OfflineVariable, "0", "The engine downloads what your flags name.")
+		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
 		if c.Source.IsOwn() { // Otherwise the hub does not show these names, and each has its note already.
-			c.note("the engine downloads %s at each start, and without a token, so it needs the hub also after a crash; "+
-				"put a gated repository on a volume, and name its path", words.Join(downloads))
+			c.note("the engine downloads %s at every startup, without a token, so it needs the Hugging Face Hub even after a crash; "+
+				"put a gated repository on a volume, and specify its path", words.Join(downloads))
 		}
 	case len(downloads) == 0 && c.Model.Draft != nil && c.written.Has("--download-dir"):
-		c.note("the model will probably not start: --download-dir hides the downloaded draft from the engine; remove the flag")
+		c.note("the model will probably not start: --download-dir hides the downloaded draft model from the engine; remove the flag")
 	}
 }
 
@@ -68,12 +68,14 @@ func (c *Choices) noteDraft() {
 		return
 	}
 	if !d.Shape.IsKnown() {
-		c.note("the layers of the draft %s are not known, so its cache is a guess; if it is gated, accept its terms and set HF_TOKEN", d.Model)
+		c.note("the layers of the draft model %s are unknown, so its KV cache size is a guess; if it is gated, accept its terms and set HF_TOKEN", d.Model)
 	}
 	if l.Tensor > 1 && !d.IsUndivided && !d.Shape.DividesAttention(l.Tensor) {
-		c.note("the model will probably not start: the heads of the draft %s cannot be divided among %d GPUs; choose another draft, or other --gpus", d.Model, l.Tensor)
+		c.note("the model will probably not start: the attention heads of the draft model %s cannot be divided among %d GPUs; "+
+			"choose another draft model, or change --gpus", d.Model, l.Tensor)
 	}
 	if l.Pipeline > 1 {
-		c.note("only some architectures can use a draft in a pipeline; if the engine exits, leave the draft out, or use GPUs on which a tensor size is enough")
+		c.note("only some architectures support a draft model with pipeline parallelism; " +
+			"if the engine exits, remove the draft model, or use GPUs on which tensor parallelism is enough")
 	}
 }

@@ -124,7 +124,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)
 	if c.Endpoint != "" {
-		c.setEnv("HF_ENDPOINT", c.Endpoint, "The download uses it too.")
+		c.setEnv("HF_ENDPOINT", c.Endpoint, "Also used to download the weights.")
 	}
 	c.written = c.EngineFlags(m)
 	c.countAdditionalFiles()
@@ -199,7 +199,7 @@ func objectName(repository string) string {
 func (c *Choices) chooseImage() error {
 	c.Image = c.imageFor(c.Layout.Pool.Vendor())
 	if c.Image == "" {
-		return errors.New("SGLang has a separate image for each generation of AMD's GPUs: name yours with --image, or leave out --engine")
+		return errors.New("SGLang has a separate image for each AMD GPU generation: specify the image with --image, or omit --engine")
 	}
 	return nil
 }
@@ -225,16 +225,17 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 	switch {
 	case c.Scheduler != "":
 	case cluster.HasVolcano:
-		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "The cluster has Volcano."
+		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "Volcano is installed in the cluster."
 	default:
-		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "The cluster has no Volcano."
+		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Volcano is not installed in the cluster."
 	}
 	if c.Layout.Nodes <= 1 || c.Scheduler != corev1.DefaultSchedulerName {
 		return
 	}
 	c.HasGang = cluster.HasKubernetesGangs
 	if !c.HasGang {
-		c.note("the %d Pods are scheduled one by one, so some can hold GPUs while the others wait; Volcano would start all or none", c.Layout.Nodes)
+		c.note("the %d Pods are scheduled individually, so some can hold GPUs while the others wait; with Volcano, they would be scheduled together or not at all",
+			c.Layout.Nodes)
 	}
 }
 

@@ -33,17 +33,18 @@ func (c *Choices) exceedsEphemeralStorage(s site) bool {
 func (c *Choices) smallDisk(s site) string {
 	room, image := images.RoomOn(s.Node), float64(s.image.DiskBytes)
 	needed := c.bytesOnDisk(s.image.DiskBytes)
-	way := "keep the weights on a volume with --claim=NAME, or use nodes with a larger disk; if they have a second disk, --host-path can use it"
+	way := "store the weights on a volume with --claim=NAME, or use nodes with a larger disk; if the nodes have a second disk, point --host-path to it"
 	if c.Source.IsOwn() {
 		way = "serve the weights from a bucket or a claim, or use nodes with a larger disk"
 	}
 	switch {
 	case room == 0:
 	case room < image:
-		return fmt.Sprintf("the model will probably not start: the image takes about %s, and the disk of node %s has room for %s; use nodes with a disk that has %s free",
+		return fmt.Sprintf("the model will probably not start: the image needs about %s, but the disk of node %s has space for only %s; "+
+			"use nodes with %s of free disk space",
 			sizing.Size(image), s.Name, sizing.Size(room), sizing.Size(needed))
 	case c.exceedsEphemeralStorage(s):
-		return fmt.Sprintf("the Pods will stay Pending, because the weights have %s, and the disk of node %s offers %s of ephemeral storage; %s",
+		return fmt.Sprintf("the Pods will stay Pending because the weights need %s, but node %s has only %s of ephemeral storage; %s",
 			sizing.Size(c.Model.FileBytes), s.Name, sizing.Size(s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()), way)
 	case room < needed:
 		return "the model will probably not start: " + c.describeDisk(s) + "; " + way
@@ -58,9 +59,10 @@ func (c *Choices) readOnlyFolder(s site) string {
 	}
 	way := "--host-path=" + platform.Folder(s.Node)
 	if c.overfillsDisk(s) && !c.Layout.Pool.IsAssumed {
-		way = "--claim=NAME instead, since the disk is also too small for the weights"
+		way = "--claim=NAME instead, because the disk is also too small for the weights"
 	}
-	return fmt.Sprintf("the model will probably not start: the nodes run %s, whose root is read-only, so %s is on no writable disk; use %s", system.Name, c.HostPath, way)
+	return fmt.Sprintf("the model will probably not start: the nodes run %s, which has a read-only root file system, so %s is not writable; use %s",
+		system.Name, c.HostPath, way)
 }
 
 // placeCompiledCode keeps what the engine compiles in its Pod, if a node would not let the engine load that code from --host-path.
@@ -70,7 +72,7 @@ func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 		return
 	}
 	for _, v := range weightsmount.CachesIn(weightsmount.ScratchPath) {
-		c.setEnv(v.Name, v.Value, "The nodes mount the folder of the weights with noexec.")
+		c.setEnv(v.Name, v.Value, "The nodes mount the weights directory with noexec.")
 	}
 }
 
@@ -79,11 +81,12 @@ func (c *Choices) smallFolder(s site) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":
 	case platform.Of(s.Node).MayBeInMemory(c.HostPath):
-		return fmt.Sprintf("unless a disk is mounted there, %s is in the memory of node %s; without such a disk, use --host-path=%s", c.HostPath, s.Name, platform.Folder(s.Node))
+		return fmt.Sprintf("unless a disk is mounted there, %s is stored in RAM on node %s; if no disk is mounted, use --host-path=%s",
+			c.HostPath, s.Name, platform.Folder(s.Node))
 	case c.overfillsDisk(s):
 		return fmt.Sprintf("%s; unless %s is on another disk, use --claim=NAME instead, or nodes with a larger disk", c.describeDisk(s), c.HostPath)
 	case platform.MissesLocalSSD(s.Node, c.HostPath) && c.Model.FileBytes > costlyDownload:
-		return fmt.Sprintf("%s is on the boot disk of node %s, which may be too small for %s; for its local SSDs, use --host-path=%s",
+		return fmt.Sprintf("%s is on the boot disk of node %s, which may be too small for %s; to use the node's local SSDs, set --host-path=%s",
 			c.HostPath, s.Name, sizing.Size(c.Model.FileBytes), platform.Folder(s.Node))
 	}
 	return ""
@@ -96,9 +99,9 @@ func (c *Choices) overfillsDisk(s site) bool {
 }
 
 func (c *Choices) describeDisk(s site) string {
-	needs := "the weights take " + sizing.Size(c.Model.FileBytes)
+	needs := "the weights need " + sizing.Size(c.Model.FileBytes)
 	if s.image.DiskBytes > 0 {
-		needs += " beside about " + sizing.Size(float64(s.image.DiskBytes)) + " for the image"
+		needs += " in addition to about " + sizing.Size(float64(s.image.DiskBytes)) + " for the image"
 	}
-	return fmt.Sprintf("%s, and the disk of node %s has room for %s", needs, s.Name, sizing.Size(images.RoomOn(s.Node)))
+	return fmt.Sprintf("%s, but the disk of node %s has space for only %s", needs, s.Name, sizing.Size(images.RoomOn(s.Node)))
 }

@@ -14,9 +14,9 @@ func (c *Choices) checkExpertParallel() error {
 	case !c.Size.ExpertParallel:
 		return nil
 	case len(sizes) > 0:
-		return fmt.Errorf("--expert-parallel chooses the parallel sizes: remove it, or %s", words.Printable(sizes.String()))
+		return fmt.Errorf("--expert-parallel sets the parallel sizes: remove either that flag or %s", words.Printable(sizes.String()))
 	case m.Shape.IsKnown() && !m.Experts.Exist:
-		return fmt.Errorf("%s is no mixture of experts: remove --expert-parallel, and use --replicas for more copies", m.Model)
+		return fmt.Errorf("%s is not a mixture-of-experts model: remove --expert-parallel, and use --replicas to run more copies", m.Model)
 	default:
 		return nil
 	}
@@ -24,10 +24,10 @@ func (c *Choices) checkExpertParallel() error {
 
 // addExpertParallel makes each GPU a data-parallel rank.
 func (c *Choices) addExpertParallel() {
-	const reason = "Each GPU is a rank with its own requests and cache, and has a part of the experts."
+	const reason = "Each GPU is a data-parallel rank with its own requests, its own KV cache, and a subset of the experts."
 	l := c.Layout
 	if l.Nodes > 1 {
-		c.note("the experts exchange data between the nodes for each token, which is slow without RDMA: add the resource of your device plugin to the manifest")
+		c.note("the experts exchange data between nodes for every token, which is slow without RDMA: add your RDMA device plugin's resource to the manifest")
 	}
 	if !c.isVLLM() {
 		// The dense layers stay whole, because many GPUs would cut the blocks of their quantized weights.
@@ -38,10 +38,10 @@ func (c *Choices) addExpertParallel() {
 	switch {
 	case l.Nodes == 1, c.written.Layout().PortsFlag != "":
 	case !c.Listener.Gateway.IsGangways():
-		c.note("this Gateway calls only the entry Pod, so all requests pass through that, and vLLM chooses their rank without regard to its cache")
+		c.note("this Gateway sends all requests to the entry Pod, and vLLM then assigns them to ranks without considering the prefix cache")
 	case c.GPUsOfPod() == 1:
-		c.add("Each Pod takes the requests of its rank.", engine.VLLMHybridFlag)
+		c.add("Each Pod receives the requests for its own rank.", engine.VLLMHybridFlag)
 	default:
-		c.add("Each rank takes its requests on a port of its own.", engine.VLLMMultiPortFlag)
+		c.add("Each rank receives requests on its own port.", engine.VLLMMultiPortFlag)
 	}
 }

@@ -37,25 +37,25 @@ func (c *Choices) chooseFlags() {
 	case model.Embedding, model.Reranking:
 		c.addPooling()
 	case model.Completion:
-		c.note("the model has no chat template, so it only continues text, at /v1/completions; for chats, serve its instruct version")
+		c.note("the model has no chat template, so it supports only text completion at /v1/completions; for chat, serve its instruct version")
 	case model.Transcription:
 		if c.isVLLM() {
-			c.note("vLLM reads audio only with the packages of vllm[audio]; if its image lacks them, name one that has them with --image")
+			c.note("vLLM needs the vllm[audio] packages to read audio; if the image does not include them, specify one that does with --image")
 		}
 	}
 	if !c.Listener.Gateway.IsGangways() && c.Model.Adapter == nil && (c.Source.IsOwn() || c.ServedName != c.Model.Model) {
-		c.add("The name in requests.", engine.ServedNameFlag+"="+c.ServedName)
+		c.add("The model name that clients use in requests.", engine.ServedNameFlag+"="+c.ServedName)
 	}
 	if family.NeedsRemoteCode(c.Model) && !c.written.Has("--trust-remote-code") {
 		pin := "pin --revision and "
 		if c.Source.IsOwn() {
 			pin = ""
 		}
-		c.note("the model brings its own Python code, without which the engine will probably not start; "+
+		c.note("the model includes custom Python code, and the engine will probably not start without it; "+
 			"if you trust its authors, %send the command with: -- --trust-remote-code", pin)
 	}
 	if len(c.EngineArgs) > 0 {
-		c.Flags = append(c.Flags, Flags{"Your own.", c.EngineArgs})
+		c.Flags = append(c.Flags, Flags{"Flags that you specified.", c.EngineArgs})
 	}
 }
 
@@ -79,17 +79,17 @@ func (c *Choices) addParallelSizes() {
 		c.addExpertParallel()
 	}
 	if l.Tensor > 1 {
-		reason := "Each layer is divided among GPUs of one node."
+		reason := "Tensor parallelism splits each layer across the GPUs of one node."
 		if l.Tensor > c.GPUsOfPod() {
-			reason = "Each layer is divided among all GPUs, since vLLM has no known pipeline for this model."
-			c.note("the GPUs of several nodes exchange data in each layer, which is slow without RDMA: add the resource of your device plugin to the manifest")
+			reason = "Tensor parallelism splits each layer across all GPUs, because vLLM is not known to support pipeline parallelism for this model."
+			c.note("the GPUs exchange data between nodes in every layer, which is slow without RDMA: add your RDMA device plugin's resource to the manifest")
 		}
 		c.add(reason, fmt.Sprint("--tensor-parallel-size=", l.Tensor))
 	}
 	if l.Pipeline > 1 {
-		reason := "Each node has a part of the layers."
+		reason := "Pipeline parallelism gives each node a subset of the layers."
 		if l.Pipeline > l.Nodes {
-			reason = "The heads and the blocks of the weights allow no larger tensor size, so the layers form stages."
+			reason = "The attention heads and weight blocks do not allow a larger tensor-parallel size, so the layers are split into pipeline stages."
 		}
 		c.add(reason, fmt.Sprint("--pipeline-parallel-size=", l.Pipeline))
 	}
@@ -106,22 +106,23 @@ func (c *Choices) contextFlag() string {
 func (c *Choices) addContext() {
 	m := c.Model
 	if c.Size.Context > 0 {
-		c.add("The longest request, in tokens.", fmt.Sprint(c.contextFlag(), "=", c.Size.Context))
+		c.add("The size of the context window, in tokens.", fmt.Sprint(c.contextFlag(), "=", c.Size.Context))
 		if m.Shape.Context > 0 && c.Size.Context > m.Shape.Context {
-			c.note("the model states a context of %d tokens, so the engine will refuse --context-length=%d unless you scale its positions", m.Shape.Context, c.Size.Context)
+			c.note("the model has a context window of %d tokens, so the engine will reject --context-length=%d unless you configure RoPE scaling",
+				m.Shape.Context, c.Size.Context)
 		}
 		return
 	}
 	isEncoder := (m.Task == model.Embedding || m.Task == model.Reranking) && m.IsOfType("*bert*", "mpnet")
 	if c.isVLLM() && !isEncoder && !m.IsOfType("whisper") {
-		c.add("vLLM takes the longest context that fits.", c.contextFlag()+"=auto")
+		c.add("vLLM uses the largest context window that fits in memory.", c.contextFlag()+"=auto")
 	}
 }
 
 // addSequences needs nothing for SGLang, which lowers its limit to the states that have room.
 func (c *Choices) addSequences() {
 	if c.sequences > 0 && c.isVLLM() {
-		c.add("The state of this many requests has room. With a limit that is much higher, vLLM exits.", fmt.Sprint(sequencesFlag, "=", c.sequences))
+		c.add("The GPUs can hold the state of this many requests. If the limit is much higher, vLLM exits.", fmt.Sprint(sequencesFlag, "=", c.sequences))
 	}
 }
 
@@ -133,15 +134,15 @@ func (c *Choices) addMistralFormat() {
 	switch {
 	case !c.isVLLM() || c.Source.IsOwn() || !m.HasMistralTokenizer || c.written.Has(tokenizer, config, load):
 	case m.HasMistralWeights:
-		c.add("Mistral's own format, as its recipes have it.", tokenizer+"=mistral", config+"=mistral", load+"=mistral")
+		c.add("Uses Mistral's own format, as Mistral's recipes do.", tokenizer+"=mistral", config+"=mistral", load+"=mistral")
 	case m.ChatTemplate == "":
-		c.add("Only Mistral's tokenizer can encode the chats of this model.", tokenizer+"=mistral")
+		c.add("Only Mistral's tokenizer can encode chat messages for this model.", tokenizer+"=mistral")
 	}
 }
 
 func (c *Choices) addParsers() {
 	f, known := family.Of(c.Model), family.Parsers{}
-	reason, note := "The parsers that you have named.", ""
+	reason, note := "The parsers that you specified.", ""
 	switch {
 	case f != nil:
 		known, note, reason = f.VLLM, f.VLLMNote, "The parsers for "+f.Name+"."
@@ -149,7 +150,7 @@ func (c *Choices) addParsers() {
 			known, note = f.SGLang, f.SGLangNote
 		}
 	case !c.isVLLM():
-		known, reason = family.Detected, "SGLang looks for parsers in the chat template."
+		known, reason = family.Detected, "SGLang detects the parsers from the chat template."
 	}
 	ownTools := cmp.Or(c.writtenValue(toolFlag), c.ToolParser)
 	c.Tools = cmp.Or(ownTools, known.Tools, noParser)
@@ -190,7 +191,7 @@ func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 		flags = append(flags, "--reasoning-parser")
 	}
 	if len(flags) > 0 {
-		c.note("the parsers for %s are guessed from the chat template; if the model's page names others, set %s", f.Name, words.Join(flags))
+		c.note("the parsers for %s are guessed from the chat template; if the model card specifies different parsers, set %s", f.Name, words.Join(flags))
 	}
 }
 
@@ -198,14 +199,14 @@ func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 func (c *Choices) noteTools(f *family.Family) {
 	switch {
 	case f == nil && c.isVLLM():
-		c.note("the chat template shows no known format of tool calls, so requests with tools will fail; if the model has one, name it with --tool-parser")
+		c.note("the chat template does not use a known tool-call format, so requests with tools will fail; if the model supports tool calling, set --tool-parser")
 	case f == nil:
-		c.note("the chat template shows no known format of tool calls, so they will fail unless SGLang detects one; --tool-parser names it")
+		c.note("the chat template does not use a known tool-call format, so tool calls will fail unless SGLang detects the format; to choose a parser, set --tool-parser")
 	case c.Tools == noParser:
-		c.note("%s has no parser for the tool calls of %s, so requests with tools will fail; --tool-parser names one", c.Engine, f.Name)
+		c.note("%s has no tool-call parser for %s, so requests with tools will fail; to choose a parser, set --tool-parser", c.Engine, f.Name)
 	case c.isVLLM() && f.VLLMTemplate != "" && !c.written.Has("--chat-template"):
 		// A path that an image lacks would keep the engine from starting, so it is not added.
-		c.note("for the tool calls of %s, vLLM recommends a template of its own; with its image for NVIDIA, end the command with: "+
+		c.note("for tool calling with %s, vLLM recommends its own chat template; if you use vLLM's NVIDIA image, end the command with: "+
 			"-- --chat-template=/vllm-workspace/examples/%s", f.Name, f.VLLMTemplate)
 	}
 }
@@ -215,7 +216,7 @@ const qwen3Reranker = `--hf-overrides={"architectures":["Qwen3ForSequenceClassif
 
 func (c *Choices) addPooling() {
 	m := c.Model
-	reason := fmt.Sprintf("The model is for %s, and writes no text.", m.Task)
+	reason := fmt.Sprintf("The model is for %s and does not generate text.", m.Task)
 	isLanguageModel := m.Task == model.Reranking && m.Generates()
 	switch {
 	case isLanguageModel && c.isVLLM() && m.Architecture == "Qwen3ForCausalLM":
@@ -226,7 +227,7 @@ func (c *Choices) addPooling() {
 		c.add(reason, "--is-embedding")
 	}
 	if isLanguageModel {
-		c.note("this reranker is a language model, whose scores are right only with the prompt of its card: " +
-			"see the engine's documentation for its --chat-template and further flags, and add them after --")
+		c.note("this reranker is a language model, and its scores are correct only with the prompt from its model card: " +
+			"find the --chat-template and other required flags in the engine's documentation, and add them after --")
 	}
 }

@@ -17,8 +17,8 @@ func allowsHost(cluster Cluster, wish Wish) bool {
 func (c *Choices) fitNamespace(cluster Cluster) {
 	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User
 	if c.Restricted && c.Layout.Pool.Vendor() == sizing.AMD {
-		c.note("without root, the engine reaches AMD's GPUs only if the nodes' container runtime has device_ownership_from_security_context; " +
-			"otherwise add the nodes' group render to supplementalGroups in the manifest")
+		c.note("a non-root engine can access AMD GPUs only if the nodes' container runtime enables device_ownership_from_security_context; " +
+			"otherwise add the nodes' render group to supplementalGroups in the manifest")
 	}
 	for name, text := range c.Limits {
 		// The flags are checked, and a request that is absent counts as zero.

@@ -41,7 +41,7 @@ func (c *Choices) chooseNetwork() error {
 		return nil
 	}
 	if slices.ContainsFunc(c.Env, func(v Variable) bool { return strings.EqualFold(v.Name, ProxyVariable) }) {
-		return fmt.Errorf("--proxy sets %s, and so does --env: remove one of them", ProxyVariable)
+		return fmt.Errorf("both --proxy and --env set %s: remove one of them", ProxyVariable)
 	}
 	engineCallsHub := len(c.downloadsOfEngine()) > 0
 	isSkipped := c.skipProxyForBucket(engineCallsHub)
@@ -50,7 +50,7 @@ func (c *Choices) chooseNetwork() error {
 	}
 	// The Pods of a model talk to each other by address, in plain HTTP and in gRPC, and httpx knows no ranges in NO_PROXY. So
 	// they get no HTTP_PROXY unless they need it, and no variables in lowercase, which are the ones that gRPC reads.
-	c.setEnv(ProxyVariable, c.Network.Proxy, "The download prefers this key of its Secret, which can have a password.")
+	c.setEnv(ProxyVariable, c.Network.Proxy, "If the download's Secret has this key, that value takes precedence and can include a password.")
 	if c.Source.IsBucket() || engineCallsHub {
 		c.Env = c.withProxyPassword(c.Env) // The engine itself leaves the company.
 	}
@@ -60,7 +60,7 @@ func (c *Choices) chooseNetwork() error {
 	case !strings.ContainsAny(hub.Hostname(), ".:"):
 		direct += "," + hub.Hostname() // A Service of the namespace.
 	case hub.Scheme == "http":
-		c.setEnv("HTTP_PROXY", c.Network.Proxy, "The mirror has no TLS.")
+		c.setEnv("HTTP_PROXY", c.Network.Proxy, "The mirror does not use TLS.")
 		direct += ",." + c.Namespace // The name of a replica's entry Pod ends with it.
 	}
 	c.bypassProxy(direct)
@@ -82,7 +82,7 @@ func (c *Choices) bypassProxy(hosts string) {
 			v.Value = strings.Trim(v.Value+","+hosts, ",")
 		}
 	}
-	c.setEnv("NO_PROXY", hosts, "What is in the cluster bypasses the proxy.")
+	c.setEnv("NO_PROXY", hosts, "In-cluster traffic bypasses the proxy.")
 }
 
 func (c *Choices) chooseAuthorities() {
@@ -93,7 +93,7 @@ func (c *Choices) chooseAuthorities() {
 	source := fmt.Sprintf("configMap: {name: %s, items: [{key: %s, path: %s}]}", scalar(n.Bundle), scalar(n.BundleKey), bundleFile)
 	c.Volumes = append(c.Volumes, Volume{Name: "authorities", Path: bundleFolder, Source: source})
 	const file = bundleFolder + "/" + bundleFile
-	c.setEnv("SSL_CERT_FILE", file, "It replaces the public authorities.")
+	c.setEnv("SSL_CERT_FILE", file, "This bundle replaces the public CAs.")
 	c.setEnv("REQUESTS_CA_BUNDLE", file, "")
 	if c.Source.IsBucket() {
 		c.setEnv("AWS_CA_BUNDLE", file, "")

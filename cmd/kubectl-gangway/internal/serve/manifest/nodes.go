@@ -22,7 +22,7 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
 	if errors.Is(err, sizing.ErrNoGPUs) && cluster.DRA != "" {
-		return l, fmt.Errorf("%s; or, if a DeviceClass has an extendedResourceName, add the memory of one GPU, as in --gpu-memory=80Gi", cluster.DRA)
+		return l, fmt.Errorf("%s; or, if a DeviceClass has an extendedResourceName, specify the memory per GPU, as in --gpu-memory=80Gi", cluster.DRA)
 	}
 	if err != nil {
 		return l, err
@@ -38,37 +38,38 @@ func (c *Choices) explainNodes(l sizing.Layout, dra string) {
 	p := l.Pool
 	switch {
 	case p.IsAssumed && dra != "":
-		c.note("the Pods start only if a DeviceClass has the extendedResourceName %s, since %s", p.Resource, dra)
+		c.note("the Pods start only if a DeviceClass has the extendedResourceName %s, because %s", p.Resource, dra)
 	case p.IsAssumed:
-		c.note("no node with such GPUs is known, so this assumes nodes with up to %d x %s, as an autoscaler would add them; "+
-			"--node-selector, --gpu-vendor, --gpus and --nodes change that", p.GPUsPerNode, p.Resource)
+		c.note("no nodes with such GPUs were found, so serve assumes that an autoscaler adds nodes with up to %d x %s; "+
+			"to change that, use --node-selector, --gpu-vendor, --gpus and --nodes", p.GPUsPerNode, p.Resource)
 		c.noteNeedsOfImage(images.Find(c.imageFor(p.Vendor())))
 	case p.IsClosed:
-		c.note("the model must wait, because nodes that it needs are cordoned or not Ready")
+		c.note("the model must wait because nodes that it needs are cordoned or not Ready")
 	case l.Replicas() < c.replicas():
-		c.note("the nodes hold only %d of the %s, so the others must wait until you or an autoscaler add nodes", l.Replicas(), words.Count(c.replicas(), "replica"))
+		c.note("the nodes have capacity for only %d of the %s, so the others must wait until you or an autoscaler add nodes",
+			l.Replicas(), words.Count(c.replicas(), "replica"))
 	}
 	c.LacksNodes = l.Replicas() < c.replicas()
 	if p.GPU.MiB == 0 && !p.IsAssumed && len(c.Hardware.NodeSelector) == 0 {
-		c.note("the nodes do not state the memory of their GPUs; if some have less than %s, choose the others with --node-selector", sizing.Size(c.Hardware.GPUMemory))
+		c.note("the nodes do not report their GPU memory; if some have less than %s, select the others with --node-selector", sizing.Size(c.Hardware.GPUMemory))
 	}
 }
 
 // noteNeedsOfImage is for nodes that cannot be checked, since they do not exist yet.
 func (c *Choices) noteNeedsOfImage(image images.Image) {
 	if image.Driver > 0 {
-		c.note("such nodes need NVIDIA's driver %d or later, and about %s of free disk", image.Driver, sizing.Size(c.bytesOnDisk(image.DiskBytes)))
+		c.note("these nodes need NVIDIA driver %d or later and about %s of free disk space", image.Driver, sizing.Size(c.bytesOnDisk(image.DiskBytes)))
 	}
 }
 
 func (c *Choices) explainGeneration(p sizing.Pool) {
 	switch needs := sizing.NeedsOf(c.Model); {
 	case p.LacksKernels:
-		c.note("the model will probably not start: the engine has kernels for %s only from compute capability %.1f on, and the GPUs have %.1f; use newer GPUs",
+		c.note("the model will probably not start: the engine's kernels for %s require compute capability %.1f or higher, but the GPUs have %.1f; use newer GPUs",
 			needs.For, needs.Capability, p.GPU.Capability)
 	case p.IsDoubtful:
-		c.note("the engine has kernels for %s only from compute capability %.1f on, and the nodes do not state theirs; "+
-			"if some have older GPUs, choose the others with --node-selector", needs.For, needs.Capability)
+		c.note("the engine's kernels for %s require compute capability %.1f or higher, and the nodes do not report theirs; "+
+			"if some have older GPUs, select the others with --node-selector", needs.For, needs.Capability)
 	}
 }
 
@@ -80,8 +81,8 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 	}
 	switch gpu := p.GPU; {
 	case gpu.Sharing == gpulabels.TimeSlicing && ownShare == 0:
-		c.note("the GPUs are time-sliced, which does not divide their memory, so the model starts only on a GPU that no other Pod uses; "+
-			"to give it a part, end the command with: -- %s=0.3", flag)
+		c.note("the GPUs are time-sliced, which does not partition their memory, so the model starts only on a GPU that no other Pod uses; "+
+			"to use only part of the memory, end the command with: -- %s=0.3", flag)
 	case gpu.Sharing != gpulabels.MPS || gpu.Shares == 0:
 	case !c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
 	case ownShare == 0:
@@ -97,7 +98,7 @@ func (c *Choices) HostIPC() bool { return c.Layout.Pool.GPU.Sharing == gpulabels
 
 func (c *Choices) noteHostIPC() {
 	if c.HostIPC() {
-		c.note("the Pods get hostIPC for MPS, so they share /dev/shm with other Pods of their node")
+		c.note("the Pods use hostIPC for MPS, so they share /dev/shm with other Pods on their node")
 	}
 }
 

@@ -90,17 +90,17 @@ func (c *Choices) oldDriver(s site) string {
 	if c.CPU || driver == 0 || driver >= s.image.Driver || usesCompatibility && s.image.HasCompatibilityWith(driver) {
 		return ""
 	}
-	note := fmt.Sprintf("the model will probably not start: %s needs NVIDIA's driver %d or later, and node %s has %d; upgrade the driver",
+	note := fmt.Sprintf("the model will probably not start: %s needs NVIDIA driver %d or later, but node %s has %d; upgrade the driver",
 		s.image.Name, s.image.Driver, s.Name, driver)
 	if older := images.VLLMForCUDA12; driver >= older.Driver {
 		flags := "--image=" + older.Name
 		if !c.isVLLM() {
 			flags = "--engine=vllm " + flags
 		}
-		note += ", or use an earlier vLLM, which lacks the newest models, with " + flags
+		note += ", or use an earlier vLLM, which does not support the newest models, with " + flags
 	}
 	if s.image.HasCompatibilityWith(driver) {
-		note += "; on a GPU for data centers, --env=" + images.CompatibilityVariable + "=1 works too"
+		note += "; on a data center GPU, --env=" + images.CompatibilityVariable + "=1 also works"
 	}
 	return note
 }
@@ -109,8 +109,8 @@ func (c *Choices) unreachableMPS(s site) string {
 	if c.allowsHost || c.CPU || gpulabels.OfNode(s.resource, s.Node).Sharing != gpulabels.MPS {
 		return ""
 	}
-	return fmt.Sprintf("the model will probably not start: node %s shares its GPUs with MPS, for which the Pods need hostIPC, and Pod Security forbids that; "+
-		"use a namespace with the level privileged and leave out --restricted, or use GPUs without MPS", s.Name)
+	return fmt.Sprintf("the model will probably not start: node %s shares its GPUs through MPS, which requires hostIPC, "+
+		"but Pod Security forbids hostIPC; use a namespace with the privileged level and omit --restricted, or use GPUs without MPS", s.Name)
 }
 
 func (c *Choices) missingRuntime(s site) string {
@@ -118,5 +118,5 @@ func (c *Choices) missingRuntime(s site) string {
 	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || sizing.VendorOf(s.resource) != sizing.NVIDIA {
 		return ""
 	}
-	return fmt.Sprintf("on %s, a Pod finds its GPUs only with a RuntimeClass, unless you have made NVIDIA's runtime the default; add --runtime-class=nvidia", system.Name)
+	return fmt.Sprintf("on %s, Pods need a RuntimeClass to access GPUs unless the NVIDIA runtime is the default; add --runtime-class=nvidia", system.Name)
 }

@@ -54,7 +54,7 @@ func (c *Choices) defaultName() string {
 
 func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 	if c.written.Has("--model", "--model-path") {
-		return fmt.Errorf("the engine's flag for the model would replace %s: remove it", c.Source)
+		return fmt.Errorf("the engine's model flag would override %s: remove the flag", c.Source)
 	}
 	c.noteGuesses()
 	if c.Source.IsBucket() {
@@ -64,7 +64,7 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 	size, volume := sizing.Size(c.Model.FileBytes), Volume{Name: "weights", Path: weightsPath}
 	if c.Source.Scheme == source.Image {
 		volume.Source = fmt.Sprintf("image: {reference: %s}", scalar(c.Source.Holder))
-		c.WeightsReason, c.PullSecret = size+", pulled once for each node as an image", c.Secret
+		c.WeightsReason, c.PullSecret = size+", pulled once per node as an image", c.Secret
 	} else {
 		volume.Source = fmt.Sprintf("persistentVolumeClaim: {claimName: %s, readOnly: true}", scalar(c.Source.Holder))
 		c.WeightsReason = size + ", read from the claim " + c.Source.Holder
@@ -73,7 +73,7 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 	// as Hugging Face's cache has them, would lead nowhere.
 	c.Volumes = append(c.Volumes, volume)
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{path.Join(weightsPath, c.Source.Folder)}})
-	c.setEnv(OfflineVariable, "1", "The engine does not look for a missing file on the hub.")
+	c.setEnv(OfflineVariable, "1", "Stops the engine from looking for missing files on the Hugging Face Hub.")
 	return c.fitClaimModes(cluster.ClaimModes)
 }
 
@@ -81,21 +81,21 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 func (c *Choices) noteGuesses() {
 	m := c.Model
 	if m.IsSizeEstimated {
-		c.note("the folder has no weights, so their size of %s is an estimate from config.json; add model.safetensors.index.json to the folder, or set --gpus",
+		c.note("the directory has no weights, so their size of %s is estimated from config.json; add model.safetensors.index.json to the directory, or set --gpus",
 			sizing.Size(m.FileBytes))
 	}
 	if m.IsTemplateUnknown && m.Task == model.Chat {
-		c.note("the folder has no chat template, so the task and the parsers are a guess; " +
-			"add the model's tokenizer_config.json and chat_template.jinja to the folder, or set --task and --tool-parser")
+		c.note("the directory has no chat template, so the task and the parsers are a guess; " +
+			"add the model's tokenizer_config.json and chat_template.jinja to the directory, or set --task and --tool-parser")
 	}
 }
 
 // chooseBucket needs no --load-format, since both engines choose their streamer by the scheme.
 func (c *Choices) chooseBucket() {
-	c.WeightsReason = sizing.Size(c.Model.FileBytes) + ", streamed from the bucket at each start"
+	c.WeightsReason = sizing.Size(c.Model.FileBytes) + ", streamed from the bucket at every startup"
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{c.Source.String()}})
 	// Any other limit fails for a model with a larger tensor.
-	c.setEnv("RUNAI_STREAMER_MEMORY_LIMIT", "0", "A buffer for the largest tensor. The default takes up to 40 GB for each GPU.")
+	c.setEnv("RUNAI_STREAMER_MEMORY_LIMIT", "0", "Sizes the buffer for the largest tensor. The default uses up to 40 GB per GPU.")
 	switch {
 	case c.Secret == "":
 	case c.Source.Scheme == source.Google:
@@ -106,16 +106,18 @@ func (c *Choices) chooseBucket() {
 	}
 
 	if c.Secret == "" && c.ServiceAccount == "" {
-		c.note("the Pods have no key for the bucket, so they read it with the identity of their node or namespace; --secret or --service-account gives them one")
+		c.note("the Pods have no credentials for the bucket, so they use the identity of their node or namespace; " +
+			"to provide credentials, use --secret or --service-account")
 	}
 	if c.Source.Scheme == source.Azure && c.Secret == "" && !c.hasEnv("AZURE_STORAGE_ACCOUNT_NAME") {
-		c.note("the engine will not start without the name of the storage account: add --env=AZURE_STORAGE_ACCOUNT_NAME=NAME")
+		c.note("the engine will not start without the storage account name: add --env=AZURE_STORAGE_ACCOUNT_NAME=NAME")
 	}
 	if c.Image == images.VLLMForCPU.Name {
-		c.note("vLLM's image for the CPU may lack the packages of vllm[runai], which read a bucket; if the engine says so, name an image that has them with --image")
+		c.note("vLLM's CPU image may not include the vllm[runai] packages, which are required to read a bucket; " +
+			"if the engine reports that they are missing, specify another image with --image")
 	}
 	if c.ShareGPUs {
-		c.note("the model streams %s each time it wakes, while requests wait; from pvc:// or oci:// it can start sooner", sizing.Size(c.Model.FileBytes))
+		c.note("the model streams %s at every cold start while requests wait; it can start faster from pvc:// or oci://", sizing.Size(c.Model.FileBytes))
 	}
 }
 
@@ -129,17 +131,17 @@ func (c *Choices) fitClaimModes(modes []corev1.PersistentVolumeAccessMode) error
 	isForOnePod := modes[0] == corev1.ReadWriteOncePod
 	switch {
 	case c.Layout.Nodes > 1:
-		return fmt.Errorf("%s, and a replica takes %d nodes: %s", claim, c.Layout.Nodes, fix)
+		return fmt.Errorf("%s, but a replica spans %d nodes: %s", claim, c.Layout.Nodes, fix)
 	case isForOnePod && c.replicas() > 1:
 		return fmt.Errorf("%s, so only one of the %d replicas could start: remove --replicas, or %s", claim, c.replicas(), fix)
 	case !isForOnePod && c.Hardware.NodeSelector[corev1.LabelHostname] != "":
 		return nil // All Pods are on one node.
 	case c.replicas() > 1:
-		c.note("%s, so the replicas on other nodes than the first will not start; %s, or select one node with --node-selector=%s=NAME", claim, fix, corev1.LabelHostname)
+		c.note("%s, so replicas can start only on the node that mounts it first; %s, or select one node with --node-selector=%s=NAME", claim, fix, corev1.LabelHostname)
 	}
 	if c.HasSurge {
 		c.HasSurge = false
-		c.note("%s, so a change stops the old Pod before the new one starts, also if the new path is wrong; to avoid that, %s", claim, fix)
+		c.note("%s, so an update stops the old Pod before the new one starts, even if the new path is wrong; to avoid that, %s", claim, fix)
 	}
 	return nil
 }

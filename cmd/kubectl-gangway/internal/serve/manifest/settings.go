@@ -100,14 +100,14 @@ func (r *settingsReader) number(least, most float64, rule string, names ...strin
 	}
 	n, err := parseNumber(value)
 	if isInRange := n >= least && n <= most; err != nil || !isInRange {
-		r.errs = append(r.errs, fmt.Errorf("the engine would refuse %s=%s: use %s", names[0], words.Printable(value), rule))
+		r.errs = append(r.errs, fmt.Errorf("the engine would reject %s=%s: use %s", names[0], words.Printable(value), rule))
 		return 0
 	}
 	return n
 }
 
 func (r *settingsReader) count(names ...string) int {
-	return int(r.number(1, 1<<30, "a whole number from 1 on", names...))
+	return int(r.number(1, 1<<30, "a whole number of at least 1", names...))
 }
 
 // gibibytes returns the bytes of a flag that counts in GiB.
@@ -116,7 +116,7 @@ func (r *settingsReader) gibibytes(name string) float64 {
 }
 
 func (r *settingsReader) share(names ...string) float64 {
-	return r.number(math.SmallestNonzeroFloat64, 1, "a part of the GPU's memory above 0 and up to 1, such as 0.9", names...)
+	return r.number(math.SmallestNonzeroFloat64, 1, "a fraction of the GPU's memory above 0 and up to 1, such as 0.9", names...)
 }
 
 // numberBytes returns the size of a number of the type that a flag names, or 0 if the flag leaves the choice to the engine.

@@ -56,7 +56,7 @@ func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
 	if err != nil {
 		return err
 	}
-	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
+	c.Layout, c.SizeReason = l, "Estimate: "+l.Arithmetic(m, size.Context)+"."
 	offloadedByGPU := size.Settings.OffloadedBytes + size.Settings.HostCacheBytes/float64(l.Tensor*l.Pipeline)
 	hostGiB := hostGiBOfGPU + int(math.Ceil(offloadedByGPU/sizing.GiB))
 	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod()+c.reserveTables(tablesOnHost))
@@ -77,7 +77,7 @@ func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout
 	if err == nil {
 		return l, nil
 	}
-	c.note("the model fits only as a pipeline, and it is not known whether vLLM has one for the architecture %s; "+
+	c.note("the model fits only with pipeline parallelism, which vLLM may not support for the architecture %s; "+
 		"if the engine exits, use larger GPUs or a quantized model", m.Architecture)
 	return c.chooseNodes(cluster, size)
 }
@@ -86,19 +86,20 @@ func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout
 func (c *Choices) explainEstimate(size sizing.Wish) {
 	m, l, wanted := c.Model, c.Layout, size.Settings.Sequences
 	if m.Shape.IsGuess {
-		c.note("it is not known how much the layers of this model keep of a request, so the size of the cache is a generous guess; --gpus changes the number of GPUs")
+		c.note("the memory that this model's layers need per request is unknown, so the KV cache size is a generous guess; to change the number of GPUs, set --gpus")
 	}
 	switch tokens := l.Context(m); {
 	case !l.Holds(m, cmp.Or(size.Context, 1)):
 		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))
 	case m.IsLocked:
-		c.note("without a token, only the size of the files is known, so the number of GPUs is a guess; set HF_TOKEN, or --gpus")
+		c.note("without a token, only the file sizes are known, so the number of GPUs is a guess; set HF_TOKEN or --gpus")
 	case !m.Shape.IsKnown():
-		c.note("the configuration states no layers and heads, so the number of GPUs is a guess; --gpus changes it")
+		c.note("the model's configuration does not specify its layers and attention heads, so the number of GPUs is a guess; to change it, set --gpus")
 	case c.sequences > 0 && c.sequences < min(wanted, l.DefaultSequences()):
-		c.note("the GPUs have room for the state of about %d sequences, so fewer than your %d will run at once; more --gpus change that", c.sequences, wanted)
+		c.note("the GPUs can hold the state of about %d sequences, so fewer than the %d that you set will run concurrently; to run more, raise --gpus",
+			c.sequences, wanted)
 	case m.Task == model.Chat && size.Context == 0 && tokens < min(agentContext, m.Shape.Context):
-		c.note("the GPUs have room for a context of about %d tokens; if your clients need more, as coding agents do, add --context-length=%d",
+		c.note("the GPUs can hold a context window of about %d tokens; if your clients need more, as coding agents do, add --context-length=%d",
 			tokens/1000*1000, min(agentContext, m.Shape.Context))
 	}
 }
@@ -107,12 +108,12 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
 	if own := c.envValue(cpuCacheVariable); own != "" && engine.IsReadable(own) {
 		gib, err := strconv.ParseUint(strings.TrimSpace(own), 10, 20)
 		if err != nil || gib == 0 {
-			return fmt.Errorf("vLLM would refuse --env=%s=%+.20q: use a whole number of GiB from 1 on, such as 4", cpuCacheVariable, own)
+			return fmt.Errorf("vLLM would reject --env=%s=%+.20q: use a whole number of GiB that is at least 1, such as 4", cpuCacheVariable, own)
 		}
 		size.Settings.CacheBytes = float64(gib) * sizing.GiB
 	}
 	if size.Settings.HostCacheBytes > 0 {
-		c.note("the model will probably not start: vLLM offloads only the cache of a GPU; remove %s, and enlarge the cache with --env=%s=GIB",
+		c.note("the model will probably not start: vLLM can offload the KV cache only from a GPU; remove %s, and enlarge the cache with --env=%s=GIB",
 			engine.VLLMOffloadFlag, cpuCacheVariable)
 	}
 	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, size)
@@ -120,8 +121,9 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
 		return err
 	}
 	c.HasSurge, c.sequences = true, cpu.Sequences
-	c.setEnv(cpuCacheVariable, fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
-	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes+sizing.DraftBytes(c.Model)), cpu.CacheGiB)
+	c.setEnv(cpuCacheVariable, fmt.Sprint(cpu.CacheGiB), "The KV cache size in GiB. By default, vLLM would use nearly all of the node's memory.")
+	c.SizeReason = fmt.Sprintf("Estimated for %s of weights, %d GiB of KV cache, and the engine.",
+		sizing.Size(c.Model.MemoryBytes+sizing.DraftBytes(c.Model)), cpu.CacheGiB)
 	c.addRequests(1, cpu.TotalGiB)
 	return nil
 }
@@ -144,7 +146,7 @@ func (c *Choices) replicas() int {
 func (c *Choices) addRequests(cpus, memoryGiB int) {
 	requests := map[string]string{"cpu": fmt.Sprint(cpus), "memory": fmt.Sprintf("%dGi", memoryGiB)}
 	if limit, err := resource.ParseQuantity(c.Limits["memory"]); err == nil && limit.Value() < int64(memoryGiB)*sizing.GiB {
-		c.note("--limits=memory=%s is below the estimate of %s, so the engine may be killed for lack of memory; raise the limit if it is", &limit, requests["memory"])
+		c.note("--limits=memory=%s is below the estimate of %s, so the engine may be OOM-killed; if that happens, raise the limit", &limit, requests["memory"])
 	}
 	maps.Copy(requests, c.Requests)
 	c.Requests = requests

@@ -24,20 +24,20 @@ func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
 	isNear := c.bypassesProxy(endpoint)
 	switch {
 	case isNear && !engineCallsHub:
-		c.note("the engine gets no proxy, so that it reads the bucket at %s directly: its streamer ignores NO_PROXY", endpoint.Host)
+		c.note("the engine is configured without a proxy so that it reads the bucket at %s directly, because its model streamer ignores NO_PROXY", endpoint.Host)
 		if c.Network.SecretHasProxy || c.Network.IsSecretUnread {
-			c.setEnv(ProxyVariable, "", "It overrides this key of the Secret.")
+			c.setEnv(ProxyVariable, "", "Overrides the same key in the Secret.")
 		}
 		return true
 	case isNear:
-		c.note("the engine needs the proxy for the hub, and its streamer ignores NO_PROXY, so the proxy must also reach the bucket at %s; "+
-			"otherwise serve the weights from pvc:// or oci://", endpoint.Host)
+		c.note("the engine needs the proxy to reach the Hugging Face Hub, and its model streamer ignores NO_PROXY, "+
+			"so the proxy must also be able to reach the bucket at %s; otherwise serve the weights from pvc:// or oci://", endpoint.Host)
 	case endpoint.Host == "" && c.Network.IsSecretUnread:
-		c.note("the engine's streamer ignores NO_PROXY; if the bucket is in the cluster or the company, leave out --proxy")
+		c.note("the engine's model streamer ignores NO_PROXY; if the bucket is inside the cluster or your corporate network, omit --proxy")
 	}
 	if c.Network.HasEscapedLogin {
-		c.note("the proxy will probably refuse the engine's streamer, which does not decode escapes such as %%23 in the Secret's %s; "+
-			"use a user and a password that need no escapes, or serve the weights from pvc:// or oci://", ProxyVariable)
+		c.note("the proxy will probably reject the engine's model streamer, which does not decode escapes such as %%23 in the Secret's %s; "+
+			"use a username and password that do not need escaping, or serve the weights from pvc:// or oci://", ProxyVariable)
 	}
 	return false
 }

@@ -24,14 +24,15 @@ func (c *Choices) noteArchitecture() {
 	switch {
 	case support.IsListed, architecture == "":
 	case !c.isVLLM():
-		c.note("the architecture %s is rare or new, since vLLM %s does not list it; the model starts only if your SGLang knows it", architecture, version)
+		c.note("the architecture %s may be rare or new, because vLLM %s does not list it; the model starts only if your SGLang version supports it",
+			architecture, version)
 	case !c.runsKnownCode():
 	case support.RemovedAfter != "":
-		c.note("vLLM has dropped the architecture %s after version %s, so the model starts only if vLLM can run it through Transformers; "+
-			"otherwise name that version with --image", architecture, support.RemovedAfter)
+		c.note("vLLM dropped the architecture %s after version %s, so the model starts only if vLLM can run it through Transformers; "+
+			"otherwise specify that version with --image", architecture, support.RemovedAfter)
 	default:
 		c.note("vLLM %s does not list the architecture %s, so the model starts only if vLLM can run it through Transformers; "+
-			"otherwise name a newer vLLM with --image, or try --engine=sglang", version, architecture)
+			"otherwise specify a newer vLLM with --image, or try --engine=sglang", version, architecture)
 	}
 }
 
@@ -41,14 +42,14 @@ func (c *Choices) adaptToFormat() {
 	format := cmp.Or(r.text("--quantization", "-q"), c.Model.Format)
 	other := "serve an FP8 or AWQ version of the model"
 	if c.Model.Adapter != nil {
-		other = "name the base model without quantization in --base-model"
+		other = "specify the unquantized base model with --base-model"
 	}
 	switch isListed, isDeprecated := model.FormatSupport(format); {
 	case format == "" || !c.runsKnownCode():
 	case isDeprecated:
-		c.add("vLLM still loads the format of these weights, but only on request.", "--allow-deprecated-quantization")
+		c.add("vLLM loads this weight format only if you enable it explicitly.", "--allow-deprecated-quantization")
 	case !isListed:
-		c.note("the model will probably not start: vLLM %s lacks the format %s; %s, or name an image that has a plugin for the format with --image",
+		c.note("the model will probably not start: vLLM %s does not support the format %s; %s, or use --image to specify an image that has a plugin for the format",
 			model.VLLMVersion(), format, other)
 	}
 }
@@ -59,14 +60,18 @@ func (c *Choices) checkParallelSizes(s sizing.Settings) error {
 	switch {
 	case s.Tensor == 0:
 	case !m.Shape.DividesAttention(s.Tensor):
-		return fmt.Errorf("the engine would refuse %s, since it cannot divide the attention heads of %s among %d GPUs: use a tensor size of %s, or leave the sizes out",
+		return fmt.Errorf("the engine would reject %s, because it cannot divide the attention heads of %s among %d GPUs: "+
+			"use a tensor-parallel size of %s, or omit the sizes",
 			written, m.Model, s.Tensor, tensorSizes(m))
 	case m.Shape.IsKnown() && s.Pipeline > m.Shape.Layers:
-		return fmt.Errorf("the engine would refuse %s, since %s has only %d layers for the stages: use fewer stages", written, m.Model, m.Shape.Layers)
+		return fmt.Errorf("the engine would reject %s, because %s has only %d layers to divide among the pipeline stages: use fewer stages",
+			written, m.Model, m.Shape.Layers)
 	case s.Pipeline > 1 && m.Shape.Support.LacksPipeline && c.runsKnownCode():
-		return fmt.Errorf("vLLM would refuse %s, since it has no pipeline for the architecture %s: use only a tensor size, of %s", written, m.Architecture, tensorSizes(m))
+		return fmt.Errorf("vLLM would reject %s, because it does not support pipeline parallelism for the architecture %s: use only a tensor-parallel size of %s",
+			written, m.Architecture, tensorSizes(m))
 	case m.Shape.IsKnown() && !m.Shape.Divides(s.Tensor) && !c.written.Has("--enable-expert-parallel", "-ep", "--ep-size"):
-		c.note("the engine will probably refuse %s, since that cuts heads or blocks of quantized weights; it accepts a tensor size of %s", written, tensorSizes(m))
+		c.note("the engine will probably reject %s, because it would split attention heads or blocks of quantized weights; "+
+			"the engine accepts a tensor-parallel size of %s", written, tensorSizes(m))
 	}
 	return nil
 }

@@ -43,10 +43,10 @@ func (c *Choices) reserveTables(bytes float64) int {
 	gib := int(math.Ceil(bytes * c.copiesOfTables() / sizing.GiB))
 	amount := fmt.Sprintf("%d GiB", gib)
 	if c.Model.Tables.IsGuess {
-		amount = "a guess of " + amount
+		amount = "an estimated " + amount
 	}
-	c.note("vLLM keeps the model's tables of n-grams in ordinary memory, so each Pod needs %s for them; "+
-		"if the nodes have less, end the command with: -- %s.cpu_offload=false", amount, tablesFlag)
+	c.note("vLLM keeps the model's n-gram tables in host memory (RAM), so each Pod needs %s for them; if the nodes have less, end the command with: "+
+		"-- %s.cpu_offload=false", amount, tablesFlag)
 	return gib
 }
 

@@ -38,7 +38,7 @@ func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
 	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
 	format := slices.IndexFunc(formats, r.Has)
 	if format < 0 {
-		return nil, fmt.Errorf("%s has no %s at its top: use a repository that has this file of a LoRA adapter", r.Model, formats[0])
+		return nil, fmt.Errorf("%s has no %s in its root directory: use a LoRA adapter repository that contains this file", r.Model, formats[0])
 	}
 	a.Files, a.bytes = []string{"adapter_config.json", formats[format]}, float64(max(r.Files[formats[format]], 0))
 	for _, optional := range []string{hub.TemplateFile, "added_tokens.json"} {
@@ -52,7 +52,7 @@ func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
 // DescribeAdapter returns the facts, or why vLLM cannot load the adapter.
 func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	if r.IsLocked {
-		return nil, fmt.Errorf("%s is a gated LoRA adapter, whose rank and base model only its files state: accept its terms, and set HF_TOKEN", r.Model)
+		return nil, fmt.Errorf("%s is a gated LoRA adapter, so its rank and base model cannot be read: accept its terms, and set HF_TOKEN", r.Model)
 	}
 	a, err := UncheckedAdapter(r)
 	if err != nil {
@@ -61,7 +61,7 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	a.Base = baseOf(r)
 	const merge = "merge the adapter into its base model with PEFT's merge_and_unload, and serve the result"
 	if setting := unsupportedSetting(r.Config); setting != "" {
-		return nil, fmt.Errorf("vLLM cannot load %s, because of %s in its adapter_config.json: %s", r.Model, setting, merge)
+		return nil, fmt.Errorf("vLLM cannot load %s because of %s in its adapter_config.json: %s", r.Model, setting, merge)
 	}
 	rank := r.Config.Get("r").Int()
 	for _, ofModule := range r.Config.Get("rank_pattern").Map() {
@@ -69,7 +69,7 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	}
 	i := slices.IndexFunc(vllmRanks, func(allowed int) bool { return int64(allowed) >= rank })
 	if rank < 1 || i < 0 {
-		return nil, fmt.Errorf("%s has the rank %d, and vLLM takes 1 to %d: %s", r.Model, rank, slices.Max(vllmRanks), merge)
+		return nil, fmt.Errorf("%s has rank %d, but vLLM supports ranks 1 to %d: %s", r.Model, rank, slices.Max(vllmRanks), merge)
 	}
 	a.Rank = vllmRanks[i]
 	targets := r.Config.Get("target_modules").Raw // A list, or a regular expression.

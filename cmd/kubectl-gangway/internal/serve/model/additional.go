@@ -80,9 +80,9 @@ func (m *Model) add(a Additional) error {
 	first := &m.Additional[i]
 	switch {
 	case first.Model != a.Model:
-		return fmt.Errorf("%s is named twice, also as %s: use one spelling", a.Model, first.Model)
+		return fmt.Errorf("%s is also specified as %s: use one spelling", a.Model, first.Model)
 	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's cache knows only main and the entry's revision.
-		return fmt.Errorf("%s is named with two revisions, and is downloaded only once: remove the flag with the revision %+.100q", a.Model, a.Revision)
+		return fmt.Errorf("%s is specified with two revisions, but is downloaded only once: remove the flag with the revision %+.100q", a.Model, a.Revision)
 	case first.Include != nil:
 		isIncluded := func(pattern string) bool { return slices.Contains(first.Include, pattern) }
 		first.Include = slices.Concat(first.Include, slices.DeleteFunc(slices.Clone(a.Include), isIncluded))

@@ -68,7 +68,8 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 		return nil, err
 	}
 	if r.Config.Get("speculators_config").IsObject() {
-		return nil, fmt.Errorf("%s is a draft, which only proposes tokens: serve the model that it was trained for, and end the command with: -- --spec-model=%[1]s --spec-tokens=3", r.Model)
+		return nil, fmt.Errorf("%s is a draft model for speculative decoding: serve the model that it was trained for, and end the command with: "+
+			"-- --spec-model=%[1]s --spec-tokens=3", r.Model)
 	}
 	config := r.Config
 	if r.IsLocked {
@@ -103,8 +104,8 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	m.Tables = tablesOf(config, m.MemoryBytes)
 	m.Task = cmp.Or(task, taskOf(r, m))
 	if m.Task == "" {
-		return nil, fmt.Errorf("%s is no model for chat, completion, embedding, reranking or transcription (its card says %s, and its "+
-			"architecture is %s): if the engine can serve it all the same, add --task",
+		return nil, fmt.Errorf("%s is not a model for chat, completion, embedding, reranking or transcription (its model card lists %s, "+
+			"and its architecture is %s): if the engine can serve it anyway, add --task",
 			r.Model, cmp.Or(name(r.Info.Get("pipeline_tag")), "nothing"), cmp.Or(m.Architecture, "unknown"))
 	}
 	return m, nil
@@ -118,8 +119,8 @@ func (m *Model) completeFolder(r *hub.Repository) error {
 		m.FileBytes, m.IsSizeEstimated = estimatedBytes(r.Config), true
 	}
 	if m.FileBytes == 0 {
-		return fmt.Errorf("the folder %s has no weights, and its config.json lacks the numbers from which their size follows: "+
-			"add the weights or model.safetensors.index.json to the folder", r.Model)
+		return fmt.Errorf("the directory %s has no weights, and their size cannot be calculated from its config.json: "+
+			"add the weights or model.safetensors.index.json to the directory", r.Model)
 	}
 	return nil
 }
@@ -129,13 +130,14 @@ func checkFormat(r *hub.Repository) error {
 	hasConfig := r.Has("config.json") || r.Has("params.json")
 	switch {
 	case r.IsAdapter():
-		return fmt.Errorf("%s is a LoRA adapter: name a whole model, such as %s", r.Model, baseModel(r))
+		return fmt.Errorf("%s is a LoRA adapter: specify a complete model, such as %s", r.Model, baseModel(r))
 	case weightBytes(r) == 0 && (hasFile(r, "*.gguf") || hasTag(r, "gguf")):
 		return fmt.Errorf("%s has only GGUF files, which are for llama.cpp: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
 	case r.Info.Get("library_name").Str == "mlx":
-		return fmt.Errorf("%s is in the format of Apple's MLX: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
+		return fmt.Errorf("%s is in Apple's MLX format: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
 	case !hasConfig:
-		return fmt.Errorf("%s has neither config.json nor params.json at its top, so the engines cannot load it: use a model for Transformers", r.Model)
+		return fmt.Errorf("%s has neither config.json nor params.json in its root directory, so the engines cannot load it: use a model in the Transformers format",
+			r.Model)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ func weightBytes(r *hub.Repository) float64 {
 }
 
 func lacksWeights(r *hub.Repository) error {
-	return fmt.Errorf("%s has no weights in the formats safetensors or PyTorch at its top: use a repository that has", r.Model)
+	return fmt.Errorf("%s has no safetensors or PyTorch weights in its root directory: use a repository that does", r.Model)
 }
 
 // loadedBytes returns the memory that weights of some size take. The engines load weights of 32 bits with 16 bits.

@@ -39,7 +39,7 @@ func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, er
 		}
 	}
 	if largest > 0 && total*GiB > largest {
-		return CPU{}, fmt.Errorf("%s does not fit: %s of weights + %s of cache + %d GiB for the engine = %s, where the largest node has %s; use a smaller model",
+		return CPU{}, fmt.Errorf("%s does not fit: %s of weights + %s of KV cache + %d GiB for the engine = %s, but the largest node has %s; use a smaller model",
 			m.Model, Size(weights*GiB), Size(cache*GiB), processGiB, Size(total*GiB), Size(largest))
 	}
 	return CPU{CacheGiB: int(cache), TotalGiB: int(total), Sequences: l.sequences(c, cache*GiB, cpuSequences)}, nil

@@ -47,15 +47,17 @@ type Wish struct {
 func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 	candidates := layouts(m, pools, wish)
 	if len(candidates) == 0 && wish.ExpertParallel {
-		return Layout{}, fmt.Errorf("the nodes cannot give one replica several GPUs with equal parts of its %s, since %s: change or leave out --gpus, --nodes and --expert-parallel",
+		return Layout{}, fmt.Errorf("the nodes cannot provide multiple GPUs for one replica that evenly divide its %s, because %s: "+
+			"change or omit --gpus, --nodes and --expert-parallel",
 			describeExperts(m), describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	if len(candidates) == 0 && wish.NoPipeline && wish.GPUs+wish.Nodes > 0 {
-		return Layout{}, fmt.Errorf("%s cannot run on %s, since vLLM has no pipeline for it, the heads must be divided evenly, and %s: change or leave out --gpus and --nodes",
+		return Layout{}, fmt.Errorf("%s cannot run on %s, because vLLM does not support pipeline parallelism for it, "+
+			"its attention heads must be divided evenly, and %s: change or omit --gpus and --nodes",
 			m.Model, wish, describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	if len(candidates) == 0 {
-		return Layout{}, fmt.Errorf("the nodes cannot give one replica %s in equal parts, since %s: change or leave out --gpus, --nodes and the parallel sizes",
+		return Layout{}, fmt.Errorf("the nodes cannot provide %s for one replica in an even split, because %s: change or omit --gpus, --nodes and the parallel sizes",
 			wish, describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	contexts := []int{usefulContext, leastContext}
@@ -77,7 +79,7 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 	if wish.Settings.Sequences > 0 && largest.Cache(m).HasState() {
 		lower += " or number of sequences"
 	}
-	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower %s, or more nodes, or insist with --gpus",
+	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower %s, or more nodes, or override the estimate with --gpus",
 		m.Model, largest.Arithmetic(m, contexts[len(contexts)-1]), describe(largest.Pool), lower)
 }
 
@@ -151,7 +153,7 @@ func describeExperts(m *model.Model) string {
 }
 
 func describe(p Pool) string {
-	return fmt.Sprintf("the largest set of equal nodes has %s with %s each", words.Count(p.Nodes, "node"), words.Count(p.GPUsPerNode, "GPU"))
+	return fmt.Sprintf("the largest set of identical nodes has %s with %s each", words.Count(p.Nodes, "node"), words.Count(p.GPUsPerNode, "GPU"))
 }
 
 // Size returns a number of bytes for people.

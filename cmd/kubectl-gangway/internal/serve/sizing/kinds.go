@@ -61,9 +61,9 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 			switch taint := s.untolerated(node); {
 			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(resource, node):
 			case taint != "":
-				hint = fmt.Errorf("nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
+				hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, node.Name)
 			case k.gpu.MiB == 0 && s.GPUMemory == 0:
-				hint = cmp.Or(hint, fmt.Errorf("no label of %s states the memory of its GPUs: add it for one GPU, as in --gpu-memory=80Gi", node.Name))
+				hint = cmp.Or(hint, fmt.Errorf("the labels of %s do not specify its GPU memory: specify the memory per GPU, as in --gpu-memory=80Gi", node.Name))
 			default:
 				key := fmt.Sprint(resource, k.like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
 				known := cmp.Or(byLabels[key], k)

@@ -221,20 +221,20 @@ func (l Layout) Arithmetic(m *model.Model, tokens int) string {
 	tokens = limited(m, cmp.Or(tokens, usefulContext))
 	n, fixed := l.needs(m, tokens), l.Settings.CacheBytes
 	all := func(bytes float64) string { return Size(bytes * float64(l.ranks())) }
-	ofCache := fmt.Sprintf("of cache for %d tokens", tokens)
+	ofCache := fmt.Sprintf("of KV cache for %d tokens", tokens)
 	if l.Cache(m).HasState() {
 		ofCache += fmt.Sprintf(" and the state of %d sequences", cmp.Or(l.Settings.Sequences, leastSequences))
 	}
 	switch {
 	case !m.Shape.IsKnown():
-		ofCache = "as a guess for the cache"
+		ofCache = "as a guess for the KV cache"
 	case l.Data > 1:
 		ofCache += " on each rank"
 	}
 	if fixed > 0 {
-		ofCache = fmt.Sprintf("of cache that you have set (for %s %s)", all(n.cache), ofCache)
+		ofCache = fmt.Sprintf("of KV cache that you set (for %s %s)", all(n.cache), ofCache)
 		n.cache = fixed
 	}
-	return fmt.Sprintf("%s of weights + %s %s + %s for the engine = %s, where %d x %s give %s",
+	return fmt.Sprintf("%s of weights + %s %s + %s for the engine = %s, where %d x %s provide %s",
 		all(n.weights), all(n.cache), ofCache, all(n.engine), all(n.total()), l.ranks(), Size(l.Pool.Memory), all(l.usable(m)))
 }

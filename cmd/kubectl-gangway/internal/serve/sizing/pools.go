@@ -88,10 +88,10 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 	}
 	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return s.lacksKernels(k.gpu) })
 	if len(capable) > 0 && len(capable) < len(kinds) {
-		kinds, hint = capable, fmt.Errorf("GPUs before compute capability %.1f do not count, since they lack the kernels for %s", s.needs.Capability, s.needs.For)
+		kinds, hint = capable, fmt.Errorf("GPUs below compute capability %.1f are excluded because they cannot run the kernels for %s", s.needs.Capability, s.needs.For)
 	}
 	if slices.ContainsFunc(kinds, func(k *kind) bool { return k.gpu.IsPart() }) {
-		hint = cmp.Or(hint, errors.New("slices and shares of GPUs cannot be joined"))
+		hint = cmp.Or(hint, errors.New("GPU slices and shared GPUs cannot be combined"))
 	}
 	l, err := Fit(m, s.pools(kinds), wish)
 	switch {
@@ -122,7 +122,7 @@ func (s survey) assume() (*kind, error) {
 	gpu := gpulabels.Read(resource, selector)
 	switch stated := float64(gpu.MiB) * mib; {
 	case stated > 0 && stated < statedShare*s.GPUMemory:
-		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, and --gpu-memory asks for %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
+		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
 	case stated > 0 || s.GPUMemory > 0:
 		return &kind{resource: resource, gpu: gpu}, nil
 	}

@@ -31,7 +31,7 @@ const (
 )
 
 // Forms lists the URLs for an error.
-const Forms = "s3://BUCKET/FOLDER, gs://BUCKET/FOLDER, az://CONTAINER/FOLDER, pvc://CLAIM/FOLDER or oci://IMAGE:TAG"
+const Forms = "s3://BUCKET/PATH, gs://BUCKET/PATH, az://CONTAINER/PATH, pvc://CLAIM/PATH or oci://IMAGE:TAG"
 
 // Source is where the weights are. It is zero for a model on the hub.
 type Source struct {
@@ -101,7 +101,7 @@ func Parse(text string) (Source, error) {
 	s, rest := Source{Scheme: Scheme(strings.ToLower(start[1]))}, text[len(start[0]):]
 	switch {
 	case strings.ContainsAny(text, quotes):
-		return Source{}, errors.New("the URL has quotes, which the shell has not removed: write it without them")
+		return Source{}, errors.New("the URL contains quotes that the shell did not remove: enter it without them")
 	case slices.Contains(hubSchemes, s.Scheme):
 		return Source{}, nil
 	case !s.IsBucket() && s.Scheme != Claim && s.Scheme != Image:
@@ -126,12 +126,13 @@ func Parse(text string) (Source, error) {
 func checkCharacters(rest string) error {
 	switch {
 	case strings.ContainsAny(rest, "?#") || userInfo.MatchString(digest.ReplaceAllString(rest, "/")):
-		return errors.New("the URL has a user, a key or a query, which everyone who may read the model would see: remove that part, put the key into a Secret, and name the Secret with --secret")
+		return errors.New("the URL contains a username, a key or a query, which would be visible to everyone who can read the model: " +
+			"remove that part, store the key in a Secret, and specify the Secret with --secret")
 	case strings.Contains(rest, "$"):
 		// The kubelet would replace $(NAME) in the engine's arguments, also with a key from the Secret.
-		return errors.New("the URL has a $, which stands for a variable: write the value in its place")
+		return errors.New("the URL contains a $, which indicates a variable: replace the variable with its value")
 	case strings.ContainsAny(rest, `\*`) || !utf8.ValidString(rest) || strings.ContainsFunc(rest, func(r rune) bool { return !unicode.IsPrint(r) }):
-		return errors.New("the URL has a backslash, a * or an invisible character: type it again, with / between its parts")
+		return errors.New("the URL contains a backslash, a * or an invisible character: type it again, with / as the separator")
 	}
 	return nil
 }
@@ -140,15 +141,16 @@ func (s Source) checkHolder() error {
 	switch s.Scheme {
 	case Claim:
 		if len(validation.IsDNS1123Subdomain(s.Holder)) > 0 {
-			return errors.New("the URL does not begin with the name of a PersistentVolumeClaim: use one of the model's namespace, as in pvc://models/support-8b")
+			return errors.New("the URL does not start with the name of a PersistentVolumeClaim: use a claim in the model's namespace, as in pvc://models/support-8b")
 		}
 	case Image:
 		if _, err := reference.ParseNormalizedNamed(s.Holder); err != nil {
-			return errors.New("the URL is no reference of an image: write its name in lower case and its tag or digest, as in oci://registry.example/models/support-8b:3")
+			return errors.New("the URL is not a valid image reference: use a lowercase name with a tag or digest, as in oci://registry.example/models/support-8b:3")
 		}
 	default:
 		if !bucketName.MatchString(s.Holder) {
-			return fmt.Errorf("the URL does not begin with the name of a bucket: write it as in %s://models/support-8b, and put the address of the server into the Secret that --secret names", s.Scheme)
+			return fmt.Errorf("the URL does not start with a bucket name: "+
+				"use a URL such as %s://models/support-8b, and put the server's address in the Secret that --secret specifies", s.Scheme)
 		}
 	}
 	return nil
@@ -158,9 +160,9 @@ func checkFolder(folder string) error {
 	switch {
 	case folder == "":
 	case path.Clean("/"+folder) != "/"+folder:
-		return errors.New("the folder in the URL has an empty part, . or ..: write its plain path")
+		return errors.New("the path in the URL has a segment that is empty, . or ..: use a normalized path")
 	case fileName.MatchString(folder):
-		return fmt.Errorf("the URL names a %s file: name the folder that has config.json, the tokenizer and the weights, unpacked", path.Ext(folder))
+		return fmt.Errorf("the URL points to a %s file: specify the directory that contains the unpacked config.json, tokenizer and weights", path.Ext(folder))
 	}
 	return nil
 }

@@ -24,13 +24,14 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 	for range change.Attempts {
 		heard = nil
 		if err := tryModel(ctx, c, change); err != nil {
-			return "", fmt.Errorf("try the model's Pods: %w", err)
+			return "", fmt.Errorf("check the model's Pods in a dry run: %w", err)
 		}
 		if why := heard.of("pod-rejected"); why != "" && !mayPass(why, change) {
 			return "", &Refusal{change.Model.Namespace, why, wayPast(why)}
 		}
 		if dropsImageVolume(ctx, c, change.Model, heard) {
-			return "", &Refusal{change.Model.Namespace, "the cluster has no image volumes", "turn on the feature gate ImageVolume, or copy the weights to a bucket or a claim"}
+			return "", &Refusal{change.Model.Namespace, "the cluster does not support image volumes", "enable the ImageVolume feature gate, " +
+				"or copy the weights to a bucket or a claim"}
 		}
 		unchecked = heard.of("pod-not-checked")
 		if wasSlow := strings.Contains(unchecked, "did not respond"); !wasSlow {
@@ -61,21 +62,21 @@ func wayPast(why string) string {
 	}
 	switch {
 	case has("hostPath"):
-		return "use --claim in place of --host-path, or another namespace"
+		return "use --claim instead of --host-path, or use another namespace"
 	case has("hostIPC"):
-		return "MPS needs hostIPC, so use another namespace, or choose GPUs without MPS with --node-selector"
+		return "MPS requires hostIPC, so use another namespace, or use --node-selector to select GPUs without MPS"
 	case has("RuntimeClass"):
-		return "create the RuntimeClass, or give --runtime-class a name from kubectl get runtimeclasses"
+		return "create the RuntimeClass, or set --runtime-class to a name from kubectl get runtimeclasses"
 	case has("runAsNonRoot", "allowPrivilegeEscalation"):
 		return "add --restricted"
 	case has("ephemeral-storage"):
-		return "add --claim, since weights in a Pod count as its ephemeral-storage"
+		return "add --claim, because weights stored in a Pod count toward its ephemeral-storage"
 	case has("cpu", "memory"):
-		return "set --requests and --limits to what it allows, as in --limits=cpu=4,memory=32Gi"
+		return "set --requests and --limits to values that the namespace allows, as in --limits=cpu=4,memory=32Gi"
 	case has("gpu", "pods"):
-		return "ask for less with --replicas, --gpus or a smaller model"
+		return "request less with --replicas, --gpus or a smaller model"
 	}
-	return "resolve that, or edit and apply the manifest of --dry-run"
+	return "fix that problem, or edit and apply the --dry-run manifest"
 }
 
 // warnings are those of the API server for one request.

@@ -48,8 +48,8 @@ func (q Quotas) check(change Change) error {
 			e.Used = 0
 		}
 		if e.Needed > e.Left() {
-			why := fmt.Sprintf("%s, and %s would take %s", e, words.Count(count, "Pod"), capacity.Format(e.Resource, e.Needed))
-			return &Refusal{ms.Namespace, why, "have the quota raised, or " + wayPast(string(e.Key))}
+			why := fmt.Sprintf("%s, and %s would need %s", e, words.Count(count, "Pod"), capacity.Format(e.Resource, e.Needed))
+			return &Refusal{ms.Namespace, why, "ask for a higher quota, or " + wayPast(string(e.Key))}
 		}
 	}
 	return nil

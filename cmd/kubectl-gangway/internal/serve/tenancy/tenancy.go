@@ -31,7 +31,7 @@ type Change struct {
 type Refusal struct{ Namespace, Why, Way string }
 
 func (r *Refusal) Error() string {
-	return fmt.Sprintf("namespace %s would refuse the model's Pods: %s; %s", r.Namespace, r.Why, r.Way)
+	return fmt.Sprintf("namespace %s would reject the model's Pods: %s; %s", r.Namespace, r.Why, r.Way)
 }
 
 // Check returns a Refusal, or another error if the cluster cannot be asked. If admission could not try a Pod, unchecked says

@@ -68,13 +68,13 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	mayRefuse := !c.AllowsDowntime && c.stopsRunningPods(view)
 	switch {
 	case end.Lack != "" && mayRefuse:
-		return nil, c.refuse(describe(end, atEnd, "it needs"), "to stop the old Pods all the same", end.Ways)
+		return nil, c.refuse(describe(end, atEnd, "it needs"), "to stop the old Pods anyway", end.Ways)
 	case end.Lack != "" && c.IsNoted && len(end.Exceeded) == 0:
 		return nil, nil
 	case end.Lack != "":
 		return note(describe(end, atEnd, "it needs"), end), nil
 	case first.Lack != "" && mayRefuse:
-		return nil, c.refuse(describe(first, atFirst, "beside the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
+		return nil, c.refuse(describe(first, atFirst, "in addition to the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
 	case first.Lack != "":
 		return note(describe(first, atFirst, "its rollout first needs"), first), nil
 	}
@@ -85,11 +85,11 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 func (c Change) judgeSurge(hasRoom bool) (notes []string, refusal error) {
 	switch surge := c.Surge(); {
 	case c.QuotaForSurge != "":
-		cause := fmt.Sprintf("for its quota: beside the old Pods, its rollout needs %s; %s", capacity.Need(surge), c.QuotaForSurge)
-		return nil, c.refuse(cause, "to stop an old replica first", []string{"have the quota raised"})
+		cause := fmt.Sprintf("for its quota: in addition to the old Pods, its rollout needs %s; %s", capacity.Need(surge), c.QuotaForSurge)
+		return nil, c.refuse(cause, "to stop an old replica first", []string{"ask for a higher quota"})
 	case len(surge) > 0 && !hasRoom:
-		return []string{"beside the old Pods, the rollout needs " + capacity.Need(surge) +
-			", and it is not known whether the nodes have room; if it waits, run the command again with --allow-downtime"}, nil
+		return []string{"in addition to the old Pods, the rollout needs " + capacity.Need(surge) + ", and the nodes' free capacity is unknown; " +
+			"if the rollout stalls, run the command again with --allow-downtime"}, nil
 	}
 	return nil, nil
 }
@@ -156,5 +156,5 @@ func note(cause string, a capacity.Account) []string {
 
 func (c Change) refuse(cause, effect string, ways []string) error {
 	ways = slices.Insert(ways, 0, "add --allow-downtime "+effect)
-	return Refusal(fmt.Sprintf("ms/%s stays as it is, because the change would wait %s; %s", c.Model.Name, cause, capacity.Advice(ways)))
+	return Refusal(fmt.Sprintf("ms/%s was not changed, because the update would wait %s; %s", c.Model.Name, cause, capacity.Advice(ways)))
 }

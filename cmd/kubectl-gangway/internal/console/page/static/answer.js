@@ -97,14 +97,14 @@ export class Answer {
   /** @param {{error?: string, isStopped?: boolean}} end */
   finish({ error, isStopped }) {
     if (error) this.#element.insertBefore(add(this.#element, 'p', 'error', error), this.#footer)
-    const notes = [...this.#figures(), this.#isCutOff && 'cut off at the limit', isStopped && 'stopped']
+    const notes = [...this.#figures(), this.#isCutOff && 'stopped at the token limit', isStopped && 'stopped']
     this.#footer.className = 'meta'
     this.#footer.textContent = notes.filter(Boolean).join(' · ')
     this.#element.ariaBusy = 'false'
   }
 
   #figures() {
-    const figures = this.#answeredBy === this.#asked ? [] : [`answered by ${this.#answeredBy}`]
+    const figures = this.#answeredBy === this.#asked ? [] : [`served by ${this.#answeredBy}`]
     if (!this.#firstToken) return figures
     const wait = this.#firstToken - this.#start
     figures.push(`first token after ${wait < 1000 ? `${Math.round(wait)}ms` : `${(wait / 1000).toFixed(1)}s`}`)
@@ -113,7 +113,7 @@ export class Answer {
     figures.push(`${input} tokens in${details?.cached_tokens ? ` (${details.cached_tokens} cached)` : ''}`, `${output} out`)
     const seconds = (this.#lastToken - this.#firstToken) / 1000
     // Tokens that arrive in one piece say nothing of the speed.
-    if (seconds > 0.1) figures.push(`${Math.round((output - 1) / seconds)} a second`)
+    if (seconds > 0.1) figures.push(`${Math.round((output - 1) / seconds)} tokens/s`)
     return figures
   }
 }

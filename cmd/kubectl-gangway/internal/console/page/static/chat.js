@@ -66,7 +66,7 @@ async function ask(form) {
   const thread = /** @type {HTMLElement} */ (form.querySelector('.thread'))
   add(thread, 'p', 'message question', question.content)
   const request = requestOf(form, model.name ?? '', [...conversation.messages, question])
-  const waiting = 'asleep' in model ? 'Waking the model. The Gateway holds the question until it has started.' : 'Waiting for the first token'
+  const waiting = 'asleep' in model ? 'The model is scaling up from zero. The Gateway buffers your message until the model is ready.' : 'Waiting for the first token'
   const answer = new Answer(thread, waiting, request.model)
   thread.scrollTop = thread.scrollHeight
   let end = {}
@@ -112,7 +112,7 @@ function requestOf(form, name, messages) {
 function send(url, request, signal) {
   const key = /** @type {HTMLInputElement | null} */ (document.querySelector('#key'))
   const secret = key?.value.trim() ?? ''
-  if (/[^ -~]/.test(secret)) throw new Error('The key has a character that no key has. Paste it again.')
+  if (/[^ -~]/.test(secret)) throw new Error('The API key contains an invalid character. Paste it again.')
   const headers = { ...authorization(), 'X-Gangway-Key': secret, 'X-Gangway-Recipient': key?.dataset.recipient ?? '' }
   return fetch(url, { method: 'POST', headers, body: JSON.stringify(request), redirect: 'error', signal })
 }
@@ -120,7 +120,7 @@ function send(url, request, signal) {
 /** @param {unknown} error */
 function describe(error) {
   // This is how fetch reports all failures of the network.
-  if (error instanceof TypeError) return 'The connection has broken off before the model had finished.'
+  if (error instanceof TypeError) return 'The connection was lost before the model finished responding.'
   return error instanceof Error ? error.message : String(error)
 }
 

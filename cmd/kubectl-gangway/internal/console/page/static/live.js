@@ -73,6 +73,6 @@ function reportLoss(isLost) {
   if (alert.hidden === !isLost) return
   alert.hidden = !isLost
   const since = document.createElement('strong')
-  since.textContent = `These figures are from ${answered.toTimeString().slice(0, 8)}.`
-  alert.replaceChildren(since, ' The console does not answer. If it has ended, start it again with kubectl gangway console.')
+  since.textContent = `Last updated at ${answered.toTimeString().slice(0, 8)}.`
+  alert.replaceChildren(since, ' The console is not responding. If it stopped, restart it with kubectl gangway console.')
 }

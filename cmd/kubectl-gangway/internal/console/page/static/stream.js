@@ -22,7 +22,7 @@
 export async function* chunksOf(response) {
   if (!response.ok || !response.body) {
     const isPage = response.headers.get('Content-Type')?.startsWith('text/html')
-    throw new Error(isPage ? 'The console has a new token. Open the URL that it has printed.' : await response.text())
+    throw new Error(isPage ? 'The console has a new token. Open the URL that the command printed.' : await response.text())
   }
   let isFinished = false
   for await (const line of linesOf(response.body)) {
@@ -37,7 +37,7 @@ export async function* chunksOf(response) {
     isFinished ||= Boolean(chunk.choices?.[0]?.finish_reason)
     yield chunk
   }
-  if (!isFinished) throw new Error('The answer has ended before the model had finished.')
+  if (!isFinished) throw new Error('The response ended before the model finished.')
 }
 
 /** @param {ReadableStream<BufferSource>} body */
