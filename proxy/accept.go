@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-var errProxyHeader = &request.Error{Message: "the connection does not begin with a header of the PROXY protocol", Limit: request.LimitProxyProtocol}
+var errProxyHeader = &request.Error{Message: "the connection does not begin with a PROXY protocol header", Limit: request.LimitProxyProtocol}
 
 // acceptor returns the connections for HTTP, with TLS if the current configuration has it. It waits for no client.
 type acceptor struct {

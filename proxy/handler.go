@@ -16,8 +16,8 @@ import (
 )
 
 var (
-	errMisdirected = &request.Error{Status: http.StatusMisdirectedRequest, Code: "misdirected_request", Message: "this connection is not for the host of the request"}
-	errBadMethod   = &request.Error{Status: http.StatusBadRequest, Code: "invalid_method", Message: "the method of the request is not a token, such as GET or POST"}
+	errMisdirected = &request.Error{Status: http.StatusMisdirectedRequest, Code: "misdirected_request", Message: "this connection does not serve the requested host"}
+	errBadMethod   = &request.Error{Status: http.StatusBadRequest, Code: "invalid_method", Message: "the request method is not a valid token, such as GET or POST"}
 )
 
 // exchange ties a request to the connection of its client. Links get only the request.

@@ -14,11 +14,11 @@ import (
 
 var (
 	errNoStream = &request.Error{
-		Status: http.StatusBadGateway, Code: "no_stream", Message: "the request asks for a stream, and the backend has responded with something else",
+		Status: http.StatusBadGateway, Code: "no_stream", Message: "the request asked for a stream, but the backend did not respond with one",
 	}
 	errPageRefused = &request.Error{
 		Status: http.StatusForbidden, Code: "origin_not_allowed",
-		Message: "the backend does not let web pages of this origin read its response; allow the origin there, or give the route a CORS filter",
+		Message: "the backend does not allow web pages from this origin to read its response; allow the origin on the backend, or add a CORS filter to the route",
 	}
 )
 

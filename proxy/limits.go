@@ -42,7 +42,7 @@ func newLimits(o *Options) *limits {
 		message := fmt.Sprintf("the gateway is at its limit of %d open %s; try again", o.MaxConnections, what)
 		return request.Overloaded(what, message)
 	}
-	headers := fmt.Sprintf("the headers of the request have more than %d bytes; send smaller ones", o.MaxHeaderSize)
+	headers := fmt.Sprintf("the request headers are larger than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
 	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, twin.Of(o).LacksRules
 	return &limits{

@@ -14,11 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
 )
 
-const requestsHelp = "Number of requests that ended, by HTTPRoute (NAMESPACE/NAME) and class of the status code. " +
-	"A route has no series before its first request, and after an hour without requests."
+const requestsHelp = "Number of finished requests, by HTTPRoute (NAMESPACE/NAME) and status code class. " +
+	"A route's series appear with its first request and expire after an idle hour."
 
-const connectionsHelp = "Number of connections without HTTP and of UDP sessions that ended, by listener and result: " +
-	"forwarded, or rejected because there was no server for them."
+const connectionsHelp = "Number of finished non-HTTP connections and UDP sessions, by listener and result: " +
+	"forwarded, or rejected if no server was available."
 
 type metrics struct {
 	requests  *requestCounter
@@ -40,21 +40,21 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 	m := &metrics{
 		requests: &requestCounter{description: prometheus.NewDesc("gangway_proxy_requests_total", requestsHelp, []string{"route", "code"}, nil)},
 		duration: factory.NewHistogram(prometheus.HistogramOpts{
-			Name: "gangway_proxy_request_duration_seconds", Help: "Time from the headers of a request until the end of its response.",
+			Name: "gangway_proxy_request_duration_seconds", Help: "Time from receiving the request headers until the response ends.",
 			Buckets: buckets,
 		}),
 		firstByte: factory.NewHistogram(prometheus.HistogramOpts{
-			Name: "gangway_proxy_time_to_first_byte_seconds", Help: "Time from the headers of a request until the first byte of the body of a server's response.",
+			Name: "gangway_proxy_time_to_first_byte_seconds", Help: "Time from receiving the request headers until the first byte of the server's response body.",
 			Buckets: buckets,
 		}),
-		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of requests that are not in the access log because stdout was blocked."}),
+		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of access log entries dropped because stdout was blocked."}),
 	}
 	m.connections.total = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_connections_total",
 		Help: connectionsHelp,
 	}, []string{"listener", "result"})
 	m.connections.active = factory.NewGauge(prometheus.GaugeOpts{
-		Name: "gangway_proxy_active_connections", Help: "Number of open connections without HTTP and of UDP sessions.",
+		Name: "gangway_proxy_active_connections", Help: "Number of open non-HTTP connections and UDP sessions.",
 	})
 	m.models = modelmetrics.New(registry)
 	m.watchLimits(factory, l)
@@ -67,7 +67,7 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 	m.refused = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_refused_total",
-		Help: "Number of requests and connections that were refused or ended at a limit, by reason: " + strings.Join(request.Limits, ", ") + ".",
+		Help: "Number of requests and connections rejected or terminated at a limit, by reason: " + strings.Join(request.Limits, ", ") + ".",
 	}, []string{"reason"})
 	for _, limit := range request.Limits {
 		m.refused.WithLabelValues(limit)
@@ -76,10 +76,10 @@ func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 		factory.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, func() float64 { return float64(value()) })
 	}
 	gauge("gangway_proxy_active_requests", "Number of open requests.", l.requests.Load)
-	gauge("gangway_proxy_client_connections", "Number of open connections of clients.", func() int64 { return int64(l.conns.count()) })
-	gauge("gangway_proxy_client_connections_limit", "Maximum number of open connections of clients, and of open requests.", func() int64 { return int64(l.conns.limit) })
-	gauge("gangway_proxy_buffered_body_bytes", "Memory that the bodies of requests occupy.", l.bodies.Used)
-	gauge("gangway_proxy_buffered_body_bytes_limit", "Maximum memory for the bodies of requests.", func() int64 { return l.bodies.Total })
+	gauge("gangway_proxy_client_connections", "Number of open client connections.", func() int64 { return int64(l.conns.count()) })
+	gauge("gangway_proxy_client_connections_limit", "Limit on open client connections, and on open requests.", func() int64 { return int64(l.conns.limit) })
+	gauge("gangway_proxy_buffered_body_bytes", "Memory used by buffered request bodies.", l.bodies.Used)
+	gauge("gangway_proxy_buffered_body_bytes_limit", "Memory limit for buffered request bodies.", func() int64 { return l.bodies.Total })
 }
 
 // idleRoute is the time after which a route without requests has no series, so that routes that are replaced again and

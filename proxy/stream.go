@@ -11,7 +11,7 @@ import (
 )
 
 var brokenStream = inference.Failure{
-	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the stream of the backend broke before the answer was complete; send the request again",
+	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the backend's stream was interrupted before the response was complete; send the request again",
 }
 
 // followStream lets the body of the response pass through a clientstream.Writer.

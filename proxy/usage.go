@@ -28,7 +28,7 @@ func (p *Proxy) ServeUsage(w http.ResponseWriter, r *http.Request) {
 	default:
 		usage := adminapi.Usage{Report: report}
 		if failure := p.ledger.StoreState().Failure; failure != "" {
-			usage.Problems = []string{"recent usage is missing, because its store does not take it: " + storefailure.ExplainUsage(failure)}
+			usage.Problems = []string{"recent usage is missing, because it cannot be written to Valkey: " + storefailure.ExplainUsage(failure)}
 		}
 		writeReport(w, usage)
 	}

@@ -42,7 +42,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		QueueSize:   o.NodeStatus.QueueSize,
 	}, metrics.Registry)
 	if err != nil {
-		return fmt.Errorf("set up the state of data planes: %w", err)
+		return fmt.Errorf("set up the proxy Pod registry: %w", err)
 	}
 	writer, err := status.SetupWithManager(mgr, status.Options{ControllerName: controllerName, Namespace: o.namespace, ReplicasArePods: pod != ""})
 	if err != nil {
@@ -82,7 +82,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	}
 	promauto.With(metrics.Registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_gateway_stale_seconds",
-		Help: "Time since this replica lost the API server, while it is not ready for that reason. Otherwise 0.",
+		Help: "Time since this replica lost the API server connection, while that keeps it unready. Otherwise 0.",
 	}, monitor.StaleSeconds)
 	gate.stale = monitor.Err
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}
@@ -117,7 +117,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		Pod:                 pod,
 		Report:              writer.SetInfrastructure,
 	}); err != nil {
-		return fmt.Errorf("set up the data planes: %w", err)
+		return fmt.Errorf("set up the data plane: %w", err)
 	}
 	return nil
 }

@@ -24,8 +24,8 @@ const name = "gangway-gateway"
 
 const long = `The control plane of Gangway's own Gateways.
 
-It watches Gateways and HTTPRoutes, creates the data planes of each Gateway, and configures them over xDS.
-Run two or more replicas: all of them serve data planes, and the leader writes to the API server.`
+It watches Gateways and HTTPRoutes, creates the proxy Pods of each Gateway, and configures them over xDS.
+Run two or more replicas: all of them serve proxy Pods, and the leader writes to the API server.`
 
 func main() {
 	ctx := ctrl.SetupSignalHandler() // a second signal terminates the process immediately
@@ -66,23 +66,23 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	var sets cliflag.NamedFlagSets
 
 	fs := sets.FlagSet("control plane")
-	fs.StringVar(&o.configFile, "config", o.configFile, "Path to the configuration `file`. Without it, the defaults apply.")
-	fs.BoolVar(&o.insecure, "insecure", o.insecure, "Serve xDS and the admin API without TLS, and only on the same machine. For tests.")
+	fs.StringVar(&o.configFile, "config", o.configFile, "Path to the configuration `file`. If omitted, the defaults apply.")
+	fs.BoolVar(&o.insecure, "insecure", o.insecure, "Serve xDS and the admin API without TLS, to local clients only. Intended for tests.")
 	fs.StringSliceVar(&o.shareGPUs, "share-gpus-namespaces", o.shareGPUs,
-		"The `names` of namespaces whose models with yieldSeconds give way to each other, separated by commas. Default: only within each namespace.")
+		"Comma-separated `names` of namespaces whose models with yieldSeconds can yield GPUs to each other. Default: models are swapped only within a namespace.")
 
 	fs = sets.FlagSet("cluster")
 	fs.StringVar(&o.kubeconfig, "kubeconfig", o.kubeconfig,
 		"Path to a kubeconfig `file`. Default: $KUBECONFIG, then the Pod's ServiceAccount, then ~/.kube/config.")
 	fs.StringVar(&o.namespace, "namespace", o.namespace,
-		"The `name` of the namespace of the Lease, the CA and the Service of the control plane. Default: the namespace of the Pod, or "+
+		"The `name` of the namespace that contains the control plane's Lease, CA and Service. Default: the Pod's namespace, or "+
 			cluster.DefaultNamespace+" outside a Pod.")
 
 	o.httpProxy.AddFlags(sets.FlagSet("HTTP proxy"))
 
 	fs = sets.FlagSet("observability")
 	fs.BoolVar(&o.metricsSecure, "metrics-secure", o.metricsSecure,
-		"Serve the metrics over TLS, with the certificate of the xDS server, and only to clients whose token has permission to get /metrics.")
+		"Serve metrics over TLS with the xDS server's certificate, and only to clients whose token has permission to get /metrics.")
 	o.logging.AddFlags(fs)
 	return sets
 }
@@ -106,7 +106,7 @@ func (o *options) complete() error {
 		return err
 	}
 	if o.insecure && o.metricsSecure {
-		errs = append(errs, command.Invalid("metrics-secure", true, "needs a certificate, and there is none with --insecure; remove one of the flags"))
+		errs = append(errs, command.Invalid("metrics-secure", true, "requires a certificate, which --insecure disables; remove one of the flags"))
 	}
 	if o.insecure {
 		errs = append(errs, useLoopback("xds.bindAddress", &o.XDS.BindAddress)...)

@@ -82,7 +82,7 @@ func waitForAPIServer(ctx context.Context, cfg *rest.Config, timeout time.Durati
 		return fmt.Errorf("create a client for %s: %w", cfg.Host, err)
 	}
 	if _, err := cluster.WaitForResources(ctx, client, "v1"); err != nil {
-		return fmt.Errorf("the API server at %s does not respond (%w): check that it runs and accepts the credentials", cfg.Host, err)
+		return fmt.Errorf("the API server at %s does not respond (%w): check that it is running and accepts the credentials", cfg.Host, err)
 	}
 	return nil
 }

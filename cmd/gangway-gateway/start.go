@@ -42,7 +42,7 @@ func (g *startGate) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 
 func (g *startGate) ready() error {
 	if g.stopping.Load() {
-		return errors.New("the control plane stops")
+		return errors.New("the control plane is shutting down")
 	}
 	if missing := g.missing(); missing != "" {
 		return errors.New("missing: " + missing)

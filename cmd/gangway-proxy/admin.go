@@ -20,9 +20,9 @@ import (
 func ready(ctx context.Context, client *ads.Client) error {
 	switch {
 	case ctx.Err() != nil:
-		return errors.New("the data plane stops")
+		return errors.New("the proxy is shutting down")
 	case !client.Configured():
-		return errors.New("the data plane has no configuration yet; its log has the reason")
+		return errors.New("the proxy has no configuration yet; check its log for the reason")
 	}
 	return nil
 }

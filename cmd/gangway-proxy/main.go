@@ -13,10 +13,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-const long = `The data plane of one Gateway.
+const long = `A proxy in the data plane of one Gateway.
 
-It receives its configuration from gangway-gateway with xDS, and forwards HTTP requests to model servers.
-It continues with the last configuration while the control plane is not available.`
+It receives its configuration from gangway-gateway over xDS and forwards HTTP requests to model servers.
+While the control plane is unavailable, the proxy keeps using its last configuration.`
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
@@ -29,7 +29,7 @@ func newCommand(run func(context.Context, options) error) *cobra.Command {
 	o := defaultOptions()
 	return command.New(command.Program{
 		Name:  "gangway-proxy",
-		Short: "Run the data plane of a Gateway",
+		Short: "Run a proxy of a Gateway's data plane",
 		Long:  long,
 		Flags: o.flags(),
 		Run: func(ctx context.Context) error {

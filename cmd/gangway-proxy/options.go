@@ -49,29 +49,29 @@ func (o *options) flags() cliflag.NamedFlagSets {
 
 	fs := sets.FlagSet("configuration")
 	fs.StringVar(&o.controlPlane, "control-plane", o.controlPlane,
-		"The `host:port` of the xDS server of gangway-gateway. Required.")
+		"The `host:port` of the gangway-gateway xDS server. Required.")
 	fs.StringVar(&o.node, "node", o.node,
-		"The `name` of this data plane: NAMESPACE/GATEWAY/POD. Required.")
+		"The `name` of this proxy Pod: NAMESPACE/GATEWAY/POD. Required.")
 	fs.StringVar(&o.tlsDir, "tls-dir", o.tlsDir,
 		"The `directory` that contains tls.crt, tls.key and ca.crt for connections to the control plane. "+
 			"The files are read again for each connection. Default: no TLS, which the control plane accepts only from the same machine.")
 	fs.StringVar(&o.stateFile, "state-file", o.stateFile,
-		"The `file` in which the last configuration is saved, with private keys, for restarts without the control plane. Default: none.")
+		"The `file` that stores the latest configuration, including private keys, so that the proxy can restart without the control plane. Default: none.")
 
 	fs = sets.FlagSet("requests")
 	fs.StringVar(&o.address, "address", o.address,
-		"The `IP` address of all listeners of the Gateway. Default: all addresses.")
+		"The `IP` address to which the Gateway's listeners bind. Default: all addresses.")
 	fs.DurationVar(&o.drainTimeout, "drain-timeout", o.drainTimeout,
-		"Maximum time to complete open requests after SIGTERM or SIGINT, or after their listener was removed. "+
+		"Maximum time for open requests to complete after SIGTERM or SIGINT, or after their listener is removed. "+
 			"A second signal terminates the process immediately.")
 
 	o.traffic.addFlags(&sets)
 
 	fs = sets.FlagSet("observability")
 	fs.StringVar(&o.adminBindAddress, "admin-bind-address", o.adminBindAddress,
-		"The `host:port` of /healthz (the process runs), /readyz (it has a configuration) and /metrics, over HTTP.")
+		"The `host:port` that serves /healthz (the process is running), /readyz (it has a configuration) and /metrics over HTTP.")
 	fs.StringVar(&o.accessLog, "access-log", o.accessLog,
-		"The `format` of the access log on stdout. json: one object for each request. off: none.")
+		"The `format` of the access log on stdout: json (one object per request) or off.")
 	o.tracing.addFlags(fs)
 	o.logging.AddFlags(fs)
 

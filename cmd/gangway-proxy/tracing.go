@@ -31,9 +31,9 @@ type tracing struct{ endpoint, ratio string }
 
 func (t *tracing) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&t.endpoint, "tracing-endpoint", "",
-		"The `URL` of a collector that gets traces over OTLP, with the scheme http, https, grpc or grpcs. Default: no traces.")
+		"The `URL` of an OTLP collector to send traces to, with the scheme http, https, grpc or grpcs. Default: tracing is disabled.")
 	fs.StringVar(&t.ratio, "tracing-sample-ratio", "1",
-		"The `share` of the requests without a traceparent that are traced, from 0 to 1. The others follow their client.")
+		"The `fraction` of requests without a traceparent header to trace, from 0 to 1. Other requests follow the client's sampling decision.")
 }
 
 func (t *tracing) validate() (errs field.ErrorList) {

@@ -37,36 +37,36 @@ func quantity(bytes int64) string { return resource.NewQuantity(bytes, resource.
 func (t *traffic) addFlags(sets *cliflag.NamedFlagSets) {
 	fs := sets.FlagSet("load balancer")
 	fs.IntVar(&t.trustedHops, "trusted-hops", 0,
-		"The `number` of proxies before this one whose X-Forwarded-For, -Host and -Proto are believed. Default: none.")
+		"The `number` of proxies in front of this one whose X-Forwarded-For, -Host and -Proto headers are trusted. Default: none.")
 	fs.StringSliceVar(&t.trustedRanges, "trusted-ranges", nil,
-		"The `CIDRs` of proxies whose X-Forwarded-For, -Host and -Proto are believed. With --trusted-hops, only the nearest must be in them. Default: none.")
+		"The `CIDRs` of proxies whose X-Forwarded-For, -Host and -Proto headers are trusted. With --trusted-hops, only the nearest proxy must be in these ranges. Default: none.")
 	fs.BoolVar(&t.proxyProtocol, "proxy-protocol", false,
-		"Require a header of the PROXY protocol, version 1 or 2, on all TCP connections, or on those from --trusted-ranges if that is set.")
+		"Require a PROXY protocol header, version 1 or 2, on all TCP connections, or only on connections from --trusted-ranges if that flag is set.")
 
 	fs = sets.FlagSet("limit")
 	fs.StringVar(&t.maxHeaderSize, "max-header-size", quantity(int64(defaults.MaxHeaderSize)),
-		"Maximum `size` of the request line and the headers. Larger requests get status 431.")
+		"Maximum `size` of the request line and headers. Larger requests are rejected with status 431.")
 	fs.StringVar(&t.maxBodySize, "max-body-size", "",
-		"Maximum `size` of the body of a request. Larger ones get status 413. Default, or 0: no limit.")
+		"Maximum `size` of a request body. Larger requests are rejected with status 413. Default, or 0: no limit.")
 	fs.StringVar(&t.maxBufferedBodySize, "max-buffered-body-size", quantity(defaults.MaxBufferedBodySize),
-		"Maximum `size` of a body that is kept in memory. Larger ones are not repeated or mirrored, and are refused where a filter must read them.")
+		"Maximum `size` of a body buffered in memory. Larger bodies are not retried or mirrored, and are rejected if a filter must read them.")
 	fs.StringVar(&t.bodyBufferBudget, "body-buffer-budget", "",
-		"Maximum `size` of all bodies in memory. Default: "+quantity(defaults.BodyBufferBudget)+", or a quarter of the memory limit if that is less.")
+		"Maximum total `size` of the bodies buffered in memory. Default: "+quantity(defaults.BodyBufferBudget)+", or a quarter of the memory limit if that is less.")
 	fs.IntVar(&t.maxConnections, "max-connections", 0, fmt.Sprintf(
-		"Maximum `number` of open connections of clients, and of open requests. Further ones get status 503. "+
+		"Maximum `number` of open client connections, and of open requests. Additional ones are rejected with status 503. "+
 			"Default: %d, or what the limits for memory and open files allow.", defaults.MaxConnections))
 	fs.DurationVar(&t.clientTimeout, "client-timeout", defaults.BodyTimeout,
-		"Maximum time for which a client can stall while it sends a request or reads a response.")
+		"Maximum time that a client can stall while sending a request or reading a response.")
 	fs.DurationVar(&t.upstreamIdleTimeout, "upstream-idle-timeout", defaults.UpstreamIdleTimeout,
-		"Maximum time for which a connection to a server is kept without a request.")
+		"Maximum time that an idle connection to a server stays open.")
 	fs.StringVar(&t.rateLimitStore, "rate-limit-store", "",
-		"The `URL` of a Valkey or Redis server through which data planes share the counters of TokenPolicies. Default: each has its own.")
+		"The `URL` of a Valkey or Redis server in which proxy Pods share TokenPolicy counters. Default: each proxy Pod counts separately.")
 	fs.StringVar(&t.rateLimitStoreCredentials, "rate-limit-store-credentials", "",
-		"A `directory` that can have the files username, password, ca.crt, tls.crt and tls.key for --rate-limit-store. Default: none.")
+		"A `directory` with the optional files username, password, ca.crt, tls.crt and tls.key for --rate-limit-store. Default: none.")
 	fs.DurationVar(&t.pickerTimeout, "picker-timeout", 0,
-		"Maximum time for which a request waits for an endpoint picker. Default: no limit while the picker answers health checks.")
+		"Maximum time that a request waits for an endpoint picker. Default: no limit while the picker responds to health checks.")
 	fs.StringSliceVar(&t.privateRanges, "allowed-private-ranges", nil,
-		"The `CIDRs` of the private addresses that AIServices can have. Loopback and link-local ones are always refused. Default: none.")
+		"The `CIDRs` of private addresses that AIServices can use. Loopback and link-local addresses are always rejected. Default: none.")
 }
 
 // parse returns the options that the flags set, and all errors in them.

@@ -36,7 +36,7 @@ func (o *options) guardUsage(next http.HandlerFunc) http.HandlerFunc {
 func (o *options) mayReadUsage(r *http.Request) error {
 	gateway := path.Dir(o.node)
 	if asked := r.URL.Query().Get("gateway"); asked != gateway {
-		return fmt.Errorf("this is a data plane of the Gateway %s, not of %.140q", gateway, asked)
+		return fmt.Errorf("this proxy Pod belongs to the Gateway %s, not to %.140q", gateway, asked)
 	}
 	if o.tlsDir == "" {
 		// Without TLS, a control plane is on the same machine.

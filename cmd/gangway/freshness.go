@@ -17,7 +17,7 @@ var measured atomic.Pointer[freshness.Monitor]
 func init() {
 	metrics.Registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_stale_seconds",
-		Help: "Time since this replica lost the API server, while it is not ready for that reason. Otherwise 0.",
+		Help: "Time since this replica lost the API server connection, while that keeps it unready. Otherwise 0.",
 	}, func() float64 {
 		if monitor := measured.Load(); monitor != nil {
 			return monitor.StaleSeconds()

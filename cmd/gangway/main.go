@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-const long = `Gangway runs large-model serving on Kubernetes.
+const long = `Gangway serves large language models on Kubernetes.
 
 One process runs admission webhooks and controllers. The webhooks validate ModelServings and VLLMServices,
 and add the Pods of a ServingGroup to its gang. The controllers create Pods, Services, PodGroups and
@@ -27,7 +27,7 @@ func newCommand(run func(context.Context, options) error) *cobra.Command {
 	o := defaultOptions()
 	return command.New(command.Program{
 		Name:  "gangway",
-		Short: "Run large-model serving on Kubernetes",
+		Short: "Serve large language models on Kubernetes",
 		Long:  long,
 		Flags: o.flags(),
 		Run: func(ctx context.Context) error {

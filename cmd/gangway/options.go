@@ -80,13 +80,13 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	fs.StringVar(&o.kubeconfig, "kubeconfig", o.kubeconfig,
 		"Path to a kubeconfig `file`. Default: $KUBECONFIG, then the Pod's ServiceAccount, then ~/.kube/config.")
 	fs.StringVar(&o.namespace, "namespace", o.namespace,
-		"The `name` of the namespace of Gangway's Lease, Secret and webhook Service. Default: the namespace of the Pod, or "+cluster.DefaultNamespace+" outside a Pod.")
+		"The `name` of the namespace that contains Gangway's Lease, Secret and webhook Service. Default: the Pod's namespace, or "+cluster.DefaultNamespace+" outside a Pod.")
 	fs.StringSliceVar(&o.watchNamespaces, "watch-namespaces", o.watchNamespaces,
 		"The `names` of the namespaces to watch, including those of referenced Gateways. Default: all.")
 	fs.Float32Var(&o.kubeAPIQPS, "kube-api-qps", o.kubeAPIQPS,
-		"Maximum average number of requests per second to the API server. -1: no limit in the client; the API server's Priority and Fairness applies.")
+		"Maximum average number of requests per second to the API server. -1 disables the client-side limit and relies on API Priority and Fairness.")
 	fs.IntVar(&o.kubeAPIBurst, "kube-api-burst", o.kubeAPIBurst,
-		"Maximum burst of requests to the API server. Used only with a limit in --kube-api-qps.")
+		"Maximum burst of requests to the API server. Used only if --kube-api-qps sets a limit.")
 
 	fs = sets.FlagSet("webhook")
 	fs.StringVar(&o.webhookBindAddress, "webhook-bind-address", o.webhookBindAddress,
@@ -103,7 +103,7 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	fs.BoolVar(&o.requireGateway, "require-gateway", o.requireGateway,
 		"Reject a gatewayRef to a Gateway or listener that does not exist. By default, the webhook returns a warning.")
 	fs.StringVar(&o.statusRevision, "status-revision", o.statusRevision,
-		"What status.currentRevision and updateRevision of a ModelServing contain: the name of the ControllerRevision, or the hash in the labels of its Pods.")
+		"The value reported in a ModelServing's status.currentRevision and updateRevision: the name of the ControllerRevision, or the hash from the Pod labels.")
 	fs.BoolVar(&o.completePods, "complete-pods", o.completePods,
 		"Always create Pods with their scheduler and gang annotations, which is faster. By default, the Pod webhook injects them.")
 
@@ -111,27 +111,27 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	fs.IntVar(&o.maxConcurrentReconciles, "max-concurrent-reconciles", o.maxConcurrentReconciles,
 		"Maximum number of objects of each kind that are reconciled concurrently.")
 	fs.BoolVar(&o.leaderElect, "leader-elect", o.leaderElect,
-		"Run the controllers only while holding the Lease. Disable it only if there is never a second replica.")
+		"Run the controllers only while holding the Lease. Disable this only if you never run a second replica.")
 	fs.StringVar(&o.leaderElectionNamespace, "leader-election-namespace", o.leaderElectionNamespace,
-		"The `name` of the namespace of the Lease. Default: the value of --namespace.")
+		"The `name` of the namespace that contains the Lease. Default: the value of --namespace.")
 	fs.DurationVar(&o.leaseDuration, "leader-election-lease-duration", o.leaseDuration,
-		"Time after the last renewal after which another replica can acquire the Lease.")
+		"Time that another replica waits after the last renewal before it can acquire the Lease.")
 	fs.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", o.renewDeadline,
-		"Time for which the leader retries to renew the Lease before it exits. Must be less than the lease duration.")
+		"Time that the leader keeps trying to renew the Lease before it exits. Must be less than the lease duration.")
 	fs.DurationVar(&o.retryPeriod, "leader-election-retry-period", o.retryPeriod,
 		"Time between attempts to acquire or renew the Lease. Must be less than the renew deadline.")
 	fs.DurationVar(&o.shutdownTimeout, "shutdown-timeout", o.shutdownTimeout,
-		"Maximum time to finish running reconciles after SIGTERM or SIGINT. A second signal terminates the process immediately.")
+		"Maximum time for running reconciliations to finish after SIGTERM or SIGINT. A second signal terminates the process immediately.")
 
 	fs = sets.FlagSet("observability")
 	fs.StringVar(&o.metricsBindAddress, "metrics-bind-address", o.metricsBindAddress,
-		"The `host:port` of the Prometheus metrics, at /metrics. 0: disabled.")
+		"The `host:port` that serves Prometheus metrics at /metrics. 0: disabled.")
 	fs.BoolVar(&o.metricsSecure, "metrics-secure", o.metricsSecure,
-		"Serve the metrics over TLS, to clients whose token has permission to get /metrics. With false, over HTTP to all clients.")
+		"Serve metrics over TLS, and only to clients whose token has permission to get /metrics. If false, serve them over HTTP to all clients.")
 	fs.StringVar(&o.healthProbeBindAddress, "health-probe-bind-address", o.healthProbeBindAddress,
-		"The `host:port` of the probes: /healthz (the process runs) and /readyz (the webhook server responds with a valid certificate). 0: disabled.")
+		"The `host:port` that serves the probes /healthz (the process is running) and /readyz (the webhook server responds with a valid certificate). 0: disabled.")
 	fs.StringVar(&o.pprofBindAddress, "pprof-bind-address", o.pprofBindAddress,
-		"The `host:port` of Go profiles, at /debug/pprof. They contain sensitive data: use 127.0.0.1. 0: disabled.")
+		"The `host:port` that serves Go profiles at /debug/pprof. Profiles contain sensitive data, so use 127.0.0.1. 0: disabled.")
 	o.logging.AddFlags(fs)
 
 	return sets

@@ -111,8 +111,8 @@ func checkPermissions(ctx context.Context, cfg *rest.Config, o options) (others 
 		others = append(others, strings.Join(append([]string{rule.Verbs[0], resource}, rule.ResourceNames...), " "))
 	}
 	if list := "list modelservings." + workloadv1alpha1.GroupName; slices.Contains(others, list) {
-		return nil, fmt.Errorf("the API server at %s does not permit to %s, and %d other requests: "+
-			"the roles or their bindings are missing; install Gangway again in the same way as before", cfg.Host, list, len(others)-1)
+		return nil, fmt.Errorf("the API server at %s denies permission to %s, and %d other requests: "+
+			"the roles or their bindings are missing; reinstall Gangway with the same method as before", cfg.Host, list, len(others)-1)
 	}
 	return others, nil
 }
@@ -133,7 +133,7 @@ func checkOnlyInstallation(ctx context.Context, cfg *rest.Config, o options) err
 	}
 	for _, configuration := range []client.Object{validating, mutating} {
 		if other := config.OtherNamespace(configuration, o.namespace); other != "" {
-			return fmt.Errorf("webhook configuration %s belongs to the Gangway in namespace %s, and a cluster can have only one: "+
+			return fmt.Errorf("webhook configuration %s belongs to the Gangway installation in namespace %s, and a cluster can have only one: "+
 				"delete this installation in namespace %s, or delete the other one and apply the manifests of this one again",
 				configuration.GetName(), other, o.namespace)
 		}

@@ -70,9 +70,9 @@ func checkAPIs(ctx context.Context, cfg *rest.Config) error {
 		case apierrors.IsNotFound(err):
 			missing = append(missing, crdName(resource))
 		case apierrors.IsUnauthorized(err), apierrors.IsForbidden(err):
-			return fmt.Errorf("the API server at %s rejects the credentials (%w): check those of the kubeconfig or the ServiceAccount", cfg.Host, err)
+			return fmt.Errorf("the API server at %s rejects the credentials (%w): check the credentials in the kubeconfig or the ServiceAccount", cfg.Host, err)
 		default:
-			return fmt.Errorf("the API server at %s does not respond (%w): check that it runs and that the kubeconfig has the correct address", cfg.Host, err)
+			return fmt.Errorf("the API server at %s does not respond (%w): check that it is running and that the kubeconfig has the correct address", cfg.Host, err)
 		}
 	}
 	if len(missing) > 0 {

@@ -105,7 +105,7 @@ func (c *Config) validate() field.ErrorList {
 	}
 	if e := c.LeaderElection; e.Enabled {
 		if len(validation.IsDNS1123Subdomain(e.ID)) > 0 {
-			invalid("leaderElection.id", e.ID, "must be a name for a Lease: lower-case letters, digits, - and ., for example gangway-gateway")
+			invalid("leaderElection.id", e.ID, "must be a valid Lease name (lowercase letters, digits, - and .), for example gangway-gateway")
 		}
 		// These are the rules of client-go, and the Lease stores its duration in seconds.
 		if least := time.Duration(leaderelection.JitterFactor * float64(e.RetryPeriod.Duration)); e.RenewDeadline.Duration <= least {
@@ -136,7 +136,7 @@ func (a *Admin) validate(path *field.Path) field.ErrorList {
 	}
 	if !a.KubernetesAuth && a.ReadOnlyTokenFile == "" && a.FullTokenFile == "" && !command.IsLoopback(a.BindAddress) {
 		errs = append(errs, field.Invalid(path.Child("kubernetesAuth"), false,
-			"everyone could use the admin API; set it to true, set readOnlyTokenFile or fullTokenFile, or set bindAddress to 127.0.0.1:18081"))
+			"the admin API would be open to everyone; set it to true, set readOnlyTokenFile or fullTokenFile, or set bindAddress to 127.0.0.1:18081"))
 	}
 	return errs
 }

@@ -74,7 +74,7 @@ func failure(r interface{ GetErrorDetail() *statuspb.Status }) string {
 	case detail == nil:
 		return ""
 	case detail.GetMessage() == "":
-		return "the data plane gives no reason"
+		return "the proxy Pod did not report a reason"
 	default:
 		// The reason goes to the log, a Lease and the status of the Gateway, and from there to the admin API and to bundles.
 		return redact.Report(detail.GetMessage())

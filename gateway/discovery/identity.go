@@ -34,7 +34,7 @@ func identify(ctx context.Context, node string) (types.NamespacedName, error) {
 		if address, ok := p.Addr.(*net.TCPAddr); ok && address.IP.IsLoopback() {
 			return gateway, nil
 		}
-		return gateway, invalid("node %q has no TLS; without it, only clients on the same machine are accepted", node)
+		return gateway, invalid("node %q does not use TLS; without TLS, only clients on the same machine are accepted", node)
 	}
 	want := Identity(gateway).String()
 	for _, chain := range connection.State.VerifiedChains {
@@ -44,5 +44,5 @@ func identify(ctx context.Context, node string) (types.NamespacedName, error) {
 			}
 		}
 	}
-	return gateway, invalid("node.id is %q, but the client's certificate does not have the URI %s", node, want)
+	return gateway, invalid("node.id is %q, but the client's certificate does not contain the URI %s", node, want)
 }

@@ -12,7 +12,7 @@ import (
 // handleRefresh answers a data plane that has got a token with an unknown key.
 func (s *Server) handleRefresh(ctx context.Context, r jwks.Request) (jwks.Answer, error) {
 	if s.RefreshKeySet == nil {
-		return jwks.Answer{}, status.Error(codes.Unimplemented, "this control plane fetches no keys of issuers")
+		return jwks.Answer{}, status.Error(codes.Unimplemented, "this control plane does not fetch issuer keys")
 	}
 	gateway, err := identify(ctx, r.Node)
 	if err != nil {

@@ -21,7 +21,7 @@ const loadLifetime = 10 * demand.Interval
 func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
 	advisor, ok := s.Observer.(exchange.Advisor)
 	if !ok {
-		return status.Error(codes.Unimplemented, "this control plane takes no reports of load")
+		return status.Error(codes.Unimplemented, "this control plane does not accept load reports")
 	}
 	return s.untilStopped(func() error {
 		for {

@@ -24,13 +24,13 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		return factory.NewHistogram(prometheus.HistogramOpts{Name: prefix + name, Help: help, Buckets: prometheus.ExponentialBuckets(0.001, 4, 8)})
 	}
 	return &metrics{
-		streams:        factory.NewGauge(prometheus.GaugeOpts{Name: prefix + "streams", Help: "Number of connected data planes."}),
+		streams:        factory.NewGauge(prometheus.GaugeOpts{Name: prefix + "streams", Help: "Number of connected proxy Pods."}),
 		terminations:   counter("stream_terminations_total", "Number of streams that ended, by reason.", "reason"),
-		resources:      counter("resources_sent_total", "Number of resources that were sent to data planes, by type.", "type"),
-		bytes:          counter("sent_bytes_total", "Size of the responses to data planes, by type.", "type"),
-		refused:        counter("responses_refused_total", "Number of responses that a data plane refused (NACK), by type.", "type"),
-		refusedReports: counter("reports_refused_total", "Number of reports of data planes that were refused, by reason.", "reason"),
-		sendDuration:   histogram("send_duration_seconds", "Time until a response was written to a stream."),
-		lag:            histogram("ack_lag_seconds", "Time from the publication of a snapshot until a data plane has answered all of it."),
+		resources:      counter("resources_sent_total", "Number of resources sent to proxy Pods, by type.", "type"),
+		bytes:          counter("sent_bytes_total", "Total size of the responses sent to proxy Pods, by type.", "type"),
+		refused:        counter("responses_refused_total", "Number of responses that proxy Pods rejected (NACK), by type.", "type"),
+		refusedReports: counter("reports_refused_total", "Number of rejected reports from proxy Pods, by reason.", "reason"),
+		sendDuration:   histogram("send_duration_seconds", "Time to write a response to a stream."),
+		lag:            histogram("ack_lag_seconds", "Time from publishing a snapshot until a proxy Pod acknowledges or rejects all of it."),
 	}
 }

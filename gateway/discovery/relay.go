@@ -18,7 +18,7 @@ const inboxSize = 32
 // handleRelay passes the messages of a data plane to the others of its Gateway.
 func (s *Server) handleRelay(ctx context.Context, stream relay.Stream) error {
 	if !s.isLeader() {
-		return status.Error(codes.FailedPrecondition, "this replica of the control plane is not the leader; connect to another one")
+		return status.Error(codes.FailedPrecondition, "this control plane replica is not the leader; connect to another replica")
 	}
 	return s.untilStopped(func() error {
 		node, err := stream.Receive()
@@ -38,7 +38,7 @@ func (s *Server) handleRelay(ctx context.Context, stream relay.Stream) error {
 				return disconnected(err)
 			}
 			if len(message) > relay.MaxMessage {
-				return s.refuse(string(node), invalid("a message for other data planes has %d bytes; send at most %d", len(message), relay.MaxMessage))
+				return s.refuse(string(node), invalid("a message for other proxy Pods is %d bytes long; send at most %d", len(message), relay.MaxMessage))
 			}
 			s.inboxes.pass(gateway, own, message)
 		}

@@ -79,7 +79,7 @@ func New(s *store.Store, log logr.Logger, registry prometheus.Registerer) *Serve
 
 // Stop ends all streams.
 func (s *Server) Stop() {
-	s.stop(&termination{shutdown, codes.Unavailable, "the control plane stops; connect to another replica"})
+	s.stop(&termination{shutdown, codes.Unavailable, "the control plane is shutting down; connect to another replica"})
 }
 
 // StreamAggregatedResources is the state-of-the-world variant.
@@ -232,7 +232,7 @@ func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, fi
 			d.session.publish(sets)
 			d.newest, d.published = u.Version, u.Published
 		case <-late:
-			return &termination{ackTimedOut, codes.DeadlineExceeded, "no answer to " + typeURL + " within " + ackTimeout.String()}
+			return &termination{ackTimedOut, codes.DeadlineExceeded, "no response to " + typeURL + " within " + ackTimeout.String()}
 		}
 	}
 }
@@ -243,7 +243,7 @@ func (d *dataPlane) supersede() func() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if earlier := d.nodes[d.node]; earlier != nil {
-		earlier.cancel(&termination{superseded, codes.Aborted, "node " + d.node + " has opened another stream"})
+		earlier.cancel(&termination{superseded, codes.Aborted, "node " + d.node + " opened another stream"})
 	}
 	d.nodes[d.node] = d
 	return func() {

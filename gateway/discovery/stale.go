@@ -25,4 +25,4 @@ type alwaysFresh struct{}
 func (alwaysFresh) WhileFresh() context.Context   { return context.Background() }
 func (alwaysFresh) Confirm(context.Context) error { return nil }
 
-var errStale = &termination{staleReplica, codes.Unavailable, "this replica of the control plane has lost the API server; connect to another replica"}
+var errStale = &termination{staleReplica, codes.Unavailable, "this control plane replica lost its connection to the API server; connect to another replica"}

@@ -43,7 +43,7 @@ func invalid(format string, args ...any) error {
 // disconnected is the end of a stream that cannot be read or written any more.
 func disconnected(err error) *termination {
 	if errors.Is(err, io.EOF) {
-		return &termination{clientDisconnect, codes.OK, "the data plane closed the stream"}
+		return &termination{clientDisconnect, codes.OK, "the proxy Pod closed the stream"}
 	}
 	if code := status.FromContextError(err).Code(); code == codes.Canceled || status.Code(err) == codes.Canceled {
 		return &termination{clientDisconnect, codes.Canceled, err.Error()}

@@ -77,7 +77,7 @@ func New(opts Options) *Identity {
 	return &Identity{opts: opts, changes: make(chan event.GenericEvent, 1)}
 }
 
-var errNotReady = errors.New("the CA of the Gateway is not available yet: Secret " + SecretName + " has no valid CA")
+var errNotReady = errors.New("the Gateway CA is not available yet: Secret " + SecretName + " has no valid CA")
 
 // Ready returns an error until the CA was read. It is a healthz.Checker.
 func (i *Identity) Ready(*http.Request) error {

@@ -79,7 +79,7 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 	replicas, known, _ := unstructured.NestedInt64(content, "spec", "replicas") // It has this type, if it is there.
 	if known && wanted == current.GetAnnotations()[annotationReplicas] {
 		if err := unstructured.SetNestedField(desired.Object, replicas, "spec", "replicas"); err != nil {
-			return nil, fmt.Errorf("keep the number of Pods of %s: %w", key, err)
+			return nil, fmt.Errorf("keep the replica count of %s: %w", key, err)
 		}
 	}
 	if has(content, desired.Object) {

@@ -104,7 +104,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	// Other implementations use the labels of the Gateway API, too, and their objects also belong to a Gateway.
 	ofDataPlanes, err := labels.Parse(names.LabelGatewayClass + "," + names.LabelManagedBy + "=" + names.ManagedByGangway)
 	if err != nil {
-		return fmt.Errorf("select the objects of data planes: %w", err)
+		return fmt.Errorf("select the data plane objects: %w", err)
 	}
 	owned, err := cache.New(mgr.GetConfig(), cache.Options{
 		Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient(),
@@ -115,10 +115,10 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		},
 	})
 	if err != nil {
-		return fmt.Errorf("create the cache of data planes: %w", err)
+		return fmt.Errorf("create the data plane cache: %w", err)
 	}
 	if err := mgr.Add(owned); err != nil {
-		return fmt.Errorf("add the cache of data planes: %w", err)
+		return fmt.Errorf("add the data plane cache: %w", err)
 	}
 	r := &reconciler{
 		Options: opts, gateways: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
@@ -138,7 +138,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		b = b.WatchesRawSource(source.Kind(owned, object, scope.AtOnce(owner)))
 	}
 	if err := b.Complete(r); err != nil {
-		return fmt.Errorf("create the controller of data planes: %w", err)
+		return fmt.Errorf("create the data plane controller: %w", err)
 	}
 	return setUpStore(mgr, owned, opts.Namespace)
 }
@@ -204,7 +204,7 @@ func note(err error) string {
 func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class *gatewayv1.GatewayClass) (time.Time, error) {
 	for kind, name := range map[string]string{"Gateway": gateway.Name, "GatewayClass": class.Name} {
 		if len(name) > names.MaxLength {
-			return time.Time{}, userError{message: fmt.Sprintf("the name of %s %s has %d characters, but the labels of its data planes can have only %d; "+
+			return time.Time{}, userError{message: fmt.Sprintf("the name of %s %s is %d characters long, but the labels of its proxy Pods are limited to %d; "+
 				"create one with a shorter name", kind, name, len(name), names.MaxLength)}
 		}
 	}
@@ -277,7 +277,7 @@ func stalled(d *appsv1.Deployment) error {
 		case c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue:
 			return userError{message: fmt.Sprintf("Deployment %s cannot create Pods: %s", d.Name, c.Message)}
 		case c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse:
-			err = userError{message: fmt.Sprintf("the new Pods of Deployment %s do not become ready; see their Events and logs", d.Name)}
+			err = userError{message: fmt.Sprintf("the new Pods of Deployment %s are not becoming ready; check their Events and logs", d.Name)}
 		}
 	}
 	return err
@@ -311,7 +311,7 @@ func (r *reconciler) deleteExcept(ctx context.Context, gateway *gatewayv1.Gatewa
 			return client.IgnoreNotFound(r.writer.Delete(ctx, object, client.Preconditions{UID: &uid}))
 		})
 		if err != nil {
-			return fmt.Errorf("delete the objects of an earlier class of Gateway %s: %w", gateway.Name, err)
+			return fmt.Errorf("delete the objects that a previous GatewayClass created for Gateway %s: %w", gateway.Name, err)
 		}
 	}
 	return nil

@@ -44,7 +44,7 @@ func ClassParameters(ctx context.Context, configMaps client.Reader, namespace st
 		return defaults, nil
 	}
 	if ref.Group != "" || ref.Kind != "ConfigMap" || ref.Namespace == nil || string(*ref.Namespace) != namespace {
-		return Parameters{}, userError{message: fmt.Sprintf("spec.parametersRef of GatewayClass %s must name a ConfigMap (group \"\") in namespace %s", class.Name, namespace)}
+		return Parameters{}, userError{message: fmt.Sprintf("spec.parametersRef of GatewayClass %s must refer to a ConfigMap (group \"\") in namespace %s", class.Name, namespace)}
 	}
 	configMap := &corev1.ConfigMap{}
 	err := configMaps.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, configMap)
@@ -102,7 +102,7 @@ func (r *reconciler) ownImage(ctx context.Context) (string, error) {
 			return pod.Spec.Containers[i].Image, nil
 		}
 	}
-	return "", fmt.Errorf("pod %s/%s has no container %s; set dataPlane.image in the configuration of the control plane", r.Namespace, r.Pod, containerName)
+	return "", fmt.Errorf("pod %s/%s has no container %s; set dataPlane.image in the control plane configuration", r.Namespace, r.Pod, containerName)
 }
 
 // listenerSets returns those that the Gateway has accepted.

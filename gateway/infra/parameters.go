@@ -93,7 +93,7 @@ var parsers = map[string]func(p *Parameters, value string) string{
 	},
 	keyImage: func(p *Parameters, value string) string {
 		if _, err := reference.ParseNormalizedNamed(value); err != nil {
-			return "must be the name of an image, for example registry.example/gangway:v1: " + err.Error()
+			return "must be an image name, for example registry.example/gangway:v1: " + err.Error()
 		}
 		p.Image = value
 		return ""
@@ -117,7 +117,7 @@ var parsers = map[string]func(p *Parameters, value string) string{
 	"resources": func(p *Parameters, value string) string {
 		p.Resources = corev1.ResourceRequirements{}
 		if err := yaml.UnmarshalStrict([]byte(value), &p.Resources); err != nil {
-			return "must be resources of a container in YAML, for example {requests: {cpu: 500m}}: " + err.Error()
+			return "must be container resources in YAML, for example {requests: {cpu: 500m}}: " + err.Error()
 		}
 		return ""
 	},
@@ -195,7 +195,7 @@ func ParseGatewayParameters(data map[string]string, class Parameters) (Parameter
 	}
 	if most := max(time.Hour, class.DrainTimeout); p.DrainTimeout > most {
 		errs = append(errs, invalidValue(keyDrainTimeout, data[keyDrainTimeout],
-			fmt.Sprintf("must be at most %s, because it delays the drain of nodes; the GatewayClass can set a longer one", most)))
+			fmt.Sprintf("must be at most %s, because it delays node drains; the GatewayClass can set a longer duration", most)))
 	}
 	return p, errs
 }
@@ -209,7 +209,7 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 		case !known.Has(key):
 			errs = append(errs, invalidValue(key, data[key], "is not a parameter; use "+join(allowed)))
 		case !allowed.Has(key):
-			errs = append(errs, field.Forbidden(path, fmt.Sprintf("the GatewayClass does not allow it; its parameter %s has %q", keyOfGateways, join(allowed))))
+			errs = append(errs, field.Forbidden(path, fmt.Sprintf("the GatewayClass does not allow it; its parameter %s is %q", keyOfGateways, join(allowed))))
 		default:
 			if rule := p.change(key, strings.TrimSpace(data[key])); rule != "" {
 				errs = append(errs, invalidValue(key, data[key], rule))
@@ -217,19 +217,19 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 		}
 	}
 	if p.Proxy != defaults.Proxy && data[keyImage] == "" {
-		errs = append(errs, field.Required(field.NewPath("data").Key(keyImage), "another proxy needs another image, for example envoyproxy/envoy:distroless-v1.39.0"))
+		errs = append(errs, field.Required(field.NewPath("data").Key(keyImage), "a different proxy requires a different image, for example envoyproxy/envoy:distroless-v1.39.0"))
 	}
 	if p.Proxy == ProxyEnvoy {
 		for _, key := range slices.Sorted(maps.Keys(p.Settings)) {
 			if envoyVariables[key] != "" {
 				continue
 			}
-			errs = append(errs, invalidValue(key, cmp.Or(data[key], p.Settings[key]), `is not supported with the proxy envoy; set it to "", or use the proxy gangway`))
+			errs = append(errs, invalidValue(key, cmp.Or(data[key], p.Settings[key]), `is not supported when proxy is envoy; set it to "", or set proxy to gangway`))
 		}
 	}
 	// A Gateway can have the type ClusterIP although its GatewayClass has a policy for the others.
 	if policy, set := data[keyTrafficPolicy]; set && p.ServiceType == corev1.ServiceTypeClusterIP {
-		errs = append(errs, invalidValue(keyTrafficPolicy, policy, "has no effect with the serviceType ClusterIP; remove it, or use NodePort or LoadBalancer"))
+		errs = append(errs, invalidValue(keyTrafficPolicy, policy, "has no effect when serviceType is ClusterIP; remove it, or use NodePort or LoadBalancer"))
 	}
 	return p, errs
 }

@@ -16,7 +16,7 @@ import (
 // finds the others, and the status of the Gateway has its message.
 
 func parseImagePullSecrets(p *Parameters, value string) string {
-	const rule = "must be names of Secrets in the namespace of the Gateway, for example registry, mirror"
+	const rule = "must be a list of Secret names in the Gateway's namespace, for example registry, mirror"
 	var secrets []corev1.LocalObjectReference
 	var names []string
 	if yaml.UnmarshalStrict([]byte(value), &secrets) == nil { // as in a Pod
@@ -45,17 +45,17 @@ func parsePriorityClassName(p *Parameters, value string) string {
 }
 
 func parseNodeSelector(p *Parameters, value string) string {
-	return parseYAML(&p.NodeSelector, value, "must be labels of nodes in YAML, for example {pool: edge}", func(labels map[string]string) field.ErrorList {
+	return parseYAML(&p.NodeSelector, value, "must be node labels in YAML, for example {pool: edge}", func(labels map[string]string) field.ErrorList {
 		return metav1validation.ValidateLabels(labels, field.NewPath("nodeSelector"))
 	})
 }
 
 func parseTolerations(p *Parameters, value string) string {
-	return parseYAML(&p.Tolerations, value, "must be tolerations of a Pod in YAML, for example [{key: edge, operator: Exists}]", validateTolerations)
+	return parseYAML(&p.Tolerations, value, "must be Pod tolerations in YAML, for example [{key: edge, operator: Exists}]", validateTolerations)
 }
 
 func parseAffinity(p *Parameters, value string) string {
-	return parseYAML(&p.Affinity, value, "must be the affinity of a Pod in YAML; see kubectl explain pod.spec.affinity", validateAffinity)
+	return parseYAML(&p.Affinity, value, "must be a Pod affinity in YAML; see kubectl explain pod.spec.affinity", validateAffinity)
 }
 
 // parseYAML replaces a value. Decoding into it would merge it with that of the GatewayClass.

@@ -15,7 +15,7 @@ const (
 
 func parseStoreSecret(p *Parameters, value string) string {
 	if p.RateLimitStoreSecret = value; value != "" && len(validation.IsDNS1123Subdomain(value)) > 0 {
-		return "must be the name of a Secret in the namespace of the Gateway"
+		return "must be the name of a Secret in the Gateway's namespace"
 	}
 	return ""
 }

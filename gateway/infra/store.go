@@ -119,7 +119,7 @@ func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.Secret{}, store, hasPassword)).
 		Complete(r)
 	if err != nil {
-		return fmt.Errorf("create the controller of the store: %w", err)
+		return fmt.Errorf("create the Valkey controller: %w", err)
 	}
 	return nil
 }
@@ -140,7 +140,7 @@ func (r *storeReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (r
 	// A server that is down is no reason for a backoff: it gets the users from the Secret when it starts.
 	err = users.Apply(ctx, r.address)
 	if errors.Is(err, storeusers.ErrWrongPassword) {
-		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0, whose successor reads it", err, r.name, builtInStore)
+		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0 so that its replacement reads the Secret", err, r.name, builtInStore)
 	}
 	failure := fmt.Sprint(err)
 	if err != nil && failure != r.failure {
@@ -155,7 +155,7 @@ func (r *storeReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (r
 func (r *storeReconciler) passwords(ctx context.Context) (map[types.NamespacedName][]string, error) {
 	secrets := &corev1.SecretList{}
 	if err := r.owned.List(ctx, secrets, client.HasLabels{names.LabelGateway}, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the Secrets of data planes: %w", err)
+		return nil, fmt.Errorf("list the data plane Secrets: %w", err)
 	}
 	passwords := map[types.NamespacedName][]string{}
 	for i := range secrets.Items {

@@ -16,20 +16,20 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	factory := promauto.With(registry)
 	return &metrics{
 		depth: factory.NewGauge(prometheus.GaugeOpts{
-			Name: prefix + "queue_depth", Help: "Number of data planes in the queue for a write of their Lease.",
+			Name: prefix + "queue_depth", Help: "Number of proxy Pods queued for a Lease update.",
 		}),
 		pending: factory.NewGauge(prometheus.GaugeOpts{
-			Name: prefix + "pending", Help: "Number of data planes whose state is not written yet, in the queue or waiting for room.",
+			Name: prefix + "pending", Help: "Number of proxy Pods whose state is not written yet, including those that the queue cannot hold.",
 		}),
 		enqueued: factory.NewCounter(prometheus.CounterOpts{
-			Name: prefix + "enqueued_total", Help: "Number of times that a data plane entered the queue.",
+			Name: prefix + "enqueued_total", Help: "Number of times a proxy Pod was queued for a Lease update.",
 		}),
 		dropped: factory.NewCounter(prometheus.CounterOpts{
 			Name: prefix + "dropped_total",
-			Help: "Number of changes of data planes that were not queued, because the queue was full. Their last state is written later.",
+			Help: "Number of proxy Pod changes dropped because the queue was full. The latest state is written later.",
 		}),
 		flush: factory.NewHistogram(prometheus.HistogramOpts{
-			Name: prefix + "flush_duration_seconds", Help: "Time to write the state of a data plane to its Lease.",
+			Name: prefix + "flush_duration_seconds", Help: "Time to write a proxy Pod's state to its Lease.",
 		}),
 	}
 }

@@ -236,7 +236,7 @@ func (n *node) settled(now time.Time, o *Options) time.Duration {
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get
 // +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=get;create;update
 
-var errNoPod = errors.New("the data plane has no Pod")
+var errNoPod = errors.New("the proxy has no Pod")
 
 func (r *Registry) write(ctx context.Context, name string, n *node) error {
 	parts := strings.Split(name, "/")
@@ -264,7 +264,7 @@ func (r *Registry) write(ctx context.Context, name string, n *node) error {
 		}
 		return nil
 	case err != nil:
-		return fmt.Errorf("write the state of data plane %s: %w", name, err)
+		return fmt.Errorf("write the state of proxy Pod %s: %w", name, err)
 	default:
 		return nil
 	}

@@ -27,17 +27,17 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	}
 	return &metrics{
 		triggers: factory.NewCounterVec(prometheus.CounterOpts{
-			Name: "gangway_gateway_triggers_total", Help: "Number of changes that had to be translated, by kind of the object.",
+			Name: "gangway_gateway_triggers_total", Help: "Number of changes that required translation, by object kind.",
 		}, []string{"kind"}),
-		merged:   counter("merged_triggers_total", "Number of changes that were translated together with an earlier one."),
+		merged:   counter("merged_triggers_total", "Number of changes translated together with an earlier change."),
 		wait:     histogram("settle_duration_seconds", "Time from a change until its translation starts."),
-		duration: histogram("build_duration_seconds", "Time to translate the changes and to publish the result."),
+		duration: histogram("build_duration_seconds", "Time to translate changes and publish the result."),
 		objects: factory.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "gangway_gateway_objects", Help: "Number of objects in the last translation, by kind.",
 		}, []string{"kind"}),
-		published: counter("published_snapshots_total", "Number of new configurations of a Gateway for its data planes."),
-		failures:  counter("build_failures_total", "Number of configurations that could not be built. The data planes keep the last one. Each is a bug."),
-		limited:   counter("limited_routes_total", "Number of HTTPRoutes that were not accepted because of a limit."),
-		faulty:    counter("invalid_routes_total", "Number of routes that respond with status 500 because data planes would refuse them."),
+		published: counter("published_snapshots_total", "Number of Gateway configurations published to proxy Pods."),
+		failures:  counter("build_failures_total", "Number of configurations that failed to build, which indicates a bug. Proxy Pods keep the previous configuration."),
+		limited:   counter("limited_routes_total", "Number of HTTPRoutes rejected because of a limit."),
+		faulty:    counter("invalid_routes_total", "Number of routes that return status 500 because proxy Pods would reject them."),
 	}
 }

@@ -136,7 +136,7 @@ func supportedVersion(crds []*apiextensionsv1.CustomResourceDefinition) metav1.C
 				Type:   string(gatewayv1.GatewayClassConditionStatusSupportedVersion),
 				Status: metav1.ConditionFalse,
 				Reason: string(gatewayv1.GatewayClassReasonUnsupportedVersion),
-				Message: fmt.Sprintf("CRD %s is of version %q of the Gateway API; Gangway supports v%s to %s, and ignores kinds and fields that differ. Install %s",
+				Message: fmt.Sprintf("CRD %s is from Gateway API version %q; Gangway supports v%s to %s and ignores kinds and fields that differ. Install %s",
 					crd.Name, installed, oldestVersion, consts.BundleVersion, consts.BundleVersion),
 			}
 		}
@@ -145,6 +145,6 @@ func supportedVersion(crds []*apiextensionsv1.CustomResourceDefinition) metav1.C
 		Type:    string(gatewayv1.GatewayClassConditionStatusSupportedVersion),
 		Status:  metav1.ConditionTrue,
 		Reason:  string(gatewayv1.GatewayClassReasonSupportedVersion),
-		Message: "The version of the Gateway API is supported",
+		Message: "The Gateway API version is supported",
 	}
 }

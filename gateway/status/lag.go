@@ -71,7 +71,7 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 	name := client.ObjectKeyFromObject(g)
 	planes, err := w.loads.Of(ctx, name)
 	if err != nil {
-		return nil, 0, fmt.Errorf("read the data planes: %w", err)
+		return nil, 0, fmt.Errorf("read the proxy Pods: %w", err)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -104,8 +104,8 @@ func dataPlanesBehind(g *gatewayv1.Gateway, pods []string) metav1.Condition {
 		Type:   conditions.DataPlanesBehind,
 		Status: metav1.ConditionTrue,
 		Reason: conditions.ReasonOutdatedConfiguration,
-		Message: fmt.Sprintf("These data planes have had an outdated configuration for more than %s, "+
-			"so changes of routes, servers and API keys are not in force there: %s", lagTolerance, names),
+		Message: fmt.Sprintf("These proxy Pods have had an outdated configuration for more than %s, "+
+			"so changes to routes, servers and API keys are not in effect on them: %s", lagTolerance, names),
 		ObservedGeneration: g.Generation,
 	}
 }

@@ -34,10 +34,10 @@ func newFieldOf(o client.Object) *newField {
 		return &newField{"spec.keepAlive has no effect", "0.5.0", func(r *discovery.Report) bool { return !r.Load.SendsKeepAlives }}
 	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && policies.EnforcesUserBudget(&p.Spec) {
-		return &newField{"userBudget closes its routes with status 503", "0.7.0", func(r *discovery.Report) bool { return !r.Load.ChecksUserBudgets }}
+		return &newField{"userBudget makes its routes return status 503", "0.7.0", func(r *discovery.Report) bool { return !r.Load.ChecksUserBudgets }}
 	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && p.Spec.AllowedClients != nil {
-		return &newField{"spec.allowedClients closes its routes with status 503", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChecksAllowedClients }}
+		return &newField{"spec.allowedClients makes its routes return status 503", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChecksAllowedClients }}
 	}
 	if r, ok := o.(*gatewayv1.HTTPRoute); ok && hasModelChoice(r) {
 		return &newField{"gatewayRef.weight and gatewayRef.fallback have no effect", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChoosesModels }}
@@ -73,7 +73,7 @@ func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entrie
 		}
 		if old := slices.IndexFunc(reports, field.isLacking); old >= 0 {
 			accepted.Message = strings.TrimSuffix(accepted.Message, ".")
-			accepted.Message += fmt.Sprintf(". %s in the data plane %s, which is older than %s; upgrade it", field.consequence, path.Base(reports[old].Node), field.since)
+			accepted.Message += fmt.Sprintf(". %s in proxy Pod %s, which is older than %s; upgrade it", field.consequence, path.Base(reports[old].Node), field.since)
 			entries[i].Conditions = changed
 		}
 	}

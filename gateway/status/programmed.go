@@ -78,7 +78,7 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 	}
 	for _, n := range d.nodes {
 		for _, t := range slices.Sorted(maps.Keys(n.Errors)) {
-			return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonInvalid, "Data plane %s reports an error of %s: %s", n.Node, t, n.Errors[t])
+			return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonInvalid, "Proxy Pod %s reports an error for %s: %s", n.Node, t, n.Errors[t])
 		}
 	}
 	// A new leader does not know earlier versions, and data planes may still have one of them.
@@ -87,25 +87,25 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 	addresses := d.addresses()
 	switch unassigned := unassigned(g, addresses); {
 	case d.problem != "" && !still:
-		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "The data planes could not be updated: %s", d.problem)
+		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "The proxy Pods could not be updated: %s", d.problem)
 	case len(d.services) == 0:
-		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonAddressNotAssigned, "The Service of the data planes does not exist yet")
+		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonAddressNotAssigned, "The Service for the proxy Pods does not exist yet")
 	case len(unassigned) > 0:
 		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonAddressNotUsable,
-			"Service %s does not have these addresses of spec.addresses: %s. It can request one address, which a load balancer must have and not use for another Service",
+			"Service %s does not have these addresses from spec.addresses: %s. A Service can request only one address, which the load balancer must own and not use for another Service",
 			d.services[0].Name, strings.Join(unassigned, ", "))
 	case len(addresses) == 0:
 		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonAddressNotAssigned,
-			"Service %s has the type LoadBalancer, but no load balancer has assigned an address. If the cluster has none, install one, "+
+			"Service %s is of type LoadBalancer, but no load balancer has assigned an address. If the cluster has none, install one, "+
 				"for example MetalLB, or set serviceType to ClusterIP or NodePort in the parameters of the Gateway or its GatewayClass", d.services[0].Name)
 	case len(d.nodes) == 0:
-		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "No data plane has connected yet; see the Pods with the label %s: %s", gatewayv1.GatewayNameLabelKey, g.Name)
+		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "No proxy Pod has connected yet; check the Pods with the label %s: %s", gatewayv1.GatewayNameLabelKey, g.Name)
 	case !still && !d.acknowledged():
-		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "No data plane has accepted generation %d yet", g.Generation)
+		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "No proxy Pod has accepted generation %d yet", g.Generation)
 	case d.problem != "":
-		return condition(metav1.ConditionTrue, gatewayv1.GatewayReasonProgrammed, "The data planes have the configuration, but could not be updated: %s", d.problem)
+		return condition(metav1.ConditionTrue, gatewayv1.GatewayReasonProgrammed, "The proxy Pods are configured, but could not be updated: %s", d.problem)
 	default:
-		return condition(metav1.ConditionTrue, gatewayv1.GatewayReasonProgrammed, "The data planes have the configuration")
+		return condition(metav1.ConditionTrue, gatewayv1.GatewayReasonProgrammed, "The proxy Pods are configured")
 	}
 }
 
@@ -133,7 +133,7 @@ func (d *dataPlanes) ofListener(gateway metav1.Condition, before []metav1.Condit
 	case gatewayv1.GatewayReasonProgrammed:
 		c.Reason = string(gatewayv1.ListenerReasonProgrammed)
 		if !meta.IsStatusConditionTrue(before, c.Type) && !d.acknowledged() {
-			c.Status, c.Reason, c.Message = metav1.ConditionFalse, string(gatewayv1.ListenerReasonPending), "No data plane has accepted the listener yet"
+			c.Status, c.Reason, c.Message = metav1.ConditionFalse, string(gatewayv1.ListenerReasonPending), "No proxy Pod has accepted the listener yet"
 		}
 	case gatewayv1.GatewayReasonInvalid:
 		c.Reason = string(gatewayv1.ListenerReasonInvalid)

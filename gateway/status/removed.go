@@ -22,8 +22,8 @@ import (
 var removedFields = []struct{ path, effect string }{
 	{"spec.listeners.tls.frontendValidation", "a listener that terminates TLS is not served with it; remove that listener, " +
 		"install Gateway API 1.4 or later, which drops the field, and add the listener again with spec.tls.frontend"},
-	{"spec.backendTLS", "backends get no client certificate; install Gateway API 1.4 or later, and use spec.tls.backend"},
-	{"spec.rules.sessionPersistence.idleTimeout", "idle sessions do not end; use absoluteTimeout"},
+	{"spec.backendTLS", "backends do not receive a client certificate; install Gateway API 1.4 or later, and use spec.tls.backend"},
+	{"spec.rules.sessionPersistence.idleTimeout", "idle sessions do not expire; use absoluteTimeout"},
 }
 
 // maxChecked is the number of objects of which it is remembered whether they have removedFields.

@@ -67,7 +67,7 @@ func slotsCondition(policy *gangwayv1alpha1.BackendLBPolicy, sizes []demand.Size
 func describeServer(size demand.Size) string {
 	switch {
 	case size.Slots == 0:
-		return "no server has shown its size yet"
+		return "no server has reported its concurrency limit yet"
 	case size.IsMean:
 		return fmt.Sprintf("a server runs %d requests on average, %s", size.Slots, size.Origin.Describe())
 	default:

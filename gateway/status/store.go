@@ -71,18 +71,18 @@ func withStoreFailure(translated []metav1.Condition, reports []*discovery.Report
 			return
 		}
 		accepted.Message = strings.Replace(accepted.Message, promise,
-			instead+", because the rateLimitStore fails; see the condition "+conditions.StoreUnavailable+".", 1)
+			instead+", because the rateLimitStore is failing; see the condition "+conditions.StoreUnavailable+".", 1)
 		reason := storefailure.Known(failureOf(reports[failing]))
 		unavailable = cmp.Or(unavailable, &metav1.Condition{
 			Type: conditions.StoreUnavailable, Status: metav1.ConditionTrue, Reason: string(reason), ObservedGeneration: accepted.ObservedGeneration,
-			Message: fmt.Sprintf("The data plane %s cannot use the Gateway's rateLimitStore: %s. The log of that Pod has the error.",
+			Message: fmt.Sprintf("Proxy Pod %s cannot use the Gateway's rateLimitStore: %s. Check that Pod's log for the error.",
 				path.Base(reports[failing].Node), explain(reason)),
 		})
 	}
 	ofLimits := func(r *discovery.Report) storefailure.Reason { return r.Load.StoreFailure }
 	ofUsage := func(r *discovery.Report) storefailure.Reason { return r.Load.UsageStore.Failure }
-	takeBack(conditions.SharedLimitsNote, "Limits hold for each data plane", ofLimits, storefailure.Explain)
-	takeBack(conditions.StoredUsageNote, "Usage waits in memory, and budgets hold for each data plane", ofUsage, storefailure.ExplainUsage)
+	takeBack(conditions.SharedLimitsNote, "Limits apply to each proxy Pod separately", ofLimits, storefailure.Explain)
+	takeBack(conditions.StoredUsageNote, "Usage is buffered in memory, and budgets apply to each proxy Pod separately", ofUsage, storefailure.ExplainUsage)
 	if unavailable != nil {
 		result = append(result, *unavailable)
 	}
@@ -95,12 +95,12 @@ func withUsageAtRisk(translated []metav1.Condition, reports []*discovery.Report)
 	var risks []string
 	if slices.ContainsFunc(reports, func(r *discovery.Report) bool { return r.Load.UsageStore.Volatile }) {
 		reason = conditions.ReasonStoreNotPersistent
-		risks = append(risks, "The rateLimitStore has no append-only file, so a restart can lose usage and refill budgets; give it a volume, and set appendonly yes.",
-			"If a managed service lacks that setting, add a replica with automatic failover there.")
+		risks = append(risks, "The rateLimitStore has no append-only file, so a restart can lose usage and reset budgets; give it a volume, and set appendonly yes.",
+			"If your managed service does not offer that setting, add a replica with automatic failover.")
 	}
 	if slices.ContainsFunc(reports, func(r *discovery.Report) bool { return r.Load.UsageStore.Evicts }) {
 		reason = cmp.Or(reason, conditions.ReasonStoreEvicts)
-		risks = append(risks, "The rateLimitStore removes usage when its memory is full; set maxmemory-policy noeviction.")
+		risks = append(risks, "The rateLimitStore evicts usage data when its memory is full; set maxmemory-policy noeviction.")
 	}
 	if reason == "" || !promises(translated, conditions.StoredUsageNote) {
 		return translated

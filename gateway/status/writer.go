@@ -93,7 +93,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 		},
 	})
 	if err != nil {
-		return nil, fmt.Errorf("create the cache of data planes: %w", err)
+		return nil, fmt.Errorf("create the data plane cache: %w", err)
 	}
 	if err := mgr.Add(onAllReplicas{dataPlanes.Start}); err != nil {
 		return nil, err

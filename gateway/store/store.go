@@ -46,7 +46,7 @@ func New(registry prometheus.Registerer) *Store {
 	return &Store{
 		replaced: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_gateway_xds_snapshot_fanout_coalesced_total",
-			Help: "Number of snapshots that a data plane did not receive because a newer one replaced them.",
+			Help: "Number of snapshots that a proxy Pod skipped because a newer snapshot replaced them.",
 		}),
 		gateways: map[types.NamespacedName]*gateway{},
 	}

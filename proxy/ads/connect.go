@@ -55,7 +55,7 @@ func (f files) ClientHandshake(ctx context.Context, authority string, c net.Conn
 	// something is written returns the reason of a refusal, instead of the error that the connection is closed.
 	first := make([]byte, 1)
 	if _, err := io.ReadFull(secure, first); err != nil {
-		return nil, nil, fmt.Errorf("the control plane does not accept the certificate of the data plane: %w", err)
+		return nil, nil, fmt.Errorf("the control plane rejected the proxy's certificate: %w", err)
 	}
 	return &peeked{secure, first}, info, nil
 }
@@ -81,7 +81,7 @@ func (f files) Clone() credentials.TransportCredentials { return f }
 func (f files) read() (*tls.Config, error) {
 	certificate, err := tls.LoadX509KeyPair(filepath.Join(f.directory, "tls.crt"), filepath.Join(f.directory, "tls.key"))
 	if err != nil {
-		return nil, fmt.Errorf("read the certificate of the data plane: %w", err)
+		return nil, fmt.Errorf("read the proxy's certificate: %w", err)
 	}
 	file := filepath.Join(f.directory, "ca.crt")
 	bundle, err := os.ReadFile(file)

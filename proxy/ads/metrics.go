@@ -21,19 +21,19 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	factory := promauto.With(registry)
 	m := &metrics{
 		connected: factory.NewGauge(prometheus.GaugeOpts{
-			Name: "gangway_proxy_control_plane_connected", Help: "1 while the data plane receives its configuration from the control plane, otherwise 0.",
+			Name: "gangway_proxy_control_plane_connected", Help: "1 while the proxy Pod is receiving configuration from the control plane, otherwise 0.",
 		}),
 		version: factory.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "gangway_proxy_configuration_info", Help: "1 for the version of each type of resources that is in force. The saved configuration has none.",
+			Name: "gangway_proxy_configuration_info", Help: "1 for the active version of each resource type. A configuration restored from disk has no version.",
 		}, []string{"type", "version"}),
 		updates: factory.NewCounterVec(prometheus.CounterOpts{
-			Name: "gangway_proxy_configuration_updates_total", Help: "Number of responses of the control plane, by type and result: accepted, or refused because a resource is not valid.",
+			Name: "gangway_proxy_configuration_updates_total", Help: "Number of control plane responses, by type and result: accepted, or refused if a resource is invalid.",
 		}, []string{"type", "result"}),
 	}
 	m.setDisconnected()
 	factory.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_control_plane_disconnected_seconds",
-		Help: "Time for which the data plane has run without a control plane that sends it changes. 0 while it has one.",
+		Help: "Time since the proxy Pod lost its control plane connection, or 0 while connected.",
 	}, m.disconnectedSeconds)
 	return m
 }

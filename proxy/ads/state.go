@@ -54,7 +54,7 @@ func (s state) change(r *discoveryv3.DeltaDiscoveryResponse) (state, error) {
 	}
 	for _, resource := range r.GetResources() {
 		if resource.GetResource().GetTypeUrl() != r.GetTypeUrl() {
-			return nil, fmt.Errorf("resource %q has type %q; it must have that of the response, %q", resource.GetName(), resource.GetResource().GetTypeUrl(), r.GetTypeUrl())
+			return nil, fmt.Errorf("resource %q has type %q; it must match the response type, %q", resource.GetName(), resource.GetResource().GetTypeUrl(), r.GetTypeUrl())
 		}
 		var before item
 		if i, found := slices.BinarySearchFunc(last, resource.GetName(), compareName); found {

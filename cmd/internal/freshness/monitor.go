@@ -143,7 +143,7 @@ func (m *Monitor) recordFailure(err error) {
 	isLost := m.failures >= probesInARow && time.Since(m.lastContact) >= staleAfter
 	if isLost && m.fresh.Err() == nil {
 		m.staleSince = m.lastContact
-		m.endFresh(fmt.Errorf("this replica lost the API server at %s: %w", m.staleSince.UTC().Format(time.RFC3339), err))
+		m.endFresh(fmt.Errorf("this replica lost its connection to the API server at %s: %w", m.staleSince.UTC().Format(time.RFC3339), err))
 		m.log.Error(err, "This replica has lost the API server, and is not ready", "lastContact", m.staleSince)
 	}
 }

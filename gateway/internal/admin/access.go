@@ -43,7 +43,7 @@ func (a Access) check(r *http.Request, path, owner string) error {
 		return nil
 	case hasToken(ctx, a.ReadOnlyTokenFile, token):
 		if path == snapshotPath || path == adminapi.UsagePath {
-			return fail(http.StatusForbidden, "a read-only token may not get %s; use one of admin.fullTokenFile", path)
+			return fail(http.StatusForbidden, "a read-only token cannot access %s; use a token from admin.fullTokenFile", path)
 		}
 		return nil
 	case a.Reviews == nil:
@@ -80,19 +80,19 @@ func (a Access) review(ctx context.Context, token, path, owner string) error {
 	review := access.About(user)
 	review.Spec.NonResourceAttributes = &authorizationv1.NonResourceAttributes{Verb: "get", Path: path}
 	if err := a.Reviews.Create(ctx, review); err != nil {
-		return fmt.Errorf("ask the API server for the permissions of the token: %w", err)
+		return fmt.Errorf("check the token's permissions with the API server: %w", err)
 	}
 	if review.Status.Allowed {
 		return nil
 	}
 	if path == adminapi.UsagePath {
-		return fail(http.StatusForbidden, "user %q may not get this usage; use a token of the ServiceAccount of an existing Gateway's own data planes", user.Username)
+		return fail(http.StatusForbidden, "user %q is not allowed to get this usage; use a ServiceAccount token of the proxy Pods of that Gateway, which must exist", user.Username)
 	}
 	role := "gangway-gateway-api-read-only"
 	if path == snapshotPath {
 		role = "gangway-gateway-api-full"
 	}
-	return fail(http.StatusForbidden, "user %q may not get %s; create a ClusterRoleBinding to the ClusterRole %s", user.Username, path, role)
+	return fail(http.StatusForbidden, "user %q is not allowed to get %s; create a ClusterRoleBinding to the ClusterRole %s", user.Username, path, role)
 }
 
 // authenticate accepts tokens for this API, and those for the API server itself.
@@ -100,7 +100,7 @@ func (a Access) authenticate(ctx context.Context, token string) (*authentication
 	for _, audiences := range [][]string{{adminapi.Audience}, nil} {
 		review := &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token, Audiences: audiences}}
 		if err := a.Reviews.Create(ctx, review); err != nil {
-			return nil, fmt.Errorf("ask the API server for the user of the token: %w", err)
+			return nil, fmt.Errorf("authenticate the token with the API server: %w", err)
 		}
 		if review.Status.Authenticated {
 			return &review.Status.User, nil

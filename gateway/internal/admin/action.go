@@ -54,7 +54,7 @@ func (e *explanation) act(route *routing.Route, source *ir.Route) {
 	r := e.request
 	switch rules, _ := rulesOf(source); {
 	case rules.Unlisted && source.Closed == "":
-		e.Route.Conditions[0] = "a path that no match has"
+		e.Route.Conditions[0] = "a path that no rule matches"
 		e.respond(http.StatusNotFound, "%s", rules.Refusal(r.Method, r.path))
 	case route.Redirect != nil:
 		e.respond(route.Redirect.Status, "redirect to %s", route.Redirect.Location(r.Request, r.URL.Scheme, r.path))
@@ -93,7 +93,7 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 		e.Result += fmt.Sprintf(" with the model %q for the alias %q", rules.Model, rules.Alias)
 	}
 	if hasPolicies {
-		e.Result += " if the policies admit it"
+		e.Result += " if the policies allow it"
 	}
 	switch {
 	case served == total:
@@ -117,9 +117,9 @@ func describeOperation(o *inference.Operation) string {
 	if o.Known() {
 		text = fmt.Sprintf("%s (%s)", o.Name, o.Dialect)
 	}
-	text += [...]string{inference.NoWork: ", costs no tokens", inference.Reads: ", costs its input", inference.Generates: ", costs its input and output"}[o.Work]
+	text += [...]string{inference.NoWork: ", uses no tokens", inference.Reads: ", counts input tokens", inference.Generates: ", counts input and output tokens"}[o.Work]
 	if o.Repeatable {
-		text += ", can be repeated"
+		text += ", can be retried"
 	}
 	return text
 }
@@ -132,13 +132,13 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 		share := adminapi.Share{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
 		e.gateway.chooseByName(&share, e.name)
 		if b.Backend == "" {
-			share.Problems = []string{"the backendRef is not valid; see the condition ResolvedRefs of the route"}
+			share.Problems = []string{"the backendRef is not valid; see the route's ResolvedRefs condition"}
 		}
 		if b.Weight == 0 && strings.HasPrefix(b.Backend, "AIService/") {
 			share.Note = noteReserve
 		}
 		if share.WakesOnRequest && len(share.Servers) == 0 {
-			share.Note = "the request wakes the model, and waits for it"
+			share.Note = "the request is buffered while the model scales up from zero"
 		}
 		if b.Picker != nil {
 			share.Note = "the endpoint picker " + b.Picker.Backend + " selects the server"
@@ -148,9 +148,9 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 			share.Note, serves = describeCalls(share.PrefillDecode, operation)
 		}
 		if share.RequestsPerServer > 0 && operation.Work != inference.NoWork {
-			queue := fmt.Sprintf("the request waits in the queue while each server runs %d", share.RequestsPerServer)
+			queue := fmt.Sprintf("the request is queued while every server is running %d requests", share.RequestsPerServer)
 			if share.SlotsFollowEngines {
-				queue = "the request waits in the queue while each engine is full"
+				queue = "the request is queued while every engine is at capacity"
 			}
 			share.Note = strings.TrimPrefix(share.Note+"; "+queue, "; ")
 		}
@@ -166,7 +166,7 @@ func describeFilters(r *ir.Route) []string {
 	var list []string
 	add := func(format string, args ...any) { list = append(list, fmt.Sprintf(format, args...)) }
 	if r.CORS != nil {
-		add("CORS for %s; the data plane answers preflight requests", enumerate(r.CORS.AllowOrigins))
+		add("CORS for %s; the proxy responds to preflight requests", enumerate(r.CORS.AllowOrigins))
 	}
 	if rules, _ := rulesOf(r); rules.RemoveTransferParams {
 		add("removes transfer parameters, such as kv_transfer_params")
@@ -184,7 +184,7 @@ func describeFilters(r *ir.Route) []string {
 		add("mirrors %d of %d requests to %s", m.Numerator, m.Denominator, m.Backend)
 	}
 	if r.Session != nil {
-		add("keeps sessions by %s", r.Session.Name)
+		add("session affinity by %s", r.Session.Name)
 	}
 	if r.Retry != nil {
 		add("at most %d attempts", r.Retry.Attempts+1)

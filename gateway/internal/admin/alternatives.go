@@ -92,7 +92,7 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
 	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
 	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.Asleep {
-		e.respond(0, "%s, so the fallback %q gets the request", e.Result, rules.Fallback)
+		e.respond(0, "%s, so the request goes to the fallback %q", e.Result, rules.Fallback)
 	}
 }
 

@@ -38,7 +38,7 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 		}
 		nodes, err := readNodes()
 		if err != nil {
-			b.DataPlanes = []adminapi.Backlogs{{Problem: "the load of the servers is missing: " + err.Error()}}
+			b.DataPlanes = []adminapi.Backlogs{{Problem: "the server load is unavailable: " + err.Error()}}
 			continue
 		}
 		asked := trusted(nodes[g])
@@ -50,7 +50,7 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 				servers = slices.DeleteFunc(servers, func(s adminapi.Backlog) bool { return slices.Contains(b.Avoided, s.Server) })
 				b.DataPlanes[j] = adminapi.Backlogs{Pod: n.Pod, Servers: servers}
 				if err != nil {
-					b.DataPlanes[j].Problem = fmt.Sprintf("the load from data plane %s is missing: %s", n.Pod, err)
+					b.DataPlanes[j].Problem = fmt.Sprintf("the load from proxy Pod %s is unavailable: %s", n.Pod, err)
 				}
 			})
 		}

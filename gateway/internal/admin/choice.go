@@ -24,7 +24,7 @@ func (e *explanation) addChoices(source *ir.Route, operation *inference.Operatio
 		}
 		isEngine := backends[at].Model && !e.gateway.envoy
 		if isEngine && operation.ResponseID != "" {
-			share.Choice = "the server that has stored the response"
+			share.Choice = "the server that stored the response"
 			continue
 		}
 		settings := cmp.Or(backends[at].Balancing, &balancing.Settings{})
@@ -34,7 +34,7 @@ func (e *explanation) addChoices(source *ir.Route, operation *inference.Operatio
 		}
 		share.Choice = e.describeBalancer(share.Balancer, settings, operation)
 		if session := cmp.Or(source.Session, &settings.Session); session.Name != "" {
-			share.Choice = fmt.Sprintf("the server of the session in %s, or else %s", session.Name, share.Choice)
+			share.Choice = fmt.Sprintf("the server of the session in %s, otherwise %s", session.Name, share.Choice)
 		}
 	}
 }
@@ -50,11 +50,11 @@ func (e *explanation) describeBalancer(balancer string, settings *balancing.Sett
 		if operation.Prompt == nil {
 			return "the least busy server, because the operation has no prompt to continue"
 		}
-		return "the soonest first token, by the prompts ahead on a server and how much of this prompt it has cached"
+		return "the server with the lowest expected time to first token, based on its pending prompts and how much of this prompt it has cached"
 	case balancing.RoundRobin:
-		return "each server in turn"
+		return "round robin across the servers"
 	case balancing.Random:
-		return "any server"
+		return "a random server"
 	case balancing.ConsistentHash:
 		return e.describeHash(settings)
 	default:

@@ -24,7 +24,7 @@ func (s *Server) drains(ctx context.Context, model, namespace string) (drains []
 	}
 	route := &gatewayv1.HTTPRoute{}
 	if err := s.options.Cached.Get(ctx, client.ObjectKey{Namespace: own, Name: names.HTTPRoute(name)}, route); err != nil {
-		return nil, client.IgnoreNotFound(fmt.Errorf("the drains of %s are missing: %w", model, err))
+		return nil, client.IgnoreNotFound(fmt.Errorf("the drain status of %s is unavailable: %w", model, err))
 	}
 	owner := metav1.GetControllerOfNoCopy(route)
 	if owner == nil {

@@ -87,7 +87,7 @@ func (e *explanation) follow() {
 	}
 	table, err := g.table()
 	if err != nil {
-		e.Result = "unknown: the data planes keep an earlier configuration instead of the current one: " + redact.Report(err.Error())
+		e.Result = "unknown: the proxy Pods are using an earlier configuration instead of the current one: " + redact.Report(err.Error())
 		return
 	}
 	var port *routing.Listener
@@ -97,7 +97,7 @@ func (e *explanation) follow() {
 		}
 	}
 	if port == nil {
-		e.Result = "unknown: the data planes wait for " + enumerate(table.Missing)
+		e.Result = "unknown: the proxy Pods are waiting for " + enumerate(table.Missing)
 		return
 	}
 	switch chain, ofHost := port.Chain(r.serverName), port.Chain(r.host); {
@@ -108,9 +108,9 @@ func (e *explanation) follow() {
 	case chain.Routes == nil:
 		e.forwardConnection(g.snapshot.Listeners[open].Chains)
 	case r.tls && !port.TLS:
-		e.Result = fmt.Sprintf("the TLS handshake fails: port %d has no TLS; use http://", r.port)
+		e.Result = fmt.Sprintf("the TLS handshake fails: port %d does not use TLS; use http://", r.port)
 	case ofHost != nil && ofHost != chain:
-		e.respond(http.StatusMisdirectedRequest, "the header Host is for another listener than the host of the URL")
+		e.respond(http.StatusMisdirectedRequest, "the Host header and the host in the URL match different listeners")
 	default:
 		e.match(chain.Routes)
 	}
@@ -165,7 +165,7 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 			backends, best = c.Backends, name
 		}
 	}
-	e.Result = "the connection is forwarded without a look at the request"
+	e.Result = "the connection is forwarded without inspecting the request"
 	if served, _ := e.addBackends(backends, nil); served == 0 {
 		e.Result = "the connection is closed: the listener has no certificate, no route for the host, or no server"
 	}
@@ -204,13 +204,13 @@ func (e *explanation) match(routes *routing.Routes) {
 		refusal := cmp.Or(c.source.Closed, rules.Refusal(r.Method, r.path))
 		switch {
 		case c.failed == ":path":
-			addOther(&e.unlikely, name, "it needs "+describeFailed(&c.source.Match, c.failed))
+			addOther(&e.unlikely, name, "it requires "+describeFailed(&c.source.Match, c.failed))
 		case c.failed != "":
-			addOther(&e.Others, name, "it needs "+describeFailed(&c.source.Match, c.failed))
+			addOther(&e.Others, name, "it requires "+describeFailed(&c.source.Match, c.failed))
 		case rules.Shares && len(sharers) > 0 && refusal != "":
 			addOther(&e.Others, name, "it shares the alias, but "+refusal)
 		default:
-			addOther(&e.Others, name, "it matches too, but has a lower precedence")
+			addOther(&e.Others, name, "it also matches, but has lower precedence")
 		}
 	}
 }

@@ -127,7 +127,7 @@ func (g *gateway) summary(status *gatewayv1.GatewayStatus, nodes []adminapi.Node
 		}
 	}
 	for _, n := range nodes {
-		count(&s.Nodes, "Data plane", n.Pod, n.Problems)
+		count(&s.Nodes, "Proxy Pod", n.Pod, n.Problems)
 	}
 	for _, l := range g.listeners {
 		count(&s.Listeners, "Listener", listenerName(l), l.Problems)

@@ -52,7 +52,7 @@ func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []admin
 	for i, err := range errs {
 		if err != nil {
 			// Other requests share the problems of the backend.
-			b.Problems = append(slices.Clip(b.Problems), fmt.Sprintf("the load from data plane %s is missing: %s", nodes[i].Pod, err))
+			b.Problems = append(slices.Clip(b.Problems), fmt.Sprintf("the load from proxy Pod %s is unavailable: %s", nodes[i].Pod, err))
 		}
 	}
 	sums := map[string]adminapi.ServerLoad{}

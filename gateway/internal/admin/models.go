@@ -33,11 +33,11 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 	}
 	switch outcome {
 	case bymodel.Listed:
-		e.respond(http.StatusOK, "the data plane answers from the models that the client may use, of these: %s", enumerate(names))
+		e.respond(http.StatusOK, "the proxy responds with those of the following models that the client can access: %s", enumerate(names))
 	case bymodel.UnknownModel:
-		e.respond(http.StatusNotFound, "the model %q does not exist; the host has %s", name, enumerate(names))
+		e.respond(http.StatusNotFound, "the model %q does not exist; the host serves %s", name, enumerate(names))
 	case bymodel.MissingModel:
-		e.respond(http.StatusBadRequest, "the request names no model; the host has %s", enumerate(names))
+		e.respond(http.StatusBadRequest, "the request does not specify a model; the host serves %s", enumerate(names))
 	}
 	return outcome == bymodel.Listed
 }

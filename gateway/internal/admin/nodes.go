@@ -34,7 +34,7 @@ func (s *Server) readNodes(ctx context.Context, of []*gateway) (map[*gateway][]a
 			options.Namespace = of[0].key.Namespace
 		}
 		if err := s.options.Live.List(ctx, list, options, client.HasLabels{gatewayv1.GatewayNameLabelKey}); err != nil {
-			return nil, fmt.Errorf("read the data planes: %w", err)
+			return nil, fmt.Errorf("read the proxy Pods: %w", err)
 		}
 	}
 	leaseOf := map[types.NamespacedName]*coordinationv1.Lease{}
@@ -114,5 +114,5 @@ func whyDisconnected(pod *corev1.Pod) string {
 	if pod.Status.Phase == corev1.PodPending {
 		return "its Pod is Pending"
 	}
-	return "its log has the reason"
+	return "check its log for the reason"
 }

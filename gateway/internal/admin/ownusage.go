@@ -27,9 +27,9 @@ func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
 	case !hasModels, matched != nil && matched.Closed == "" && !e.gateway.isOfModel(matched):
 		return false
 	case routing.IsPreflight(r.Request):
-		e.respond(http.StatusOK, "the data plane answers this preflight request, and allows it if the CORS filter of any model does")
+		e.respond(http.StatusOK, "the proxy responds to this preflight request and allows it if any model's CORS filter does")
 	default:
-		e.respond(http.StatusOK, "the data plane answers with the client's own usage, if a TokenPolicy of a model knows its key or token")
+		e.respond(http.StatusOK, "the proxy responds with the client's own usage if any model's TokenPolicy accepts the API key or token")
 	}
 	return true
 }

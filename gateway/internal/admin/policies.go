@@ -89,9 +89,9 @@ func (e *explanation) addPolicies(object *route, source *ir.Route) {
 
 // addAllowedClients says for whom the result holds if the route is private. An explanation is for no particular client.
 func (e *explanation) addAllowedClients(source *ir.Route) {
-	outcome := "get status 404"
+	outcome := "receive status 404"
 	if len(e.Sharers) > 1 {
-		outcome = "get another model of the alias that admits them"
+		outcome = "are routed to another model of the alias that allows them"
 	}
 	for _, f := range source.Filters {
 		if f.Name == tokenpolicy.AllowedClientsFilter && source.Closed == "" {

@@ -37,18 +37,18 @@ func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
 func describeCalls(roles *adminapi.PrefillDecode, operation *inference.Operation) (text string, served bool) {
 	switch isSGLang := roles.Protocol == balancing.SGLang; {
 	case operation.Work != inference.Generates:
-		return "decode alone, because the operation does not generate", true
+		return "decode only, because the operation does not generate tokens", true
 	case isSGLang && operation.Prompt == nil, !isSGLang && !operation.HandsOver:
-		return "decode alone, because the engine has no hand-over for the operation", true
+		return "decode only, because the engine does not support KV cache transfer for the operation", true
 	case roles.Groups == 0 && isSGLang:
-		return "decode cannot serve alone with SGLang", false
+		return "with SGLang, decode cannot serve requests without prefill", false
 	case roles.Groups == 0:
-		return "decode alone", true
+		return "decode only", true
 	case isSGLang:
-		return "prefill and decode of one group at once", true
+		return "prefill and decode concurrently, in the same group", true
 	case roles.MinPromptBytes > 0:
-		return fmt.Sprintf("prefill, then decode of its group; decode alone for a prompt of less than %d bytes", roles.MinPromptBytes), true
+		return fmt.Sprintf("prefill, then decode in the same group; decode only for prompts shorter than %d bytes", roles.MinPromptBytes), true
 	default:
-		return "prefill, then decode of its group", true
+		return "prefill, then decode in the same group", true
 	}
 }

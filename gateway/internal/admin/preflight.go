@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-const asksEngines = "the data plane asks the engines of all models without a CORS filter and without API keys, and gives the most permissive answer"
+const asksEngines = "the proxy queries the engines of all models that have neither a CORS filter nor API keys, and returns the most permissive response"
 
 // answerPreflight returns true if the request is a preflight that a CORS filter answers, or that has no route of its own.
 func (e *explanation) answerPreflight(routes *routing.Routes) bool {
@@ -26,13 +26,13 @@ func (e *explanation) answerPreflight(routes *routing.Routes) bool {
 	}
 	switch allowing, withCredentials := mostPermissive(r.Request, asked); {
 	case allowing != nil && isSharedHost && !withCredentials:
-		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, but no credentials; %s", objectOf(allowing), asksEngines)
+		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, but without credentials; %s", objectOf(allowing), asksEngines)
 	case allowing != nil:
-		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, and the data plane answers it", objectOf(allowing))
+		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, and the proxy responds to it", objectOf(allowing))
 	case isSharedHost:
 		e.respond(0, "no CORS filter allows this preflight request; %s", asksEngines)
 	case own != nil && own.CORS != nil:
-		e.respond(http.StatusOK, "the CORS filter of %s does not allow this preflight request, and the data plane answers it", objectOf(own))
+		e.respond(http.StatusOK, "the CORS filter of %s does not allow this preflight request, and the proxy responds to it", objectOf(own))
 	default:
 		return false
 	}

@@ -59,14 +59,14 @@ func newQuery(r *http.Request, values url.Values, parameters []string, all []*ga
 	q := &query{Request: r, values: values}
 	var err error
 	if q.limit, err = strconv.Atoi(cmp.Or(values.Get("limit"), strconv.Itoa(maxRows))); err != nil || q.limit < 1 || q.limit > maxRows {
-		return nil, invalid("limit", values.Get("limit"), fmt.Sprintf("use a number from 1 to %d, and continue for further pages", maxRows))
+		return nil, invalid("limit", values.Get("limit"), fmt.Sprintf("use a number from 1 to %d, and the continue parameter for additional pages", maxRows))
 	}
 	if q.onlyProblems, err = strconv.ParseBool(cmp.Or(values.Get("problems"), "false")); err != nil {
 		return nil, invalid("problems", values.Get("problems"), "use true or false")
 	}
 	after, err := base64.RawURLEncoding.DecodeString(values.Get("continue"))
 	if q.after = string(after); err != nil || q.after != "" && !strings.Contains(q.after, " ") {
-		return nil, invalid("continue", values.Get("continue"), "use the field continue of the page before")
+		return nil, invalid("continue", values.Get("continue"), "use the continue field of the previous page")
 	}
 	name, namespace := values.Get("gateway"), values.Get("namespace")
 	var names []string
@@ -81,7 +81,7 @@ func newQuery(r *http.Request, values url.Values, parameters []string, all []*ga
 		if namespace != "" {
 			where = fmt.Sprintf(" for namespace %q", namespace)
 		}
-		return nil, fail(http.StatusNotFound, "Gangway has no Gateway %q%s; it has %s", name, where, enumerate(names))
+		return nil, fail(http.StatusNotFound, "Gangway has no Gateway %q%s; its Gateways are %s", name, where, enumerate(names))
 	}
 	return q, nil
 }
@@ -115,7 +115,7 @@ func (q *query) page(rows []row) (*adminapi.Page[json.RawMessage], error) {
 			return nil, fmt.Errorf("encode %s: %w", r.id, err)
 		}
 		if size += len(item) + 1; size > maxBytes && i == 0 {
-			return nil, fail(http.StatusUnprocessableEntity, "%s is larger than a page of %d MiB; use a filter that leaves it out", r.id, maxBytes>>20)
+			return nil, fail(http.StatusUnprocessableEntity, "%s is larger than the page limit of %d MiB; use a filter that excludes it", r.id, maxBytes>>20)
 		}
 		if size > maxBytes || i == q.limit {
 			page.Continue = base64.RawURLEncoding.EncodeToString([]byte(rows[i-1].id))

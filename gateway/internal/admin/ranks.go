@@ -40,7 +40,7 @@ func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, 
 	all.Wait()
 	for i, err := range errs {
 		if err != nil {
-			t.Problems = append(t.Problems, fmt.Sprintf("the ranks of data plane %s are missing: %s", nodes[i].Pod, err))
+			t.Problems = append(t.Problems, fmt.Sprintf("the ranks from proxy Pod %s are unavailable: %s", nodes[i].Pod, err))
 		}
 	}
 	t.Ranks = sumRanks(slices.DeleteFunc(slices.Concat(answers...), func(r adminapi.Rank) bool {

@@ -37,11 +37,11 @@ func (e *explanation) closePath(source *ir.Route, path string) {
 	switch {
 	case closed == 0:
 	case e.gateway.envoy:
-		e.Result += "; Envoy does not close this path of the model's operator"
+		e.Result += "; Envoy does not block this operator path"
 	case closed == total:
 		e.respond(http.StatusNotFound, "%s", reason)
 	default:
-		e.Result += "; the backends that are models respond with 404: " + reason
+		e.Result += "; model backends respond with 404: " + reason
 	}
 }
 

@@ -189,7 +189,7 @@ func (s *Server) answer(r *http.Request) (any, error) {
 	}
 	gateways := s.gateways.Load()
 	if gateways == nil {
-		return nil, errors.New("this replica has not read all objects yet; /readyz names what is missing")
+		return nil, errors.New("this replica has not read all objects yet; /readyz lists what is missing")
 	}
 	q, err := newQuery(r, values, slices.Concat(commonParameters, e.parameters), (*gateways)())
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 // compile returns the table that a data plane makes of the resources.
 func compile(published *xds.Resources) (*routing.Table, error) {
 	if published == nil {
-		return nil, errors.New("it could not be built; the log of the control plane has the reason")
+		return nil, errors.New("it could not be built; check the control plane log for the reason")
 	}
 	r, sets := &routing.Resources{}, published.Sets
 	if err := errors.Join(

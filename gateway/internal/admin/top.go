@@ -25,7 +25,7 @@ const (
 func (s *Server) top(q *query) (rows []row, _ error) {
 	window, err := time.ParseDuration(cmp.Or(q.values.Get("window"), "5s"))
 	if err != nil || window < minWindow || window > maxWindow {
-		return nil, invalid("window", q.values.Get("window"), fmt.Sprintf("use a time from %s to %s", minWindow, maxWindow))
+		return nil, invalid("window", q.values.Get("window"), fmt.Sprintf("use a duration from %s to %s", minWindow, maxWindow))
 	}
 	selected, err := q.selectModels()
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 				keepModels(&item, selected[g])
 			}
 			if err := s.addAutoscalers(q.Context(), item.Models); err != nil {
-				item.Problems = append(item.Problems, "the replicas are missing: "+err.Error())
+				item.Problems = append(item.Problems, "the replica counts are unavailable: "+err.Error())
 			}
 			rows[i] = row{gateway: g, item: item}
 		})
@@ -86,7 +86,7 @@ func (s *Server) measure(ctx context.Context, nodes []adminapi.Node, window time
 	for i, n := range nodes {
 		all.Go(func() {
 			if err := sum.Measure(ctx, s.adminAddress(n), window); err != nil {
-				problems[i] = fmt.Sprintf("the requests of data plane %s are missing: %s", n.Pod, err)
+				problems[i] = fmt.Sprintf("the request metrics from proxy Pod %s are unavailable: %s", n.Pod, err)
 			}
 		})
 	}

@@ -47,7 +47,7 @@ func (q *query) selectModels() (map[*gateway]sets.Set[string], error) {
 		if namespace := q.values.Get("namespace"); namespace != "" {
 			where = fmt.Sprintf(" for namespace %q", namespace)
 		}
-		return nil, fail(http.StatusNotFound, "Gangway's Gateways have no model or alias %q%s; they have %s", q.values.Get("model"), where, enumerate(sets.List(known)))
+		return nil, fail(http.StatusNotFound, "Gangway's Gateways have no model or alias %q%s; they serve %s", q.values.Get("model"), where, enumerate(sets.List(known)))
 	}
 	return selected, nil
 }

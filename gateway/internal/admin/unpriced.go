@@ -83,7 +83,7 @@ func withUnpriced(body io.ReadCloser, models []string) (io.ReadCloser, error) {
 	}
 	if _, err := io.CopyN(io.Discard, body, int64(len("{"))); err != nil {
 		_ = body.Close()
-		return nil, fmt.Errorf("read the usage from a data plane: %w", err)
+		return nil, fmt.Errorf("read the usage from a proxy Pod: %w", err)
 	}
 	list, _ := json.Marshal(models) // They are strings.
 	return struct {

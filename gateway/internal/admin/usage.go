@@ -55,7 +55,7 @@ func (s *Server) accountOf(gateway string) string {
 // can be too large to decode.
 func (s *Server) usage(q *query) (any, error) {
 	if len(q.gateways) != 1 || q.gateways[0].name != q.values.Get("gateway") {
-		return nil, invalid("gateway", q.values.Get("gateway"), "name one Gateway as NAMESPACE/NAME")
+		return nil, invalid("gateway", q.values.Get("gateway"), "specify one Gateway as NAMESPACE/NAME")
 	}
 	g := q.gateways[0]
 	asked, err := adminapi.ParseUsageQuery(q.values)
@@ -64,7 +64,7 @@ func (s *Server) usage(q *query) (any, error) {
 	}
 	usage := adminapi.Usage{Report: spending.Report{Rows: []spending.Row{}}, Unpriced: unpricedModels(g.snapshot)}
 	if g.envoy {
-		usage.Problems = []string{"its data planes run Envoy, which counts no usage"}
+		usage.Problems = []string{"its proxy Pods run Envoy, which does not track usage"}
 		return usage, nil
 	}
 	nodes, err := s.readNodes(q.Context(), q.gateways)
@@ -89,7 +89,7 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 			return nil, err
 		}
 		if err != nil {
-			usage.Problems = append(usage.Problems, fmt.Sprintf("the counts of data plane %s are missing: %s", n.Pod, err))
+			usage.Problems = append(usage.Problems, fmt.Sprintf("the usage from proxy Pod %s is unavailable: %s", n.Pod, err))
 			continue
 		}
 		if response.Header.Get(adminapi.StoredHeader) != "" {
@@ -97,16 +97,16 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 		}
 		report, err := readOwnCounts(response.Body, room)
 		if err != nil {
-			return nil, fmt.Errorf("read the counts of data plane %s: %w", n.Pod, err)
+			return nil, fmt.Errorf("read the usage from proxy Pod %s: %w", n.Pod, err)
 		}
 		reports = append(reports, report)
 		if lacksUsers {
-			usage.Problems = append(usage.Problems, fmt.Sprintf("the requests of data plane %s are in the rows without a user: %s", n.Pod, errNoUsers))
+			usage.Problems = append(usage.Problems, fmt.Sprintf("the requests through proxy Pod %s appear in the rows without a user: %s", n.Pod, errNoUsers))
 		}
 	}
 	switch {
 	case len(reports) == 0 && len(usage.Problems) == 0:
-		return nil, errors.New("no data plane runs, and only they can read usage; kubectl gangway gateway nodes says why")
+		return nil, errors.New("usage is read through proxy Pods, and none is running; run kubectl gangway gateway nodes to find out why")
 	case len(reports) == 0:
 		return nil, errors.New(usage.Problems[0])
 	}
@@ -122,7 +122,7 @@ func syncedFirst(nodes []adminapi.Node) []adminapi.Node {
 	return append(synced, slices.DeleteFunc(nodes, isSynced)...)
 }
 
-var errNoUsers = errors.New("it runs a release before 0.7.0, which knows no users; upgrade its image")
+var errNoUsers = errors.New("it runs a release before 0.7.0, which does not track users; upgrade its image")
 
 // askWithoutUsers asks a data plane before 0.7.0 for its own counts, without users, so that the sums of clients stay whole. It
 // rejects an answer from a store, because that answer would hide the users that newer data planes have stored.
@@ -155,7 +155,7 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 	}
 	response, err := usageClient.Do(request)
 	if err != nil {
-		return nil, fmt.Errorf("%w; check that it runs, and that NetworkPolicies admit the control plane", errors.Unwrap(err)) // without the URL
+		return nil, fmt.Errorf("%w; check that it is running and that NetworkPolicies allow traffic from the control plane", errors.Unwrap(err)) // without the URL
 	}
 	if response.StatusCode == http.StatusOK {
 		return response, nil
@@ -167,11 +167,11 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 	text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // A part of the reason is better than none.
 	switch reason := strings.TrimSpace(string(text)); response.StatusCode {
 	case http.StatusNotFound:
-		return nil, errors.New("it runs a release before 0.5.0, which counts no usage; upgrade its image")
+		return nil, errors.New("it runs a release before 0.5.0, which does not track usage; upgrade its image")
 	case http.StatusServiceUnavailable, http.StatusUnprocessableEntity:
 		return nil, fail(response.StatusCode, "%s", reason)
 	default:
-		return nil, fmt.Errorf("it responds with status %d: %s", response.StatusCode, reason)
+		return nil, fmt.Errorf("it responded with status %d: %s", response.StatusCode, reason)
 	}
 }
 
@@ -181,7 +181,7 @@ func readOwnCounts(body io.ReadCloser, room *io.LimitedReader) (report spending.
 	room.R = body
 	err := json.NewDecoder(room).Decode(&report)
 	if err != nil && room.N == 0 {
-		return report, fail(http.StatusUnprocessableEntity, "all counts have more than %d MiB; ask for fewer days or columns, or use a store", maxOwnCounts>>20)
+		return report, fail(http.StatusUnprocessableEntity, "the usage data is larger than %d MiB; request fewer days or columns, or use Valkey", maxOwnCounts>>20)
 	}
 	return report, err
 }

@@ -78,7 +78,7 @@ func (v *View) reportsOf(ctx context.Context, key string) (_ []demand.Plane, mis
 		return nil, errNotStarted.Error(), nil
 	}
 	if x.models[key] == nil {
-		return nil, "no Gateway of Gangway routes to it", nil
+		return nil, "no Gangway Gateway routes to it", nil
 	}
 	planes, err := v.Of(ctx, x.models[key].gateways...)
 	if err == nil {
@@ -100,13 +100,13 @@ func reports(planes []Plane) []demand.Plane {
 		case deleted == nil && !isReady(p.pod):
 			next.Missing = "is not ready"
 		case !p.Load.CanReport:
-			next.Missing = "has not reported its requests; Envoy and releases before 0.3.0 never do"
+			next.Missing = "has not reported its requests; Envoy and releases before 0.3.0 do not send reports"
 		case p.Load.TooLarge:
-			next.Missing = "has a report that is too large for its Lease; divide its models among more Gateways"
+			next.Missing = "sent a report that is too large for its Lease; split its models across more Gateways"
 		case p.Load.ByModel == nil:
 			next.Missing = "has stopped reporting"
 		case p.Doubted:
-			next.Report, next.Missing = p.Load.ByModel, "has not reported to the new leader of the control plane yet"
+			next.Report, next.Missing = p.Load.ByModel, "has not reported to the new control plane leader yet"
 		default:
 			next.Report = p.Load.ByModel
 		}

@@ -17,7 +17,7 @@ const measureInterval = 10 * time.Second
 func (v *View) Metrics(registry prometheus.Registerer) manager.RunnableFunc {
 	gauge := promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_gateway_missing_load_reports",
-		Help: "Number of data planes of a Gateway whose report of requests is missing or old. Meanwhile its models do not shrink.",
+		Help: "Number of a Gateway's proxy Pods whose load report is missing or stale. Missing reports prevent scale-down.",
 	}, []string{"gateway"})
 	return func(ctx context.Context) error {
 		wait.UntilWithContext(ctx, func(ctx context.Context) {

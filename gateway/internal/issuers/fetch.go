@@ -61,10 +61,10 @@ func (f *fetcher) fetch(ctx context.Context, w *Wanted) (jwks.Set, error) {
 	}
 	m, err := getMetadata(ctx, c, strings.TrimSuffix(w.URL, "/")+discoveryPath)
 	if err != nil {
-		return nil, fmt.Errorf("%w. If the issuer has no such document, set jwksURL", err)
+		return nil, fmt.Errorf("%w. If the issuer has no discovery document, set jwksURL", err)
 	}
 	if m.Issuer != w.URL {
-		return nil, fmt.Errorf("its server calls itself %.200q; set issuer to exactly what tokens have in their claim iss. If it has that value already, set jwksURL", m.Issuer)
+		return nil, fmt.Errorf("its server identifies itself as %.200q; set issuer to the exact value of the tokens' iss claim. If it already has that value, set jwksURL", m.Issuer)
 	}
 	return getKeys(ctx, c, m.Keys, "the issuer")
 }
@@ -79,7 +79,7 @@ func (f *fetcher) isClusterIssuer(ctx context.Context, issuer string) bool {
 func getMetadata(ctx context.Context, c *http.Client, address string) (m metadata, err error) {
 	document, err := get(ctx, c, address, "the issuer")
 	if err == nil && (json.Unmarshal(document, &m) != nil || m.Keys == "") {
-		err = fmt.Errorf("%.200s is no document of OpenID Connect with a jwks_uri; correct the issuer", address)
+		err = fmt.Errorf("%.200s is not an OIDC discovery document with a jwks_uri; correct the issuer", address)
 	}
 	return m, err
 }
@@ -113,11 +113,11 @@ func get(ctx context.Context, c *http.Client, address, setting string) (document
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("the server responds with status %d", response.StatusCode)
+		return nil, fmt.Errorf("the server responded with status %d", response.StatusCode)
 	}
 	document, err = io.ReadAll(io.LimitReader(response.Body, maxDocument+1))
 	if len(document) > maxDocument {
-		return nil, errors.New("the response has more than 1 MiB")
+		return nil, errors.New("the response is larger than 1 MiB")
 	}
 	return document, err
 }
@@ -140,15 +140,15 @@ func explain(err error, setting string) string {
 	}
 	if invalid, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		reason, _, _ := strings.Cut(invalid.Err.Error(), ": current time")
-		return reason + "; correct the server's certificate, or name its authority in caConfigMap"
+		return reason + "; correct the server's certificate, or add its CA to caConfigMap"
 	}
 	switch {
 	case errors.Is(err, egress.ErrRefused):
-		return err.Error() + " (here only the parameters of the GatewayClass count); for an issuer in the cluster, set service"
+		return err.Error() + " (only the GatewayClass parameters apply here); for an issuer in the cluster, set service"
 	case errors.Is(err, http.ErrSchemeMismatch):
-		return "the port does not speak TLS; set service.scheme to http, or use another port"
+		return "the port does not use TLS; set service.scheme to http, or use another port"
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, os.ErrDeadlineExceeded):
-		return "the server does not respond in time" + check
+		return "the server did not respond in time" + check
 	}
 	return err.Error() + check
 }

@@ -62,7 +62,7 @@ func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error
 	}
 	return &http.Client{Transport: t, CheckRedirect: func(_ *http.Request, before []*http.Request) error {
 		if len(before) > maxRedirects {
-			return fmt.Errorf("it has more than %d redirects", maxRedirects)
+			return fmt.Errorf("it redirects more than %d times", maxRedirects)
 		}
 		return nil
 	}}, nil
@@ -107,7 +107,7 @@ func (f *fetcher) endpointsOf(ctx context.Context, service policies.IssuerServic
 		}
 	}
 	if len(ready) == 0 {
-		return nil, fmt.Errorf("the Service %s has no ready endpoint; start its Pods, or name another Service", service.NamespacedName)
+		return nil, fmt.Errorf("the Service %s has no ready endpoint; start its Pods, or specify another Service", service.NamespacedName)
 	}
 	rand.Shuffle(len(ready), func(i, j int) { ready[i], ready[j] = ready[j], ready[i] })
 	return ready, nil

@@ -32,9 +32,9 @@ func (l *Loader) fetch(ctx context.Context, r Request) ([]byte, error) {
 	case err == nil, errors.Is(err, errTooLarge), isOfProxy:
 		return file, err
 	case errors.Is(err, egress.ErrRefused):
-		return nil, fmt.Errorf("%w (here only the parameters of the GatewayClass count)", err)
+		return nil, fmt.Errorf("%w (only the GatewayClass parameters apply here)", err)
 	}
-	return nil, fmt.Errorf("%w; correct the URL or its server, which is tried again, or use a ConfigMap", err)
+	return nil, fmt.Errorf("%w; the download will be retried; correct the URL or its server, or use a ConfigMap", err)
 }
 
 // checkRequest allows redirects, which hosts of releases use. The guard and the checksum apply to them too.
@@ -44,7 +44,7 @@ func checkRequest(r *http.Request, before []*http.Request) error {
 	case r.URL.Scheme != "https":
 		return errors.New("it leads to a URL without HTTPS")
 	case len(before) > maxRedirects:
-		return fmt.Errorf("it has more than %d redirects", maxRedirects)
+		return fmt.Errorf("it redirects more than %d times", maxRedirects)
 	}
 	return nil
 }
@@ -64,7 +64,7 @@ func get(ctx context.Context, c *http.Client, address string) ([]byte, error) {
 	defer response.Body.Close()
 	switch {
 	case response.StatusCode != http.StatusOK:
-		return nil, fmt.Errorf("the server responds with status %d", response.StatusCode)
+		return nil, fmt.Errorf("the server responded with status %d", response.StatusCode)
 	case response.ContentLength > maxModuleSize:
 		return nil, errTooLarge
 	}

@@ -25,7 +25,7 @@ import (
 
 const maxModuleSize = 32 << 20
 
-var errTooLarge = errors.New("the module has more than 32 MiB; build it without debug information")
+var errTooLarge = errors.New("the module is larger than 32 MiB; build it without debug information")
 
 func settingsOf(p *gangwayv1alpha1.WasmPlugin) settings.Plugin {
 	s := &p.Spec
@@ -65,7 +65,7 @@ func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.P
 			return refuse(policies.ReasonModuleNotFound, "%s: %v", field, err)
 		}
 		if sum := fmt.Sprintf("%x", sha256.Sum256(file)); s.SHA256 != "" && !strings.EqualFold(sum, s.SHA256) {
-			return refuse(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the file of %s has %s; correct one of them", s.SHA256, field, sum)
+			return refuse(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the checksum of the file from %s is %s; correct one of them", s.SHA256, field, sum)
 		}
 	}
 	// A small file can hold a large module, so it is decompressed only in its turn.
@@ -131,7 +131,7 @@ func decode(text string) ([]byte, error) {
 	text = strings.Join(strings.Fields(strings.TrimPrefix(text, "\ufeff")), "")
 	file, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
 	if err != nil {
-		return nil, fmt.Errorf("%w; use what base64 prints for the file", err)
+		return nil, fmt.Errorf("%w; use the output of base64 for the file", err)
 	}
 	return file, nil
 }
@@ -145,7 +145,7 @@ func decompress(file []byte) ([]byte, error) {
 		file, err = readLimited(r)
 	}
 	if err != nil && !errors.Is(err, errTooLarge) {
-		return nil, fmt.Errorf("the gzip file is damaged (%w); compress the module again", err)
+		return nil, fmt.Errorf("the gzip file is corrupt (%w); compress the module again", err)
 	}
 	return file, err
 }

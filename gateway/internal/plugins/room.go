@@ -43,7 +43,7 @@ func grant(claims []claim) []bool {
 }
 
 func (c claim) refusal() string {
-	return fmt.Sprintf("spec.wasm: there is no room for this module of %d bytes. Older WasmPlugins fill the %d MiB for all namespaces, "+
-		"and a reserve of %d MiB is only for namespaces whose modules have at most %d MiB together; use smaller or fewer modules",
+	return fmt.Sprintf("spec.wasm: there is not enough space for this module of %d bytes. Older WasmPlugins use up the %d MiB that all namespaces share, "+
+		"and another %d MiB is reserved for namespaces whose modules total at most %d MiB; use smaller or fewer modules",
 		c.size, commonRoom>>20, reserve>>20, namespaceShare>>20)
 }

@@ -20,12 +20,12 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		return promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{Name: "gangway_gateway_autoscaler_" + name, Help: help}, []string{"autoscaler"})
 	}
 	return &metrics{
-		requests:      gauge("requests", "Open and waiting requests that a ModelAutoscaler sees."),
-		desired:       gauge("desired_replicas", "Replicas that a ModelAutoscaler asks for."),
-		serving:       gauge("serving_replicas", "Replicas of its target that serve."),
-		ready:         gauge("ready", "1 if a ModelAutoscaler can follow the load, else 0."),
-		atMax:         gauge("at_max_replicas", "1 if the load has needed more than maxReplicas within the scaleDownDelay, else 0."),
-		unschedulable: gauge("unschedulable", "1 if a ModelAutoscaler adds no replicas because there is no room for those that it has asked for, else 0."),
+		requests:      gauge("requests", "Number of open and queued requests that a ModelAutoscaler observes."),
+		desired:       gauge("desired_replicas", "Number of replicas that a ModelAutoscaler requests."),
+		serving:       gauge("serving_replicas", "Number of serving replicas in a ModelAutoscaler's target."),
+		ready:         gauge("ready", "1 if a ModelAutoscaler can scale with the load, otherwise 0."),
+		atMax:         gauge("at_max_replicas", "1 if the load required more than maxReplicas within the last scaleDownDelay, otherwise 0."),
+		unschedulable: gauge("unschedulable", "1 if a ModelAutoscaler stopped scaling up because the requested replicas cannot be scheduled, otherwise 0."),
 	}
 }
 

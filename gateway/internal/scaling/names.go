@@ -78,7 +78,7 @@ func (s nameSplit) describe(sides ...autoscale.Side) (text string) {
 		}
 		text += fmt.Sprintf("%q", names[0])
 		if len(names) > 1 {
-			text += fmt.Sprintf(" (with %d more)", len(names)-1)
+			text += fmt.Sprintf(" (and %d more)", len(names)-1)
 		}
 	}
 	return text
@@ -92,17 +92,17 @@ func (s nameSplit) whyTooMany() *state {
 		wayOut = "lower the partition"
 	}
 	return failing(gangwayv1alpha1.ReasonNameWithoutReplica,
-		"cannot keep a replica of each revision, although only one knows %s: raise maxReplicas to %d, or %s", s.describeAll(), s.tooMany, wayOut)
+		"cannot keep a replica of each revision, although only one revision serves %s: raise maxReplicas to %d, or %s", s.describeAll(), s.tooMany, wayOut)
 }
 
 func (s nameSplit) whyFloor() *state {
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
-		"keeps %d replicas, so that each revision has one, because only one knows %s: to go lower, finish or undo the rollout", s.floor, s.describeAll())
+		"keeping %d replicas so that each revision has one, because only one revision serves %s: to scale down further, finish or undo the rollout", s.floor, s.describeAll())
 }
 
 func (s nameSplit) whyKept(kept [autoscale.Sides]bool) *state {
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
-		"keeps the replicas, because fewer could leave too few for the requests for %s, which only one revision knows", s.describe(firstOf(kept)))
+		"not scaling down, because that could leave too few replicas for %s, which only one revision serves", s.describe(firstOf(kept)))
 }
 
 func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *state {
@@ -113,10 +113,10 @@ func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *state {
 	case s.division.Growth == workloadv1alpha1.GrowthPaused:
 		wayOut = "resume the rollout"
 	case s.division.Growth == workloadv1alpha1.GrowthUnproven:
-		wayOut = "the new revision has to serve first, so check its Pods"
+		wayOut = "the new revision must serve first, so check its Pods"
 	}
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
-		"the requests for %s need more replicas, but the next one would get a revision that does not know the name: %s", s.describe(side), wayOut)
+		"requests for %s need more replicas, but the next replica would run a revision that does not serve that name: %s", s.describe(side), wayOut)
 }
 
 func firstOf(sides [autoscale.Sides]bool) autoscale.Side {

@@ -15,5 +15,5 @@ func findRival(ctx context.Context, from client.Reader, all autoscalers.Set, a *
 	if rival == "" {
 		return nil, err
 	}
-	return failing(gangwayv1alpha1.ReasonOtherAutoscaler, "%s, so this autoscaler does nothing: delete one of the two", rival), nil
+	return failing(gangwayv1alpha1.ReasonOtherAutoscaler, "%s, so this autoscaler is inactive: delete one of the two", rival), nil
 }

@@ -46,7 +46,7 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 
 	var causes []string
 	for _, pod := range others {
-		causes = append(causes, fmt.Sprintf("Pod %q has no node: %s", pod.Name, whyUnscheduled(pod, now)))
+		causes = append(causes, fmt.Sprintf("Pod %q is not scheduled: %s", pod.Name, whyUnscheduled(pod, now)))
 	}
 	// A condition does not say whose Pods are refused. Asking for replicas in vain is the smaller harm.
 	for _, c := range t.conditions {
@@ -57,12 +57,12 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	}
 	// The conditions of a ModelServing name only its first problem, which can be a replica that loads.
 	if ms := t.modelServing; ms != nil && ms.Status.Turn != nil && len(ms.Status.Turn.Withheld) > 0 {
-		causes = append(causes, "further replicas are withheld while another model takes its turn")
+		causes = append(causes, "additional replicas are withheld while another model is swapped in")
 	}
 	if len(causes) == 0 {
 		return nil, unscheduledCanaries, nil
 	}
-	const message = "adds no replicas until there is room for those that it has asked for: %s"
+	const message = "not scaling up until there is capacity for the replicas already requested: %s"
 	return failing(gangwayv1alpha1.ReasonUnschedulable, message, slices.Min(causes)), unscheduledCanaries, nil
 }
 
@@ -74,7 +74,7 @@ func listUnscheduled(ctx context.Context, from client.Reader, t target, now time
 	}
 	var unscheduled corev1.PodList
 	if err := from.List(ctx, &unscheduled, client.InNamespace(t.subject.Model.Namespace), selector); err != nil {
-		return nil, fmt.Errorf("list the Pods without a node: %w", err)
+		return nil, fmt.Errorf("list the unscheduled Pods: %w", err)
 	}
 	for i := range unscheduled.Items {
 		if pod := &unscheduled.Items[i]; whyUnscheduled(pod, now) != "" {
@@ -92,7 +92,7 @@ func whyUnscheduled(pod *corev1.Pod, now time.Time) string {
 	}
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return cmp.Or(c.Message, c.Reason, "the scheduler gives no reason")
+			return cmp.Or(c.Message, c.Reason, "the scheduler did not report a reason")
 		}
 	}
 	if age < schedulerTimeout {

@@ -67,9 +67,9 @@ func (g goal) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
 func (g goal) whyUnknown() *state {
 	if g.replica.Origin == demand.Assumed {
 		return failing(gangwayv1alpha1.ReasonSizeUnknown,
-			"keeps the replicas, because neither a flag nor the engine says how many requests a replica runs at once: set spec.targetRequests")
+			"not scaling, because neither a flag nor the engine reports how many concurrent requests a replica can run: set spec.targetRequests")
 	}
-	return following(gangwayv1alpha1.ReasonSizeUnknown, "keeps the replicas until a data plane has asked a server how many requests it runs at once")
+	return following(gangwayv1alpha1.ReasonSizeUnknown, "not scaling until a proxy Pod finds out how many concurrent requests a server can run")
 }
 
 func (g goal) exceedsSlots() bool { return g.replica.IsKnown() && g.requests > g.replica.Slots }
@@ -83,9 +83,9 @@ func (p pass) requestsWait() bool {
 // whyRequestsWait returns the state of an autoscaler whose number says that there are enough replicas, although requests wait.
 func (g goal) whyRequestsWait() *state {
 	if g.exceedsSlots() {
-		return following(gangwayv1alpha1.ReasonRequestsWait, "requests wait, because the target of %d is more than %s: remove spec.targetRequests, or lower it",
+		return following(gangwayv1alpha1.ReasonRequestsWait, "requests are queued because the target of %d is more than %s: remove or lower spec.targetRequests",
 			g.requests, describeReplica(g.replica))
 	}
 	return following(gangwayv1alpha1.ReasonRequestsWait,
-		"requests wait, although there are fewer than %d for each replica: check the servers and the reserve of the queue, or set a lower spec.targetRequests", g.requests)
+		"requests are queued although there are fewer than %d per replica: check the servers and the queue's reserved slots, or set a lower spec.targetRequests", g.requests)
 }

@@ -43,21 +43,21 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case p.inactive != nil:
 		return p.inactive
 	case p.rejection != nil:
-		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot change the replicas from %d to %d: %s", p.replicas, p.decision.Replicas, p.rejection)
+		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot scale from %d to %d replicas: %s", p.replicas, p.decision.Replicas, p.rejection)
 	case p.ignoredWindow != nil:
-		return failing(gangwayv1alpha1.ReasonWindowIgnored, "ignores the %s: name another city with the same time, or upgrade Gangway", p.ignoredWindow)
+		return failing(gangwayv1alpha1.ReasonWindowIgnored, "ignoring the %s: specify another city in the same time zone, or upgrade Gangway", p.ignoredWindow)
 	case p.noRoom != nil:
 		return p.noRoom
 	case p.missing != "":
-		return failing(gangwayv1alpha1.ReasonReportsMissing, "removes no replicas, because requests may not be counted: %s", p.missing)
+		return failing(gangwayv1alpha1.ReasonReportsMissing, "not scaling down, because the request count may be incomplete: %s", p.missing)
 	case p.split.tooMany > 0:
 		return p.split.whyTooMany()
 	case p.seen.Asleep && p.schedule.Window != "":
 		model := p.subject.Model
-		return following(gangwayv1alpha1.ReasonAsleep, "the window %q waits for the model to wake; kubectl gangway why %s says why it still sleeps",
+		return following(gangwayv1alpha1.ReasonAsleep, "the schedule %q is waiting for the model to scale up from zero; run kubectl gangway why %s to find out why it has not",
 			p.schedule.Window, model.SeenFrom(model.Namespace))
 	case p.seen.Asleep:
-		return following(gangwayv1alpha1.ReasonAsleep, "the model sleeps, and wakes with the desired replicas")
+		return following(gangwayv1alpha1.ReasonAsleep, "the model is scaled to zero and will scale up to the desired number of replicas")
 	case p.goal.requests == 0:
 		return p.goal.whyUnknown()
 	default:
@@ -73,13 +73,13 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case d.Starved != noSide:
 		return p.split.whyStarved(d.Starved)
 	case d.AboveMax:
-		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests for each replica: raise maxReplicas",
+		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests per replica: raise maxReplicas",
 			spec.ScaleDownDelay, p.goal.requests)
 	case p.serving < d.Replicas:
-		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
+		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas are serving; the others already count as capacity and will handle the backlog",
 			p.serving, d.Replicas)
 	case d.Piled > 0 && p.seen.Demand() > enough:
-		return following(gangwayv1alpha1.ReasonScaled, "more than %d requests have piled up; replicas are added unless they are worked off", enough)
+		return following(gangwayv1alpha1.ReasonScaled, "the backlog exceeds %d requests; replicas will be added unless it clears", enough)
 	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
 		return p.goal.whyRequestsWait()
 	case p.isAtFloorOfNames(spec):
@@ -87,11 +87,11 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case d.KeptFor != noSide:
 		return p.split.whyKept(d.KeptFor)
 	case d.Falling:
-		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", spec.ScaleDownDelay)
+		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would be enough; up to half of them are removed after the load stays this low for %s", spec.ScaleDownDelay)
 	case p.isAtFloorOfWindow():
 		return following(gangwayv1alpha1.ReasonScaled, "%s", p.schedule.Message)
 	default:
-		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %s, at %d each", words.Count(enough, "request"), p.goal.requests)
+		return following(gangwayv1alpha1.ReasonScaled, "the replicas can handle %s, at %d per replica", words.Count(enough, "request"), p.goal.requests)
 	}
 }
 
@@ -142,25 +142,25 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		if p.decision.Replicas < p.replicas {
 			reason = gangwayv1alpha1.EventScaledDown
 		}
-		message := fmt.Sprintf("changed the replicas of %s %q from %d to %d, with %d open and %d waiting requests and a target of %d for each",
+		message := fmt.Sprintf("scaled %s %q from %d to %d replicas, with %d open and %d waiting requests and a target of %d per replica",
 			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, p.goal.requests)
 		if p.seen.TurnedAway > 0 {
-			message += fmt.Sprintf("; %d more would be open if none were turned away", p.seen.TurnedAway)
+			message += fmt.Sprintf("; %d more would be open if none had been rejected", p.seen.TurnedAway)
 		}
 		if p.isAtFloorOfNames(&a.Spec) || p.seen.OnlyFor != [autoscale.Sides]int{} {
-			message += "; only one revision knows " + p.split.describeAll()
+			message += "; only one revision serves " + p.split.describeAll()
 		}
 		if p.isAtFloorOfWindow() {
 			message += "; " + p.schedule.Message
 		}
 		if p.mayRemovePausedCanary() {
-			message += "; the rollout is paused, so a removed canary does not return: to keep one, raise minReplicas, or use a partition instead of the pause"
+			message += "; the rollout is paused, so a removed canary is not recreated: to keep one, raise minReplicas, or use a partition instead of pausing"
 		}
 		if p.decision.Cancelled {
-			message += "; the burst has ended before the new replicas have loaded"
+			message += "; the burst ended before the new replicas finished loading"
 		}
 		if piled := p.decision.Piled; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
-			message += fmt.Sprintf("; %d have piled up and add no replicas, which take about %s to load", piled, p.decision.LoadingTime.Round(time.Second))
+			message += fmt.Sprintf("; a backlog of %d requests does not add replicas, because they take about %s to load", piled, p.decision.LoadingTime.Round(time.Second))
 		}
 		all = append(all, event{corev1.EventTypeNormal, reason, message})
 	}

@@ -83,7 +83,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 	switch {
 	case err != nil || t.inactive != nil:
 	case t.replicas == 0:
-		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which turns autoscaling off: scale it to 1 or more")
+		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which disables autoscaling: scale it to 1 or more")
 	case t.noRoom == nil && t.serving < t.replicas:
 		t.noRoom, t.unusable, err = findNoRoom(ctx, from, t, now)
 	}
@@ -112,7 +112,7 @@ func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha
 	case roles.DecodeRole:
 		t.only = new(demand.Main)
 	}
-	const says = "RoleScalingAdapter %q says: %s"
+	const says = "RoleScalingAdapter %q reports: %s"
 	switch ready := meta.FindStatusCondition(adapter.Status.Conditions, gangwayv1alpha1.ConditionReady); {
 	case ready == nil:
 		t.inactive = failing(gangwayv1alpha1.ReasonTargetNotFound, "the manager has not processed RoleScalingAdapter %q yet", adapter.Name)

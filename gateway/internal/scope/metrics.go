@@ -13,19 +13,19 @@ var (
 
 	depth = factory.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "queue_depth",
-		Help: "Number of objects that wait for a pass of the leader, by scope: infrastructure, gateway-status, route-status or policy-status.",
+		Help: "Number of objects awaiting reconciliation by the leader, by scope: infrastructure, gateway-status, route-status or policy-status.",
 	}, labels)
 	triggers = factory.NewCounterVec(prometheus.CounterOpts{
-		Name: prefix + "triggers_total", Help: "Number of changes that required a pass.",
+		Name: prefix + "triggers_total", Help: "Number of changes that required reconciliation.",
 	}, labels)
 	merged = factory.NewCounterVec(prometheus.CounterOpts{
-		Name: prefix + "merged_triggers_total", Help: "Number of changes that shared their pass with an earlier one.",
+		Name: prefix + "merged_triggers_total", Help: "Number of changes reconciled together with an earlier change.",
 	}, labels)
 	retries = factory.NewCounterVec(prometheus.CounterOpts{
-		Name: prefix + "retries_total", Help: "Number of passes that failed. They are repeated after 100 ms, doubling up to a minute.",
+		Name: prefix + "retries_total", Help: "Number of failed reconciliations. The retry delay starts at 100 ms and doubles up to one minute.",
 	}, labels)
 	settling = factory.NewHistogramVec(prometheus.HistogramOpts{
-		Name: prefix + "settle_duration_seconds", Help: "Time from a change until its pass starts.", Buckets: prometheus.ExponentialBuckets(0.001, 4, 9),
+		Name: prefix + "settle_duration_seconds", Help: "Time from a change until its reconciliation starts.", Buckets: prometheus.ExponentialBuckets(0.001, 4, 9),
 	}, labels)
 )
 

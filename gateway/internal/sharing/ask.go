@@ -73,7 +73,7 @@ func (p *pass) ask(m *member, chosen []*member) {
 		p.enter(other, phase)
 	}
 	if phase == turn.Asked {
-		m.next.Why = "other models are asked to give way"
+		m.next.Why = "other models are being swapped out"
 		return
 	}
 	for _, other := range chosen {

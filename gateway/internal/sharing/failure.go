@@ -47,7 +47,7 @@ func (p *pass) noteLostRoom(m *member) {
 	helped := m.next.Turn.Helped
 	m.next.Turn.Helped = time.Time{}
 	if !helped.IsZero() && (p.isOverdue(m) || !p.hasPlacedSince(helped, m.nodes)) {
-		p.fail(m, "the scheduler refused its Pods, or other Pods took the GPUs that were freed for it")
+		p.fail(m, "the scheduler rejected its Pods, or other Pods took the GPUs that were freed for it")
 	}
 }
 

@@ -8,24 +8,24 @@ import (
 )
 
 // whyMissing does not name the data plane, which can be in another namespace.
-const whyMissing = "no model gives way while the report of a data plane is missing, or comes from an earlier release"
+const whyMissing = "no model is swapped out while a proxy Pod's report is missing or comes from an earlier release"
 
 // whySitsOut is followed in the status by the failure of the model, and the end of its pause.
-const whySitsOut = "other models have the GPUs"
+const whySitsOut = "other models are using the GPUs"
 
 // whyWaiting says why the models that a model needs do not give way.
 func whyWaiting(m *member, needed []*member) string {
-	const kept = "the GPUs that it needs are kept by "
+	const kept = "the GPUs that it needs are in use by "
 	for _, cause := range []struct {
 		words   string
 		applies func(*member) bool
 	}{
-		{kept + "a model of a higher priority", func(o *member) bool { return o.Priority > m.Priority }},
-		{kept + "the model that answers in its place", m.isAnsweredBy},
-		{kept + "a model that a window of its autoscaler keeps awake", (*member).staysForWindow},
-		{kept + "a model that cannot sleep now, as during a rollout", func(o *member) bool { return o.CannotSleep }},
+		{kept + "a model with a higher priority", func(o *member) bool { return o.Priority > m.Priority }},
+		{kept + "the model that is serving its requests instead", m.isAnsweredBy},
+		{kept + "a model with an active autoscaler schedule", (*member).staysForWindow},
+		{kept + "a model that cannot scale to zero now, for example during a rollout", func(o *member) bool { return o.CannotSleep }},
 		{kept + "a busy model", func(o *member) bool { return o.hasRequests() && o.Serves }},
-		{kept + "a model whose window has ended within its yieldSeconds", func(o *member) bool { return o.IsKeptByWindow && o.Serves }},
+		{kept + "a model whose schedule ended less than its yieldSeconds ago", func(o *member) bool { return o.IsKeptByWindow && o.Serves }},
 		{whyMissing, func(o *member) bool { return o.AreMissing }},
 		{kept + "a model that is loading", func(o *member) bool { return !o.hasFailed() && (!o.Serves || o.Use == demand.Quiet) }},
 	} {
@@ -41,7 +41,7 @@ func whyWaiting(m *member, needed []*member) string {
 		slices.Sort(names)
 		return strings.TrimSuffix(cause.words+": "+strings.Join(names, ", "), ": ")
 	}
-	return "models that have waited longer come first"
+	return "models that have waited longer go first"
 }
 
 // fullLimit names a quota or a queue that has no room for a model, which then waits even beside free GPUs.

@@ -60,7 +60,7 @@ func (p *pass) clearLimitsFor(m *member) {
 	}
 	for _, other := range tooLarge {
 		p.enter(other, turn.Waiting)
-		other.next.Why = "it would not fit even if the others slept, and its Pods would take the quota that another model needs"
+		other.next.Why = "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"
 	}
 }
 

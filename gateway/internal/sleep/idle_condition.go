@@ -50,19 +50,19 @@ func idleCondition(planes []Witness, asleep bool, idle time.Duration) metav1.Con
 	}
 	missing := ""
 	if len(planes) == 0 {
-		missing = "no data plane runs"
+		missing = "no proxy Pod is running"
 	}
 	for _, p := range planes {
 		switch {
 		case p.State == demand.Active:
-			return awake(reasonActive, fmt.Sprintf("it has had requests, and sleeps after %s without one", idle))
+			return awake(reasonActive, fmt.Sprintf("it received requests recently and scales to zero after %s without a request", idle))
 		case p.Replica == "":
-			missing = cmp.Or(missing, fmt.Sprintf("data plane %s is not connected to the control plane", p.Name))
+			missing = cmp.Or(missing, fmt.Sprintf("proxy Pod %s is not connected to the control plane", p.Name))
 		case p.State == "" && p.Configured:
 			// Its requests could not wake the model.
-			return awake(reasonReportMissing, fmt.Sprintf("data plane %s does not report requests for it; if this lasts, update its image", p.Name))
+			return awake(reasonReportMissing, fmt.Sprintf("proxy Pod %s does not report requests for it; if this persists, update the Pod's image", p.Name))
 		case p.State != demand.Idle:
-			missing = cmp.Or(missing, fmt.Sprintf("data plane %s has not yet seen it serve for %s without a request", p.Name, idle))
+			missing = cmp.Or(missing, fmt.Sprintf("proxy Pod %s has not yet observed it serving for %s without a request", p.Name, idle))
 		}
 	}
 	if missing != "" && !asleep {
@@ -70,6 +70,6 @@ func idleCondition(planes []Witness, asleep bool, idle time.Duration) metav1.Con
 	}
 	return metav1.Condition{
 		Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: reasonIdle,
-		Message: fmt.Sprintf("it had no request for %s, and the next one wakes it", idle),
+		Message: fmt.Sprintf("it received no requests for %s, and the next request scales it up", idle),
 	}
 }

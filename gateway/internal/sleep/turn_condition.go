@@ -55,13 +55,13 @@ func sumOfUses(planes []Witness, idle time.Duration) sharing.Reports {
 func (s Sharer) turnCondition(d sharing.Decision, now time.Time) metav1.Condition {
 	c := s.phaseCondition(d, readWindow(s.Conditions, now))
 	if d.IsDiverted {
-		c.Message += "; meanwhile its share of the requests goes to its fallback, or to the other models of its alias"
+		c.Message += "; in the meantime, its traffic goes to its fallback or to the other models of its alias"
 	}
 	if until := d.Turn.Failure.Until; d.IsAsleep && !until.IsZero() {
-		c.Message += "; no model gives way for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
+		c.Message += "; no model is swapped out for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
 	}
 	if d.IsAsleep && d.Turn.Failure.Cause != "" {
-		c.Message += "; its last turn failed: " + d.Turn.Failure.Cause
+		c.Message += "; the last attempt to swap it in failed: " + d.Turn.Failure.Cause
 	}
 	return c
 }
@@ -70,18 +70,18 @@ func (s Sharer) phaseCondition(d sharing.Decision, w window) metav1.Condition {
 	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
 	switch d.Turn.Phase {
 	case turn.GaveWay:
-		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it gave its GPUs to another model, and the next request wakes it"
+		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it yielded its GPUs to another model, and the next request scales it up"
 	case turn.Waiting:
-		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests wait for it, but "+d.Why
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests are waiting for it, but "+d.Why
 		if w.holds {
-			c.Message = w.description + " asks for it, but " + d.Why
+			c.Message = w.description + " requires it to run, but " + d.Why
 		}
 	case turn.Next:
-		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "its turn has come: it wakes when the Pods of other models have stopped"
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "it is being swapped in and scales up when the Pods of other models have stopped"
 	case turn.Unneeded:
-		c.Reason, c.Message = reasonIdle, "it found no room, no request waits for it, and the next one wakes it"
+		c.Reason, c.Message = reasonIdle, "there was no capacity for it and no requests are waiting; the next request scales it up"
 	case turn.Woken:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it waits for the scheduler"
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
 	default:
 		if d.IsAsleep {
 			return idleCondition(nil, true, s.Idle)
@@ -98,9 +98,9 @@ func (s Sharer) awakeCondition(w window) metav1.Condition {
 	case w.heldWithin(s.Yield):
 		return w.awakeCondition(s.Idle)
 	case c.Status == metav1.ConditionTrue && !w.heldWithin(s.Idle):
-		c.Reason, c.Message = reasonActive, "it has just woken"
+		c.Reason, c.Message = reasonActive, "it just scaled up from zero"
 	case use == demand.Spare || use == demand.Released:
-		c.Reason, c.Message = turn.ReasonSpare, fmt.Sprintf("it is idle, and sleeps when another model needs its GPUs, or after %s without a request", s.Idle)
+		c.Reason, c.Message = turn.ReasonSpare, fmt.Sprintf("it is idle and scales to zero when another model needs its GPUs, or after %s without a request", s.Idle)
 	case c.Status == metav1.ConditionTrue:
 		return w.awakeCondition(s.Idle)
 	}

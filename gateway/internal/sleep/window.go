@@ -44,9 +44,9 @@ func (w window) heldWithin(delay time.Duration) bool { return w.holds || w.left(
 
 // awakeCondition returns names.ConditionIdle for a model that is awake because of the window.
 func (w window) awakeCondition(idle time.Duration) metav1.Condition {
-	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: reasonWindow, Message: w.description + " keeps it awake"}
+	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: reasonWindow, Message: w.description + " keeps it running"}
 	if !w.holds {
-		c.Message = fmt.Sprintf("%s has ended, and it sleeps after %s without a request", w.description, idle)
+		c.Message = fmt.Sprintf("%s has ended, and the model scales to zero after %s without a request", w.description, idle)
 	}
 	return c
 }

@@ -34,7 +34,7 @@ func WindowCondition(ctx context.Context, from client.Reader, model string, stor
 	for i := range all.Items {
 		a := &all.Items[i]
 		if windowName(a) != "" && all.SubjectOf(a).Model.Key() == model {
-			holding = append(holding, fmt.Sprintf("the window %q of ModelAutoscaler %q", windowName(a), a.Name))
+			holding = append(holding, fmt.Sprintf("the schedule %q of ModelAutoscaler %q", windowName(a), a.Name))
 		}
 	}
 	switch last := meta.FindStatusCondition(stored, ConditionWindow); {

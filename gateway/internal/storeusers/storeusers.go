@@ -24,7 +24,7 @@ import (
 const timeout = 5 * time.Second
 
 // ErrWrongPassword means that the server has started with another password of the administrator.
-var ErrWrongPassword = errors.New("the store does not accept the administrator's password")
+var ErrWrongPassword = errors.New("the Valkey server rejected the administrator's password")
 
 // Name returns the user of a Gateway.
 func Name(gateway types.NamespacedName) string { return gateway.String() }
@@ -79,12 +79,12 @@ func (u Users) Apply(ctx context.Context, address string) error {
 		return ErrWrongPassword
 	}
 	if err != nil {
-		return fmt.Errorf("connect to the store: %w", err)
+		return fmt.Errorf("connect to Valkey: %w", err)
 	}
 	defer conn.Close() //nolint:errcheck // All replies were read.
 	existing, err := redis.Strings(conn.Do("ACL", "USERS"))
 	if err != nil {
-		return fmt.Errorf("list the users of the store: %w", err)
+		return fmt.Errorf("list the Valkey users: %w", err)
 	}
 	rules := u.rules()
 	for _, name := range existing {
@@ -92,12 +92,12 @@ func (u Users) Apply(ctx context.Context, address string) error {
 			continue
 		}
 		if _, err := conn.Do("ACL", "DELUSER", name); err != nil {
-			return fmt.Errorf("delete the user %s of the store: %w", name, err)
+			return fmt.Errorf("delete the Valkey user %s: %w", name, err)
 		}
 	}
 	for name, list := range rules {
 		if _, err := conn.Do("ACL", redis.Args{"SETUSER", name}.AddFlat(list)...); err != nil {
-			return fmt.Errorf("set the user %s of the store: %w", name, err)
+			return fmt.Errorf("set the Valkey user %s: %w", name, err)
 		}
 	}
 	return nil

@@ -80,11 +80,11 @@ func get(ctx context.Context, url string, read func(io.Reader) error) error {
 	}
 	response, err := client.Do(request)
 	if err != nil {
-		return fmt.Errorf("%w; check that it runs, and that NetworkPolicies admit the control plane", err)
+		return fmt.Errorf("%w; check that it is running and that NetworkPolicies allow traffic from the control plane", err)
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s responds with status %d", request.URL, response.StatusCode)
+		return fmt.Errorf("%s responded with status %d", request.URL, response.StatusCode)
 	}
 	return read(http.MaxBytesReader(nil, response.Body, maxBytes))
 }
@@ -100,7 +100,7 @@ func decode(text io.Reader, now time.Time) (sample, error) {
 		case err != nil:
 			return sample{}, fmt.Errorf("read its metrics: %w", err)
 		case strings.HasPrefix(family.GetName(), "envoy_"):
-			return sample{}, errors.New("it runs Envoy, which does not measure models")
+			return sample{}, errors.New("it runs Envoy, which does not report per-model metrics")
 		}
 		for _, m := range family.GetMetric() {
 			s.add(family.GetName(), m)

@@ -24,8 +24,8 @@ var (
 	// ErrNoBody is for a link that cannot do without a payload.
 	ErrNoBody = &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: payload.ErrSyntax.Error() + ": it is empty"}
 
-	errEncoding       = &Error{Status: http.StatusUnsupportedMediaType, Code: codeUnreadable, Message: "the Content-Encoding of the request must be gzip or absent"}
-	errBadGzip        = &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: "the body of the request is not gzip, as its Content-Encoding says"}
+	errEncoding       = &Error{Status: http.StatusUnsupportedMediaType, Code: codeUnreadable, Message: "the request's Content-Encoding must be gzip or absent"}
+	errBadGzip        = &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: "the request's Content-Encoding is gzip, but its body is not valid gzip"}
 	errAmbiguousModel = &Error{Status: http.StatusBadRequest, Code: "ambiguous_model", Message: payload.ErrAmbiguousModel.Error()}
 )
 

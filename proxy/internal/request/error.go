@@ -86,18 +86,18 @@ var Limits = []string{
 
 // The errors that more than one package returns or looks for.
 var (
-	ErrNoPath     = &Error{Status: http.StatusBadRequest, Code: "invalid_path", Message: "the target of the request is not a path"}
-	ErrBadBody    = &Error{Status: http.StatusBadRequest, Code: "invalid_body", Message: "the body of the request is not valid HTTP"}
+	ErrNoPath     = &Error{Status: http.StatusBadRequest, Code: "invalid_path", Message: "the request target is not a path"}
+	ErrBadBody    = &Error{Status: http.StatusBadRequest, Code: "invalid_body", Message: "the request body is not valid HTTP"}
 	ErrNoRoute    = &Error{Status: http.StatusNotFound, Code: "route_not_found", Message: "no route matches the request"}
 	ErrClosed     = &Error{Status: http.StatusServiceUnavailable, Code: "policy_not_enforced", Message: "a policy of the route cannot be enforced"}
 	ErrNoServer   = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the backend has no server that accepts connections"}
-	ErrDown       = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "all servers of the model are frozen or failing"}
+	ErrDown       = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "all of the model's servers are unresponsive or failing"}
 	ErrNoResponse = &Error{Status: http.StatusBadGateway, Code: "no_response", Message: "the backend closed the connection without a response"}
 	ErrTimeout    = &Error{Status: http.StatusGatewayTimeout, Code: "timeout", Message: "the backend did not respond in time"}
-	ErrNoMemory   = Overloaded(LimitBodyBudget, "the gateway has no memory left for the body of the request; try again")
+	ErrNoMemory   = Overloaded(LimitBodyBudget, "the gateway has no memory left for the request body; try again")
 	ErrStopping   = &Error{
 		Status: http.StatusServiceUnavailable, Code: "gateway_stopping", Header: http.Header{"Retry-After": {"1"}},
-		Message: "the gateway stopped while the request waited; try again",
+		Message: "the gateway shut down while the request was waiting; try again",
 	}
 
 	ErrDisconnected = &Error{Message: "the client disconnected"}
@@ -105,13 +105,13 @@ var (
 )
 
 var (
-	errLost        = &Error{Status: http.StatusBadGateway, Code: "server_lost", Message: "the server of the backend cannot be reached any more"}
+	errLost        = &Error{Status: http.StatusBadGateway, Code: "server_lost", Message: "the backend server is no longer reachable"}
 	errCircuitOpen = Overloaded(LimitCircuitBreaker, "the backend has as many open requests as its policy allows; try again")
 	errQuarantined = &Error{
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
 		Header: http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
-		Message: fmt.Sprintf("several servers of the model have died while they had this request, so it may be what ends them, and is refused for %.0f minutes; "+
-			"change the request, or send it again after that", quarantine.Duration.Minutes()),
+		Message: fmt.Sprintf("several of the model's servers crashed while processing this request, so it may be the cause and is blocked for %.0f minutes; "+
+			"change the request, or send it again after that time", quarantine.Duration.Minutes()),
 	}
 )
 
@@ -124,7 +124,7 @@ func Overloaded(limit, message string) *Error {
 func TooLarge(limit int64) *Error {
 	return &Error{
 		Status: http.StatusRequestEntityTooLarge, Code: "request_too_large", Limit: LimitBodySize,
-		Message: fmt.Sprintf("the body of the request has more than %d bytes; send a smaller one", limit),
+		Message: fmt.Sprintf("the request body is larger than %d bytes; send a smaller one", limit),
 	}
 }
 
@@ -175,7 +175,7 @@ func (req *Request) Cause(err error) error {
 
 var errNoServerForName = &Error{
 	Status: http.StatusServiceUnavailable, Code: "no_server",
-	Message: "the model is being updated, and none of its ready servers has this name; try again",
+	Message: "the model is being updated, and none of its ready servers serves this name; try again",
 }
 
 // StatusOf returns the status for the error of an attempt.

@@ -40,20 +40,20 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		return promauto.With(registry).NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_" + name, Help: help})
 	}
 	m := &Metrics{
-		connectionFailures: counter("upstream_connection_failures_total", "Number of connections to servers of backends that could not be opened."),
+		connectionFailures: counter("upstream_connection_failures_total", "Number of failed attempts to connect to backend servers."),
 		Journal:            health.NewJournal(registry),
-		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
+		resends:            counter("upstream_resends_total", "Number of requests resent because a server closed a keep-alive connection during reuse."),
 	}
 	m.clusters.Store(new(map[string]*Cluster))
 	m.peers = peers.NewExchange(m)
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "gangway_proxy_peers", Help: "Number of other data planes of the Gateway with which this one shares where prompts were sent.",
+		Name: "gangway_proxy_peers", Help: "Number of other proxy Pods with which this Pod shares prefix cache information.",
 	}, func() float64 { return float64(m.peers.Peers()) })
 	if registry != nil {
 		registry.MustRegister(checkCollector{m}, cacheCollector{m}, outageCollector{m})
 	}
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that were ejected and have not answered a request since, or that fail their health check.",
+		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that fail their health check, or have not responded since being ejected.",
 	}, func() (n float64) {
 		for _, c := range *m.clusters.Load() {
 			n += float64(c.health.Ejected())
@@ -110,7 +110,7 @@ func (m *Metrics) LosePeers() {
 }
 
 var checkResults = prometheus.NewDesc("gangway_proxy_upstream_generate_check",
-	"1 for each server with healthCheck.generate. result is working, busy, refused, unavailable, silent or hung, and code the status of a check that has not passed.",
+	"1 for each server with healthCheck.generate, by result: working, busy, refused, unavailable, silent or hung. The code label is a failed check's status.",
 	[]string{"backend", "server", "result", "code"}, nil)
 
 // checkCollector reads the present servers, so a server that is gone leaves no series.
@@ -132,10 +132,10 @@ func (m checkCollector) Collect(out chan<- prometheus.Metric) {
 
 var (
 	cacheSizes = prometheus.NewDesc("gangway_proxy_prefix_cache_size_tokens",
-		"Size that prefix-aware picking assumes for the caches of all servers of a backend together.", []string{"backend"}, nil)
+		"Combined prefix cache size of a backend's servers, as assumed by prefix-aware load balancing.", []string{"backend"}, nil)
 	cacheAccuracy = prometheus.NewDesc("gangway_proxy_prefix_cache_checked_tokens_total",
-		"Tokens of the prompts whose answers show their cached tokens, by result: right if they were cached or not as the data plane "+
-			"expected, missed if it expected them in the cache, or unexpected if they were there.", []string{"backend", "result"}, nil)
+		"Number of prompt tokens in responses that report cached tokens, by prediction result: right, missed "+
+			"(predicted but not cached) or unexpected (cached but not predicted).", []string{"backend", "result"}, nil)
 )
 
 // cacheCollector reads the pictures of caches, so a backend that is gone leaves no series.

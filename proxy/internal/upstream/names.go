@@ -15,7 +15,7 @@ import (
 // request for its server.
 
 // ErrNoServerForName says that a Cluster has servers, but none for the model of a request.
-var ErrNoServerForName = fmt.Errorf("%w: those of the backend know their model by other names", ErrNoServer)
+var ErrNoServerForName = fmt.Errorf("%w: the backend's servers serve the model under other names", ErrNoServer)
 
 // sendUnderOwnName is sendOrResend with the name that the server has for the alias of the request.
 func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {

@@ -47,7 +47,7 @@ func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
 	return d.leaseByVersion(first)
 }
 
-var errBarred = errors.New("a trial keeps the request from its servers")
+var errBarred = errors.New("a quarantine trial excludes the request from its servers")
 
 // leaseApart is leaseByVersion without the servers from which a trial keeps the request.
 func (d *round) leaseApart(first uint64) (*lease, error) {

@@ -110,7 +110,7 @@ func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.Parent
 	case len(p.Listeners) == 0:
 		return nil, report.New(gatewayv1.RouteReasonNoMatchingParent, "The "+p.Kind+" is not accepted; see its conditions")
 	case isAllowed:
-		return nil, report.New(gatewayv1.RouteReasonNoMatchingListenerHostname, "No hostname matches one of the listeners; they have "+describeListeners(p))
+		return nil, report.New(gatewayv1.RouteReasonNoMatchingListenerHostname, "No hostname matches a listener; the listeners are "+describeListeners(p))
 	case notAllowed != "":
 		return nil, report.New(gatewayv1.RouteReasonNotAllowedByListeners, notAllowed)
 	default:

@@ -35,7 +35,7 @@ func (c claim) conditions(r *routes.Route) []metav1.Condition {
 	}
 	message := "The " + r.Kind + " is accepted"
 	if len(c.shared) > 0 {
-		message += ", but older ones get connections of these listeners: " + strings.Join(c.shared, ", ")
+		message += ", but older routes receive the connections to these listeners: " + strings.Join(c.shared, ", ")
 	}
 	if c.envoy && r.Envoy.HasSessions {
 		message += ". " + sessions.OnEnvoy
@@ -55,7 +55,7 @@ func (c claim) conditions(r *routes.Route) []metav1.Condition {
 	isOutranked := func(p Place) bool { return p.Table != "" && len(p.Domains) == 0 }
 	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(c.places, isOutranked) {
 		all = append(all, report.True(conditions.Shadowed, report.New(reasonOtherListener,
-			"a listener with a more specific hostname gets all requests for this host; name that one in gatewayRef.sectionName, or use another host"), r.Generation))
+			"a listener with a more specific hostname receives all requests for this host; specify that listener in gatewayRef.sectionName, or use another host"), r.Generation))
 	}
 	return all
 }

@@ -213,7 +213,7 @@ func (c *contest) reserveEndpoints(r *routes.Route) report.Problem {
 	}
 	c.isFull = c.isFull || c.limits.Endpoints.IsExceededBy(c.endpoints+count)
 	if c.isFull && count > 0 {
-		return report.Newf(ReasonLimitExceeded, "The backends have %d addresses, and those of older routes of the Gateway %d; the limit is %d; use another Gateway",
+		return report.Newf(ReasonLimitExceeded, "The backends have %d addresses, and the backends of the Gateway's older routes have %d; the limit is %d; use another Gateway",
 			count, c.endpoints, c.limits.Endpoints)
 	}
 	c.endpoints += count

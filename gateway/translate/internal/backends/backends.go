@@ -112,7 +112,7 @@ func (b *Backends) Resolve(from cluster.Ref, ref *gatewayv1.BackendObjectReferen
 	group := ptr.Deref(ref.Group, "")
 	to := cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Service)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
 	if own, isKnown := groups[to.Kind]; !isKnown || own != group {
-		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is of the group %q, which is not supported with this kind; use a Service, %s, %s, %s, %s or %s",
+		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is in the API group %q, which is not supported for this kind; use a Service, %s, %s, %s, %s or %s",
 			group, withGroup(cluster.ServiceImport), withGroup(cluster.ModelServing), withGroup(cluster.VLLMService),
 			withGroup(cluster.AIService), withGroup(cluster.InferencePool))
 	}
@@ -162,7 +162,7 @@ func notFound(object cluster.Ref) report.Problem {
 }
 
 func onlyForHTTPRoutes(object cluster.Ref) report.Problem {
-	return problemOf(object, gatewayv1.RouteReasonUnsupportedProtocol, "is not for this kind of route; use an HTTPRoute")
+	return problemOf(object, gatewayv1.RouteReasonUnsupportedProtocol, "is not supported for this kind of route; use an HTTPRoute")
 }
 
 // provider returns an AIService as a backend without servers. Its filter sends the requests.

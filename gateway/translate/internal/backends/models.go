@@ -53,7 +53,7 @@ func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
 	id.Port = cmp.Or(wanted.Port, model.Backend.Port)
 	if id.Port != model.Backend.Port && !slices.Contains(model.Backend.ContainerPorts, id.Port) {
 		return nil, problemOf(id.Ref, gatewayv1.RouteReasonBackendNotFound,
-			"has no port %d in the template of its entry Pods; add it there, or omit the port to use %d", id.Port, model.Backend.Port)
+			"has no port %d in its entry Pod template; add it there, or omit the port to use %d", id.Port, model.Backend.Port)
 	}
 	if id.Protocol == ir.UDP {
 		return nil, problemOf(id.Ref, gatewayv1.RouteReasonUnsupportedProtocol, "has no UDP ports; use a TCPRoute")

@@ -22,7 +22,7 @@ import (
 const kindEndpointPicker = "EndpointPicker"
 
 // FailOpenOnEnvoy is what the status of a pool says if the Gateway runs Envoy, which does less than was asked for.
-const FailOpenOnEnvoy = "The Gateway runs Envoy, which applies FailOpen only until the body of a request arrives; later failures of the picker give status 503"
+const FailOpenOnEnvoy = "The Gateway runs Envoy, which applies FailOpen only until the request body arrives; later endpoint picker failures return status 503"
 
 // PoolLabels returns the labels of the Pods of an InferencePool, or none if no Pod can have them.
 func PoolLabels(pool *inferencev1.InferencePool) map[string]string {
@@ -40,7 +40,7 @@ func PoolLabels(pool *inferencev1.InferencePool) map[string]string {
 func selectorProblem(pool *inferencev1.InferencePool) string {
 	for _, key := range slices.Sorted(maps.Keys(pool.Spec.Selector.MatchLabels)) {
 		if len(validation.IsQualifiedName(string(key))) > 0 {
-			return fmt.Sprintf("spec.selector.matchLabels: %.100q is not a valid key of a label; use one that the Pods have, such as app", key)
+			return fmt.Sprintf("spec.selector.matchLabels: %.100q is not a valid label key; use a label that the Pods have, such as app", key)
 		}
 	}
 	return ""
@@ -80,7 +80,7 @@ func (b *Backends) pickerOf(pool *inferencev1.InferencePool) (*Backend, report.P
 	ref := &pool.Spec.EndpointPickerRef
 	to := cluster.NewRef(cmp.Or(string(ref.Kind), cluster.Service), pool.Namespace, string(ref.Name))
 	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != cluster.Service {
-		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is of the group %q, which is not supported with this kind; use a Service", group)
+		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is in the API group %q, which is not supported for this kind; use a Service", group)
 	}
 	if ref.Port == nil {
 		return nil, problemOf(to, gatewayv1.RouteReasonBackendNotFound, "needs a port; set endpointPickerRef.port")
@@ -129,12 +129,12 @@ func (b *Backends) PoolConditions(pool *inferencev1.InferencePool, gateway types
 		}
 		switch {
 		case !unresolved.Found():
-			accepted.Message = "The endpoint picker selects the server of each request"
+			accepted.Message = "The endpoint picker selects the server for each request"
 			if !failsClosed(pool) && b.cluster.RunsEnvoy(gateway) {
 				accepted.Message += ". " + FailOpenOnEnvoy
 			}
 		case failsClosed(pool):
-			accepted.Message = "Requests get status 503 until the reference to the endpoint picker is valid, because endpointPickerRef.failureMode is FailClose"
+			accepted.Message = "Requests fail with status 503 until the reference to the endpoint picker is valid, because endpointPickerRef.failureMode is FailClose"
 		}
 	}
 	return []metav1.Condition{report.True(inferencev1.InferencePoolConditionAccepted, accepted, pool.Generation), report.ResolvedRefs(unresolved, pool.Generation)}

@@ -88,7 +88,7 @@ func (b *Backends) portOfService(wanted ID) (*corev1.Service, *corev1.ServicePor
 	}
 	if service.Spec.Type == corev1.ServiceTypeExternalName {
 		// The specification advises against it because of CVE-2021-25740.
-		return nil, nil, problemOf(wanted.Ref, gatewayv1.RouteReasonInvalidKind, "has the type ExternalName, which is not supported; use a Service with EndpointSlices")
+		return nil, nil, problemOf(wanted.Ref, gatewayv1.RouteReasonInvalidKind, "is of type ExternalName, which is not supported; use a Service with EndpointSlices")
 	}
 	port, problem := findPort(service.Spec.Ports, wanted)
 	return service, port, problem

@@ -54,7 +54,7 @@ func ReadAuthorities(data []byte, envoy bool) ([]byte, error) {
 	var certificates []byte
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("it has a %s", block.Type)
+			return nil, fmt.Errorf("it contains a %s", block.Type)
 		}
 		c, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
@@ -66,7 +66,7 @@ func ReadAuthorities(data []byte, envoy bool) ([]byte, error) {
 		certificates = append(certificates, pem.EncodeToMemory(&pem.Block{Type: block.Type, Bytes: block.Bytes})...)
 	}
 	if len(certificates) == 0 {
-		return nil, errors.New("it has no certificate in PEM")
+		return nil, errors.New("it contains no PEM certificate")
 	}
 	return certificates, nil
 }

@@ -51,14 +51,14 @@ func checkKey(pair *tls.Certificate) error {
 	switch key := pair.PrivateKey.(type) {
 	case *rsa.PrivateKey:
 		if bits := key.N.BitLen(); bits < minRSABits || bits > maxRSABits {
-			return fmt.Errorf("has an RSA key of %d bits, and Envoy needs %d to %d; issue a certificate for such a key", bits, minRSABits, maxRSABits)
+			return fmt.Errorf("has a %d-bit RSA key, but Envoy requires %d to %d bits; issue a certificate with a supported key", bits, minRSABits, maxRSABits)
 		}
 		if len(key.Primes) > 2 {
-			return fmt.Errorf("has an RSA key with %d primes, and Envoy needs 2; issue a certificate for such a key", len(key.Primes))
+			return fmt.Errorf("has an RSA key with %d primes, but Envoy requires 2; issue a certificate with a supported key", len(key.Primes))
 		}
 	case *ecdsa.PrivateKey:
 		if !slices.Contains([]elliptic.Curve{elliptic.P256(), elliptic.P384(), elliptic.P521()}, key.Curve) {
-			return fmt.Errorf("has a key on the curve %s, and Envoy needs P-256, P-384 or P-521; issue a certificate for such a key", key.Params().Name)
+			return fmt.Errorf("has a key on the curve %s, but Envoy requires P-256, P-384 or P-521; issue a certificate with a supported key", key.Params().Name)
 		}
 		if extension(pair.Leaf, oidKeyUsage) != nil && pair.Leaf.KeyUsage&x509.KeyUsageDigitalSignature == 0 {
 			return errors.New("has a certificate without the key usage digitalSignature, which Envoy needs for ECDSA; issue one with it")
@@ -71,11 +71,11 @@ func checkServerCertificate(c *x509.Certificate) error {
 	hasCommonName := slices.ContainsFunc(c.Subject.Names, func(name pkix.AttributeTypeAndValue) bool { return name.Type.Equal(oidCommonName) })
 	switch {
 	case hasCommonName && c.Subject.CommonName == "":
-		return errors.New("has a certificate with an empty common name, which Envoy refuses; issue one with a common name, or without that attribute")
+		return errors.New("has a certificate with an empty common name, which Envoy rejects; issue one with a common name, or without that attribute")
 	case !hasCommonName && len(c.DNSNames)+len(c.IPAddresses)+len(c.URIs) == 0:
 		return errors.New("has a certificate without a common name, DNS name, IP address or URI, and Envoy needs one; issue it for the listener's hostname")
 	case bytes.Equal(extension(c, oidTLSFeature), mustStaple):
-		return errors.New("has a certificate with OCSP Must-Staple, which Envoy refuses without an OCSP response; issue one without that extension")
+		return errors.New("has a certificate with OCSP Must-Staple, which Envoy rejects without an OCSP response; issue one without that extension")
 	}
 	return nil
 }
@@ -108,14 +108,14 @@ func checkEncoding(der []byte) error {
 		Signature asn1.BitString
 	}
 	if rest, err := asn1.Unmarshal(der, &c); err != nil || len(rest) > 0 {
-		return errors.New("it is not in the format X.509; remove or replace it")
+		return errors.New("it is not in X.509 format; remove or replace it")
 	}
 	if version := c.Signed.Version + 1; version < 3 && len(c.Signed.Extensions) > 0 {
-		return fmt.Errorf("it has extensions and the version %d; issue it with version 3", version)
+		return fmt.Errorf("it has extensions but is version %d; issue it as version 3", version)
 	}
 	for _, t := range c.Signed.Validity {
 		if !envoyReadsTime(t) {
-			return fmt.Errorf("its validity has the time %.30q; issue it with times in UTC that have whole seconds", t.Bytes)
+			return fmt.Errorf("its validity period contains the time %.30q; issue it with UTC times in whole seconds", t.Bytes)
 		}
 	}
 	return nil

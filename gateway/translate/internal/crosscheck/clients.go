@@ -94,5 +94,5 @@ func (c *clients) note(name cluster.Ref, p *gangwayv1alpha1.TokenPolicy) string 
 	if len(tokenrules.NearestFinders(c.waysTo(name, c.chains.Get(name)))) == 0 {
 		return ""
 	}
-	return "spec.clients keeps no other client out; to make the route private, set allowedClients."
+	return "spec.clients does not block other clients; to make the route private, set allowedClients."
 }

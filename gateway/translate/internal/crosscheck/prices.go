@@ -146,7 +146,7 @@ func (p *prices) unpriced(policy cluster.Ref, gateway types.NamespacedName) repo
 	}
 	list := words.Abridge(models, most)
 	return report.Newf(conditions.ReasonNoPrice,
-		`These models have no price, so no budget in money counts them: %s. Add them to spec.prices, with input: "0" if they are free`, list)
+		`These models have no price, so they do not count toward cost budgets: %s. Add them to spec.prices, with input: "0" if they are free`, list)
 }
 
 // unmatched returns the problem of the condition UnmatchedPrices. A price may match on any Gateway of its policy.

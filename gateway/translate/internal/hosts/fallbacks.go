@@ -49,8 +49,8 @@ func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition 
 		return report.False(conditions.FallbackResolved, why, model.Generation)
 	}
 	if len(named) == 0 {
-		return notFound("no model or HTTPRoute of this namespace has exactly that name on this host; use a name from gatewayRef.models or " +
-			"gatewayRef.aliases of another model there, or add an HTTPRoute that matches it in the header X-Gateway-Model-Name")
+		return notFound("no model or HTTPRoute in this namespace has exactly that name on this host; use a name from gatewayRef.models or " +
+			"gatewayRef.aliases of another model on this host, or add an HTTPRoute that matches the name in the X-Gateway-Model-Name header")
 	}
 	usable := slices.DeleteFunc(slices.Clone(named), func(e entry) bool {
 		sharesPath := slices.ContainsFunc(rules, func(own entry) bool { return known.shareOperation(e.Match.Path, own.Match.Path) })
@@ -64,8 +64,8 @@ func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition 
 	}
 	for i, e := range named {
 		if e.source.Ref != model.Ref && (i == 0 || e.sharesAliasWith(named[0])) {
-			return notFound("HTTPRoute %q, which has that name, forwards none of this model's requests; check the status and the paths of that route", e.source.Name)
+			return notFound("HTTPRoute %q, which serves that name, does not forward any of this model's requests; check that route's status and paths", e.source.Name)
 		}
 	}
-	return notFound("that name leads only to this model itself; use the name of another model of this namespace on this host")
+	return notFound("that name resolves only to this model itself; use the name of another model in this namespace on this host")
 }

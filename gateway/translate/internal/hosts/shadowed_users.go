@@ -90,12 +90,12 @@ func (e entry) isUsersRuleForModels() bool {
 func describeLoss(domain string, user, model entry) string {
 	rule := "spec.rules[" + strings.Split(user.Name, "/")[2] + "]" // The name is NAMESPACE/NAME/RULE/MATCH.
 	if user.source.Namespace != model.source.Namespace {
-		return "the route of a model in another namespace has precedence over " + rule + ", and gets its requests; use another model name or another host"
+		return "the route of a model in another namespace takes precedence over " + rule + " and receives its requests; use another model name or another host"
 	}
 	requests := "the requests"
 	if name := model.exactName(); name != "" {
 		requests += fmt.Sprintf(" for %.256q", name)
 	}
-	return fmt.Sprintf("the route of the model %q has precedence over %s, and gets %s on %s; to split requests, give the models the same alias and a "+
+	return fmt.Sprintf("the route of the model %q takes precedence over %s and receives %s on %s; to split traffic, give the models the same alias and a "+
 		"gatewayRef.weight; for a fallback, set gatewayRef.fallback; or use another model name or another host in this route", model.source.Name, rule, requests, domain)
 }

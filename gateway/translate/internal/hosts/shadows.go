@@ -136,7 +136,7 @@ func describeShadow(user, model entry) string {
 		requests = fmt.Sprintf("requests for the model %.256q", name)
 	}
 	if user.source.Namespace != model.source.Namespace {
-		return "an HTTPRoute in another namespace has precedence, and gets " + requests + "; an administrator finds it with kubectl gangway gateway explain"
+		return "an HTTPRoute in another namespace takes precedence and receives " + requests + "; an administrator can find it with kubectl gangway gateway explain"
 	}
-	return fmt.Sprintf("HTTPRoute %q has precedence, and gets %s; delete it, or narrow its matches", user.source.Name, requests)
+	return fmt.Sprintf("HTTPRoute %q takes precedence and receives %s; delete it, or narrow its matches", user.source.Name, requests)
 }

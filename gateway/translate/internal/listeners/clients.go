@@ -44,7 +44,7 @@ func (r reader) addClientValidation(l *Listener) {
 	l.unresolved = cmp.Or(unresolved, l.unresolved)
 	if len(authorities.Authorities) == 0 {
 		// Without the validation, everybody would have access.
-		l.unsupported = report.New(gatewayv1.ListenerReasonNoValidCACertificate, "The certificates of clients cannot be validated: "+unresolved.Message)
+		l.unsupported = report.New(gatewayv1.ListenerReasonNoValidCACertificate, "Client certificates cannot be validated: "+unresolved.Message)
 		return
 	}
 	l.authorities = []ir.Secret{authorities}
@@ -68,7 +68,7 @@ func (r reader) clientAuthorities(ref *gatewayv1.ObjectReference) ([]byte, repor
 	pem, err := certificates.ReadAuthorities(data, r.envoy)
 	if err != nil {
 		return nil, report.Newf(gatewayv1.ListenerReasonInvalidCACertificateRef,
-			"%s %s must have certificates of authorities in %s: %v", to.Kind, to.NamespacedName, certificates.AuthoritiesKey, err)
+			"%s %s must contain CA certificates in %s: %v", to.Kind, to.NamespacedName, certificates.AuthoritiesKey, err)
 	}
 	return pem, report.Problem{}
 }

@@ -62,7 +62,7 @@ func markOverlaps(listeners []*Listener) {
 	mark := func(l, other *Listener) {
 		if l.Protocol == gatewayv1.HTTPSProtocolType && !l.overlap.Found() {
 			l.overlap = report.Newf(gatewayv1.ListenerReasonOverlappingHostnames,
-				"%s has an overlapping hostname: requests on a connection for another listener get status 421", l.describe(other))
+				"%s has an overlapping hostname: requests on a connection for another listener fail with status 421", l.describe(other))
 		}
 	}
 	for _, l := range listeners {

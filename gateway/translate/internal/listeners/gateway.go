@@ -84,7 +84,7 @@ func markExcess(others int, listeners []*Listener, limit report.Limit) []*Listen
 	room := max(0, int(limit)-others)
 	for _, l := range listeners[room:] {
 		l.unsupported = report.Newf(gatewayv1.ListenerEntryReasonTooManyListeners,
-			"The Gateway and older ListenerSets have %d listeners, the limit is %d; use another Gateway", others, limit)
+			"The Gateway and older ListenerSets have %d listeners, and the limit is %d; use another Gateway", others, limit)
 	}
 	return listeners[:room]
 }

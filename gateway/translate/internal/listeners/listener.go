@@ -81,7 +81,7 @@ func (r reader) listener(p *Parent, spec *gatewayv1.Listener) *Listener {
 		l.Hostname = string(ptr.Deref(spec.Hostname, ""))
 	}
 	if l.Port == ir.AdminPort {
-		l.unsupported = report.Newf(gatewayv1.ListenerReasonPortUnavailable, "Data planes use port %d for their probes and metrics; use another port", l.Port)
+		l.unsupported = report.Newf(gatewayv1.ListenerReasonPortUnavailable, "Proxy Pods use port %d for their probes and metrics; use another port", l.Port)
 		return l
 	}
 	l.kinds, l.unresolved = allowedKinds(spec)

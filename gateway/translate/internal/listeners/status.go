@@ -86,11 +86,11 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 	}
 	if r.envoy {
 		all = append(all, report.True(names.ConditionEnvoy, report.New("Configured",
-			"The data planes run Envoy, which reads no model from a body and wakes no model"), g.Generation))
+			"The proxy Pods run Envoy, which cannot route by the model in the request body or scale a model up from zero"), g.Generation))
 	}
 	ignored := r.ignoredInListeners(&g.Parent)
 	if g.isDefault {
-		ignored.Add("spec.defaultScope is not supported; routes must name the Gateway in spec.parentRefs")
+		ignored.Add("spec.defaultScope is not supported; routes must list the Gateway in spec.parentRefs")
 	}
 	return append(all, ignored.Conditions(g.Generation)...)
 }
@@ -162,7 +162,7 @@ func (r reader) ignoredInListeners(p *Parent) (ignored report.Ignored) {
 			ignored.Add("spec.listeners[%d].tls.certificateRefs has no effect with the mode Passthrough; remove it, or use Terminate", i)
 		}
 		if config, _ := r.frontendTLS(l.Port); l.Protocol == gatewayv1.TLSProtocolType && !l.Passthrough && config.Validation != nil {
-			ignored.Add("spec.tls.frontend of the Gateway has no effect on spec.listeners[%d], whose clients need no certificate; use the protocol HTTPS", i)
+			ignored.Add("spec.tls.frontend of the Gateway has no effect on spec.listeners[%d], so its clients do not need a certificate; use the protocol HTTPS", i)
 		}
 	}
 	return ignored

@@ -80,7 +80,7 @@ func (r reader) certificate(from cluster.Ref, ref *gatewayv1.SecretObjectReferen
 	to := cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Secret)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
 	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != cluster.Secret {
 		return ir.Secret{}, report.Newf(gatewayv1.ListenerReasonInvalidCertificateRef,
-			"%s %s is of the group %q, which is not supported with this kind; use a Secret", to.Kind, to.NamespacedName, group)
+			"%s %s is in the API group %q, which is not supported for this kind; use a Secret", to.Kind, to.NamespacedName, group)
 	}
 	if problem := r.permit(from, to); problem.Found() {
 		return ir.Secret{}, problem

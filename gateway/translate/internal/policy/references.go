@@ -38,7 +38,7 @@ func Authorities(c *cluster.Cluster, name types.NamespacedName, envoy bool) ([]b
 	pem, err := certificates.ReadAuthorities([]byte(configMap.Data[certificates.AuthoritiesKey]), envoy)
 	if err != nil {
 		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef,
-			"ConfigMap %s must have certificates of authorities in %s: %s", name.Name, certificates.AuthoritiesKey, err)
+			"ConfigMap %s must contain CA certificates in %s: %s", name.Name, certificates.AuthoritiesKey, err)
 	}
 	return pem, report.Problem{}
 }

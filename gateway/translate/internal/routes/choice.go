@@ -47,7 +47,7 @@ func (r *reader) readChoice() (c Choice) {
 func (r *reader) annotationOfModel(key, field string) string {
 	value := r.object.GetAnnotations()[key]
 	if !modelinfo.ControllerOf(r.object).IsModel() && value != "" {
-		r.ignored.Add("metadata.annotations[%s] is %.100q, which has an effect only on the HTTPRoute of a model; remove it, and set %s in the model", key, value, field)
+		r.ignored.Add("metadata.annotations[%s] is %.100q, which only takes effect on a model's HTTPRoute; remove it, and set %s in the model", key, value, field)
 		return ""
 	}
 	return value

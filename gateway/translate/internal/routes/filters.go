@@ -45,7 +45,7 @@ func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter
 			}
 		case f.RequestMirror != nil && ptr.Deref(f.RequestMirror.BackendRef.Kind, "") == cluster.AIService:
 			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
-				path.Child("requestMirror", "backendRef").String()+": an AIService gets no copies of requests; give it a weight in backendRefs"))
+				path.Child("requestMirror", "backendRef").String()+": requests cannot be mirrored to an AIService; give it a weight in backendRefs"))
 		case f.RequestMirror != nil:
 			m := share(f.RequestMirror)
 			if b := r.backend(path.Child("requestMirror", "backendRef"), &f.RequestMirror.BackendRef); b != nil && m.Numerator > 0 {
@@ -58,7 +58,7 @@ func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter
 			ref := f.ExtensionRef
 			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
 				path.Child("extensionRef").String()+": filters of the kind "+string(ref.Kind)+" in group "+string(ref.Group)+
-					" are not supported, requests get status 500; remove the filter"))
+					" are not supported, so requests fail with status 500; remove the filter"))
 			result.Status = r.statusInvalid()
 		default:
 			r.unsupported(path.Child("type"), "%q is not supported; remove the filter", f.Type)
@@ -87,13 +87,13 @@ func (r *reader) headers(path *field.Path, f *gatewayv1.HTTPHeaderFilter) *ir.He
 		case other == list:
 			return false
 		case other != "":
-			r.unsupported(path, "header %q is also in %s; only one change of each header is permitted", name, other)
+			r.unsupported(path, "header %q is also in %s; each header can be changed only once", name, other)
 		case !httpguts.ValidHeaderFieldName(name):
-			r.unsupported(path, "%.100q is not the name of a header", name)
+			r.unsupported(path, "%.100q is not a valid header name", name)
 		case name == "host":
 			r.unsupported(path, "header %q cannot be changed by this filter; use the hostname of a URLRewrite filter", name)
 		case strings.ContainsFunc(value, func(c rune) bool { return unicode.IsControl(c) && c != '\t' }):
-			r.unsupported(path, "the value %.100q of header %q has control characters; remove them", value, name)
+			r.unsupported(path, "the value %.100q of header %q contains control characters; remove them", value, name)
 		}
 		fields[name] = list
 		return true

@@ -37,7 +37,7 @@ func (r *reader) rule(index int) {
 func (r *reader) connectionRule(path *field.Path, index int, refs []gatewayv1.BackendRef) {
 	// Only the alpha versions of these kinds allow it.
 	if index > 0 {
-		r.ignored.Add("%s has no effect, the first rule gets all connections; move its backendRefs there", path)
+		r.ignored.Add("%s has no effect, because the first rule receives all connections; move its backendRefs there", path)
 	}
 	rule := &gatewayv1.HTTPRouteRule{}
 	for _, ref := range refs {

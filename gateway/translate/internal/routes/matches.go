@@ -65,10 +65,10 @@ func (r *reader) checkRegex(path *field.Path, value string) {
 		if e := (*syntax.Error)(nil); errors.As(err, &e) {
 			code = e.Code.String()
 		}
-		r.unsupported(path, "%.100q is not a regular expression in the syntax of RE2: %s", value, code)
+		r.unsupported(path, "%.100q is not a valid RE2 regular expression: %s", value, code)
 	} else if programSize(re) > maxProgramSize {
 		r.envoy.Refusal = fmt.Sprintf("%s: %.100q is too large for Envoy; use + or * instead of counted repetitions", path, value)
 	} else if class := classOnlyInGo(value); class != "" {
-		r.envoy.Refusal = fmt.Sprintf(`%s: Envoy does not know the class %.100s; use a short category or a script, such as \pL or \p{Greek}`, path, class)
+		r.envoy.Refusal = fmt.Sprintf(`%s: Envoy does not support the class %.100s; use a short category or a script, such as \pL or \p{Greek}`, path, class)
 	}
 }

@@ -22,7 +22,7 @@ import (
 )
 
 // NoDefaultGateways is what the status of a route with spec.useDefaultGateways says.
-const NoDefaultGateways = "spec.useDefaultGateways is not supported; name each Gateway in spec.parentRefs"
+const NoDefaultGateways = "spec.useDefaultGateways is not supported; list each Gateway in spec.parentRefs"
 
 // Route is an HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute.
 type Route struct {
@@ -114,10 +114,10 @@ func read(c *cluster.Cluster, all *backends.Backends, limits Limits, name cluste
 
 func (l Limits) exceededBy(kind string, backendsOfRules []int) string {
 	if l.RulesPerRoute.IsExceededBy(len(backendsOfRules)) {
-		return fmt.Sprintf("The %s has %d rules, the limit is %d; use several %[1]ss", kind, len(backendsOfRules), l.RulesPerRoute)
+		return fmt.Sprintf("The %s has %d rules, but the limit is %d; use several %[1]ss", kind, len(backendsOfRules), l.RulesPerRoute)
 	}
 	if i := slices.IndexFunc(backendsOfRules, l.BackendsPerRule.IsExceededBy); i >= 0 {
-		return fmt.Sprintf("spec.rules[%d] has %d backendRefs, the limit is %d", i, backendsOfRules[i], l.BackendsPerRule)
+		return fmt.Sprintf("spec.rules[%d] has %d backendRefs, but the limit is %d", i, backendsOfRules[i], l.BackendsPerRule)
 	}
 	return ""
 }

@@ -64,7 +64,7 @@ func (r *reader) read() Content {
 		content.Invalid = invalid
 	} else if len(dropped) > 0 {
 		// The specification demands this prefix.
-		content.PartiallyInvalid = invalid.At(fmt.Sprintf("Dropped Rule %s (requests that match get status %d)", strings.Join(dropped, ", "), r.statusInvalid()))
+		content.PartiallyInvalid = invalid.At(fmt.Sprintf("Dropped Rule %s (matching requests fail with status %d)", strings.Join(dropped, ", "), r.statusInvalid()))
 	}
 	return content
 }
@@ -182,7 +182,7 @@ func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gate
 		case len(refs) > 1:
 			r.incompatible(path.Child("filters"), "URLRewrite and RequestMirror are supported only in the filters of the rule if it has several backendRefs")
 		case own.Rewrite != nil && action.Rewrite != nil:
-			r.incompatible(path.Child("filters"), "the rule has a URLRewrite filter already; use one of them")
+			r.incompatible(path.Child("filters"), "the rule already has a URLRewrite filter; use only one")
 		default:
 			action.Rewrite = cmp.Or(own.Rewrite, action.Rewrite)
 			action.Mirrors = append(action.Mirrors, own.Mirrors...)

@@ -18,7 +18,7 @@ import (
 )
 
 // OnEnvoy is what the status says if the Gateway runs Envoy, which does less than was asked for.
-const OnEnvoy = "The Gateway runs Envoy, whose session tokens show the address of the server, hold only within one backend, " +
+const OnEnvoy = "The Gateway runs Envoy, whose session tokens reveal the server's address, are valid only within one backend, " +
 	"and expire only as Permanent cookies"
 
 // notForSessions are the headers in which a token would break a request or its response.

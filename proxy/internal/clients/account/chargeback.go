@@ -35,8 +35,8 @@ type tokenSeries struct{ input, output, cached prometheus.Counter }
 func newChargeback(factory promauto.Factory) *chargeback {
 	return &chargeback{series: map[clientAndModel]tokenSeries{}, tokens: factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_client_tokens_total",
-		Help: "Number of tokens that a client has used of a model, by type: input, output, or cached, which is a part of input. " +
-			"Each request counts once, under the TokenPolicy that has its key.",
+		Help: "Number of tokens used per client and model, by type: input, output or cached (included in input). " +
+			"Each request counts once, under the TokenPolicy that defines its key.",
 	}, []string{"policy", "client", "model", "type"})}
 }
 

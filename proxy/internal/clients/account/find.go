@@ -121,7 +121,7 @@ func (p *Policy) findKey(sent *Credentials) (client string, _ tokenpolicy.Key, _
 		if key.Expires.IsZero() || time.Now().Before(key.Expires) {
 			return client, key, nil
 		}
-		refusal = &Refusal{"expired_api_key", "the API key has expired at " + key.Expires.UTC().Format(time.RFC3339) + "; ask for a new one", knowsCredential}
+		refusal = &Refusal{"expired_api_key", "the API key expired at " + key.Expires.UTC().Format(time.RFC3339) + "; ask for a new one", knowsCredential}
 	}
 	return "", tokenpolicy.Key{}, refusal
 }

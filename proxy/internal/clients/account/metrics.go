@@ -30,11 +30,11 @@ func newMetrics(registry prometheus.Registerer) *Metrics {
 		chargeback: newChargeback(factory),
 		Actions: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_actions_total",
-			Help: "Number of requests that a TokenPolicy did not simply admit, by action: unauthorized, rejected, queued or warned.",
+			Help: "Number of requests on which a TokenPolicy took action: unauthorized, rejected, queued or warned.",
 		}, []string{"policy", "client", "action"}),
 		Tokens: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_tokens_total",
-			Help: "Number of tokens that a TokenPolicy has counted for a client, by type: input, output, or cached, which is a part of input.",
+			Help: "Number of tokens counted per TokenPolicy and client, by type: input, output or cached (included in input).",
 		}, []string{"policy", "client", "type"}),
 	}
 }

@@ -16,7 +16,7 @@ func (p *Policy) checkAllowed(client string) error {
 		return nil
 	case client == "":
 		// The control plane closes such a route too, but a policy that has lost its keys arrives before the routes.
-		return fmt.Errorf("TokenPolicy %s has allowedClients, but no policy finds the client", p.Name)
+		return fmt.Errorf("TokenPolicy %s has allowedClients, but no policy identifies the client", p.Name)
 	case slices.Contains(p.AllowedClients, client):
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 
 var (
 	errNoToken  = &Refusal{errNoKey.Code, "the request has no token and no API key; send the header Authorization: Bearer TOKEN", knowsNothing}
-	errNotToken = &Refusal{errWrongKey.Code, "the API key is not valid for this route, and is no token in the form of a JWT either", knowsNothing}
+	errNotToken = &Refusal{errWrongKey.Code, "the API key is not valid for this route, and it is not a JWT either", knowsNothing}
 )
 
 // userOfToken returns the user of the first token that the policy accepts. ofKey is why the request has no valid key.

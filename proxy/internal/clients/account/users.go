@@ -28,7 +28,7 @@ func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials
 	}
 	if len(values) > 1 {
 		// No value can be trusted: the user may have sent a false name, to which a proxy has appended the true name.
-		return "", invalidUser("the request has the header %s %d times; send it once, with the name of the user", header, len(values))
+		return "", invalidUser("the request contains the header %s %d times; send it once, with the user's name", header, len(values))
 	}
 	name := values[0]
 	if err := spending.CheckUserName(name); err != nil {

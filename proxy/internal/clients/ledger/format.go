@@ -191,7 +191,7 @@ func parseTotals(text string) (spending.Totals, error) {
 		}
 	}
 	if !isValid || at != len(n)-1 {
-		return spending.Totals{}, fmt.Errorf("the store has %.100q in the place of six numbers", text)
+		return spending.Totals{}, fmt.Errorf("the Valkey value is %.100q instead of six numbers", text)
 	}
 	return spending.Totals{Requests: n[0], Input: n[1], Cached: n[2], Output: n[3], Cost: spending.Money{Units: n[4], Picos: n[5]}}, nil
 }

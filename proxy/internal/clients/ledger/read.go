@@ -22,9 +22,9 @@ const (
 
 var (
 	// ErrStore says that the store cannot be read.
-	ErrStore = errors.New("the store cannot be read")
+	ErrStore = errors.New("usage cannot be read from Valkey")
 	// ErrTooManyRows says that a query must be split.
-	ErrTooManyRows = fmt.Errorf("the usage has more than %d rows; ask for fewer days, or sum up the days, clients, users or models", maxRows)
+	ErrTooManyRows = fmt.Errorf("the usage report has more than %d rows; request fewer days, or aggregate over days, clients, users or models", maxRows)
 )
 
 // Read returns the usage of all data planes from the store, or without one that of this data plane.

@@ -24,7 +24,7 @@ var (
 
 	applyScript, withdrawScript = redis.NewScript(2, applySource), redis.NewScript(1, withdrawSource)
 
-	errDown = errors.New("the store is down")
+	errDown = errors.New("the Valkey server is down")
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 
 var (
 	errMalformed = errors.New("the token is not a signed JWT with valid claims")
-	errAlgorithm = errors.New("the algorithm of the token (alg) is not accepted; it must be signed with RSA, ECDSA or Ed25519")
-	errType      = errors.New("the type of the token (typ) is not for access; send an access token or an ID token")
+	errAlgorithm = errors.New("the token's algorithm (alg) is not accepted; it must be signed with RSA, ECDSA or Ed25519")
+	errType      = errors.New("the token's type (typ) is not accepted; send an access token or an ID token")
 )
 
 // otherTypes are signed with the same keys, and can have the same audience, but say nothing about who sends them. All other

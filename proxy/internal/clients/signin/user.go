@@ -18,8 +18,8 @@ const maxName = 255
 var ErrUserName = errors.New("the user's name in the token")
 
 var (
-	errLongName        = fmt.Errorf("the subject or the client of the token has more than %d bytes", maxName)
-	errUnverifiedEmail = errors.New("the issuer has not verified the address in the token (email_verified)")
+	errLongName        = fmt.Errorf("the token's subject or client is longer than %d bytes", maxName)
+	errUnverifiedEmail = errors.New("the issuer has not verified the email address in the token (email_verified)")
 )
 
 // User is the sender of a verified token.
@@ -86,11 +86,11 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 		return i.Clients[first].Name, nil
 	case len(values) == 0 && find(claims, "_claim_names."+i.ClientClaim) != nil:
 		// Entra ID does this beyond 200 groups. The user may well be listed, and must not get the terms of the others.
-		return "", fmt.Errorf("the issuer has left the claim %q out of the token, because it is too long; have it list only the groups of this application", i.ClientClaim)
+		return "", fmt.Errorf("the issuer omitted the claim %q from the token because it is too long; configure the issuer to list only this application's groups", i.ClientClaim)
 	case len(values) == 0 && (!i.AllowUnlisted || subject == ""):
-		return "", fmt.Errorf("the token has no claim %q, which says who its client is; have the issuer add it", i.ClientClaim)
+		return "", fmt.Errorf("the token has no claim %q, which identifies its client; configure the issuer to add it", i.ClientClaim)
 	case !i.AllowUnlisted:
-		return "", fmt.Errorf("the token belongs to no client of this route: no value of its claim %q is listed in claimValues", i.ClientClaim)
+		return "", fmt.Errorf("the token does not belong to any client of this route: no value of its claim %q is listed in claimValues", i.ClientClaim)
 	case len(values) == 0:
 		return i.bySubject(subject), nil
 	}

@@ -25,19 +25,19 @@ const clockSkew = time.Minute
 // The errors have nothing of a token, because they are written to the access log.
 var (
 	// ErrIssuer says that a token may be meant for another policy.
-	ErrIssuer = errors.New("the issuer of the token (iss) is not accepted on this route")
+	ErrIssuer = errors.New("the token's issuer (iss) is not accepted on this route")
 	// ErrAudience says the same of a token whose issuer the policy has.
-	ErrAudience = errors.New("the audience of the token is not accepted on this route")
+	ErrAudience = errors.New("the token's audience is not accepted on this route")
 
 	// The discovery document of AD FS names only the issuer of its ID tokens as the issuer.
-	errIssuerOfADFS = fmt.Errorf("%w; the access tokens of AD FS have an issuer of their own, which the TokenPolicy must list with a jwksURL", ErrIssuer)
+	errIssuerOfADFS = fmt.Errorf("%w; AD FS access tokens have a separate issuer, which the TokenPolicy must list with a jwksURL", ErrIssuer)
 
 	errExpired    = errors.New("the token has expired; get a new one")
 	errNoExpiry   = errors.New("the token has no expiry (exp), which is required")
 	errTooEarly   = errors.New("the token is not valid yet (nbf or iat); check the clocks of the issuer and the cluster")
-	errNoKeys     = errors.New("the keys of the token's issuer are not known; the status of the TokenPolicy says why")
+	errNoKeys     = errors.New("the keys of the token's issuer are not known; check the TokenPolicy's status for the reason")
 	errUnknownKey = errors.New("the token is signed with an unknown key (kid); get a new one")
-	errSignature  = errors.New("the signature of the token is not valid")
+	errSignature  = errors.New("the token's signature is not valid")
 )
 
 // Verifier has the issuers of one version of a policy.

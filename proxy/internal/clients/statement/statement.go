@@ -15,12 +15,12 @@ import (
 
 // The Problems of a Statement. The details of a store are for its operator, who finds them in the status of the policy.
 const (
-	notKept     = "usage is not counted; ask the operator to set usage or prices in the TokenPolicy"
-	noStore     = "the Gateway has no store, so these numbers are only what one of its Pods has counted"
-	unreadable  = "the usage cannot be read now, and more of a budget may be spent than is shown; try again later"
-	behind      = "recent usage is missing, because the Gateway's store does not take it"
-	unnamed     = "the client has too many users this month, so this user has no usage of their own, and shares a budget with the other late ones"
-	onlyOfModel = "the Gateway keeps no usage for this user, whom only the TokenPolicy of a model knows"
+	notKept     = "usage is not tracked; ask your administrator to set usage or prices in the TokenPolicy"
+	noStore     = "the Gateway does not use Valkey, so these numbers come from only one of its proxy Pods"
+	unreadable  = "usage cannot be read right now, so actual spending may be higher than shown; try again later"
+	behind      = "recent usage is missing, because the Gateway cannot write it to Valkey"
+	unnamed     = "the client has too many users this month, so this user is not tracked individually and shares a budget with the other users over the limit"
+	onlyOfModel = "the Gateway does not track usage for this user, because only a model's TokenPolicy identifies the user"
 )
 
 // Statement is the answer to a client. Programs read it, so the names in JSON never change.

@@ -13,7 +13,7 @@ import (
 )
 
 // ErrNoEvent says that a stream has ended before it began.
-var ErrNoEvent = errors.New("the stream has ended before its first event")
+var ErrNoEvent = errors.New("the stream ended before its first event")
 
 // StreamError is the error of a body whose stream the data plane has ended itself. The client gets the Failure as an error event.
 type StreamError struct{ Failure inference.Failure }
@@ -26,7 +26,7 @@ type Interruption struct {
 	Failure *inference.Failure
 }
 
-func (*Interruption) Error() string { return "the data plane has ended the call" }
+func (*Interruption) Error() string { return "the proxy canceled the call" }
 
 func (*Interruption) Unwrap() error { return context.Canceled }
 

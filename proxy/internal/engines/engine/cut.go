@@ -15,7 +15,7 @@ import (
 const maxWholeAnswer = 1 << 20
 
 var cutFailure = inference.Failure{
-	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the engine has stopped before the answer was complete; send the request again",
+	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the engine stopped before the response was complete; send the request again",
 }
 
 // FailIfCut must precede Follow. hasDied is called if the engine aborts the answer, and reports whether its death is the cause.

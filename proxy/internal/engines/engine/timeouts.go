@@ -20,7 +20,7 @@ func NoFirstToken(limit time.Duration) *TimeoutError { return &TimeoutError{"fir
 
 func (e *TimeoutError) Error() string {
 	if e == ErrFrozen {
-		return "the engine has stopped producing tokens"
+		return "the engine stopped producing tokens"
 	}
 	return fmt.Sprintf("timeouts.%s of the BackendLBPolicy (%s) has expired", e.field, e.limit)
 }

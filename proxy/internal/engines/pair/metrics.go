@@ -26,19 +26,19 @@ type Metrics struct {
 func NewMetrics(factory promauto.Factory) *Metrics {
 	return &Metrics{
 		open: factory.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "gangway_proxy_role_open_requests", Help: "Number of open calls to the prefill or the decode servers of a model.",
+			Name: "gangway_proxy_role_open_requests", Help: "Number of open calls to a model's prefill or decode servers.",
 		}, []string{"model", "route", "role"}),
 		duration: factory.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "gangway_proxy_role_request_duration_seconds", Buckets: prometheus.ExponentialBuckets(0.01, 2, 17),
-			Help: "Time of a call to a prefill or a decode server, by error: none, 429, 499 if it was cancelled, 4xx, 5xx, or no_response.",
+			Help: "Duration of a call to a prefill or decode server, by error: none, 429, 499 (canceled), 4xx, 5xx or no_response.",
 		}, []string{"model", "route", "role", "error_type"}),
 		outcomes: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_prefill_decode_requests_total",
-			Help: "Number of requests to a model with prefill and decode, by outcome: transferred, no_hand_over, no_prefill, short_prompt or unsuited.",
+			Help: "Number of requests to a disaggregated model, by outcome: transferred, no_hand_over, no_prefill, short_prompt or unsuited.",
 		}, []string{"model", "route", "outcome"}),
 		stranded: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_stranded_hand_overs_total",
-			Help: "Number of hand-overs that were unreadable, or that no decode server has taken or freed. They can occupy the prefill server until its timeout.",
+			Help: "Number of KV cache transfers that were unreadable or never claimed or freed by a decode server. They can occupy the prefill server until its timeout.",
 		}, []string{"model", "route"}),
 	}
 }

@@ -41,14 +41,14 @@ func (sgLang) plan(x *Request) (Outcome, error) {
 	case o.HasChoices(p):
 		// Whatever rooms it gets, SGLang sends all choices to the first. Version 1.0 refuses that itself; in older
 		// ones they hang there, or crash both schedulers.
-		return "", refuse("unsupported_value", "n is above 1, but this model gives one answer to a prompt; send a request for each answer")
+		return "", refuse("unsupported_value", "n is greater than 1, but this model returns only one completion per prompt; send a separate request for each completion")
 	case prompts > maxRooms:
 		return "", refuse("too_many_prompts", fmt.Sprintf(
-			"the request has %d prompts, and this model takes at most %d; send several requests", prompts, maxRooms))
+			"the request has %d prompts, but this model accepts at most %d; send several requests", prompts, maxRooms))
 	case o.Stores && p.Text(payload.PreviousResponseID) != "":
 		// After this code, some clients do so by themselves.
 		return "", refuse("previous_response_not_found",
-			"previous_response_id is set, but the prefill servers of this model keep no responses; send the whole conversation as the input")
+			"previous_response_id is set, but this model's prefill servers do not store responses; send the whole conversation as the input")
 	}
 	return "", nil
 }
@@ -138,7 +138,7 @@ func readPrefill(r *http.Request, to Pair, call *engine.Call) (Result, *inferenc
 }
 
 func prefillFailed(status int) *inference.Failure {
-	return &inference.Failure{Status: max(status, http.StatusBadRequest), Code: "prefill_failed", Message: "the prefill server has failed the request"}
+	return &inference.Failure{Status: max(status, http.StatusBadRequest), Code: "prefill_failed", Message: "the request failed on the prefill server"}
 }
 
 // bootstrapMembers returns the members that name new rooms. A batch has lists.

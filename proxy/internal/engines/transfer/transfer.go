@@ -17,7 +17,7 @@ import (
 )
 
 // ErrForm says that a form has such parameters. No router sends them so, and they can hide in the text of a field.
-var ErrForm = errors.New("the form of the request has a field that can carry transfer parameters, such as kv_transfer_params or vllm_xargs; remove it")
+var ErrForm = errors.New("the request's form data contains a field that can carry transfer parameters, such as kv_transfer_params or vllm_xargs; remove it")
 
 // Request is what Remove needs of a request.
 type Request interface {

@@ -20,7 +20,7 @@ import (
 // No trial finds several harmful prompts that begin at the same time on different servers, after the start of their list.
 
 // errListFailed ends a list that has become a suspect. Its client may send the list again.
-var errListFailed = errors.New("two servers have died with parts of this list of prompts open")
+var errListFailed = errors.New("two servers crashed while processing parts of this list of prompts")
 
 // list is what the parts of a list of prompts share.
 type list struct {

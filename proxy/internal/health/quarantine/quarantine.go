@@ -36,7 +36,7 @@ const (
 )
 
 // ErrRefused says that a request is in quarantine.
-var ErrRefused = errors.New("several servers have died with this request open")
+var ErrRefused = errors.New("several servers crashed while processing this request")
 
 // record is what is held against one request.
 type record struct {

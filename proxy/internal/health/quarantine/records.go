@@ -39,7 +39,7 @@ func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Re
 		refusers: map[uint64]uint64{},
 		quarantined: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_quarantined_requests_total",
-			Help: "Number of different requests that are refused for 5 minutes, because two or three servers have died with them open.",
+			Help: "Number of distinct requests blocked for 5 minutes because two or three servers crashed while processing them.",
 		}),
 	}
 }

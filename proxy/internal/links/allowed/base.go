@@ -12,7 +12,7 @@ import (
 
 var errAdapterIgnored = &request.Error{
 	Status: http.StatusBadRequest, Code: "adapter_ignored", Format: request.API,
-	Message: "the client may use only the adapter, and the engine would run its base model at this path; use /v1/chat/completions",
+	Message: "the client can access only the adapter, but the engine would run its base model at this path; use /v1/chat/completions",
 }
 
 // selectAdapters are the operations in which SGLang takes BASE:ADAPTER as the name of an adapter.

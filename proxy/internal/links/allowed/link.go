@@ -24,7 +24,7 @@ import (
 
 var errNamesUnknown = &request.Error{
 	Status: http.StatusServiceUnavailable, Code: "no_server", Format: request.API,
-	Message: "the client may use only some models, and no server of this route has listed its own; try again, or ask the operator to name them in gatewayRef.models",
+	Message: "the client can access only specific models, and no server on this route has listed its models; try again, or ask your administrator to list them in gatewayRef.models",
 }
 
 // New returns the link.

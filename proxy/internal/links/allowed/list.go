@@ -58,7 +58,7 @@ func (l *list) Read(p []byte) (int, error) {
 			return 0, err
 		}
 		if len(text) > maxListSize {
-			return 0, fmt.Errorf("the backend's list of models has more than %d bytes", maxListSize)
+			return 0, fmt.Errorf("the backend's model list is larger than %d bytes", maxListSize)
 		}
 		l.shortened = bytes.NewReader(withoutOthers(text, l.client))
 	}

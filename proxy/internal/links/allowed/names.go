@@ -18,7 +18,7 @@ import (
 
 var errAdapterByID = &request.Error{
 	Status: http.StatusBadRequest, Code: "adapter_by_id", Format: request.API,
-	Message: `the client may use only some models, so its requests cannot have "lora" or "lora_id"; name the adapter in "model"`,
+	Message: `the client can access only specific models, so its requests cannot contain "lora" or "lora_id"; specify the adapter in "model"`,
 }
 
 // readName returns the model that a server reads from a request, or "". It is an error if the request names one anywhere that its

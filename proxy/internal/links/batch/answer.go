@@ -15,12 +15,12 @@ import (
 
 var (
 	// errPartFailed says that the response to a part has the status of an error.
-	errPartFailed = errors.New("the server has failed a part of the list of prompts")
+	errPartFailed = errors.New("part of the list of prompts failed on the server")
 	errNotJoined  = &request.Error{
 		Status: http.StatusBadGateway, Code: "answer_not_joined",
-		Message: "the list of prompts ran in parts, and the answer to one is incomplete, too large or of an unknown form; try again, or send shorter lists",
+		Message: "the list of prompts was split into parts, and the response to one part is incomplete, too large or in an unknown format; try again, or send shorter lists",
 	}
-	errOtherForm = errNotJoined.Because(errors.New("it has another form than the first"))
+	errOtherForm = errNotJoined.Because(errors.New("its format differs from the first response"))
 )
 
 // joiner writes the responses to the parts as one, in their order.

@@ -38,7 +38,7 @@ func (j *documentJoiner) copySome(out *bytes.Buffer) (ended bool, err error) {
 	case errors.Is(err, body.ErrNoMemory):
 		return false, err
 	case errors.Is(err, body.ErrTooLarge): // With this error, the client would be told that its request is too large.
-		return false, errNotJoined.Because(errors.New("the answer to one prompt is larger than maxBufferedBodySize"))
+		return false, errNotJoined.Because(errors.New("the response to one prompt is larger than maxBufferedBodySize"))
 	case errors.Is(err, io.EOF):
 		return false, errNotJoined.Because(io.ErrUnexpectedEOF)
 	case err != nil:

@@ -6,7 +6,7 @@ import (
 	"io"
 )
 
-var errUnknownForm = errors.New("it is neither an object with choices nor a list of answers")
+var errUnknownForm = errors.New("it is neither an object with choices nor a list of responses")
 
 // kind says what a parser has found.
 type kind int

@@ -80,7 +80,7 @@ func (j *streamJoiner) endPart(out *bytes.Buffer, s *stream, readErr error) erro
 	}
 	j.lacksDone = j.lacksDone || !s.isDone
 	if j.endsWithDone && j.lacksDone {
-		return errNotJoined.Because(errors.New("it has ended without " + doneData))
+		return errNotJoined.Because(errors.New("it ended without " + doneData))
 	}
 	j.usage.add(s.usage)
 	return nil

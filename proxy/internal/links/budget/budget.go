@@ -138,6 +138,6 @@ func refusal(budget string, resets time.Time) error {
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API, ByPolicy: true,
 		Header:  http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
-		Message: fmt.Sprintf("the %s is spent; it resets on %s at 00:00 UTC, or ask for a higher one", budget, resets.Format(time.DateOnly)),
+		Message: fmt.Sprintf("the %s is spent; wait until it resets on %s at 00:00 UTC, or ask for a higher budget", budget, resets.Format(time.DateOnly)),
 	}
 }

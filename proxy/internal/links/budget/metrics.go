@@ -11,9 +11,9 @@ import (
 
 var (
 	spentRatio = prometheus.NewDesc("gangway_proxy_budget_spent_ratio",
-		"Part of its budget that a client has spent in the current day or month, where 1 is all of it.", []string{"policy", "client"}, nil)
+		"Fraction of its daily or monthly budget that a client has spent.", []string{"policy", "client"}, nil)
 	storeDown = prometheus.NewDesc("gangway_proxy_usage_store_down",
-		"1 while usage waits in the memory of the data plane because the rateLimitStore does not take it, else 0.", nil, nil)
+		"1 while the proxy Pod buffers usage because writes to the rateLimitStore fail, otherwise 0.", nil, nil)
 )
 
 // metrics reads the ledger at each scrape, so that a series ends with its period, client or budget.

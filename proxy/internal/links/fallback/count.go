@@ -15,7 +15,7 @@ import (
 func Count(registry prometheus.Registerer) link.Link {
 	return &counter{metric: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_fallbacks_total",
-		Help: "Number of requests that an AIService or a model (NAMESPACE/NAME) got as a fallback, because another backend failed. The other label is empty.",
+		Help: "Number of requests sent to a fallback AIService or model (NAMESPACE/NAME) because another backend failed. The unused label is empty.",
 	}, []string{"aiservice", "model"})}
 }
 

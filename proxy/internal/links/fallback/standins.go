@@ -80,7 +80,7 @@ func (s *search) askFallback() {
 	route := s.chooser.Fallback(s.req, s.message)
 	if route == nil {
 		s.giveUpFirst()
-		s.req.Log.NoteFallback(fmt.Sprintf("no route of the namespace admits the request for %q", s.rules.Fallback))
+		s.req.Log.NoteFallback(fmt.Sprintf("no route in the namespace accepts the request for %q", s.rules.Fallback))
 		return
 	}
 	next, takeBack := s.sendTo(route, s.restartAsFallback)

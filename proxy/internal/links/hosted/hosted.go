@@ -18,8 +18,8 @@ import (
 )
 
 var (
-	errProvider   = &request.Error{Status: http.StatusBadGateway, Code: "provider_failed", Message: "the provider of the model gave no valid response"}
-	errAddress    = &request.Error{Status: http.StatusBadGateway, Code: "provider_address_refused", Message: "the Gateway does not allow the address of the provider"}
+	errProvider   = &request.Error{Status: http.StatusBadGateway, Code: "provider_failed", Message: "the model's provider did not return a valid response"}
+	errAddress    = &request.Error{Status: http.StatusBadGateway, Code: "provider_address_refused", Message: "the Gateway does not allow the provider's address"}
 	errCredential = &request.Error{Status: http.StatusBadGateway, Code: "provider_credential_refused", Message: provider.ErrCredential.Error(), Cause: provider.ErrCredential}
 	errLoop       = &request.Error{Status: http.StatusLoopDetected, Code: "loop_detected", Message: provider.ErrLoop.Error(), Cause: provider.ErrLoop}
 )

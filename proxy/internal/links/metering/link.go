@@ -116,7 +116,7 @@ func (m *meter) readPayload(r *http.Request) error {
 	if p.Ambiguous != "" {
 		return &request.Error{
 			Status: http.StatusBadRequest, Code: "ambiguous_body",
-			Message: fmt.Sprintf("the body of the request must have %q only once, and in lower case", p.Ambiguous),
+			Message: fmt.Sprintf("the request body must contain %q only once, and in lowercase", p.Ambiguous),
 		}
 	}
 	m.Exact = true

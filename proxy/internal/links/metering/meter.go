@@ -146,10 +146,10 @@ func (m *meter) end() {
 	case req.Replied:
 	case failure != nil:
 		// The message is not logged, since it can quote the prompt.
-		req.Err = fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
+		req.Err = fmt.Errorf("the stream failed with status %d (%.64s)", failure.Status, failure.Code)
 	case abort == engine.AbortedByServer:
-		req.Err = errors.New("the engine has aborted the answer")
+		req.Err = errors.New("the engine aborted the response")
 	case abort == engine.AbortedByClient:
-		req.Err = errors.New("the answer was aborted for a client")
+		req.Err = errors.New("the response was aborted on behalf of a client")
 	}
 }

@@ -91,7 +91,7 @@ func refuse(req *request.Request, a account.Account, refusal *queue.Refusal) err
 	report(req, a, account.Rejected)
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, ByPolicy: true,
-		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has ended", a.MaxOpen()),
+		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has finished", a.MaxOpen()),
 		Header:  http.Header{"Retry-After": {request.RetryAfter(refusal)}},
 	}
 }

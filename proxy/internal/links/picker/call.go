@@ -28,7 +28,7 @@ const (
 )
 
 // ErrFailed says that a picker gave no valid answer.
-var ErrFailed = errors.New("the endpoint picker did not answer")
+var ErrFailed = errors.New("the endpoint picker did not respond")
 
 // Rejection is the response of a picker to a request that it does not forward.
 type Rejection struct {
@@ -97,7 +97,7 @@ func (c *Call) pick(ctx context.Context, cluster string, r *http.Request) error 
 		return err
 	}
 	if answer.GetRequestHeaders() == nil {
-		return errors.New("the first answer is not for the headers of the request")
+		return errors.New("the first response is not for the request headers")
 	}
 	if len(content) > 0 {
 		if err := c.receiveBody(r, content); err != nil {
@@ -200,7 +200,7 @@ func (b *returnedBody) next() error {
 	}
 	part := answer.GetRequestBody().GetResponse().GetBodyMutation().GetStreamedResponse()
 	if part == nil {
-		return errors.New("it did not return the body of the request as a streamed response")
+		return errors.New("it did not return the request body as a streamed response")
 	}
 	b.rest, b.complete = part.GetBody(), part.GetEndOfStream()
 	return nil

@@ -83,7 +83,7 @@ func forClient(err error) error {
 		return &request.Error{Status: r.Status, Header: r.Header, Message: r.Body, Format: request.Verbatim, Cause: err}
 	}
 	if errors.Is(err, ErrFailed) {
-		return &request.Error{Status: http.StatusServiceUnavailable, Code: "picker_unavailable", Message: "the endpoint picker of the backend did not answer", Cause: err}
+		return &request.Error{Status: http.StatusServiceUnavailable, Code: "picker_unavailable", Message: "the backend's endpoint picker did not respond", Cause: err}
 	}
 	return err
 }

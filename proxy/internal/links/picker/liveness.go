@@ -26,7 +26,7 @@ func (c *Call) watch(ctx context.Context, conn *grpc.ClientConn) {
 		_, err := healthv1.NewHealthClient(conn).Check(probe, &healthv1.HealthCheckRequest{}, grpc.Peer(&probed))
 		// The replicas of a picker take turns.
 		if status.Code(err) == codes.DeadlineExceeded && probed.Addr != nil && probed.Addr.String() == called.Addr.String() {
-			c.cancel(fmt.Errorf("%s did not answer a health check within %s", called.Addr, probeInterval))
+			c.cancel(fmt.Errorf("%s did not respond to a health check within %s", called.Addr, probeInterval))
 		}
 		<-probe.Done()
 		cancel()

@@ -23,8 +23,8 @@ import (
 )
 
 var (
-	errPlugin         = &request.Error{Status: http.StatusServiceUnavailable, Code: "plugin_failed", Message: "a plugin of the route failed"}
-	errPluginResponse = &request.Error{Status: http.StatusBadGateway, Code: "response_too_large", Message: "the response is too large for a plugin of the route"}
+	errPlugin         = &request.Error{Status: http.StatusServiceUnavailable, Code: "plugin_failed", Message: "a plugin on the route failed"}
+	errPluginResponse = &request.Error{Status: http.StatusBadGateway, Code: "response_too_large", Message: "the response is too large for a plugin on the route"}
 )
 
 // Link has the plugins of the last configuration. Only they have metrics.

@@ -8,9 +8,9 @@ import (
 
 var (
 	pluginFailures = prometheus.NewDesc("gangway_proxy_wasm_failures_total", "Number of requests for which a WasmPlugin failed.", []string{"plugin"}, nil)
-	pluginCounter  = prometheus.NewDesc("gangway_proxy_wasm_events_total", "Counters of WasmPlugins.", []string{"plugin", "name"}, nil)
-	pluginGauge    = prometheus.NewDesc("gangway_proxy_wasm_value", "Gauges of WasmPlugins.", []string{"plugin", "name"}, nil)
-	pluginSamples  = prometheus.NewDesc("gangway_proxy_wasm_samples", "Sum and count of the histograms of WasmPlugins.", []string{"plugin", "name"}, nil)
+	pluginCounter  = prometheus.NewDesc("gangway_proxy_wasm_events_total", "Counters defined by WasmPlugins.", []string{"plugin", "name"}, nil)
+	pluginGauge    = prometheus.NewDesc("gangway_proxy_wasm_value", "Gauges defined by WasmPlugins.", []string{"plugin", "name"}, nil)
+	pluginSamples  = prometheus.NewDesc("gangway_proxy_wasm_samples", "Sum and count of the histograms defined by WasmPlugins.", []string{"plugin", "name"}, nil)
 )
 
 // Describe implements prometheus.Collector.

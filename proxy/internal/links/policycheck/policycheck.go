@@ -29,7 +29,7 @@ func Unenforced(route *routing.Route, table *routing.Table) error {
 		f := table.Filters[ref.ID]
 		canRun := f != nil && filter.Has(f.Name)
 		if !canRun && !ref.Optional {
-			return fmt.Errorf("this data plane does not have the filter %s", ref.ID)
+			return fmt.Errorf("this proxy Pod does not support the filter %s", ref.ID)
 		}
 	}
 	return nil

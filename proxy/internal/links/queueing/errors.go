@@ -8,14 +8,14 @@ import (
 )
 
 var (
-	errFull     = busy(request.LimitQueueFull, "the model is busy, and too many requests wait for it; try again")
-	errTimedOut = busy(request.LimitQueueTimeout, "the model is busy, and the request has waited for too long; try again")
+	errFull     = busy(request.LimitQueueFull, "the model is busy and its queue is full; try again")
+	errTimedOut = busy(request.LimitQueueTimeout, "the model is busy and the request timed out in the queue; try again")
 
-	errHoldFull      = asleep("model_loading", "the model is waking up, and too many requests wait for it; try again")
-	errHoldTimeout   = asleep("model_loading", "the model is waking up, and is not ready yet; try again")
+	errHoldFull      = asleep("model_loading", "the model is scaling up from zero and too many requests are waiting for it; try again")
+	errHoldTimeout   = asleep("model_loading", "the model is scaling up from zero and is not ready yet; try again")
 	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
-	errFailsToStart  = asleep("model_failed", "the model has failed to start in its last turn on the GPUs; its status has the cause")
-	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because a busy model keeps the GPUs that it needs, or a model in its working hours does, or others come first; try again later")
+	errFailsToStart  = asleep("model_failed", "the model failed to start the last time it was swapped in; check its status for the cause")
+	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model with an active schedule, or other models are ahead of it; try again later")
 )
 
 func busy(limit, message string) *request.Error {

@@ -12,8 +12,8 @@ import (
 
 var (
 	slots = prometheus.NewDesc("gangway_proxy_queue_slots",
-		"Number of requests that the data plane may send to the servers of a backend with a queue at once.", []string{"model"}, nil)
-	usedSlots = prometheus.NewDesc("gangway_proxy_queue_used_slots", "Number of those slots that requests hold.", []string{"model"}, nil)
+		"Number of concurrent requests that the proxy Pod can send to a backend that has a queue.", []string{"model"}, nil)
+	usedSlots = prometheus.NewDesc("gangway_proxy_queue_used_slots", "Number of queue slots in use.", []string{"model"}, nil)
 )
 
 // collector implements prometheus.Collector.

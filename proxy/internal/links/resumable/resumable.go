@@ -31,11 +31,11 @@ const (
 var (
 	errScopeInPath = &request.Error{
 		Status: http.StatusNotFound, Code: "stream_not_found",
-		Message: "the path can name the stream of another client; name your own with ?conv_id=",
+		Message: "this path could refer to another client's stream; specify your own stream with ?conv_id=",
 	}
 	errLookup = &request.Error{
 		Status: http.StatusBadRequest, Code: "invalid_lookup",
-		Message: fmt.Sprintf("conversation_ids must be a list of at most %d strings; look further ones up in another request", maxLookups),
+		Message: fmt.Sprintf("conversation_ids must be a list of at most %d strings; look up additional IDs in another request", maxLookups),
 	}
 )
 

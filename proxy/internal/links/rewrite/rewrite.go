@@ -18,7 +18,7 @@ import (
 // Link applies the rules of HTTP for proxies, and the changes of headers, host and path that the route asks for.
 func Link(t link.Target, next link.Handler) link.Handler {
 	if t.Config.Clusters[t.Destination.Cluster] == nil {
-		return link.Refuse(&request.Error{Status: t.Route.Forward.UnknownClusterStatus, Code: "backend_not_found", Message: "the backend of the route does not exist"})
+		return link.Refuse(&request.Error{Status: t.Route.Forward.UnknownClusterStatus, Code: "backend_not_found", Message: "the route's backend does not exist"})
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		// With other protocols, requests would not pass through the routes.

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-var errNoServer = &request.Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the server that stored the response accepts no connections"}
+var errNoServer = &request.Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the server that stored the response is not accepting connections"}
 
 // New returns the link. It handles the Responses API on the routes to a model, and on the routes that a model's name selects.
 func New(providers *provider.Clients) link.Func {

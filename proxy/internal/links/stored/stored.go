@@ -27,8 +27,8 @@ type server struct {
 }
 
 const (
-	reasonForeign      = "this Gateway has not given this id to this API client; send it unchanged, with a key of the client that created the response"
-	reasonNoModel      = "no model of this host has stored it; send the id unchanged, to the host that created the response"
+	reasonForeign      = "this Gateway did not issue this ID to this API client; send the ID unchanged, with a key of the client that created the response"
+	reasonNoModel      = "no model on this host stored it; send the ID unchanged to the host that created the response"
 	reasonGone         = "the server that stored it is gone or not ready; create a new response, with the whole conversation as its input"
 	reasonOtherBackend = "it was stored for another model or backend; use that model, or create a new response with the whole conversation as its input"
 )

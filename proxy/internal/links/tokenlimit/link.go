@@ -52,7 +52,7 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 	l.limiter = quota.NewLimiter(l.store)
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_rate_limit_store_down",
-		Help: "1 while the data plane uses its own counters because the rateLimitStore is not available, else 0.",
+		Help: "1 while the proxy Pod uses local counters because the rateLimitStore is unavailable, otherwise 0.",
 	}, func() float64 {
 		if isShared && !l.store.Up() {
 			return 1

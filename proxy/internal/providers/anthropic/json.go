@@ -44,7 +44,7 @@ func (v value) require(ok bool, wanted string) {
 }
 
 func (v value) unsupported() {
-	v.fail("has no equivalent in the Anthropic API, which serves this request; remove it, or name it in spec.parameters.drop of the AIService")
+	v.fail("has no equivalent in the Anthropic API, which serves this request; remove it, or list it in spec.parameters.drop of the AIService")
 }
 
 // set reports whether the value is neither absent nor null.

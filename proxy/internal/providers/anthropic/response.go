@@ -13,7 +13,7 @@ import (
 )
 
 // ErrInvalid says that an answer is not one of the Messages API.
-var ErrInvalid = errors.New("the answer of the provider is not in the format anthropic")
+var ErrInvalid = errors.New("the provider's response is not in the anthropic format")
 
 type object = map[string]any
 

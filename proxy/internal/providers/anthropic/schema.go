@@ -53,7 +53,7 @@ func strictSchema(schema value, about string, depth int) []byte {
 	if hasProperties || !alternatives && strings.Contains(schema.Get("type").Raw, `"object"`) {
 		out.addf(`"additionalProperties":false`)
 		if !hasProperties && schema.Get("additionalProperties").Type != gjson.False {
-			schema.fail("is an object with any keys, for which the Anthropic API could only return {}; list its properties")
+			schema.fail("is an object with arbitrary keys, for which the Anthropic API could only return {}; list its properties")
 		}
 	}
 	about += "\n\n" + schema.Get("description").Str

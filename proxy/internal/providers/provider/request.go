@@ -66,7 +66,7 @@ const (
 )
 
 // ErrLoop says that a request has passed too many AIServices.
-var ErrLoop = errors.New("the request has passed three AIServices; the endpoint of one probably leads back to its Gateway")
+var ErrLoop = errors.New("the request passed through three AIServices; one of their endpoints probably loops back to its Gateway")
 
 // NewCall adapts a request to the provider. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
 func (c *Client) NewCall(of *engine.Call, r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {

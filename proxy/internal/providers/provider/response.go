@@ -21,7 +21,7 @@ import (
 const maxError = 64 << 10
 
 // ErrCredential replaces status 401, which a client would take for a problem of its own key.
-var ErrCredential = errors.New("the provider refused the credential of the AIService")
+var ErrCredential = errors.New("the provider rejected the AIService's credential")
 
 // translate returns a response as the client gets it. Other headers describe the provider's account or domain.
 func (c *Call) translate(r *http.Response) (*http.Response, error) {
@@ -62,7 +62,7 @@ func (c *Call) completion(r *http.Response) ([]byte, error) {
 	message := body.New(r.Body, r.ContentLength, c.Budget)
 	defer message.Close()
 	if err := message.Load(); errors.Is(err, body.ErrTooLarge) {
-		return nil, errors.New("the answer is larger than maxBufferedBodySize")
+		return nil, errors.New("the response is larger than maxBufferedBodySize")
 	} else if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ import (
 // ErrNoModel is for a request that needs a model, and names none.
 var ErrNoModel = &request.Error{
 	Status: http.StatusBadRequest, Code: "missing_model", Format: request.API,
-	Message: `the body of the request must have "model" as a string; GET /v1/models lists the names`,
+	Message: `the request body must contain "model" as a string; GET /v1/models lists the names`,
 }
 
 // Find returns the models of the host if the route that the headers have matched is not final.

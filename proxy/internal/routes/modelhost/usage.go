@@ -16,11 +16,11 @@ import (
 var (
 	errNoClients = &request.Error{
 		Status: http.StatusNotFound, Code: "no_clients", Format: request.API,
-		Message: "no model of this host asks for a key or a token, so no usage is the client's own; ask the operator for a TokenPolicy with apiKeys",
+		Message: "no model on this host requires an API key or a token, so usage cannot be attributed to a client; ask your administrator for a TokenPolicy with apiKeys",
 	}
 	errOtherPeriod = &request.Error{
 		Status: http.StatusBadRequest, Code: "unsupported_parameter", Format: request.API,
-		Message: "this path shows only the current month; leave month and day out of the query, or ask the operator for another period",
+		Message: "this path shows only the current month; omit month and day from the query, or ask your administrator for other periods",
 	}
 )
 

@@ -11,11 +11,11 @@ import (
 
 var (
 	// ErrTooLarge says that a body is larger than Budget.Each.
-	ErrTooLarge = errors.New("the body of the request is too large to be buffered")
+	ErrTooLarge = errors.New("the request body is too large to be buffered")
 	// ErrNoMemory says that other bodies have used up Budget.Total.
-	ErrNoMemory = errors.New("the memory for the bodies of requests is used up")
+	ErrNoMemory = errors.New("the memory for request bodies is used up")
 
-	errNotKept = errors.New("a part of the body of the request was sent and not kept")
+	errNotKept = errors.New("part of the request body was sent without being buffered")
 )
 
 // Small is the size of the largest body that fits into the buffers of any connection, so that sending it never blocks.

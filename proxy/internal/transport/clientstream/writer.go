@@ -24,7 +24,7 @@ const (
 )
 
 // ErrCut says that the body of a stream has ended without an error, but the stream is not whole.
-var ErrCut = errors.New("the stream has ended before its last event")
+var ErrCut = errors.New("the stream ended before its last event")
 
 // HasType reports whether a response is a successful stream of a type, and is not compressed.
 func HasType(r *http.Response, contentType string) bool {

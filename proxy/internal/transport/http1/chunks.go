@@ -45,7 +45,7 @@ func (b *chunks) readTrailer() error {
 	fields, err := textproto.NewReader(c.reader).ReadMIMEHeader()
 	switch {
 	case err != nil && c.limit.N == 0:
-		return fmt.Errorf("the trailers have more than %d bytes", maxTrailerBytes)
+		return fmt.Errorf("the trailers are larger than %d bytes", maxTrailerBytes)
 	case errors.Is(err, io.EOF):
 		return io.ErrUnexpectedEOF
 	case err != nil:

@@ -205,7 +205,7 @@ func (x *call) read(r *http.Request, informational func(int, http.Header)) (*htt
 		response, err := http.ReadResponse(c.reader, r)
 		switch {
 		case err != nil && c.limit.N == 0:
-			return nil, fmt.Errorf("the headers of the response have more than %d bytes", maxHeaderBytes)
+			return nil, fmt.Errorf("the response headers are larger than %d bytes", maxHeaderBytes)
 		case err != nil:
 			return nil, err
 		case response.StatusCode < http.StatusContinue:

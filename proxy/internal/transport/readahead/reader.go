@@ -134,7 +134,7 @@ func (r *Reader) endFilling() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if value := recover(); value != nil {
-		r.panicked = fmt.Errorf("read an answer ahead: %v\n%s", value, debug.Stack())
+		r.panicked = fmt.Errorf("read a response ahead: %v\n%s", value, debug.Stack())
 		r.err = r.panicked
 	}
 	close(r.filling)

@@ -31,7 +31,7 @@ type Refusal struct {
 
 func (r *Refusal) Error() string {
 	return [...]string{
-		Full: "too many requests wait", TimedOut: "the request has waited for too long", Stopped: "the data plane stops",
+		Full: "too many requests are waiting", TimedOut: "the request waited too long", Stopped: "the proxy is shutting down",
 		Down: "the model is down",
 	}[r.Reason]
 }

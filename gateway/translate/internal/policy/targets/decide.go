@@ -65,7 +65,7 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 	// The loser of a conflict is skipped, even a guard. The target is closed only if the loser is private, or has keys and the
 	// winner has none.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
-		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s has precedence for the same target; merge the two, or delete one", winner.Kind, winner.Name)
+		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; merge the two, or delete one", winner.Kind, winner.Name)
 		if result.IsPrivate || result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
 			return decision{action: closeRoutes, on: ref.target, problem: conflict}
 		}
@@ -109,7 +109,7 @@ func (j *judge) guardWithoutSection(p *subject, t target, missing report.Problem
 			return decision{action: closeRoutes, on: only, problem: missing, isDetached: true}
 		}
 	}
-	missing.Message += ". Listeners that the policy does not name are served without it"
+	missing.Message += ". The policy does not apply to listeners that it does not target"
 	return decision{action: skip, problem: missing, isDetached: true}
 }
 

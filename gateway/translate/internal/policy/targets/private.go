@@ -14,8 +14,8 @@ import (
 const reasonNoAuthentication = "NoAuthentication"
 
 func describeNoAuthentication(l *listeners.Point) string {
-	return fmt.Sprintf("allowedClients needs a policy that finds the client, but on the listener %q of %s %s, neither this policy nor one above it has apiKeys or jwt; "+
-		"add one of them to this policy, or to the TokenPolicy of the Gateway", l.Name, l.Parent.Kind, l.Parent.NamespacedName)
+	return fmt.Sprintf("allowedClients requires a policy that identifies the client, but on the listener %q of %s %s, neither this policy nor a higher-level one has apiKeys or jwt; "+
+		"add one of them to this policy or to the Gateway's TokenPolicy", l.Name, l.Parent.Kind, l.Parent.NamespacedName)
 }
 
 // listenerWithoutAuthentication returns a listener on which requests reach a target before any policy has found their client, or

@@ -38,7 +38,7 @@ func (j *judge) ancestor(p *subject, ref gatewayv1.ParentReference, gateway type
 // notServed returns the problem of a target without a Gateway.
 func (j *judge) notServed(p *subject, index int) report.Problem {
 	if p.isOwnTarget {
-		return report.Newf(gatewayv1.PolicyReasonTargetNotFound, "No route of a Gateway refers to the %s; add it to the backendRefs of one", p.name.Kind)
+		return report.Newf(gatewayv1.PolicyReasonTargetNotFound, "No route of a Gateway refers to the %s; add it to a route's backendRefs", p.name.Kind)
 	}
 	t := p.refs[index]
 	return report.Newf(gatewayv1.PolicyReasonTargetNotFound,
@@ -75,12 +75,12 @@ func (p *Policies) ModelConditions(a *attachment.Attachment) []metav1.Condition 
 		return nil
 	}
 	// The problem can name Secrets and URLs, so it is told only in the policy's own namespace.
-	detail := "ask its owner to look at its status"
+	detail := "ask its owner to check its status"
 	if a.Route.Namespace == failure.Policy.Namespace {
 		detail = failure.Problem
 	}
 	return []metav1.Condition{report.True(conditions.Closed, report.Newf(reasonPolicyNotEnforced,
-		"all requests get status 503, because %s %s cannot be enforced: %s", failure.Policy.Kind, failure.Policy.NamespacedName, detail), a.Route.Generation)}
+		"all requests fail with status 503, because %s %s cannot be enforced: %s", failure.Policy.Kind, failure.Policy.NamespacedName, detail), a.Route.Generation)}
 }
 
 // failureOfModel relies on that the route of a model has one listener, and its rules the same policies and the same backend.

@@ -21,7 +21,7 @@ func checkKey(c *cluster.Cluster, namespace, name string) ([]ir.Filter, report.P
 	const field, label = "spec.healthCheck.apiKeySecret", gangwayv1alpha1.LabelHealthCheck
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: name})
 	if secret == nil || secret.Labels[label] != "true" {
-		return nil, report.Newf(policy.ReasonInvalidCredential, "%s: Secret %s does not exist, or lacks the label %s=true; create and label it", field, name, label)
+		return nil, report.Newf(policy.ReasonInvalidCredential, "%s: Secret %s does not exist or is missing the label %s=true; create and label it", field, name, label)
 	}
 	key, problem := policy.ReadCredential(secret.Data["apiKey"])
 	if problem != "" {
@@ -36,7 +36,7 @@ func describeUnreplaced(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy) 
 	for _, t := range p.Spec.TargetRefs {
 		target := cluster.NewRef(string(t.Kind), p.Namespace, string(t.Name))
 		if !target.IsModel() {
-			return fmt.Sprintf("spec.healthCheck.replaceAfter replaces only the Pods of models, and %s %s may be none; name the model instead", t.Kind, t.Name)
+			return fmt.Sprintf("spec.healthCheck.replaceAfter only replaces model Pods, and %s %s may not be a model; target the model instead", t.Kind, t.Name)
 		}
 		if model := backends.ModelOf(c, target); model != nil && model.Ref == nil {
 			return fmt.Sprintf("spec.healthCheck.replaceAfter has no effect for %s %s; give it a gatewayRef", t.Kind, t.Name)

@@ -43,7 +43,7 @@ func translate(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, gateway types.
 	change, verdict := readValidation(c, p, c.RunsEnvoy(gateway))
 	for i, ref := range p.Spec.TargetRefs {
 		if ref.Group != "" || ref.Kind != cluster.Service {
-			verdict.Ignored.Add("spec.targetRefs[%d]: the kind %s is not supported, connections to %s have no TLS; use a Service", i, ref.Kind, ref.Name)
+			verdict.Ignored.Add("spec.targetRefs[%d]: the kind %s is not supported, so connections to %s do not use TLS; use a Service", i, ref.Kind, ref.Name)
 		}
 	}
 	if len(verdict.Ignored) == len(p.Spec.TargetRefs) {

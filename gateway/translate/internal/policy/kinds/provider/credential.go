@@ -20,7 +20,7 @@ func credentialOf(c *cluster.Cluster, namespace string, auth *gangwayv1alpha1.AI
 	const label = gangwayv1alpha1.LabelAIService
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: auth.Secret})
 	if secret == nil || secret.Labels[label] == "" {
-		return "", fmt.Sprintf("spec.auth.secret: Secret %s does not exist, or lacks the label %s; create it, and label it with the host of the endpoint or with true",
+		return "", fmt.Sprintf("spec.auth.secret: Secret %s does not exist or is missing the label %s; create it, and set the label to the endpoint's host or to true",
 			auth.Secret, label)
 	}
 	if host := secret.Labels[label]; host != "true" && (endpoint.Scheme != "https" || !strings.EqualFold(host, endpoint.Hostname())) {
@@ -30,7 +30,7 @@ func credentialOf(c *cluster.Cluster, namespace string, auth *gangwayv1alpha1.AI
 	switch {
 	case problem != "":
 	case auth.Type == "Basic" && !strings.Contains(credential, ":"):
-		problem = "must have the form USER:PASSWORD with the type Basic; store it so, without base64"
+		problem = "must have the form USER:PASSWORD for the type Basic; store it in that form, without base64 encoding"
 	default:
 		return credential, ""
 	}

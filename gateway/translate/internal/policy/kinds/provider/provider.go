@@ -46,7 +46,7 @@ func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.N
 		config.Authorities = pem
 	}
 	if config.PromptCache != "" && config.Format != aiservice.Anthropic {
-		result.Note = "spec.promptCache has no effect, because it is only for the format anthropic; remove it"
+		result.Note = "spec.promptCache has no effect, because it applies only to the anthropic format; remove it"
 	}
 	if auth := s.Spec.Auth; auth != nil {
 		credential, problem := credentialOf(c, s.Namespace, auth, endpoint)
@@ -55,7 +55,7 @@ func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.N
 		}
 		config.Header, value = credentialHeader(auth, config.Format, credential)
 		if endpoint.Scheme == "http" {
-			result.Note = "Its credential is sent without TLS; use an endpoint with https"
+			result.Note = "Its credential is sent without TLS; use an https endpoint"
 		}
 	}
 	result.Note = cmp.Or(proxyNote(c, endpoint, gateway), result.Note)
@@ -74,15 +74,15 @@ func endpointOf(c *cluster.Cluster, text string, gateway types.NamespacedName) (
 		return nil, "must be a URL with a host and without spaces, such as https://api.openai.com/v1"
 	}
 	if port, err := strconv.ParseUint(cmp.Or(u.Port(), "443"), 10, 16); err != nil || port == 0 || port == ir.AdminPort {
-		return nil, fmt.Sprintf("the port %s must be from 1 to 65535, and not %d, which data planes use; use another one", u.Port(), ir.AdminPort)
+		return nil, fmt.Sprintf("the port %s must be from 1 to 65535, and not %d, which proxy Pods use; use another port", u.Port(), ir.AdminPort)
 	}
 	for _, operation := range []string{"/chat/completions", "/messages"} {
 		if strings.HasSuffix(strings.TrimRight(u.Path, "/"), operation) {
-			return nil, fmt.Sprintf("the path %q must be the base of the API; remove %s", u.Path, operation)
+			return nil, fmt.Sprintf("the path %q must be the API's base path; remove %s", u.Path, operation)
 		}
 	}
 	if strings.EqualFold(u.Hostname(), "localhost") {
-		return nil, "localhost is the data plane itself; use another host"
+		return nil, "localhost is the proxy Pod itself; use another host"
 	}
 	if address, err := netip.ParseAddr(u.Hostname()); err == nil {
 		if err := guardOf(c, gateway).Check(address); err != nil {

@@ -68,7 +68,7 @@ func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][
 			issuer, value, exists := policies.SplitClaimValue(spec, written)
 			if !exists {
 				problem = cmp.Or(problem, report.Newf(reasonUnknownIssuer,
-					"spec.clients[%d].claimValues: %q counts for no issuer, because each has a name; write it as NAME:VALUE", i, written))
+					"spec.clients[%d].claimValues: %q does not apply to any issuer, because every issuer has a name; write it as NAME:VALUE", i, written))
 			}
 			values[issuer] = append(values[issuer], value)
 		}
@@ -130,7 +130,7 @@ func fetchProblem(spec *gangwayv1alpha1.TokenPolicyIssuer, path string, fetched 
 	case fetched.Problem != "":
 		return report.Newf(reasonIssuerUnavailable, "%s: the keys of %s cannot be fetched: %s", path, spec.Issuer, fetched.Problem)
 	case fetched.Keys == "":
-		return report.Newf(policies.ReasonPending, "%s: the keys of %s are fetched as soon as a Gateway serves the policy", path, spec.Issuer)
+		return report.Newf(policies.ReasonPending, "%s: the keys of %s will be fetched as soon as a Gateway serves the policy", path, spec.Issuer)
 	}
 	return report.Problem{}
 }
@@ -139,9 +139,9 @@ func withConsequence(problem report.Problem, fetched policies.KeySet) report.Pro
 	switch {
 	case !problem.Found():
 	case fetched.Keys == "":
-		problem.Message += ". Until then, the issuer's tokens get status 401"
+		problem.Message += ". Until then, the issuer's tokens are rejected with status 401"
 	default:
-		problem.Message += ". Until then, the last keys stay in use"
+		problem.Message += ". Until then, the previous keys remain in use"
 	}
 	return problem
 }

@@ -120,9 +120,9 @@ func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Ke
 	keys, problems := tokenpolicy.ReadKeys(secret.Data)
 	switch {
 	case len(problems) > 0:
-		return keys, report.Newf(reasonInvalidKeys, "%s has keys that get status 401 (1 of %d): %s", subject, len(problems), problems[0])
+		return keys, report.Newf(reasonInvalidKeys, "%s contains keys that are rejected with status 401 (1 of %d): %s", subject, len(problems), problems[0])
 	case len(keys) == 0 && len(p.Spec.JWT) == 0:
-		return keys, report.New(reasonInvalidKeys, subject+" is empty, so all requests get status 401; add an entry CLIENT=KEY")
+		return keys, report.New(reasonInvalidKeys, subject+" is empty, so all requests are rejected with status 401; add an entry CLIENT=KEY")
 	}
 	return keys, report.Problem{}
 }
@@ -142,13 +142,13 @@ func describeCounters(c *tokenpolicy.Config, hasStore bool) string {
 	case hasStore:
 		notes = append(notes, conditions.SharedLimitsNote)
 	default:
-		notes = append(notes, "Limits hold for each data plane; set the Gateway's parameter rateLimitStore to share them.")
+		notes = append(notes, "Limits apply to each proxy Pod separately; set the Gateway's parameter rateLimitStore to share them.")
 	}
 	if c.LimitsOpenRequests() {
-		notes = append(notes, "maxOpenRequests holds for each data plane.")
+		notes = append(notes, "maxOpenRequests applies to each proxy Pod separately.")
 	}
 	if len(notes) > 0 && !c.APIKeys && c.Scope == tokenpolicy.ScopeAPIKey {
-		notes = append(notes, "All requests share one counter, unless a TokenPolicy above this one has apiKeys.")
+		notes = append(notes, "All requests share one counter, unless a higher-level TokenPolicy has apiKeys.")
 	}
 	return strings.Join(notes, " ")
 }

@@ -9,19 +9,19 @@ import (
 func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasStore bool) string {
 	if c.Spending == nil {
 		if len(users.withUsers) > 0 || c.HasUserClaim() {
-			return "What users spend is not kept, unless another TokenPolicy of their route keeps usage; add usage: {} to keep it."
+			return "Per-user spending is not recorded, unless another TokenPolicy on the route records usage; add usage: {} to record it."
 		}
 		return ""
 	}
 	note := conditions.StoredUsageNote
 	if !hasStore {
-		note = "Each data plane counts usage from its start; set the Gateway's parameter rateLimitStore to keep it."
+		note = "Each proxy Pod counts usage only since it started; set the Gateway's parameter rateLimitStore to persist usage."
 	}
 	if c.Spending.Budget != nil && !c.APIKeys {
-		note += " All requests share one budget, unless a TokenPolicy above this one has apiKeys or jwt."
+		note += " All requests share one budget, unless a higher-level TokenPolicy has apiKeys or jwt."
 	}
 	if c.Spending.UserBudgets.Exist() && !c.APIKeys {
-		note += " userBudget holds only for the users that a TokenPolicy above this one finds with apiKeys or jwt."
+		note += " userBudget applies only to users that a higher-level TokenPolicy identifies with apiKeys or jwt."
 	}
 	return note
 }
@@ -31,6 +31,6 @@ func usageAtRisk(c *tokenpolicy.Config, hasStore bool) report.Problem {
 	if hasStore || !c.Spending.HasAnyBudget() {
 		return report.Problem{}
 	}
-	return report.New(conditions.ReasonNoStore, "The Gateway has no rateLimitStore, so each data plane grants each client the whole budget, "+
-		"and forgets what was spent when it restarts; "+conditions.StoreAdvice)
+	return report.New(conditions.ReasonNoStore, "The Gateway has no rateLimitStore, so each proxy Pod grants each client the full budget "+
+		"and resets the amount spent when it restarts; "+conditions.StoreAdvice)
 }

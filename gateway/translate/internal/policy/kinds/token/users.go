@@ -45,7 +45,7 @@ func (u usersOfKeys) ignoredHeaders(s *gangwayv1alpha1.TokenPolicySpec) (ignored
 		case s.APIKeys == nil:
 			ignored.Add("spec.clients[%d].userHeader has no effect in a policy without apiKeys; set it in the policy that has the client's key", i)
 		case !u.forUsers.Has(client.Name):
-			ignored.Add("spec.clients[%d].userHeader: no key may name users in %s; create one with kubectl gangway key create %s --for-users",
+			ignored.Add("spec.clients[%d].userHeader: no key is allowed to identify users in %s; create one with kubectl gangway key create %s --for-users",
 				i, client.UserHeader, client.Name)
 		default:
 			withoutHeader.Delete(client.Name)
@@ -63,11 +63,11 @@ func (u usersOfKeys) ignoredBudgets(s *gangwayv1alpha1.TokenPolicySpec) (ignored
 	}
 	const fix = "create keys with --user or --for-users, or use budget"
 	if s.UserBudget != nil && len(s.JWT) == 0 && len(u.withUsers) == 0 {
-		ignored.Add("spec.userBudget limits nobody, because no key has a user; %s", fix)
+		ignored.Add("spec.userBudget has no effect, because no key has a user; %s", fix)
 	}
 	for i, client := range s.Clients {
 		if client.UserBudget != nil && client.ClaimValues == nil && !u.withUsers.Has(client.Name) {
-			ignored.Add("spec.clients[%d].userBudget limits nobody, because no key of %q has a user; %s", i, client.Name, fix)
+			ignored.Add("spec.clients[%d].userBudget has no effect, because no key of %q has a user; %s", i, client.Name, fix)
 		}
 	}
 	return ignored

@@ -24,7 +24,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.
 	case gateway.Name == "":
 	case !policies.AllowsPlugins(gateway.Namespace, c.Parameter(gateway, policies.PluginNamespaces), p.Namespace):
 		result.Invalid = report.Newf(policies.ReasonNotAllowed,
-			"metadata.namespace: the Gateway does not run the plugins of namespace %s; add it to its parameter %s", p.Namespace, policies.PluginNamespaces)
+			"metadata.namespace: the Gateway does not run plugins from namespace %s; add the namespace to the Gateway's parameter %s", p.Namespace, policies.PluginNamespaces)
 	case envoy && (someHooks || p.Spec.Sandbox != gangwayv1alpha1.WasmSandbox{}):
 		result.Invalid = report.New(policy.ReasonUnsupportedProxy,
 			"The Gateway runs Envoy, which cannot enforce spec.hooks and spec.sandbox; remove them, or set its parameter proxy to gangway")
@@ -36,7 +36,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.
 		if !loaded.Kept || envoy && loaded.Module == nil {
 			result.Invalid = result.Unresolved
 		} else {
-			result.Note = "Data planes keep the plugin that they run; see ResolvedRefs"
+			result.Note = "Proxy Pods keep running their current plugin; see ResolvedRefs"
 		}
 	}
 	return result
