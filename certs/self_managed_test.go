@@ -162,7 +162,7 @@ func TestExternalChangesAreCorrected(t *testing.T) {
 					return err
 				}
 				if current, _ := r.certificates.serving.getCertificate(nil); !current.Leaf.Equal(parse(secret.Data).leaf.Leaf) {
-					return errors.New("the server uses another certificate")
+					return errors.New("the server is using a different certificate")
 				}
 				return r.isReady()
 			})

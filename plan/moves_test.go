@@ -111,7 +111,7 @@ func TestAReplicaMovesAfterThreeFailedStarts(t *testing.T) {
 		revision := f.ModelServing.Status.UpdateRevision
 		f.crash(1+2, failingPod)
 		f.expectRemovals("")
-		f.expectWhy("Node [of-ms-0-a-0-0] failed starts", "after 3 failed starts")
+		f.expectWhy("Node [of-ms-0-a-0-0] failed starts", "after 3 failed startups")
 		f.exit(failingPod)
 		if p := f.expectRemovals("ms-0/a-0/Recovery"); !p.StatusFirst || !strings.Contains(fmt.Sprint(p.Events), `on node "of-ms-0-a-0-0"`) {
 			t.Errorf("StatusFirst %v, Events %v", p.StatusFirst, p.Events)
@@ -145,7 +145,7 @@ func TestAReplicaMovesAtMostThreeTimes(t *testing.T) {
 		f.crash(3, failingPod)
 	}
 	f.expectMoves("MovingHasNotHelped of-ms-0-a-0-0 b b")
-	f.expectWhy("moving did not help", "; check")
+	f.expectWhy("moving did not help", "probably not the cause")
 	before := f.ModelServing.Status
 	f.crash(5, failingPod)
 	if after := f.expectRemovals("").Status; !equality.Semantic.DeepEqual(before, after) {

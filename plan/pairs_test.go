@@ -110,7 +110,7 @@ func TestWhyNamesWhatAReplicaWaitsFor(t *testing.T) {
 	for script, want := range map[string]string{
 		splitScript("roles=a:1:1,b:1:0", surgeBoth+"gpus 4; set model y; run"):                                                     "a Ready replica of role a with the new weights",
 		splitScript("roles=a:2:0,b:2:0", "set rolePartition a 1; set model y; run"):                                                "the old replicas of role a to be replaced",
-		"cluster replicas=2 roles=a:1:0 route=30 model=x port=8000 partition=1; listen example.com/other; run; set port 8001; run": "another port than the Service",
+		"cluster replicas=2 roles=a:1:0 route=30 model=x port=8000 partition=1; listen example.com/other; run; set port 8001; run": "a different port than the Service",
 	} {
 		if answer := answerOf(afterScript(t, script)); !strings.Contains(answer, want) {
 			t.Errorf("after %s\nwant %q in %s", script, want, answer)

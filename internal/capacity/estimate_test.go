@@ -122,7 +122,7 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 		"a further node would have another name": {
 			nodes: nodes(1, "gpu=1", func(n *corev1.Node) { n.Labels = map[string]string{corev1.LabelHostname: "a"} }), pods: running("chat", "gpu=1", 0),
 			gang: gang(1, "gpu=1", func(p *corev1.Pod) { p.Spec.NodeSelector = map[string]string{corev1.LabelHostname: "a"} }), want: []string{
-				"GPUs", "the only matching node has 0 of 1 nvidia.com/gpu free, and 1 is needed", "ms/chat holds 1",
+				"GPUs", "the only matching node has 0 of 1 nvidia.com/gpu free, but 1 is needed", "ms/chat is using 1",
 				"add nodes with 1 nvidia.com/gpu that the Pods can be scheduled on | scale down ms/chat",
 			},
 		},
@@ -134,14 +134,14 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 			nodes: nodes(1, ""), gang: gang(1, "cpu=32"), pods: each(running("", "cpu=100m", 0), func(p *corev1.Pod) {
 				p.Name, p.OwnerReferences = "kube-proxy", []metav1.OwnerReference{{Kind: "Node", Controller: ptr.To(true)}}
 			}), want: []string{
-				"CPU", "the only matching node has 31900m of 32 cpu free, and 32 are needed", "pod/kube-proxy holds 100m",
-				"add nodes with 32 cpu that the Pods can be scheduled on | lower the Pods' requests of cpu to 31900m",
+				"CPU", "the only matching node has 31900m of 32 cpu free, but 32 are needed", "pod/kube-proxy is using 100m",
+				"add nodes with 32 cpu that the Pods can be scheduled on | lower the Pods' cpu requests to 31900m",
 			},
 		},
 		"a model that terminates is scaled down already": {
 			nodes: nodes(1, "gpu=8"), gang: gang(1, "gpu=8"),
 			pods: slices.Concat(running("chat", "gpu=4", 0), each(running("old", "gpu=4", 0), func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} })), want: []string{
-				"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, and 8 are needed", "ms/chat holds 4 and ms/old holds 4",
+				"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, but 8 are needed", "ms/chat is using 4 and ms/old is using 4",
 				"add 1 node like node-0 | scale down ms/chat",
 			},
 		},
@@ -160,7 +160,7 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 		}},
 		"only nodes without GPUs have the memory": {nodes: slices.Concat(nodes(1, "gpu=1 memory=64Gi"), nodes(1, "")), gang: gang(1, "gpu=1 memory=100Gi"), want: []string{
 			"memory", "no node is large enough: a Pod needs 100Gi memory, but the largest eligible node has 64Gi",
-			"add nodes with 1 nvidia.com/gpu and 100Gi memory | lower the Pods' requests of memory to 64Gi",
+			"add nodes with 1 nvidia.com/gpu and 100Gi memory | lower the Pods' memory requests to 64Gi",
 		}},
 		"a selector": {nodes: nodes(2, "gpu=8", inPool("a")), gang: gang(1, "gpu=1", forPool("b")), want: []string{
 			"GPUs", "no node matches", "the nodeSelector or node affinity excludes 2 nodes that would be large enough",
@@ -182,43 +182,43 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 			"GPUs", "the 2 matching nodes have 16 nvidia.com/gpu in total, but 24 are needed", "add 2 nodes like node-0",
 		}},
 		"others hold them": {nodes: nodes(4, "gpu=8"), pods: running("llama", "gpu=8", 0, 1, 2), gang: gang(3, "gpu=8"), want: []string{
-			"GPUs", "the 4 matching nodes have 8 of 32 nvidia.com/gpu free, and 24 are needed", "ms/llama holds 24",
+			"GPUs", "the 4 matching nodes have 8 of 32 nvidia.com/gpu free, but 24 are needed", "ms/llama is using 24",
 			"add 2 nodes like node-0 | scale down ms/llama",
 		}},
 		"the largest holder is not the one to remove": {
 			nodes: nodes(2, "gpu=8"), pods: slices.Concat(running("large", "gpu=8", 0), running("small", "gpu=1", 1)), gang: gang(1, "gpu=8"), want: []string{
-				"GPUs", "the 2 matching nodes have 7 of 16 nvidia.com/gpu free, and 8 are needed", "ms/large holds 8 and ms/small holds 1",
+				"GPUs", "the 2 matching nodes have 7 of 16 nvidia.com/gpu free, but 8 are needed", "ms/large is using 8 and ms/small is using 1",
 				"add 1 node like node-0 | scale down ms/small",
 			},
 		},
 		"a model is not told to remove itself": {nodes: nodes(1, "gpu=8"), pods: running("new", "gpu=8", 0), gang: gang(1, "gpu=8"), want: []string{
-			"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, and 8 are needed", "ms/new holds 8", "add 1 node like node-0",
+			"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, but 8 are needed", "ms/new is using 8", "add 1 node like node-0",
 		}},
 		"scattered": {
 			nodes: nodes(4, "gpu=8"), gang: gang(1, "gpu=8"),
 			pods: each(running("chat", "gpu=2", 0, 1, 2, 3), func(p *corev1.Pod) { p.Namespace = "other" }), want: []string{
 				"GPUs", "the 4 matching nodes have 24 nvidia.com/gpu free, but the capacity is fragmented: a Pod needs 8 on one node, and no node has more than 6 free",
-				"ms/chat in namespace other holds 8", "add 1 node like node-0 | scale down ms/chat in namespace other",
+				"ms/chat in namespace other is using 8", "add 1 node like node-0 | scale down ms/chat in namespace other",
 			},
 		},
 		"CPU lacks beside free GPUs": {nodes: nodes(1, "gpu=8"), pods: running("batch", "cpu=29500m", 0), gang: gang(1, "gpu=1 cpu=8"), want: []string{
-			"CPU", "the only matching node has 2500m of 32 cpu free, and 8 are needed", "ms/batch holds 29500m",
-			"add 1 node like node-0 | scale down ms/batch | lower the Pods' requests of cpu to 2500m",
+			"CPU", "the only matching node has 2500m of 32 cpu free, but 8 are needed", "ms/batch is using 29500m",
+			"add 1 node like node-0 | scale down ms/batch | lower the Pods' cpu requests to 2500m",
 		}},
 		"the free memory is on another node than the free GPUs": {
 			nodes: nodes(2, "gpu=1"), pods: slices.Concat(running("chat", "gpu=1", 0), running("cache", "memory=250Gi", 1)), gang: gang(1, "gpu=1 memory=16Gi"), want: []string{
-				"memory", "the 2 matching nodes have 262Gi memory free, but the capacity is fragmented: too few nodes have 16Gi free along with the other resources that a Pod needs", "ms/cache holds 250Gi",
-				"add 1 node like node-0 | scale down ms/cache | lower the Pods' requests of memory to 6Gi",
+				"memory", "the 2 matching nodes have 262Gi memory free, but the capacity is fragmented: too few nodes have 16Gi free along with the other resources that a Pod needs", "ms/cache is using 250Gi",
+				"add 1 node like node-0 | scale down ms/cache | lower the Pods' memory requests to 6Gi",
 			},
 		},
 		"disk": {nodes: nodes(1, "gpu=8"), pods: running("chat", "ephemeral-storage=80Gi", 0), gang: gang(1, "gpu=1 ephemeral-storage=30Gi"), want: []string{
-			"disk", "the only matching node has 20Gi of 100Gi ephemeral-storage free, and 30Gi are needed", "ms/chat holds 80Gi",
-			"add 1 node like node-0 | scale down ms/chat | lower the Pods' requests of ephemeral-storage to 20Gi",
+			"disk", "the only matching node has 20Gi of 100Gi ephemeral-storage free, but 30Gi are needed", "ms/chat is using 80Gi",
+			"add 1 node like node-0 | scale down ms/chat | lower the Pods' ephemeral-storage requests to 20Gi",
 		}},
 		"terminating Pods": {
 			nodes: nodes(1, "gpu=8"), gang: gang(1, "gpu=8"),
 			pods: each(running("old", "gpu=8", 0), func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} }), want: []string{
-				"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, and terminating Pods will free up enough", "ms/old holds 8", "",
+				"GPUs", "the only matching node has 0 of 8 nvidia.com/gpu free, and terminating Pods will free up enough", "ms/old is using 8", "",
 			},
 		},
 		"two pools lack nodes": {

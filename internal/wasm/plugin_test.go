@@ -65,7 +65,7 @@ func TestCheck(t *testing.T) {
 		{probe[:len(probe)/2], probeConfig, ErrModule, "truncated"},
 		{renamed("version_0_2_0", "version_0_1_0"), probeConfig, ErrModule, "neither proxy_abi_version_0_2_0"},
 		{renamed("proxy_log", "open_file"), probeConfig, ErrModule, `imports "open_file"`},
-		{renamed("proxy_close_stream", "proxy_get_property"), probeConfig, ErrModule, "other parameters"},
+		{renamed("proxy_close_stream", "proxy_get_property"), probeConfig, ErrModule, "does not match the ABI"},
 		{probe, settings.Plugin{}, ErrMemory, "starts with 65536 bytes"},
 		{probe, settings.Plugin{RootID: "other", MaxMemory: 1 << 20}, ErrStart, "root id: other"},
 		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was refused: plugins cannot use the network"},

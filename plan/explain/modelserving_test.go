@@ -241,7 +241,7 @@ func TestModelServing(t *testing.T) {
 				f.Reconcile()
 			},
 			want: `
-				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups are serving
 				ServingGroup ms-0: serving, but not available, earlier revision
 				  why: Pod "ms-0-b-1-0": it is not scheduled yet (for 0s)
 				  next: | updates 1 PodGroup, because the current state differs from the spec, or was changed outside Gangway
@@ -258,7 +258,7 @@ func TestModelServing(t *testing.T) {
 				f.Pod("ms-0-a-1-0").Failed(f.Now, "Evicted", "The node was low on resource: memory.")
 			},
 			want: `
-				ModelServing "ms" is not Ready: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.; Pod "ms-0-a-1-0" is in phase Failed Evicted; it will be recreated after the back-off; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.; Pod "ms-0-a-1-0" is in phase Failed Evicted; it will be recreated after the back-off; 1 of 1 ServingGroups are serving
 				ServingGroup ms-0: serving, but not available
 				  why: Pod "ms-0-a-1-0" is in phase Failed: Evicted: The node was low on resource: memory.
 				  why: role replica a-1 was recreated 5s ago after a failure, the 2nd in a row
@@ -322,7 +322,7 @@ func TestModelServing(t *testing.T) {
 			ms:     model(1, 3).Rollout(workloadv1alpha1.RoleRollingUpdate),
 			change: func(f *fixture.Fixture) { f.SetImage("registry.example/llm:2") },
 			want: `
-				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups are at revision ms-HASH; 1 of 1 ServingGroups are serving
 				ServingGroup ms-0: earlier revision
 				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
 				  next: | deletes 1 Pod, because the template changed

@@ -80,7 +80,7 @@ func TestRoom(t *testing.T) {
 				refuse(f, "ms-0-a-1-0", "1 Insufficient nvidia.com/gpu")
 				return "ms-0-a-1-0"
 			},
-			want: `the rollout adds a replica before it removes one (maxSurge)|ms/ms holds 8|advice: set maxSurge to 0 and maxUnavailable to 1`,
+			want: `the rollout adds a replica before it removes one (maxSurge)|ms/ms is using 8|advice: set maxSurge to 0 and maxUnavailable to 1`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

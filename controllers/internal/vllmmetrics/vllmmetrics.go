@@ -15,17 +15,17 @@ import (
 var (
 	replicasDesired = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_replicas_desired",
-		Help: "Number of Pods that the spec requires. 0 while the model is scaled to zero.",
+		Help: "Number of Pods that the spec requires. The value is 0 while the model is scaled to zero.",
 	}, []string{"namespace", "name"})
 
 	replicasReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_replicas_ready",
-		Help: "Number of Pods that are Ready, of any revision.",
+		Help: "Number of Ready Pods across all revisions.",
 	}, []string{"namespace", "name"})
 
 	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_new_revision_fails",
-		Help: "1 while the model has a version that failed requests that the old Pods then served, otherwise 0.",
+		Help: "1 if the model's new revision failed requests that the old Pods served successfully, otherwise 0.",
 	}, []string{"namespace", "name"})
 )
 

@@ -54,7 +54,7 @@ func TestRequiredReplicasGetNodesFirstAndTogether(t *testing.T) {
 	c := newCluster(t, model(), 2)
 	c.expect(pending, "m-0=3: a-0-0? b-0-0? b-0-1?")
 	why := fmt.Sprint(explain.ModelServing(c.snapshot(), explain.Observed{Now: c.now}))
-	for _, want := range []string{"0 of the 3 Pods that its gang requires are scheduled: " + noRoom, "creates role replica b-1", "the required replicas"} {
+	for _, want := range []string{"0 of the 3 Pods that its gang requires are scheduled: " + noRoom, "creates role replica b-1", "the ServingGroup's required replicas"} {
 		if !strings.Contains(why, want) {
 			t.Errorf("%q is not in %s", want, why)
 		}

@@ -93,9 +93,9 @@ func TestMessages(t *testing.T) {
 	now := time.Date(2026, 3, 22, 12, 0, 0, 0, time.UTC)
 	for want, all := range map[string]windows{
 		"": nil,
-		`the window "a" keeps at least 1 replica at all times`:                                                    {berlin("a", "00:00", "24:00", 1)},
-		`the window "a" keeps at least 4 replicas until Sun 2026-03-22 19:00 Europe/Berlin`:                       {berlin("a", "07:30", "19:00", 4)},
-		`no schedule is active until Sun 2026-04-05 02:00 Europe/Berlin; then the window "a" keeps at least 2 replicas`: {berlin("a", "02:00", "03:00", 2, "Sun")},
+		`schedule "a" keeps at least 1 replica at all times`:                                                          {berlin("a", "00:00", "24:00", 1)},
+		`schedule "a" keeps at least 4 replicas until Sun 2026-03-22 19:00 Europe/Berlin`:                             {berlin("a", "07:30", "19:00", 4)},
+		`no schedule is active until Sun 2026-04-05 02:00 Europe/Berlin; then schedule "a" keeps at least 2 replicas`: {berlin("a", "02:00", "03:00", 2, "Sun")},
 	} {
 		if got, err := At(&gangwayv1alpha1.ModelAutoscalerSpec{Schedules: &all}, now); err != nil || got.Message != want {
 			t.Errorf("got %q and %v, want %q", got.Message, err, want)

@@ -42,19 +42,19 @@ var Faults = map[string]Fault{
 	},
 	"containerd-no-runtime": {
 		"FailedCreatePodSandBox", `Failed to create pod sandbox: rpc error: code = Unknown desc = no runtime for "nvidia" is configured`,
-		"lacks the container runtime", "install that runtime",
+		"RuntimeClass is not configured", "install that runtime",
 	},
 	"containerd-full-disk": {
 		"ErrImagePull", `failed to pull and unpack image "vllm/vllm-openai:v0.36.0": write /var/lib/containerd/data: no space left on device`,
-		"no room for the image", "a larger disk",
+		"enough disk space for the image", "a larger disk",
 	},
 	"kubelet-full-disk": {
 		"Evicted", "The node was low on resource: ephemeral-storage. Threshold quantity: 2139512454, available: 1864Mi. ",
-		"disk has run full", "weights.claimName",
+		"ran out of disk space", "weights.claimName",
 	},
 	"kubelet-limit": {
 		"Evicted", "Pod ephemeral local storage usage exceeds the total limit of containers 1Gi. ",
-		"its own limit", "raise the limit",
+		"its own limit", "raise the ephemeral-storage limit",
 	},
 	"kubelet-read-only": {
 		"FailedMount", `MountVolume.SetUp failed for volume "models" : mkdir /mnt/models: read-only file system`,

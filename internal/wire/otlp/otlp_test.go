@@ -23,11 +23,11 @@ func TestEndpoints(t *testing.T) {
 		"http://:4318":          "must be a URL such as",
 		"http://c:99999":        "must be a URL such as",
 		"http://c/$(POD_NAME)":  "must be a URL such as",
-		"https://user:secret@c": "no user",
+		"https://user:secret@c": "not contain a user",
 		"https://c?key=secret":  "not contain a user, query",
 		"grpc://c":              "must have a port",
 		"grpc://c:4317/v1":      "no path",
-		"http://c:4317":         "use the scheme grpc",
+		"http://c:4317":         "use the grpc or grpcs scheme",
 	} {
 		if _, err := ParseEndpoint(text); err == nil || !strings.Contains(err.Error(), rule) {
 			t.Errorf("%s: got %v, want %q", text, err, rule)
