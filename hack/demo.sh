@@ -22,12 +22,12 @@ quietly kubectl config set-context --current --namespace=ai-demo
 source hack/demo/answer.sh
 if [[ $ENGINE == llama.cpp ]]; then source hack/demo/story.sh; else source hack/demo/prefill-decode.sh; fi
 
-title "Your turn"
-if [[ $serving == false ]]; then say "Left out: answers, traffic and keys; $obstacle."; fi
-echo "The console shows all of this. Open it in a browser${API_KEY:+, and give its chat the key below}:"
+title "Try it yourself"
+if [[ $serving == false ]]; then say "Skipped inference requests, traffic, and API keys; $obstacle."; fi
+echo "To see these models in the web console, open this URL${API_KEY:+ (to chat, enter the API key below)}:"
 echo "$bold$console$plain"
 echo
-echo "The cluster continues to run. Paste this into a shell of the user $(id -un):"
+echo "The cluster is still running. Paste this into a shell as the user $(id -un):"
 printf '  cd %q\n' "$PWD"
 # shellcheck disable=SC2016 # The reader's shell expands these.
 echo '  export KUBECONFIG="$PWD/.cluster/demo.kubeconfig" PATH="$PWD/bin:$PWD/bin/assets:$PATH"'
@@ -35,7 +35,7 @@ if [[ -n ${API_KEY:-} ]]; then echo "  export API_KEY=$API_KEY"; fi
 if [[ $serving == true ]]; then echo '  hack/demo/ask "Why is the sky blue?"'; fi
 echo "  kubectl gangway status"
 if [[ $ENGINE == llama.cpp ]]; then
-  echo "Free the GPUs for the gang that waits, and see it start:"
+  echo "Then delete llama to free its GPUs, and watch deepseek start:"
   echo "  kubectl delete ms llama && kubectl wait ms/deepseek --for=condition=Ready --timeout=5m"
 fi
-echo "make tour shows more features, and make demo-stop ends everything."
+echo "To see more features, run make tour. To stop the cluster, run make demo-stop."

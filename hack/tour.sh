@@ -12,14 +12,14 @@ start_cluster
 start_volcano
 
 if [[ $serving == true ]]; then
-  if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "The tour's models are tiny and generated, so they are fast, and answer with random letters."; fi
+  if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "The tour uses tiny generated models. They are fast, but they respond with random letters."; fi
   source hack/tour/models.sh
   source hack/tour/hold.sh
   source hack/tour/keys.sh
   if [[ ! -x bin/llama-server ]]; then
-    say "Left out: a full model, since the fake engine answers at once."
+    say "Skipped fair queuing and autoscaling, because the mock engine responds too quickly to become overloaded."
   elif [[ -n ${MODEL:-} ]]; then
-    say "Left out: a full model, since a trained model on the CPU is too slow for a flood of requests. To see it, leave out MODEL."
+    say "Skipped fair queuing and autoscaling, because a trained model on the CPU is too slow for the load test. To include them, unset MODEL."
   else
     source hack/tour/load.sh
   fi
@@ -27,22 +27,22 @@ fi
 source hack/tour/gang.sh
 source hack/tour/vllmservice.sh
 
-title "Invalid manifests are rejected with all their errors"
+title "Validation: Gangway rejects an invalid manifest and lists every error"
 rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/modelserving.yaml
 rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/vllmservice.yaml
 rejected replicsa kubectl apply -f config/samples/invalid/unknown-field.yaml
 
 title "Done"
-if [[ $serving == false ]]; then say "Left out: models that answer requests; $obstacle."; fi
+if [[ $serving == false ]]; then say "Skipped the steps that send inference requests; $obstacle."; fi
 cat <<END
-Open the console in a browser:
+To see the models in the web console, open this URL:
 $console
 
-The cluster continues to run. Paste this into a shell of the user $(id -un):
+The cluster is still running. Paste this into a shell as the user $(id -un):
   cd $(printf %q "$PWD")
   export KUBECONFIG="\$PWD/.cluster/kubeconfig" PATH="\$PWD/bin:\$PWD/bin/assets:\$PATH"
   kubectl gangway status -A
   kubectl explain modelserving.spec
   bin/cluster status
-make demo-stop ends everything.
+To stop the cluster, run make demo-stop.
 END

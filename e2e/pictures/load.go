@@ -17,7 +17,7 @@ func drawLoad(timeline string) (*drawing, error) {
 		rows = append(rows, r)
 	}
 	const left, width, top, height, step, minutes = 60.0, 550.0, 76.0, 80.0, 116.0, 30
-	d := &drawing{width: 640, height: top + 3*step, title: "A step to 4 times the load, with simulated servers that load for 5 minutes"}
+	d := &drawing{width: 640, height: top + 3*step, title: "Load increases fourfold (simulated servers with a 5-minute startup)"}
 	d.text("strong", 16, 24, d.title)
 	classes := []string{"new", "old"}
 	for i, name := range []string{"ModelAutoscaler", "HPA"} {
@@ -28,7 +28,7 @@ func drawLoad(timeline string) (*drawing, error) {
 	for n, panel := range []struct {
 		title   string
 		columns []int
-	}{{"load: open requests if none had to wait", []int{1}}, {"replicas asked for", []int{2, 3}}, {"waiting requests", []int{4, 5}}} {
+	}{{"load (concurrent requests without queuing)", []int{1}}, {"desired replicas", []int{2, 3}}, {"waiting requests", []int{4, 5}}} {
 		bottom, highest := top+step*float64(n)+height, 1.0
 		for _, r := range rows {
 			for _, column := range panel.columns {

@@ -30,10 +30,10 @@ func drawRouters(output string) (*drawing, error) {
 	if len(rows) == 0 {
 		return nil, errors.New("the output has no held-out half of a trace; use the output of make bench-routers with a TRACE")
 	}
-	d := &drawing{width: 700, height: 88, title: "Mean time to the first token"}
+	d := &drawing{width: 700, height: 88, title: "Mean time to first token (TTFT)"}
 	d.text("strong", 16, 24, d.title)
-	d.text("muted", 16, 42, "Real routers before vLLM's real scheduler, on 8 simulated GPUs. Shorter is better.")
-	d.text("muted", 16, 58, "A bar is the mean of the seeds, and its line goes from the best seed to the worst. Each group has its own scale.")
+	d.text("muted", 16, 42, "Real routers in front of vLLM's real scheduler, on 8 simulated GPUs. Shorter is better.")
+	d.text("muted", 16, 58, "Bars show the mean across seeds, and lines show the range from best to worst. Each group has its own scale.")
 	for i, column := range routerColumns {
 		d.text("strong", routersLeft+float64(i)*routersColumn, 86, column.title)
 	}

@@ -65,13 +65,13 @@ func rollout(ctx context.Context, c client.WithWatch) (*drawing, error) {
 		return nil, err
 	}
 	t := timeline{
-		title:     "A rollout replaces one ServingGroup after the other",
+		title:     "A rolling update replaces one ServingGroup at a time",
 		spans:     spans,
 		groupKind: "ServingGroup",
 		group:     names.LabelGroup,
 		available: "available ServingGroups",
 		from:      changed.Add(-margin),
-		marks:     []mark{{changed, "the image is changed to llm:2"}},
+		marks:     []mark{{changed, "image changes to llm:2"}},
 	}
 	return t.draw(), remove(ctx, c, ms)
 }
@@ -111,7 +111,7 @@ func recovery(ctx context.Context, c client.WithWatch) (*drawing, error) {
 		return nil, err
 	}
 	t := timeline{
-		title:     "A recovery recreates the role replica of a Pod that does not become ready again",
+		title:     "If a Pod does not become Ready again, Gangway recreates its role replica",
 		spans:     spans,
 		groupKind: "role replica",
 		group:     names.LabelRoleID,
@@ -127,7 +127,7 @@ func recovery(ctx context.Context, c client.WithWatch) (*drawing, error) {
 	t.from = t.marks[0].at.Add(-margin)
 	for _, s := range spans {
 		if s.state == terminating {
-			t.marks = append(t.marks, mark{s.from, "the grace period has ended"})
+			t.marks = append(t.marks, mark{s.from, "grace period ends"})
 			break
 		}
 	}

@@ -15,23 +15,23 @@ answer() {
   local text
   run "hack/demo/ask \"$question\"${1:+ $1}" | tee .cluster/answer.txt
   text=$(tail -n +2 .cluster/answer.txt)
-  [[ -n $text ]] || fail "the answer has no text"
-  [[ -z $truth || $text == "$truth" ]] || fail "the model answered \"$text\" instead of \"$truth\""
+  [[ -n $text ]] || fail "the response has no text"
+  [[ -z $truth || $text == "$truth" ]] || fail "the model responded with \"$text\" instead of \"$truth\""
 }
 
 deploy_llama_cpp() {
   local weights=${MODEL:-.cluster/random.gguf} manifest
   manifest=$(<hack/demo/llama.cpp.yaml)
   if [[ $serving == false ]]; then
-    say "One object describes a model. Here its Pod is simulated, so it gets no URL."
+    say "A single ModelServing object describes a model. In this run, its Pod is simulated, so the model has no URL."
     manifest=$(grep -v gatewayRef <<<"$manifest")
   elif [[ ! -x bin/llama-server ]]; then
-    say "Left out: llama.cpp${MODEL:+ and $MODEL}, so a fake engine repeats the question. To get it, put llama-server or micromamba on PATH."
+    say "llama.cpp is not installed, so a mock engine echoes the prompt${MODEL:+ instead of running $MODEL}. To use llama.cpp, add llama-server or micromamba to your PATH."
   elif [[ -n ${MODEL:-} ]]; then
-    say "One object describes a model and its URL. This one is $MODEL, which llama.cpp runs on the CPU."
+    say "A single ModelServing object describes a model and its URL. This one runs $MODEL on the CPU with llama.cpp."
   elif [[ -e bin/smollm2.gguf ]]; then
     weights=bin/smollm2.gguf truth=$answer_of_smollm2
-    say "One object describes a model and its URL. This one is SmolLM2-135M-Instruct, which llama.cpp runs on the CPU."
+    say "A single ModelServing object describes a model and its URL. This one runs SmolLM2-135M-Instruct on the CPU with llama.cpp."
   else
     say_generated_model bin/smollm2.log
   fi
@@ -40,7 +40,7 @@ deploy_llama_cpp() {
   run kubectl apply -f .cluster/assistant.yaml
 }
 
-if [[ $serving == true ]]; then title "A model answers"; else title "A model starts"; fi
+if [[ $serving == true ]]; then title "Serve a model through an OpenAI-compatible API"; else title "Deploy a model"; fi
 model=modelserving/assistant
 case $ENGINE in
 llama.cpp) deploy_llama_cpp ;;
@@ -52,5 +52,5 @@ quietly kubectl wait --for=condition=Available "$model" --timeout=600s
 [[ $serving == true ]] || return 0
 
 served assistant.example.local "$address" "" /v1/models
-say "ask is a few lines around curl. It calls OpenAI's API on Gangway's Gateway."
+say "The ask script uses curl to send a chat completion request to Gangway's inference gateway."
 answer

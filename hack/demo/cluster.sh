@@ -6,7 +6,7 @@
 start_cluster() {
   if [[ -n ${MODEL:-} ]]; then GATEWAY=1; fi
   if [[ ${GATEWAY:-} == 1 ]]; then bin/gateway-node --check --model "${MODEL:-}"; fi
-  echo "Starting Kubernetes with 4 simulated nodes of 8 GPUs each, and installing Gangway. This takes half a minute."
+  echo "Starting a local Kubernetes cluster (4 simulated nodes with 8 GPUs each) and installing Gangway. This takes about 30 seconds."
   export KUBECONFIG=$PWD/.cluster/kubeconfig PATH=$PWD/bin:$PWD/bin/assets:$PATH
   quietly bin/cluster up --without-volcano
   quietly bin/cluster install
@@ -15,7 +15,7 @@ start_cluster() {
 
   serving=false
   if [[ ${GATEWAY:-} == 0 ]]; then
-    obstacle="run it without GATEWAY=0"
+    obstacle="to include them, run without GATEWAY=0"
   elif obstacle=$(start_program gateway-node '^ready' --state-dir .cluster --model "${MODEL:-}"); then
     serving=true
   elif [[ ${GATEWAY:-} == 1 ]]; then
@@ -47,7 +47,7 @@ start_gateway() {
 start_console() {
   local why
   if ! runs kubectl-gangway; then
-    why=$(start_program kubectl-gangway '^http://' console --no-browser) || fail "the console does not start: $why"
+    why=$(start_program kubectl-gangway '^http://' console --no-browser) || fail "the console did not start: $why"
   fi
   console=$(grep '^http://' .cluster/logs/kubectl-gangway.log)
 }

@@ -6,7 +6,7 @@ if [[ -t 1 ]]; then bold=$'\e[1m' plain=$'\e[0m'; fi
 
 title() { printf '\n%s== %s%s\n' "$bold" "$*" "$plain"; }
 say() { printf '# %s\n' "$@"; }
-say_generated_model() { say "A tiny generated model takes the place of SmolLM2, and answers with random letters; $1 says why."; }
+say_generated_model() { say "SmolLM2 is not available (see $1), so the demo uses a tiny generated model that responds with random letters."; }
 show() { printf '%s$ %s%s\n' "$bold" "$*" "$plain"; }
 
 # Prints a command and runs it. If it fails, the demo ends.
@@ -49,7 +49,7 @@ expect() {
 
 fail() {
   printf '\nerror: %s\n' "$*" >&2
-  printf 'The cluster still runs. To find the cause, see bin/cluster status and .cluster/logs.\n' >&2
+  printf 'The cluster is still running. To find the cause, run bin/cluster status and check .cluster/logs.\n' >&2
   printf 'To stop the cluster: make demo-stop\n' >&2
   exit 1
 }

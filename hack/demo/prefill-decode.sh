@@ -25,8 +25,8 @@ show_transfer_of_vllm() {
     read -r prompt_tokens _ _ "present[$role]" _ <<<"$line"
   done
   # Both have just started, so their caches were empty. An engine always computes the last token of a prompt.
-  expect "Tokens that prefill had before" "${present[prefill]}" 0
-  expect "${bold}Tokens that NIXL has transferred from prefill to decode$plain" "${present[decode]}" "$((prompt_tokens - 1))"
+  expect "Tokens already in the prefill engine's KV cache" "${present[prefill]}" 0
+  expect "${bold}Tokens whose KV cache NIXL transferred from prefill to decode$plain" "${present[decode]}" "$((prompt_tokens - 1))"
 }
 
 # Prints the sum of the metrics of the role $1 whose lines match $2.
@@ -37,33 +37,33 @@ metric_of() {
 show_transfer_of_sglang() {
   local role megabytes
   local -A computed
-  say "Each engine counts the prompt tokens that it has computed, also for its probes:"
+  say "Each engine counts the prompt tokens that it computed, including tokens for its probes:"
   for role in prefill decode; do
     computed[$role]=$(metric_of $role '^sglang:realtime_tokens_total.*prefill_compute')
     echo "$(pod_of $role metadata.name): ${computed[$role]}"
   done
-  ((computed[prefill] > 0)) || fail "prefill has computed no prompt"
-  expect "Prompt tokens that decode has computed" "${computed[decode]}" 0
+  ((computed[prefill] > 0)) || fail "prefill did not compute any prompt tokens"
+  expect "Prompt tokens that the decode engine computed" "${computed[decode]}" 0
   megabytes=$(metric_of prefill '^sglang:kv_transfer_total_mb_sum')
-  [[ $megabytes != 0 ]] || fail "prefill has transferred nothing"
-  say "${bold}Megabytes that Mooncake has transferred from prefill to decode$plain: $megabytes"
+  [[ $megabytes != 0 ]] || fail "prefill did not transfer any data"
+  say "${bold}Megabytes of KV cache that Mooncake transferred from prefill to decode$plain: $megabytes"
 }
 
-title "One request passes through prefill and decode"
+title "Prefill/decode disaggregation: two engines serve one request"
 case $ENGINE in
 vllm) transport=NIXL ;;
 sglang) transport=Mooncake ;;
 esac
-say "This model has the same weights. The plugin connects its two engines with $transport, here over TCP instead of RDMA."
+say "This model uses the same weights. The Pod plugin connects its two engines with $transport, which uses TCP instead of RDMA in this demo."
 apply_model "hack/demo/$ENGINE-split.yaml"
 run kubectl -n ai-demo wait --for=condition=Ready modelserving/split --timeout=600s
 run kubectl -n ai-demo get podgroup split-0 -o custom-columns=NAME:.metadata.name,MINMEMBER:.spec.minMember,PHASE:.status.phase
 run "kubectl -n ai-demo get pods -l $split -o custom-columns='NAME:.metadata.name,IP:.status.podIP,SCHEDULER:.spec.schedulerName,GANG:.metadata.annotations.scheduling\.k8s\.io/group-name,NODE:.spec.nodeName'"
-expect "Pods that Volcano has bound" \
+expect "Pods scheduled by Volcano" \
   "$(kubectl -n ai-demo get events --field-selector reason=Scheduled,source=volcano -o name | grep -c /split-0-)" 2
 
 served split.example.local "$address" "" /v1/models
 answer split.example.local
 logged gateway.networking.k8s.io/gateway-name=llm '"prefillEndpoint"' >/dev/null
-say "The log of the data plane shows that it has called both servers."
+say "The Gateway's access log shows that the request went to both engines."
 "show_transfer_of_$ENGINE"

@@ -1,4 +1,4 @@
-# The first model of the demo with ENGINE=sglang. It names a commit, because the demo checks the answer.
+# The first model of the demo with ENGINE=sglang. It pins a commit because the demo checks the response.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata: {name: assistant}

@@ -10,20 +10,20 @@ await_reason() {
 scheduled() { kubectl get pods -l "modelserving.volcano.sh/name=$1" -o 'jsonpath={.items[*].spec.nodeName}' | wc -w; }
 
 gang() {
-  title "The Pods of a large model start together, or not at all"
+  title "Gang scheduling: the Pods of a multi-node model start together or not at all"
   start_volcano
-  say "The simulated model llama runs on three of the four nodes. deepseek needs three too, so Volcano leaves the free node to others."
+  say "A simulated model, llama, uses three of the four nodes. deepseek also needs three, so Volcano keeps all of its Pods pending."
   quietly kubectl apply -f hack/demo/llama.yaml
   await_reason llama AllGroupsAvailable
   run kubectl apply -f hack/demo/deepseek.yaml
   await_reason deepseek GangPending
-  (($(scheduled llama) == 3 && $(scheduled deepseek) == 0)) || fail "only the 3 Pods of llama should have a node"
-  prints "ms/llama holds 24" kubectl gangway why ms/deepseek
+  (($(scheduled llama) == 3 && $(scheduled deepseek) == 0)) || fail "only the 3 Pods of llama should be scheduled"
+  prints "ms/llama is using 24" kubectl gangway why ms/deepseek
   prints "3 Pods with 8 nvidia.com/gpu each" kubectl gangway gpus
 }
 
 refusal() {
-  title "A mistake is refused at once, with the way out"
+  title "Validation: an invalid manifest is rejected, and the error explains the fix"
   quietly kubectl apply -f hack/demo/claim.yaml
   rejected "request 4" kubectl apply -f hack/demo/invalid/qwen.yaml
 }
@@ -39,7 +39,7 @@ ask_again_and_again() {
 await_requests() {
   local want=$(($(wc -l <.cluster/requests.txt) + $1)) deadline=$((SECONDS + 300))
   until (($(wc -l <.cluster/requests.txt) >= want)); do
-    ((SECONDS < deadline)) || fail "the model has not answered for 300s"
+    ((SECONDS < deadline)) || fail "the model did not respond within 300s"
     sleep 0.2
   done
 }
@@ -59,13 +59,13 @@ change_context() {
 rollout() {
   local clients=() failed
   if [[ $serving == false ]]; then
-    title "A rollout"
-    say "assistant gets a longer context. The new Pod starts before the old one stops."
+    title "Rolling update"
+    say "This update doubles the context window of assistant. The new Pod starts before the old one stops."
     change_context
     return
   fi
-  title "A rollout loses no request"
-  say "While two clients keep asking, assistant gets a longer context. A new Pod starts, and the old one finishes its answers."
+  title "Rolling update without dropped requests"
+  say "This update doubles the context window while two clients send requests. A new Pod starts, and the old Pod finishes its responses."
   rm -f .cluster/stop .cluster/requests.txt
   touch .cluster/requests.txt
   trap 'touch .cluster/stop' EXIT
@@ -80,41 +80,41 @@ rollout() {
   wait "${clients[@]}"
   trap - EXIT
   failed=$(grep -c failed .cluster/requests.txt || true)
-  say "The clients have sent $(wc -l <.cluster/requests.txt) requests without a retry, and $failed have failed."
-  ((failed == 0)) || fail "the rollout has lost requests"
+  say "The clients sent $(wc -l <.cluster/requests.txt) requests without retries, and $failed failed."
+  ((failed == 0)) || fail "the rolling update dropped requests"
 }
 
 why() {
-  title "A typo in the image stops a rollout, and Gangway says why"
+  title "Troubleshooting: a typo in the image name stalls a rollout, and Gangway explains why"
   run "sed s/cpp:server/cpp:sevrer/ .cluster/assistant.yaml | kubectl apply -f -"
   in_a_row "Gangway does not report the typo" "correct the image" "kubectl gangway why ms/assistant"
   prints sevrer kubectl gangway why ms/assistant
   if [[ $serving == true ]]; then quietly hack/demo/ask "$question"; fi
-  say "The old Pod still serves. The last good manifest ends the rollout:"
+  say "The old Pod is still serving. To roll back, apply the last working manifest:"
   run kubectl apply -f .cluster/assistant.yaml
   await_rollout 4
 }
 
 key() {
   local create="kubectl gangway key create alice" key
-  title "A key, and what it has used"
+  title "API keys and usage tracking"
   # The Secret comes first, because a policy without it is reported as a fault.
   quietly kubectl create secret generic api-keys
   run kubectl apply -f hack/demo/tokenpolicy.yaml
   show "export API_KEY=\$($create)"
   key=$($create 2>.cluster/logs/key.log) || fail "$(<.cluster/logs/key.log)"
-  in_a_row "the Gateway requires no key" "has no API key" "hack/demo/ask Hello 2>&1"
+  in_a_row "the Gateway does not require an API key" "has no API key" "hack/demo/ask Hello 2>&1"
   rejected "has no API key" "API_KEY= hack/demo/ask Hello"
   export API_KEY=$key
   # This path is not counted, so the usage below is that of the one question.
-  in_a_row "the Gateway does not know the key" 200 \
+  in_a_row "the Gateway does not accept the API key" 200 \
     "curl -s -m 5 -o /dev/null -w '%{http_code}' -H 'Host: assistant.example.local' -H 'Authorization: Bearer $API_KEY' http://$address/v1/models"
   answer
   in_a_row "the Gateway has not counted the request" alice "kubectl gangway usage 2>&1"
   show kubectl gangway usage
   # Its note on how to keep usage for good is for those who run a cluster.
   kubectl gangway usage 2>.cluster/logs/usage.log | tee .cluster/answer.txt
-  [[ $(awk '$1 == "alice" { print $2 }' .cluster/answer.txt) == 1 ]] || fail "the usage should have 1 request of alice"
+  [[ $(awk '$1 == "alice" { print $2 }' .cluster/answer.txt) == 1 ]] || fail "the usage should show 1 request from alice"
 }
 
 gang

@@ -30,7 +30,7 @@ open_console() {
 make demo GATEWAY=1 2>&1 | tee $output/demo.txt
 lines=$(sed -n '/^Starting/,$p' $output/demo.txt | grep -vc '^building ') # A first run also has a line for each build.
 ((lines <= 90)) || fail "the demo has $lines lines; a newcomer reads at most 90"
-if grep -E '\{"|^go: |^Warning|^note:' $output/demo.txt; then fail "the lines above are no part of the story"; fi
+if grep -E '\{"|^go: |^Warning|^note:' $output/demo.txt; then fail "the lines above do not belong in the demo"; fi
 open_console $output/demo.txt deepseek
 paste_into_new_shell $output/demo.txt
 

@@ -1,4 +1,4 @@
-# The second model of the demo with ENGINE=vllm. It finds the weights of the first one on the volume.
+# The second model of the demo with ENGINE=vllm. It reuses the weights that the first model downloaded.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata: {name: split}

@@ -36,7 +36,7 @@ deploy_with_weights() {
   if [[ ${HF_HUB_OFFLINE:-0} != 0 ]]; then
     echo "HF_HUB_OFFLINE is set" >$log
   else
-    say "A Job downloads SmolLM2-135M-Instruct from Hugging Face (271 MB). Only then does a Pod take a GPU; here it runs on the CPU."
+    say "A Job downloads SmolLM2-135M-Instruct from Hugging Face (271 MB). The Pod starts afterward, so no GPU sits idle. This demo uses the CPU."
     run kubectl -n ai-demo apply -f hack/demo/claim.yaml
     apply_model "$2"
     if follow_download "$1" $log; then return; fi
@@ -61,8 +61,8 @@ deploy_with_serve() {
     if eval "$serve" 2>&1 | tee $log; then return; fi
     # The demo does without the hub, but must not hide a fault of its own.
     weights=$(kubectl -n ai-demo get "$model" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="WeightsReady")].reason}')
-    [[ $weights != Downloaded && $weights != Job* && $weights != Volume* ]] || fail "the model has not started"
-    [[ -n $weights ]] || grep -qE '^error: .*HF_(ENDPOINT|TOKEN)' $log || fail "kubectl gangway serve has failed"
+    [[ $weights != Downloaded && $weights != Job* && $weights != Volume* ]] || fail "the model did not start"
+    [[ -n $weights ]] || grep -qE '^error: .*HF_(ENDPOINT|TOKEN)' $log || fail "kubectl gangway serve failed"
     kubectl -n ai-demo delete "$model" --ignore-not-found --cascade=foreground >/dev/null
   fi
   offline=true model=vllmservice/assistant

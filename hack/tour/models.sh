@@ -9,10 +9,10 @@ answered() { sed -nE "2,\$s/.*\"$1\":\"?([^\",}]*).*/\1/p" .cluster/answer.txt; 
 # Sends the messages $2 to the model $1.
 chat() {
   run "$api/chat/completions -d '{\"model\": \"$1\", \"max_tokens\": 8, \"messages\": [$2]}'" | tee .cluster/answer.txt
-  expect "The model that answered" "$(answered model)" "$1"
+  expect "Model that responded" "$(answered model)" "$1"
 }
 
-title "Two models under one URL"
+title "Serve two models from one OpenAI-compatible endpoint"
 run kubectl -n ai-demo apply -f config/samples/one-url
 run kubectl -n ai-demo wait --for=condition=Ready modelserving/gemma modelserving/qwen --timeout=300s
 served models.example.local "$address" gemma
@@ -23,8 +23,8 @@ chat gemma "$hello"
 chat qwen "$hello"
 rejected model_not_found "$api/chat/completions -d '{\"model\": \"llama\"}'"
 
-title "The second turn of a chat finds the first in a cache"
-say "gemma has two servers, and the Gateway two data planes. Both send a conversation to the same server."
+title "Cache-aware routing: a follow-up message reuses the prefix cache"
+say "gemma has two servers, and the Gateway has two proxy Pods. Both proxy Pods route a conversation to the same server."
 first='{"role": "user", "content": "Summarize: A gangway is a narrow bridge from a quay to the deck of a ship. The crew'
 first+=' lowers it when the ship is moored, and raises it before the ship leaves. It has rails on both sides, and a net'
 first+=' below it. One end rests on wheels, so that it can follow the tide."}'
@@ -34,16 +34,16 @@ chat gemma "$first"', {"role": "assistant", "content": "It is a bridge to a ship
 if [[ -x bin/llama-server ]]; then
   cached=$(answered cached_tokens)
   ((cached > tokens / 2)) || fail "only $cached of the $tokens tokens of the first turn were in the cache"
-  say "Tokens from the cache: $cached of $(answered prompt_tokens)"
+  say "Prompt tokens served from the prefix cache: $cached of $(answered prompt_tokens)"
 else
-  say "The fake engine has no cache."
+  say "The mock engine does not have a prefix cache."
 fi
 
-title "A request wakes a sleeping model"
+title "Scale to zero: a request starts an idle model"
 run "kubectl -n ai-demo patch ms qwen --type=merge -p '{\"spec\": {\"gatewayRef\": {\"scaleToZero\": {\"idleSeconds\": 5}}}}'"
 run kubectl -n ai-demo wait --for=condition=Asleep modelserving/qwen --timeout=120s
 run kubectl -n ai-demo wait --for=delete pods -l modelserving.volcano.sh/name=qwen --timeout=120s
 run kubectl -n ai-demo get ms gemma qwen
-say "qwen has no Pods. The Gateway holds this request until a new one is Ready:"
+say "qwen has scaled to zero. The Gateway buffers this request until a new Pod is Ready:"
 chat qwen "$hello"
 run kubectl -n ai-demo get pods -l modelserving.volcano.sh/name=qwen
