@@ -1,6 +1,6 @@
 apiVersion: v2
 name: gangway
-description: Serves large language models on Kubernetes, with gang scheduling
+description: Kubernetes operator and inference gateway for serving large language models with vLLM and SGLang
 type: application
 # The next release. `make publish` takes both versions from the Git tag.
 version: 0.8.0

@@ -1,70 +1,70 @@
-# Number of Pods. All of them serve the webhooks, and one of them runs the controllers.
+# Number of manager Pods. All of them serve the webhooks, and the leader runs the controllers.
 replicas: 2
 
-# The image of Gangway. With these defaults, a published chart uses the image of its release, by digest.
+# The Gangway container image. With these defaults, a published chart pins its release image by digest.
 image:
-  # Host of the registry, such as registry.example:5000. Empty: the default of the container runtime.
+  # Registry host, such as registry.example:5000. If empty, the container runtime's default is used.
   registry: ""
   # Name of the image in the registry.
   repository: gangway
-  # Tag of the image. Empty: the appVersion of the chart.
+  # Image tag. Defaults to the chart's appVersion.
   tag: ""
-  # Digest of the image, such as sha256:4f0c... It has priority over the tag.
+  # Image digest, such as sha256:4f0c... The digest takes precedence over the tag.
   digest: ""
-  # When the image is pulled: Always, IfNotPresent or Never. Empty: the default of Kubernetes.
+  # Image pull policy: Always, IfNotPresent or Never. If empty, the Kubernetes default is used.
   pullPolicy: ""
-  # Names of Secrets with credentials for the registry.
+  # Names of Secrets that contain registry credentials.
   pullSecrets: []
 
-# The serving certificate of the webhooks.
+# The webhook serving certificate.
 certificates:
-  # Who issues the certificate: cert-manager, or Gangway itself (self-managed). auto: cert-manager if the cluster has its API cert-manager.io/v1.
+  # Certificate issuer: cert-manager, or self-managed (Gangway issues it). auto selects cert-manager if the cluster serves the cert-manager.io/v1 API.
   mode: auto
 
 # How the API servers reach the webhooks.
 webhooks:
-  # Port of the Pods. The firewall of a private cluster on GKE admits 10250 without a further rule.
+  # Webhook port on the Pods. The firewall of a private GKE cluster allows port 10250 without an additional rule.
   port: 9443
-  # Run the Pods in the network of their nodes, for API servers that cannot reach Pods. Each replica needs its own node, with this port, 8080 and 8081 free.
+  # Run the Pods in the host network, for API servers that cannot reach Pods. Each replica needs its own node on which the webhook port, 8080 and 8081 are free.
   hostNetwork: false
 
 # Gangway's own implementation of the Gateway API.
 gateway:
-  # Run its control plane, and create the GatewayClass gangway. Requires the CRDs of the Gateway API.
+  # Run the Gateway control plane and create the gangway GatewayClass. Requires the Gateway API CRDs.
   enabled: false
-  # Serve the metrics of its control plane over TLS, and only to clients that may get /metrics.
+  # Serve the control plane's metrics over TLS, and only to clients that have permission to get /metrics.
   metricsSecure: false
-  # Models with scaleToZero.yieldSeconds give way to each other within their namespace.
+  # Model swapping. By default, models with scaleToZero.yieldSeconds yield their GPUs only to models in the same namespace.
   shareGPUs:
-    # Namespaces whose models also give way to those of the other namespaces in this list.
+    # Namespaces whose models also yield their GPUs to models in the other namespaces in this list.
     namespaces: []
-  # The HTTP proxy of your company, through which Gangway reaches issuers, providers and Wasm modules.
+  # The corporate HTTP proxy through which Gangway reaches OIDC issuers, providers and Wasm modules.
   httpProxy:
-    # Its URL, without a password, such as http://proxy.example.com:3128. Empty: no proxy, whatever the environment of the Pods has.
+    # The proxy URL, without a password, such as http://proxy.example.com:3128. If empty, no proxy is used, regardless of the Pods' environment variables.
     url: ""
-    # A Secret in Gangway's namespace with the keys username and password. Empty: the proxy asks for none.
+    # A Secret in Gangway's namespace with the keys username and password. Leave it empty if the proxy does not require authentication.
     secret: ""
-    # Namespaces whose data planes get that password, and so can reach providers. Their teams can read it.
+    # Namespaces whose proxy Pods receive the password so that they can reach providers. The teams in these namespaces can read the password.
     namespaces: []
-    # Domains, addresses and ranges that are reached directly, besides names in the cluster and allowedPrivateRanges.
+    # Domains, addresses and ranges that are reached directly, in addition to in-cluster names and allowedPrivateRanges.
     bypass: []
-    # Domains whose names go to the proxy although Gangway cannot resolve them, and so cannot check their addresses.
+    # Domains that the proxy resolves. Gangway sends their requests to the proxy even if it cannot resolve the names and check their addresses.
     resolves: []
-    # A ConfigMap in Gangway's namespace with the certificates of further authorities. It also works without a url.
+    # A ConfigMap in Gangway's namespace that contains additional CA certificates. This value also works without url.
     caConfigMap: ""
-  # Parameters of the GatewayClass, such as replicas, preStop or rateLimitStore. A value is a string, a number, a boolean, a list or a map.
+  # GatewayClass parameters, such as replicas, preStop or rateLimitStore. Each value is a string, a number, a boolean, a list or a map.
   parameters: {}
-  # A Valkey that keeps limits, budgets and usage, for the Gateways that name no rateLimitStore of their own.
+  # A Valkey server that stores rate limits, budgets and usage for Gateways that do not set their own rateLimitStore.
   store:
-    # Install it. Each Gateway gets its own user there.
+    # Install Valkey. Each Gateway has its own Valkey user.
     enabled: false
-    # Image with valkey-server and valkey-cli. The value image.registry does not apply to it.
+    # Image that contains valkey-server and valkey-cli. image.registry does not apply to this image.
     image: valkey/valkey:9.1.0
-    # Size of its volume, which stays when the store is uninstalled.
+    # Size of the Valkey volume. The volume is retained when Valkey is uninstalled.
     size: 8Gi
-    # StorageClass of its volume. Empty: the default of the cluster.
+    # StorageClass of the Valkey volume. If empty, the cluster's default is used.
     storageClassName: ""
-    # Requests and limits of its Pod. The store is full at the memory request, and needs up to twice that as its limit.
+    # Resource requests and limits of the Valkey Pod. Valkey stores data up to the memory request and needs a limit of up to twice that amount.
     resources:
       requests:
         cpu: 100m
@@ -75,13 +75,13 @@ gateway:
 # Reject a gatewayRef to a Gateway or listener that does not exist, instead of returning a warning.
 requireGateway: false
 
-# Always create Pods with their scheduler and gang annotations, which is faster than the injection by the Pod webhook.
+# Always create Pods with their scheduler and gang annotations, which is faster than having the Pod webhook inject them.
 completePods: false
 
-# What status.currentRevision and updateRevision of a ModelServing contain: name, or hash as in Kthena.
+# The value reported in a ModelServing's status.currentRevision and updateRevision: name, or hash as in Kthena.
 statusRevision: name
 
-# Namespaces to watch, including those of the Gateways. Empty: all.
+# Namespaces to watch, including the Gateways' namespaces. If empty, all namespaces are watched.
 watchNamespaces: []
 
 # Log level: error, warn, info, debug, or a number from 0 to 10 (most verbose).
@@ -90,10 +90,10 @@ logLevel: info
 # Additional flags, such as --log-format=console. `gangway --help` lists them.
 extraArgs: []
 
-# Create monitors, alert rules and Grafana dashboards, also for the Gateway if it is enabled. Requires the Prometheus operator.
+# Create monitors, alert rules and Grafana dashboards, including those for the Gateway if it is enabled. Requires the Prometheus operator.
 monitoring: false
 
-# Requests and limits of each Pod.
+# Resource requests and limits of each Pod.
 resources:
   requests:
     cpu: 100m
@@ -101,15 +101,15 @@ resources:
   limits:
     memory: 1Gi
 
-# An existing PriorityClass. Empty: the chart creates one with the highest priority for user workloads, so that models do not preempt the webhooks.
+# An existing PriorityClass. If empty, the chart creates one with the highest priority for user workloads, so that models do not preempt the webhooks.
 priorityClassName: ""
 
-# Limits how many Pods can be evicted at the same time. There is none with fewer than two replicas.
+# Limits how many Pods can be evicted at the same time. The chart does not create the budget if there are fewer than two replicas.
 podDisruptionBudget:
   # Number or percentage of Pods that must stay available.
   minAvailable: 1
 
-# How Pods are distributed over nodes. A constraint without a labelSelector applies to the Pods of Gangway.
+# How Pods are distributed over nodes. A constraint without a labelSelector applies to Gangway's Pods.
 topologySpreadConstraints:
 - topologyKey: kubernetes.io/hostname
   maxSkew: 1
@@ -118,23 +118,23 @@ topologySpreadConstraints:
 # Labels of the nodes on which Pods can run.
 nodeSelector: {}
 
-# Taints of nodes that Pods tolerate.
+# Tolerations of the Pods.
 tolerations: []
 
 # Affinity of the Pods to nodes and other Pods.
 affinity: {}
 
-# Additional fields of the securityContext of the Pods, such as runAsUser. Without it, the image or OpenShift chooses the user.
+# Additional fields for the Pods' securityContext, such as runAsUser. If runAsUser is not set, the image or OpenShift chooses the user.
 podSecurityContext: {}
 
-# Additional labels of all objects, including the Pods.
+# Additional labels for all objects, including the Pods.
 commonLabels: {}
 
-# Additional annotations of all objects, but not of the Pods.
+# Additional annotations for all objects except the Pods.
 commonAnnotations: {}
 
-# Additional labels of the Pods.
+# Additional labels for the Pods.
 podLabels: {}
 
-# Additional annotations of the Pods.
+# Additional annotations for the Pods.
 podAnnotations: {}

@@ -28,7 +28,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gangway
 spec:
-  # A different Secret than in self-managed mode, so that the mode can be changed.
+  # This Secret differs from the one in self-managed mode, so that you can switch modes.
   secretName: gangway-webhook-cert
   duration: 2160h # ninety days
   renewBefore: 720h

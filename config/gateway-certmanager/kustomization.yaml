@@ -1,4 +1,4 @@
-# Same as config/gateway, but cert-manager issues the CA of the data planes. Its CRDs must be installed first:
+# Same as config/gateway, but cert-manager issues the data plane's CA. The cert-manager CRDs must be installed first:
 #
 #   kubectl apply -k config/gateway-certmanager
 apiVersion: kustomize.config.k8s.io/v1beta1

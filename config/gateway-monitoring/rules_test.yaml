@@ -75,7 +75,7 @@ tests:
     - exp_labels: {severity: critical, namespace: ai, gateway: llm}
       exp_annotations:
         summary: No change has reached Gateway ai/llm for 10m 0s
-        description: None of its data planes has a control plane. Withdrawn API keys still work, and new routes and servers get no requests.
+        description: None of its proxy Pods is connected to the control plane. Revoked API keys still work, and new routes and servers do not receive requests.
 
 - name: GangwayGatewayBuildFails
   interval: 1m

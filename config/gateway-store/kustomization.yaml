@@ -1,4 +1,4 @@
-# Same as config/gateway, with a Valkey for the limits, budgets and usage of the Gateways. It needs a default StorageClass:
+# Same as config/gateway, with Valkey for the Gateways' rate limits, budgets and usage. It needs a default StorageClass:
 #
 #   kubectl apply -k config/gateway-store
 apiVersion: kustomize.config.k8s.io/v1beta1

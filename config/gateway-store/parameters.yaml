@@ -1,4 +1,4 @@
-# The control plane knows this address, and gives each Gateway that has it a user of its own.
+# The control plane recognizes this address and creates a Valkey user for each Gateway that uses it.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# While this Service exists, the control plane keeps the users of the store.
+# While this Service exists, the control plane manages the Valkey users.
 apiVersion: v1
 kind: Service
 metadata:

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: gangway
     app.kubernetes.io/component: gateway
 spec:
-  # Both replicas configure data planes. The leader writes to the API server.
+  # Both replicas configure proxy Pods. The leader writes to the API server.
   replicas: 2
   selector:
     matchLabels:
@@ -27,7 +27,7 @@ spec:
       # Longer than shutdownTimeout in the configuration.
       terminationGracePeriodSeconds: 30
       securityContext:
-        # The user is that of the image. OpenShift assigns another one, and refuses a Pod that names its own.
+        # The image sets the user. OpenShift assigns a different user and rejects a Pod that specifies its own.
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault

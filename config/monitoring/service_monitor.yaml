@@ -14,7 +14,7 @@ spec:
   endpoints:
   - port: metrics
     scheme: https
-    # The label namespace is that of the ModelServing.
+    # The namespace label refers to the ModelServing's namespace.
     honorLabels: true
     bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
     tlsConfig:

@@ -1,5 +1,5 @@
 # The default scheduler of Kubernetes 1.37 schedules one prefill and one decode replica together, and
-# the other replicas when there is room. It needs the feature gate GenericWorkload, and no Volcano.
+# the other replicas when there is capacity. Requires the GenericWorkload feature gate, but not Volcano.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:

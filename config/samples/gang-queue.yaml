@@ -1,5 +1,5 @@
 # Volcano schedules one prefill and one decode replica together, and the other replicas when there is
-# room. The PodGroup is in the queue "default".
+# capacity. The PodGroup is in the queue "default".
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:

@@ -7,7 +7,7 @@ whose errors name no way out, and would quote a password in the URL.
 {{- $url := $proxy.url | default "" -}}
 {{- $port := regexFind ":[0-9]+$" (trimSuffix "/" $url) | trimPrefix ":" | default "80" | atoi -}}
 {{- if contains "@" $url -}}
-  {{- fail "gateway.httpProxy.url: must have no user and no password; put them into a Secret with the keys username and password, and name it in gateway.httpProxy.secret" -}}
+  {{- fail "gateway.httpProxy.url: must not contain a user or password; put them in a Secret with the keys username and password, and set gateway.httpProxy.secret to its name" -}}
 {{- else if and $url (or (not (regexMatch `^https?://([-_.a-zA-Z0-9]+|\[[0-9a-fA-F:.]+\])(:[0-9]{1,5})?/?$` $url)) (lt $port 1) (gt $port 65535)) -}}
   {{- fail "gateway.httpProxy.url: must be http:// or https:// with a host, and at most a port from 1 to 65535, such as http://proxy.example.com:3128" -}}
 {{- else if and (not $url) (or $proxy.secret $proxy.namespaces $proxy.bypass $proxy.resolves) -}}

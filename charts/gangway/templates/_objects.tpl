@@ -48,7 +48,7 @@ change only what depends on values, so that an installation with Helm equals one
 {{- if has $port (list 8080 8081) -}}
 {{- fail (printf "webhooks.port is %d, which serves the metrics or the probes: use another port, such as 9443" $port) -}}
 {{- else if and (.Values.webhooks).hostNetwork (eq $port 10250) -}}
-{{- fail "webhooks.port is 10250, which the kubelet has in the network of a node: use another port, or remove webhooks.hostNetwork" -}}
+{{- fail "webhooks.port is 10250, which the kubelet uses in the host network: use another port, or remove webhooks.hostNetwork" -}}
 {{- else if not (has $port (list 0 9443)) -}}
 {{- $port -}}
 {{- end -}}

@@ -15,9 +15,9 @@
   {{- $url := (fromYaml (include "gangway.file" (list . "gateway-store/parameters.yaml"))).data.rateLimitStore -}}
   {{- $_ := set $data "rateLimitStore" ($data.rateLimitStore | default $url) -}}
   {{- if ne (splitList "?" $data.rateLimitStore | first) $url -}}
-    {{- fail "gateway.parameters.rateLimitStore: names another store than that of gateway.store.enabled; remove one of them" -}}
+    {{- fail "gateway.parameters.rateLimitStore: points to a different server than the Valkey that gateway.store.enabled installs; remove one of them" -}}
   {{- else if eq (toString $data.proxy) "envoy" -}}
-    {{- fail "gateway.store.enabled: the proxy envoy uses no store; remove this value or gateway.parameters.proxy" -}}
+    {{- fail "gateway.store.enabled: the envoy proxy does not use Valkey; remove this value or gateway.parameters.proxy" -}}
   {{- end -}}
 {{- end -}}
 {{- toJson $data -}}

@@ -9,7 +9,7 @@
 {{- $pods = div (add 99 (mul .Values.replicas (trimSuffix "%" $minAvailable))) 100 }}
 {{- end }}
 {{- if ge (int $pods) (int .Values.replicas) }}
-{{- fail (printf "podDisruptionBudget.minAvailable: %v of %v replicas permits no eviction, so no node with a Pod of Gangway can be drained; use a lower value" $minAvailable .Values.replicas) }}
+{{- fail (printf "podDisruptionBudget.minAvailable: %v of %v replicas does not allow any eviction, so nodes that run a Gangway Pod cannot be drained; use a lower value" $minAvailable .Values.replicas) }}
 {{- end }}
 {{- $budget := fromYaml (include "gangway.file" (list . "manager/disruption_budget.yaml")) }}
 {{- $_ := set $budget.spec "minAvailable" $minAvailable }}

@@ -2,7 +2,7 @@
 {{- $store := .Values.gateway.store | default dict }}
 {{- if $store.enabled }}
 {{- if not .Values.gateway.enabled }}
-{{- fail "gateway.store.enabled: the store is for Gangway's own Gateway; set gateway.enabled=true too" }}
+{{- fail "gateway.store.enabled: Valkey is only used by Gangway's own Gateway; also set gateway.enabled=true" }}
 {{- end }}
 {{- include "gangway.objects" (list . "gateway-store/service.yaml") }}
 

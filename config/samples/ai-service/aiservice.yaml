@@ -1,4 +1,4 @@
-# Anthropic answers when the ModelServing of ../llama-cpp cannot, and when a client asks for the model claude.
+# Anthropic serves the model claude, and is the fallback when the ModelServing in ../llama-cpp cannot serve a request.
 #
 #   kubectl create secret generic anthropic --from-literal=apiKey="$ANTHROPIC_API_KEY"
 #   kubectl label secret anthropic gangway.dev/ai-service=api.anthropic.com
@@ -13,6 +13,6 @@ spec:
   model: claude-haiku-4-5
   endpoint: https://api.anthropic.com
   auth: {secret: anthropic}
-  # This model refuses it. Without this line, such a request would be sent twice.
+  # This model rejects the parameter. Without this line, a request that contains it would be sent twice.
   parameters: {drop: [reasoning_effort]}
   retry: {maxRetries: 2}

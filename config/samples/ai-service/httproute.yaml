@@ -1,4 +1,4 @@
-# Gives the AIService the name claude on the host of the model.
+# Exposes the AIService as the model claude on the same host as the ModelServing.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:

@@ -1,5 +1,5 @@
-# Two copies of DeepSeek, each on two nodes with 8 GPUs. Each GPU is a data-parallel rank, and a server for Gangway's Gateway.
-# It needs the claim models, which all nodes can mount. See docs/recipes/data-parallel.md.
+# Two copies of DeepSeek, each on two nodes with 8 GPUs. Each GPU is a data-parallel rank, which Gangway's Gateway treats as a server.
+# Requires a PersistentVolumeClaim named models that all nodes can mount. See docs/recipes/data-parallel.md.
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/data-parallel
 apiVersion: workload.serving.volcano.sh/v1alpha1
@@ -20,7 +20,7 @@ spec:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
             args:
-            - --data-parallel-size=16   # GPUs of all Pods
+            - --data-parallel-size=16   # total GPUs across all Pods
             - --data-parallel-multi-port-external-lb
             - --enable-expert-parallel
             - --enable-auto-tool-choice

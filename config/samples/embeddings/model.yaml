@@ -1,4 +1,4 @@
-# A model for /v1/embeddings. Each Pod downloads its 90 MB from huggingface.co.
+# A model for /v1/embeddings. Each Pod downloads the 90 MB of weights from huggingface.co.
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/embeddings
 apiVersion: aiinfra.example.com/v1alpha1
@@ -9,7 +9,7 @@ spec:
   modelPath: sentence-transformers/all-MiniLM-L6-v2
   modelName: embeddings
   weights: {}
-  engineArgs: {omit: [maxModelLen, maxNumSeqs]} # vLLM would exit with the default context of 4,096, because the model has less.
+  engineArgs: {omit: [maxModelLen, maxNumSeqs]} # The default context window of 4,096 exceeds this model's, so vLLM would exit.
   resources:
     limits: {nvidia.com/gpu: 1}
   gatewayRef: {name: llm, sectionName: http, host: llm.example.com, paths: [/v1], models: [embeddings]}

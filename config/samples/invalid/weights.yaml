@@ -1,4 +1,4 @@
-# The webhook rejects this manifest with three errors: model is a URL, a pattern leaves the repository, and secretName is a
+# The webhook rejects this manifest with three errors: model is a URL, a pattern points outside the repository, and secretName is a
 # token instead of the name of a Secret.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing

@@ -1,4 +1,4 @@
-# A small chat model that needs no GPU: two servers of llama.cpp, scheduled as a gang. Each downloads the model from
+# A small chat model that needs no GPU: two llama.cpp servers, scheduled as a gang. Each downloads the model from
 # huggingface.co when it starts.
 #
 #   kubectl apply -f config/samples/llama-cpp
@@ -6,7 +6,7 @@
 #   kubectl port-forward chat-0-server-0-0 8080     # or use the address of the Gateway
 #   curl localhost:8080/v1/chat/completions -d '{"model": "chat", "messages": [{"role": "user", "content": "Hello"}]}'
 #
-# On a cluster without the Gateway API, apply only this file, without gatewayRef. On another Gateway than Gangway's own,
+# On a cluster without the Gateway API, apply only this file, without gatewayRef. With a Gateway other than Gangway's own,
 # or with Envoy, remove gatewayRef.models.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing

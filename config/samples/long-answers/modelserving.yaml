@@ -1,5 +1,5 @@
-# A reasoning model. Behind Gangway's own Gateway, rollouts and scale-downs wait up to 30 minutes for its answers.
-# An eviction leaves them two minutes.
+# A reasoning model. Behind Gangway's own Gateway, rollouts and scale-downs wait up to 30 minutes for its responses.
+# An eviction gives open requests two minutes to finish.
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/long-answers
 apiVersion: workload.serving.volcano.sh/v1alpha1

@@ -1,5 +1,5 @@
-# Keys, limits and closed paths apply only in the Gateway. These policies keep other Pods from calling the engines directly.
-# Set the names and namespaces of your Gateway and Prometheus in both, and apply them in each namespace with models:
+# Only the Gateway enforces API keys, rate limits and blocked paths. These policies prevent other Pods from calling the engines directly.
+# Set the names and namespaces of your Gateway and Prometheus in both policies, and apply them in each namespace that has models:
 #
 #   kubectl apply -n NAMESPACE -f config/samples/network-policy
 apiVersion: networking.k8s.io/v1
@@ -20,7 +20,7 @@ spec:
         matchLabels: {kubernetes.io/metadata.name: monitoring}
       podSelector:
         matchLabels: {app.kubernetes.io/name: prometheus}
-    # Workers and their entry Pod, and prefill and decode, connect to each other on ports that the engine chooses.
+    # Entry and worker Pods, as well as prefill and decode Pods, connect to each other on ports that the engine chooses.
     - podSelector:
         matchExpressions: [{key: modelserving.volcano.sh/name, operator: Exists}]
 ---

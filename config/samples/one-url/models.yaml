@@ -1,5 +1,5 @@
-# Two small models under one host name, on Gangway's own Gateway. They need no GPU; each Pod downloads its model from
-# huggingface.co. The second model has no Pods while nobody uses it.
+# Two small models under one host name, on Gangway's own Gateway. They do not need GPUs. Each Pod downloads its model from
+# huggingface.co. The second model scales to zero when it is idle.
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/one-url
 apiVersion: workload.serving.volcano.sh/v1alpha1

@@ -1,6 +1,6 @@
-# Asks each idle server of the ModelServing in config/samples/llama-cpp for one token. A server that produces none gets no
-# more requests, and is replaced after five minutes.
-# A model has one BackendLBPolicy: this one takes the place of the others here. config/samples/production combines them.
+# Requests one token from each idle server of the ModelServing in config/samples/llama-cpp. A server that does not produce
+# one stops receiving requests and is replaced after five minutes.
+# A model can have only one BackendLBPolicy, so use this one instead of the others here. config/samples/production combines them.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata:

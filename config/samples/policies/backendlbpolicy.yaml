@@ -1,6 +1,6 @@
-# Sends the requests of each user to one server of the ModelServing in config/samples/llama-cpp, and avoids servers that
+# Sends each user's requests to the same server of the ModelServing in config/samples/llama-cpp, and avoids servers that
 # fail their health check.
-# A model has one BackendLBPolicy: this one takes the place of the others here.
+# A model can have only one BackendLBPolicy, so use this one instead of the others here.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata:

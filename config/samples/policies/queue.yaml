@@ -1,6 +1,6 @@
-# Lets requests for the ModelServing in config/samples/llama-cpp wait in the Gateway while its servers are full. The client
-# batch goes last, and leaves a quarter of the slots to the others. The clients are those of tokenpolicy.yaml.
-# A model has one BackendLBPolicy: this one takes the place of backendlbpolicy.yaml.
+# Queues requests for the ModelServing in config/samples/llama-cpp in the Gateway while its servers are at capacity. The client
+# batch has the lowest priority, and a quarter of the slots are reserved for other clients. tokenpolicy.yaml defines the clients.
+# A model can have only one BackendLBPolicy, so use this one instead of backendlbpolicy.yaml.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata:
@@ -8,7 +8,7 @@ metadata:
 spec:
   targetRefs:
   - {group: workload.serving.volcano.sh, kind: ModelServing, name: chat}
-  queue: # Each server has as many slots as its engine runs at once.
+  queue: # Each server has one slot for each request that its engine can run concurrently.
     reservedPercent: 25
     reservedForPriority: 0
 ---

@@ -1,4 +1,4 @@
-# API keys and a limit for each client, on the Gateway of ../llama-cpp. Then create a key:
+# API keys and per-client rate limits for the Gateway in ../llama-cpp. After you apply this file, create a key:
 #
 #   kubectl gangway key create alice
 apiVersion: gangway.dev/v1alpha1

@@ -1,4 +1,4 @@
-# A Gateway with HTTPS, on which all models need a key. docs/https.md explains it. Replace llm.example.com with your host.
+# A Gateway with HTTPS, on which all models require an API key. See docs/https.md. Replace llm.example.com with your host.
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
@@ -7,7 +7,7 @@ metadata:
 spec:
   gatewayClassName: gangway
   listeners:
-  - name: http # Only for the redirect, and for the challenges of Let's Encrypt.
+  - name: http # Only for the redirect, and for Let's Encrypt challenges.
     protocol: HTTP
     port: 80
   - name: https
@@ -17,7 +17,7 @@ spec:
     tls:
       certificateRefs: [{name: llm-tls}] # cert-manager writes this Secret.
 ---
-# Keys for the whole Gateway would also refuse Let's Encrypt, so this policy names the listener.
+# Requiring keys on the whole Gateway would also block Let's Encrypt, so this policy targets one listener.
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
 metadata: {name: keys}

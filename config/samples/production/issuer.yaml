@@ -1,4 +1,4 @@
-# cert-manager gets the certificate of gateway.yaml from Let's Encrypt, and renews it. docs/https.md explains it.
+# cert-manager obtains and renews the certificate for gateway.yaml from Let's Encrypt. See docs/https.md.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata: {name: letsencrypt}

@@ -1,6 +1,6 @@
-# A whole model for production: limits, budgets, a queue, an autoscaler and a check for hangs. See docs/guide/production.md.
-# It needs the other files of this folder, and a PersistentVolumeClaim with the name models,
-# which all nodes with GPUs can write. Budgets and usage need the Helm value gateway.store.enabled=true.
+# A complete production setup: rate limits, budgets, a queue, an autoscaler and hang detection. See docs/guide/production.md.
+# Requires the other files in this directory and a PersistentVolumeClaim named models
+# that all GPU nodes can write to. Budgets and usage require the Helm value gateway.store.enabled=true.
 #
 #   kubectl gangway key create alice --secret=api-keys --expires=90d
 #   kubectl gangway key create batch --secret=api-keys
@@ -14,7 +14,7 @@ spec:
   modelName: coder
   engineArgs:
     maxModelLen: 32768
-    maxNumSeqs: 32 # The queue and the autoscaler follow this number.
+    maxNumSeqs: 32 # The queue and the autoscaler use this number.
   extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes, --reasoning-parser=qwen3]
   resources:
     requests: {cpu: "2", memory: 16Gi}
@@ -23,20 +23,20 @@ spec:
   - {name: vllm-cache, persistentVolumeClaim: {claimName: models}}
   gatewayRef: {name: llm, sectionName: https, host: llm.example.com, paths: [/v1], models: [coder]}
 ---
-# How much each client may use. The keys are those of the listener.
+# Usage limits for each client. The API keys come from the listener's policy.
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
 metadata: {name: coder}
 spec:
   targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: coder}]
   tokensPerMinute: 200000
-  prices: # For a million tokens. kubectl gangway usage shows what each client has cost.
+  prices: # Per million tokens. kubectl gangway usage shows the cost for each client.
   - {model: coder, input: "0.20", cachedInput: "0.02", output: "0.80"}
   budget: {per: Month, cost: "500"}
   clients:
   - {name: batch, tokensPerMinute: 2000000, priority: -1, budget: {per: Month, cost: "5000"}}
 ---
-# A model has only one BackendLBPolicy, so the queue and the check for hangs share it.
+# A model can have only one BackendLBPolicy, so this one configures both the queue and hang detection.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata: {name: coder}

@@ -1,5 +1,5 @@
-# Two copies of a model from the claim models, each with vLLM and Ray on two nodes. The entry Pod starts Ray, and waits
-# until all Pods have joined. vLLM's image has no Ray, so build one:
+# Two copies of a model from the claim named models, each with vLLM and Ray on two nodes. The entry Pod starts Ray and waits
+# until all Pods have joined. The vLLM image does not include Ray, so build your own:
 #
 #   FROM vllm/vllm-openai:v0.36.0
 #   RUN uv pip install --system "ray[cgraph]==2.60.0"

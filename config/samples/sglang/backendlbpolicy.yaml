@@ -1,5 +1,5 @@
-# A server of the ModelServing in this folder that produces no tokens gets no more requests, and is replaced after five
-# minutes.
+# If a server of the ModelServing in this directory stops producing tokens, it stops receiving requests and is replaced
+# after five minutes.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata:

@@ -21,7 +21,7 @@ spec:
             args:
             - --served-model-name=qwen
             - --host=0.0.0.0          # the default is 127.0.0.1
-            - --enable-cache-report   # cached tokens in the usage
+            - --enable-cache-report   # reports cached tokens in usage
             - --enable-metrics
             - --tool-call-parser=qwen
             - --reasoning-parser=qwen3
@@ -29,7 +29,7 @@ spec:
             - {name: http, containerPort: 30000}
             readinessProbe:
               httpGet: {path: /health, port: http}
-              timeoutSeconds: 10      # /health generates a token, and takes more than the default of 1
+              timeoutSeconds: 10      # /health generates a token, which takes longer than the default of 1 second
             resources:
               requests: {cpu: "2", memory: 16Gi}
               limits: {memory: 16Gi, nvidia.com/gpu: "1"}

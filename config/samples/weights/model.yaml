@@ -1,4 +1,4 @@
-# A model from Hugging Face with a URL. A Job downloads it once, before any Pod takes a GPU. docs/weights.md explains it.
+# A model from the Hugging Face Hub, served at a URL. A Job downloads it once, before any Pod occupies a GPU. See docs/weights.md.
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/weights
 apiVersion: v1

@@ -9,7 +9,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# The control plane issues the certificates of the data planes itself, see docs/certificates.md.
+# The control plane issues the proxy Pods' certificates itself. See docs/certificates.md.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -20,7 +20,7 @@ metadata:
     app.kubernetes.io/component: gateway
 spec:
   isCA: true
-  # The same name as that of a CA that Gangway has issued, so that its certificates stay valid.
+  # This name matches the CA that Gangway issues itself, so that existing certificates stay valid.
   commonName: gangway-gateway-ca
   subject:
     organizations: [gangway]

@@ -1,4 +1,4 @@
-# The data planes run in the namespaces of their Gateways. Their Services do not have the port of the metrics.
+# Proxy Pods run in their Gateway's namespace. Their Services do not expose the metrics port.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -1,4 +1,4 @@
-# The claim is no template of the StatefulSet, because an upgrade could not change the size there.
+# This claim is not a volumeClaimTemplate, because an upgrade cannot change the size of a template.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: gangway
     app.kubernetes.io/component: gateway-store
   annotations:
-    # Usage outlasts the installation.
+    # Usage data is retained when Gangway is uninstalled.
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
 spec:

@@ -1,4 +1,4 @@
-# docs/flags.md describes all fields. The program reads them at its start.
+# docs/flags.md describes all fields. The control plane reads them at startup.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -30,7 +30,7 @@ spec:
       # Longer than the preStop delay and --shutdown-timeout together.
       terminationGracePeriodSeconds: 45
       securityContext:
-        # The user is that of the image. OpenShift assigns another one, and refuses a Pod that names its own.
+        # The image sets the user. OpenShift assigns a different user and rejects a Pod that specifies its own.
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault

@@ -16,15 +16,15 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: Prometheus receives no metrics from Gangway
-        description: If no replica of Gangway runs, no ModelServings can be changed and no Pods of ServingGroups can be created.
+        summary: Prometheus is not receiving metrics from Gangway
+        description: While no Gangway replica is running, ModelServings cannot be changed and ServingGroup Pods cannot be created.
     - alert: GangwayWithoutLeader
       expr: max(leader_election_master_status{name="gangway"}) == 0
       for: 5m
       labels:
         severity: critical
       annotations:
-        summary: No replica of Gangway is the leader
+        summary: Gangway has no leader
         description: ModelServings and VLLMServices are not reconciled, and failed Pods are not replaced.
     - alert: GangwayReplicaStale
       # With --metrics-secure, a replica needs the API server to authorize Prometheus, so its loss shows as a failed scrape.
@@ -35,8 +35,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: Replica {{ $labels.instance }} of Gangway has lost the API server, or does not respond
-        description: It answers no admission requests. If no other replica does, models cannot be created or changed.
+        summary: Gangway replica {{ $labels.instance }} lost its connection to the API server or is not responding
+        description: The replica is not serving admission requests. If no other replica serves them, models cannot be created or changed.
     - alert: GangwayCertificateExpiresSoon
       expr: gangway_webhook_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
       for: 15m
@@ -44,15 +44,15 @@ spec:
         severity: warning
       annotations:
         summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
-        description: Certificates are renewed after two thirds of their validity. Admission requests fail when the certificate has expired.
+        description: Certificates are renewed after two thirds of their validity. Admission requests fail after the certificate expires.
     - alert: GangwayAdmissionErrors
       expr: sum by (name) (increase(apiserver_admission_webhook_rejection_count{name=~".+\\.gangway\\.dev",rejection_code=~"5.."}[10m])) > 0
       for: 5m
       labels:
         severity: warning
       annotations:
-        summary: Admission requests to the webhook {{ $labels.name }} fail
-        description: The API server rejects the objects of these requests.
+        summary: Admission requests to the webhook {{ $labels.name }} are failing
+        description: The API server rejects the objects in these requests.
     - alert: GangwayAdmissionSlow
       expr: |
         sum by (webhook) (
@@ -87,7 +87,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The controller {{ $labels.controller }} of Gangway has had errors for 20 minutes
+        summary: Gangway's {{ $labels.controller }} controller has been reporting errors for 20 minutes
         description: The affected objects are not up to date.
     - alert: GangwayWriteFailures
       expr: sum by (kind, fault) (increase(gangway_write_failures_total{fault!~"Changed|HashCollision|Overwritten|Transient"}[10m])) > 0
@@ -108,8 +108,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: ModelServing {{ $labels.namespace }}/{{ $labels.name }} has no ServingGroup that serves
-        description: Each ServingGroup lacks a role that it needs to answer requests.
+        summary: ModelServing {{ $labels.namespace }}/{{ $labels.name }} has no serving ServingGroup
+        description: Every ServingGroup is missing a role that it needs to serve requests.
     - alert: ModelServingDegraded
       expr: |
         max by (namespace, name) (gangway_modelserving_groups_available)
@@ -130,7 +130,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The rollout of ModelServing {{ $labels.namespace }}/{{ $labels.name }} makes no progress
+        summary: The rollout of ModelServing {{ $labels.namespace }}/{{ $labels.name }} is not progressing
         description: No ServingGroup was updated for an hour. The rollout is stalled or paused.
     - alert: ModelServingGangPending
       expr: time() - max by (namespace, name) (gangway_modelserving_gang_pending_since_timestamp_seconds) > 15 * 60
@@ -146,7 +146,7 @@ spec:
         severity: warning
       annotations:
         summary: ServingGroups or role replicas were recreated {{ $value | humanize }} times in an hour
-        description: Pods fail repeatedly, or their nodes do.
+        description: Pods or their nodes are failing repeatedly.
 
   - name: vllmservices
     rules:
@@ -158,8 +158,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: VLLMService {{ $labels.namespace }}/{{ $labels.name }} has no Pod that is Ready
-        description: The model answers no requests, and is neither asleep nor scaled to zero.
+        summary: VLLMService {{ $labels.namespace }}/{{ $labels.name }} has no Ready Pods
+        description: The model is not serving requests, although it is not scaled to zero.
     - alert: ModelNewRevisionFails
       expr: |
         max by (namespace, name) (gangway_modelserving_new_revision_fails) == 1
@@ -168,5 +168,5 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The new version of model {{ $labels.namespace }}/{{ $labels.name }} fails requests
-        description: Old Pods have answered the same requests. The rollout of a ModelServing is held, and a VLLMService rolls on.
+        summary: The new revision of model {{ $labels.namespace }}/{{ $labels.name }} is failing requests
+        description: The old Pods served the same requests successfully. A ModelServing's rollout is held, but a VLLMService's rollout continues.

@@ -1,4 +1,4 @@
-# Permissions for the Lease of the leader election and its Events.
+# Permissions for the leader election Lease and its Events.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

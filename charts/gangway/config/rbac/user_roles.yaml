@@ -1,5 +1,5 @@
 # Adds permissions for ModelServings, VLLMServices and RoleScalingAdapters to the ClusterRoles view, edit and admin.
-# Who may view a model may also view the objects that Gangway creates for it: kubectl gangway reads them.
+# Users who can view a model can also view the objects that Gangway creates for it, because kubectl gangway reads them.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# One SGLang computes the prompt, and another one generates the response. It needs two GPUs, and Gangway's own Gateway:
+# One SGLang server processes the prompt, and another generates the response. Requires two GPUs and Gangway's own Gateway:
 #
 #   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/sglang/prefill-decode
 apiVersion: workload.serving.volcano.sh/v1alpha1
@@ -7,14 +7,14 @@ metadata:
   name: split
 spec:
   schedulerName: volcano # default-scheduler on a cluster without Volcano
-  plugins: [{name: sglang}] # adds the command, the probes, and the transfer of the cache
+  plugins: [{name: sglang}] # adds the command, the probes, and the KV cache transfer
   gatewayRef:
     name: llm
     sectionName: http
     host: split.example.local
     paths: [/v1]
     prefillDecode: {protocol: SGLang}
-  rolloutStrategy: # A change starts a second pair before it stops the first. Without two more GPUs, remove this.
+  rolloutStrategy: # A rollout starts a second pair before it stops the first. Remove this unless you have two spare GPUs.
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     roles:
