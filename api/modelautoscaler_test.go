@@ -82,7 +82,7 @@ func TestScheduleValidation(t *testing.T) {
 		"timeZone: Europe/Munich":  zone,
 		"timeZone: null":           "timeZone: Required value",
 		"minReplicas: 0":           "set gatewayRef.scaleToZero",
-		"minReplicas: 3":           `the window "office" has minReplicas 3, which is more than maxReplicas, which is 2: raise maxReplicas`,
+		"minReplicas: 3":           `schedule "office" has minReplicas 3, which is more than maxReplicas (2): raise maxReplicas`,
 
 		"timeZone: America/Argentina/Buenos_Aires": "",
 	} {

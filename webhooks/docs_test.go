@@ -38,7 +38,7 @@ func TestDocs(t *testing.T) {
 
 func writeRules(b *bytes.Buffer) {
 	table := func(title string, effect validating.Effect) {
-		fmt.Fprintf(b, "\n### %s\n\n| rule | field | requirement | broken by |\n|---|---|---|---|\n", title)
+		fmt.Fprintf(b, "\n### %s\n\n| rule | field | description | example violation |\n|---|---|---|---|\n", title)
 		for _, r := range append(validating.Rules(), guards.Rules()...) {
 			if r.Effect == effect {
 				row(b, r.ID, r.Field, r.Requirement, r.Example)
@@ -47,7 +47,7 @@ func writeRules(b *bytes.Buffer) {
 	}
 	table("Rejected", validating.Rejects)
 	table("Accepted with a warning", validating.Warns)
-	b.WriteString("\n### Rejected Pods\n\n| rule | field | requirement | broken by |\n|---|---|---|---|\n")
+	b.WriteString("\n### Rejected Pods\n\n| rule | field | description | example violation |\n|---|---|---|---|\n")
 	for _, r := range mutating.Rules() {
 		row(b, r.ID, r.Field, r.Requirement, r.Example)
 	}

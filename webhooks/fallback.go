@@ -30,7 +30,7 @@ func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.O
 	err := c.live.List(ctx, &routes, client.InNamespace(model.GetNamespace()))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Fallback not validated")
-		warnings[unknown].Message += "; the HTTPRoutes could not be read, so check the condition FallbackResolved"
+		warnings[unknown].Message += "; Gangway could not read the HTTPRoutes, so check the FallbackResolved condition"
 		return warnings
 	}
 	in, _ := route.For(model)

@@ -73,7 +73,7 @@ func internalError() []byte {
 			Status:  metav1.StatusFailure,
 			Code:    http.StatusInternalServerError,
 			Reason:  metav1.StatusReasonInternalError,
-			Message: "the webhook failed to process this request; retry it; the log of Gangway contains the cause",
+			Message: "the webhook failed to process this request; retry it, and see the manager's log for the cause",
 		}},
 	}
 	body, err := json.Marshal(review)

@@ -35,7 +35,7 @@ func (c *clusterReader) checkMemory(ctx context.Context, ms, old *workloadv1alph
 		ctrl.LoggerFrom(ctx).Error(err, "Memory of the other models not validated")
 	}
 	if err := limit.Check(&ms.Spec, pods, limit.Others(ms, all.Items)); err != nil {
-		return field.ErrorList{field.Invalid(field.NewPath("spec", "replicas"), replicas, "the manager must have memory for all Pods; "+err.Error())}
+		return field.ErrorList{field.Invalid(field.NewPath("spec", "replicas"), replicas, "the manager must have enough memory to track all Pods; "+err.Error())}
 	}
 	return nil
 }

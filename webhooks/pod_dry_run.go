@@ -193,8 +193,8 @@ func (d *podDryRun) createTemplate(ctx context.Context, namespace string, t *pod
 const (
 	reasonTimeout     = "the API server or a webhook for Pods did not respond within 1 s"
 	reasonUnreachable = "the API server was not reachable"
-	quotaHint         = "; Pods that the update replaces release their quota, unless maxSurge is set"
-	reasonHidden      = "you are not allowed to create Pods in this namespace; the status of the object will contain the reason"
+	quotaHint         = "; replaced Pods release their quota during the update, unless maxSurge is set"
+	reasonHidden      = "you are not allowed to create Pods in this namespace; the object's status will show the reason"
 )
 
 // reason returns the message of the API server, without the name of the Pod.
@@ -208,7 +208,7 @@ func reason(err error) string {
 	}
 	message := status.Status().Message
 	if _, text, ok := strings.Cut(message, " is invalid: "); ok && apierrors.IsInvalid(err) {
-		return "it is invalid after policies or defaults of the namespace changed it: " + text
+		return "the Pod is invalid after the namespace's policies or defaults are applied: " + text
 	}
 	if subject, text, ok := strings.Cut(message, " is forbidden: "); ok && strings.HasPrefix(subject, "pods ") {
 		return text

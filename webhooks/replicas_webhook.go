@@ -38,7 +38,7 @@ func (h *replicasHandler) Handle(ctx context.Context, req admission.Request) adm
 	}
 	all, err := autoscalers.Read(ctx, h.live, req.Namespace)
 	if err != nil {
-		return admission.Allowed("").WithWarnings("spec.replicas: is changed without regard to ModelAutoscalers: " + err.Error())
+		return admission.Allowed("").WithWarnings("spec.replicas: changed without checking for ModelAutoscalers: " + err.Error())
 	}
 	kept, warning := all.Keep(updated, old)
 	if kept == 0 {

@@ -36,7 +36,7 @@ func (h *roleReplicasHandler) Handle(ctx context.Context, req admission.Request)
 	}
 	all, err := adapters.Of(ctx, h.live, client.ObjectKey{Namespace: req.Namespace, Name: req.Name})
 	if err != nil {
-		return admission.Allowed("").WithWarnings("spec.template.roles: replicas are changed without regard to RoleScalingAdapters: " + err.Error())
+		return admission.Allowed("").WithWarnings("spec.template.roles: replicas changed without checking for RoleScalingAdapters: " + err.Error())
 	}
 	changes, warnings := rolescaling.Keep(ms, old, all)
 	var patch []jsonpatch.JsonPatchOperation

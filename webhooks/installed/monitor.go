@@ -44,11 +44,11 @@ func (m *Monitor) Observe(existing []client.Object) {
 	for _, want := range m.expected {
 		name, found := want.GetName(), "it does not exist"
 		message := "API servers do not call all webhooks as intended, so invalid objects may be accepted"
-		action := "install this version again in the same way as before; Gangway does not change the configuration"
+		action := "reinstall this version the same way as before; Gangway does not change the configuration"
 		if i := slices.IndexFunc(existing, func(o client.Object) bool { return o.GetName() == name }); i >= 0 {
 			found = strings.Join(differences(want, existing[i]), "; ")
 			if other := config.OtherNamespace(existing[i], m.namespace); other != "" {
-				found = fmt.Sprintf("it calls the Gangway in namespace %s instead of %s", other, m.namespace)
+				found = fmt.Sprintf("it calls the Gangway installation in namespace %s instead of %s", other, m.namespace)
 				message = "API servers call another installation of Gangway"
 				action = "delete one of the two installations; a cluster can have only one"
 			}

@@ -56,7 +56,7 @@ func checkLabels(pod *corev1.Pod, ms *workloadv1alpha1.ModelServing) *field.Erro
 	}
 	group := pod.Labels[names.LabelGroup]
 	if _, ok := names.GroupOrdinal(ms.Name, group); !ok {
-		return ruleOwnLabels.invalid(labelsPath.Key(names.LabelGroup), group, "use for example %q", names.Group(ms.Name, 0))
+		return ruleOwnLabels.invalid(labelsPath.Key(names.LabelGroup), group, "use a value such as %q", names.Group(ms.Name, 0))
 	}
 	if pod.Labels[names.LabelRole] == "" {
 		return ruleOwnLabels.required(labelsPath.Key(names.LabelRole), "add the role that the Pod belongs to")

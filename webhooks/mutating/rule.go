@@ -24,19 +24,19 @@ type Rule struct {
 var (
 	ruleOwner = Rule{
 		ID: "pod-owner", Field: "metadata.ownerReferences",
-		Requirement: "a Pod with labels modelserving.volcano.sh/name and modelserving.volcano.sh/group-name must be controlled by its ModelServing",
-		Example:     "a Deployment whose Pods have the labels of a ServingGroup",
+		Requirement: "a Pod with the modelserving.volcano.sh/name and modelserving.volcano.sh/group-name labels must be controlled by its ModelServing",
+		Example:     "a Deployment whose Pods have ServingGroup labels",
 		Fix:         "remove the labels, or let the ModelServing create the Pod",
 	}
 	ruleOwnerExists = Rule{
 		ID: "pod-owner-exists", Field: "metadata.ownerReferences",
-		Requirement: "the ModelServing that controls a Pod must exist and have the UID of the owner reference",
-		Example:     "a Pod restored from a backup after its ModelServing was deleted and created again",
+		Requirement: "the ModelServing that controls a Pod must exist and match the owner reference's UID",
+		Example:     "a Pod restored from a backup after its ModelServing was recreated",
 		Fix:         "use the UID of the current ModelServing, or let the ModelServing create its Pods",
 	}
 	ruleOwnLabels = Rule{
 		ID: "pod-labels", Field: "metadata.labels[]",
-		Requirement: "the labels of a Pod must name its ModelServing, its ServingGroup and its role",
+		Requirement: "a Pod's labels must identify its ModelServing, ServingGroup and role",
 		Example:     "modelserving.volcano.sh/group-name: other-0 on a Pod of sample",
 		Fix:         "use the names from the message",
 	}

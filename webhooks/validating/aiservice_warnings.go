@@ -12,7 +12,7 @@ import (
 
 var warnProviderSpelling = newRule(Rule{
 	ID: "provider-spelling", Effect: Warns, Field: "spec.provider (AIService)",
-	Requirement: `only the exact names "anthropic" and "ollama" select the format of their provider`,
+	Requirement: `only the exact names "anthropic" and "ollama" select a provider's own format`,
 	Example:     "provider: Anthropic",
 	Fix:         "use the exact name, or set spec.format",
 })
@@ -22,11 +22,11 @@ func aiServiceWarnings(service *gangwayv1alpha1.AIService) []Warning {
 	var warnings []Warning
 	if meant := meantProvider(s.Provider); s.Format == "" && meant != s.Provider {
 		warnings = append(warnings, warnProviderSpelling.warn(spec.Child("provider"),
-			"%q gets requests in OpenAI's format: use %q, or set spec.format", clip(s.Provider), meant))
+			"%q receives requests in the OpenAI format: use %q, or set spec.format", clip(s.Provider), meant))
 	}
 	if looksLikeList(s.Model) {
 		warnings = append(warnings, warnListInString.warn(spec.Child("model"),
-			"the provider is asked for %q: create one AIService for each model", clip(s.Model)))
+			"the provider receives %q as the model name: create one AIService for each model", clip(s.Model)))
 	}
 	return warnings
 }

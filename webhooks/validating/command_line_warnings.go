@@ -17,13 +17,13 @@ const argumentFields = "spec.{command,extraArgs}[], *.{containers,initContainers
 var (
 	warnJoinedArguments = newRule(Rule{
 		ID: "arguments-in-one-string", Effect: Warns, Field: argumentFields,
-		Requirement: "each entry is passed as one argument, and is not split at spaces or commas",
+		Requirement: "each entry is passed as one argument and is not split at spaces or commas",
 		Example:     `extraArgs: ["--seed 1"]`,
-		Fix:         "write each flag and each value as an entry of its own",
+		Fix:         "write each flag and each value as a separate entry",
 	})
 	warnTypographicDash = newRule(Rule{
 		ID: "typographic-dash", Effect: Warns, Field: argumentFields,
-		Requirement: "a flag starts with hyphens, which word processors turn into a dash",
+		Requirement: "flags must start with hyphens, not a typographic dash",
 		Example:     "extraArgs: [\u2014enforce-eager]",
 		Fix:         "type two hyphens",
 	})

@@ -15,7 +15,7 @@ import (
 // A maxSurge alone does not help: a rollout uses up maxUnavailable at once, and does not wait for the additional replica.
 var warnDowntime = newRule(Rule{
 	ID: "rollout-downtime", Effect: Warns, Field: "spec.replicas, spec.template.roles[].replicas",
-	Requirement: "a rollout that stops all replicas at once causes downtime",
+	Requirement: "a rollout that stops all replicas simultaneously causes downtime",
 	Example:     "replicas: 1 with the default maxUnavailable of 1",
 	Fix:         "set maxSurge: 1 and maxUnavailable: 0, if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1",
 })

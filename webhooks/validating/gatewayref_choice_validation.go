@@ -22,32 +22,32 @@ var (
 	})
 	ruleFallbackToItself = newRule(Rule{
 		ID: "fallback-to-itself", Effect: Rejects, Field: "spec.gatewayRef.fallback",
-		Requirement: "the fallback must not be a name that only this model answers",
+		Requirement: "the fallback must not be a name that only this model serves",
 		Example:     "models: [qwen] with fallback: qwen",
 		Fix:         "use the name of another model",
 	})
 	warnFallbackUnknown = newRule(Rule{
 		ID: "fallback-unknown", Effect: Warns, Field: "spec.gatewayRef.fallback",
-		Requirement: "no other model or HTTPRoute of this namespace has the name on this host, so that there is no fallback",
-		Example:     "a misspelled name, or the model of another namespace",
-		Fix:         "correct the name, or give it to a model or an HTTPRoute of this namespace",
+		Requirement: "the fallback has no effect unless another model or HTTPRoute in this namespace serves it on this host",
+		Example:     "a misspelled name, or a model in another namespace",
+		Fix:         "correct the name, or add it to a model or an HTTPRoute in this namespace",
 	})
 	warnWeightWithoutAliases = newRule(Rule{
 		ID: "weight-without-aliases", Effect: Warns, Field: "spec.gatewayRef.weight",
-		Requirement: "a weight divides only the requests for aliases, and the model has none",
+		Requirement: "the traffic weight applies only to aliases, but the model has none",
 		Example:     "weight: 10 without aliases",
 		Fix:         "list the name to share in gatewayRef.aliases of each model",
 	})
 	warnAliasNotShared = newRule(Rule{
 		ID: "alias-not-shared", Effect: Warns, Field: "spec.gatewayRef.aliases",
-		Requirement: "two models list a name without sharing it, so the model with the larger share gets all requests",
-		Example:     "weight is removed from one of two models with the same alias",
+		Requirement: "two models list the same name without splitting its traffic, so the model with the larger weight receives all requests",
+		Example:     "removing weight from one of two models that share an alias",
 		Fix:         "give both models a weight, or remove the alias from one",
 	})
 	warnChoiceIgnored = newRule(Rule{
 		ID: "gateway-ignores-weight-and-fallback", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "only Gangway's own data plane shares an alias by weight, and calls a fallback",
-		Example:     "weight or fallback with Envoy, or with a Gateway of Istio",
+		Requirement: "traffic splitting and fallback require Gangway's own data plane",
+		Example:     "weight or fallback with Envoy or an Istio Gateway",
 		Fix:         "use Gangway's own Gateway and data plane",
 	})
 )
@@ -102,22 +102,23 @@ func unknownFallbackWarnings(in route.Input, s served, team []route.Claim, path 
 	if s.fallback == "" || len(validateFallback(s, path)) > 0 || slices.ContainsFunc(team, hasName) {
 		return nil
 	}
-	return []Warning{warnFallbackUnknown.warn(path, "correct %q, or give that name to a model or an HTTPRoute here", clip(s.fallback))}
+	return []Warning{warnFallbackUnknown.warn(path, "correct %q, or add that name to a model or an HTTPRoute in this namespace", clip(s.fallback))}
 }
 
 func ignoredChoiceWarnings(models served, s ClusterState, path *field.Path) (warnings []Warning) {
 	if s.Gateway == nil || !s.hasForeignDataPlane() {
 		return nil
 	}
-	wayOut := fmt.Sprintf("the Gateway has the class %q: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnChoiceIgnored.Fix)
+	wayOut := fmt.Sprintf("the Gateway uses the %q class: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnChoiceIgnored.Fix)
 	if runsEnvoy(s.Gateway) {
-		wayOut = "the Gateway runs Envoy: set its parameter proxy to gangway"
+		wayOut = "the Gateway runs Envoy: set its proxy parameter to gangway"
 	}
 	if models.weight != nil {
-		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("weight"), "%d has no effect, and an alias stays with one model, since %s", *models.weight, wayOut))
+		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("weight"), "%d has no effect, and only one model "+
+			"serves each alias, because %s", *models.weight, wayOut))
 	}
 	if models.fallback != "" {
-		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("fallback"), "%q has no effect, since %s", clip(models.fallback), wayOut))
+		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("fallback"), "%q has no effect, because %s", clip(models.fallback), wayOut))
 	}
 	return warnings
 }

@@ -17,15 +17,15 @@ import (
 var (
 	ruleCORSOrigin = newRule(Rule{
 		ID: "gateway-cors-origin", Effect: Rejects, Field: "spec.gatewayRef.cors.allowOrigins",
-		Requirement: "allowOrigins must list origins, each with http or https, a host and no path, or only \"*\"",
+		Requirement: `allowOrigins must contain either "*" alone or http or https origins without a path`,
 		Example:     "allowOrigins: [https://chat.example.com/]",
 		Fix:         "use the origin that the message suggests",
 	})
 	ruleCORSList = newRule(Rule{
 		ID: "gateway-cors-list", Effect: Rejects, Field: "spec.gatewayRef.cors.{allowMethods,allowHeaders,exposeHeaders}",
-		Requirement: "each entry must be one method or the name of one header, and be listed once; \"*\" must be alone",
+		Requirement: `each entry must be a unique method or header name, and "*" cannot be combined with others`,
 		Example:     "allowMethods: [post]",
-		Fix:         "correct the entry, or remove the field for all methods or headers",
+		Fix:         "correct the entry, or remove the field to allow all methods or headers",
 	})
 )
 
@@ -43,7 +43,8 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 		return nil
 	}
 	if len(c.AllowOrigins) == 0 {
-		errs = append(errs, ruleCORSOrigin.required(path.Child("allowOrigins"), "add the origin of the page, for example \"https://chat.example.com\""))
+		errs = append(errs, ruleCORSOrigin.required(path.Child("allowOrigins"), "add the web page's origin, "+
+			`for example "https://chat.example.com"`))
 	}
 	check := func(name string, list []string, fixOf func(string) string) {
 		rule := ruleCORSList
@@ -55,7 +56,7 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 			case slices.Contains(list[:i], entry):
 				errs = append(errs, rule.duplicate(at, entry, "remove it"))
 			case entry == "*" && len(list) > 1:
-				errs = append(errs, rule.invalid(at, entry, "remove it, or the other entries"))
+				errs = append(errs, rule.invalid(at, entry, "remove either this entry or the others"))
 			case entry != "*" && fixOf(entry) != "":
 				errs = append(errs, rule.invalid(at, entry, "%s", fixOf(entry)))
 			}
@@ -67,7 +68,7 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 	check("exposeHeaders", c.ExposeHeaders, headerFix)
 	if c.AllowCredentials && slices.Equal(c.ExposeHeaders, []string{"*"}) {
 		errs = append(errs, ruleCORSList.invalid(path.Child("exposeHeaders").Index(0), "*",
-			"browsers ignore it with allowCredentials: list the headers, or remove the field for those of rate limits"))
+			"browsers ignore it with allowCredentials: list the headers, or remove the field to expose the rate limit headers"))
 	}
 	return append(errs, notNegative(int64(c.MaxAge), path.Child("maxAge"))...)
 }
@@ -85,7 +86,7 @@ func originFix(entry string) string {
 		return "use " + strconv.Quote(clip(u.Scheme+"://"+u.Host))
 	}
 	if scheme, _, _ := strings.Cut(strings.ToLower(entry), "://"); scheme != "http" && scheme != "https" {
-		return "the Gateway API has no other scheme: for an app or a browser extension, use \"*\" and require API keys, " +
+		return `the Gateway API does not support other schemes: for an app or a browser extension, use "*" and require API keys, ` +
 			"or remove cors and allow the origin in the engine"
 	}
 	return "use a form such as \"https://*.example.com\" or \"http://localhost:3000\""
@@ -111,9 +112,9 @@ func methodFix(entry string) string {
 func headerFix(entry string) string {
 	switch {
 	case !httpguts.ValidHeaderFieldName(entry):
-		return "use a name without spaces, commas and colons, such as \"Content-Type\""
+		return `use a name without spaces, commas or colons, such as "Content-Type"`
 	case strings.Contains(entry, "*"):
-		return "browsers know no patterns: list each header, or remove the field"
+		return "browsers do not support patterns: list each header, or remove the field"
 	}
 	return ""
 }

@@ -17,26 +17,26 @@ import (
 var (
 	ruleListenerProtocol = newRule(Rule{
 		ID: "listener-protocol", Effect: Rejects, Field: "spec.gatewayRef.sectionName",
-		Requirement: "the protocol of the listener must be HTTP or HTTPS",
+		Requirement: "the listener's protocol must be HTTP or HTTPS",
 		Example:     "sectionName of a TCP listener",
 		Fix:         "use an HTTP or HTTPS listener of the Gateway",
 	})
 	ruleListenerAdmits = newRule(Rule{
 		ID: "listener-admits", Effect: Rejects, Field: "spec.gatewayRef.sectionName",
 		Requirement: "the listener's allowedRoutes must allow HTTPRoutes from this namespace",
-		Example:     "a Gateway in another namespace without allowedRoutes (the default allows the same namespace only)",
+		Example:     "a Gateway in another namespace with the default allowedRoutes",
 		Fix:         "allow the namespace in allowedRoutes, add the labels of its selector to the namespace, or use another listener",
 	})
 	ruleListenerHost = newRule(Rule{
 		ID: "listener-host", Effect: Rejects, Field: "spec.gatewayRef.host",
-		Requirement: "the host must match the hostname of the listener",
+		Requirement: "the host must match the listener's hostname",
 		Example:     "host: llm.other.com on a listener with hostname *.example.com",
 		Fix:         "use a host that matches, or another listener",
 	})
 	ruleGatewayRequired = newRule(Rule{
 		ID: "gateway-required", Effect: Rejects, Field: "spec.gatewayRef",
 		Requirement: "with --require-gateway, the Gateway and its listener must exist",
-		Example:     "gatewayRef to a Gateway that does not exist yet, with --require-gateway",
+		Example:     "gatewayRef to a Gateway that does not exist yet",
 		Fix:         "create the Gateway first, or correct the name",
 	})
 	warnGatewayMissing = newRule(Rule{
@@ -47,20 +47,20 @@ var (
 	})
 	warnGatewayAPI = newRule(Rule{
 		ID: "gateway-api-not-installed", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "the Gateway API is not installed, so that Gangway creates no HTTPRoute",
+		Requirement: "the Gateway API is not installed, so Gangway cannot create an HTTPRoute",
 		Example:     "gatewayRef on a cluster without the Gateway API",
 		Fix:         "install the Gateway API; Gangway then creates the HTTPRoute",
 	})
 	warnGatewayUnchecked = newRule(Rule{
 		ID: "gateway-unchecked", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "the Gateway could not be read in time, so that the reference was not validated",
+		Requirement: "Gangway could not read the Gateway in time to validate the reference",
 		Example:     "gatewayRef while the manager is starting",
-		Fix:         "see the condition RouteReady of the object",
+		Fix:         "check the object's RouteReady condition",
 	})
 	warnHostClaimed = newRule(Rule{
 		ID: "host-claimed", Effect: Warns, Field: "spec.gatewayRef.host",
-		Requirement: "another object has the same host on the same listener; the first on the host gets the traffic",
-		Example:     "two ModelServings with the same host, or one with a wildcard that covers the other's",
+		Requirement: "another object uses the same host and listener, and the first to claim the host receives the traffic",
+		Example:     "two ModelServings with the same host or overlapping wildcards",
 		Fix:         "use another host or listener, or share the host with gatewayRef.models",
 	})
 )
@@ -104,7 +104,7 @@ func validateGateway(model modelinfo.View, in route.Input, s ClusterState) (fiel
 	case Absent:
 		return nil, []Warning{warnGatewayAPI.warn(path, "install it: Gangway then creates the HTTPRoute")}
 	case Unknown:
-		return nil, []Warning{warnGatewayUnchecked.warn(path, "see the condition RouteReady of the object")}
+		return nil, []Warning{warnGatewayUnchecked.warn(path, "check the object's RouteReady condition")}
 	}
 	if len(validateRef(ref, path)) > 0 {
 		return nil, nil

@@ -14,9 +14,9 @@ import (
 
 var warnIdleRole = newRule(Rule{
 	ID: "prefill-idle-role", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
-	Requirement: "without prefillDecode, only one of the roles for prefill and decode gets requests",
-	Example:     "the roles prefill and decode, and a gatewayRef with neither prefillDecode nor role",
-	Fix:         "set prefillDecode, name the role of a router in gatewayRef.role, or remove the idle role",
+	Requirement: "without prefillDecode, only one of the prefill and decode roles receives requests",
+	Example:     "prefill and decode roles without gatewayRef.prefillDecode or gatewayRef.role",
+	Fix:         "set prefillDecode, set gatewayRef.role to a router role, or remove the idle role",
 })
 
 // idleRoleWarnings warns of roles for prefill and decode that nothing connects. ms is the written model as the plugins complete it.
@@ -38,11 +38,11 @@ func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState
 	if ptr.Deref(idle.Replicas, 1) == 0 || !servesAlone(model, prefill) || !servesAlone(model, decode) {
 		return nil
 	}
-	ways := fmt.Sprintf("name the role of a router in gatewayRef.role, or remove role %q", clip(idle.Name))
+	ways := fmt.Sprintf("set gatewayRef.role to a router role, or remove role %q", clip(idle.Name))
 	if !s.hasForeignDataPlane() {
 		ways = howToConnect(written, model.Entry(decode).Engine, prefill.Name, decode.Name) + "; or " + ways
 	}
-	return []Warning{warnIdleRole.warn(prefillDecodePath, "all go to %q, and the Pods of %q idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), ways)}
+	return []Warning{warnIdleRole.warn(prefillDecodePath, "all requests go to %q, and the %q Pods stay idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), ways)}
 }
 
 // roleNamedFor returns the role with a name, or else the first one whose name contains it, such as "decoder". It can be nil.
@@ -77,7 +77,7 @@ func howToConnect(written *workloadv1alpha1.ModelServing, e *engine.Engine, pref
 	}
 	edits := "set prefillDecode: {" + settings + "}"
 	if written.Spec.GatewayRef.Role != "" {
-		edits += " in place of gatewayRef.role"
+		edits += " instead of gatewayRef.role"
 	}
 	if source := engineplugin.SourceOf(written); source == nil || source.PluginOf(decode) == "" {
 		edits += " and add the plugin " + e.Name

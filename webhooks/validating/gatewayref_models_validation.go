@@ -27,39 +27,39 @@ var (
 	})
 	ruleRefAliases = newRule(Rule{
 		ID: "gateway-aliases", Effect: Rejects, Field: "spec.gatewayRef.aliases",
-		Requirement: "an alias stands for the first entry of models, follows their rules, and counts towards their limit of 64",
+		Requirement: "aliases require an entry in models, follow the same rules, and count toward the limit of 64 names",
 		Example:     "aliases: [chat] without models",
-		Fix:         "list the name that the server knows first in models, and each other name once",
+		Fix:         "list the engine's served model name first in models, and list every other name once",
 	})
 	ruleRefNamespaces = newRule(Rule{
 		ID: "gateway-allowed-namespaces", Effect: Rejects, Field: "spec.gatewayRef.allowedNamespaces",
-		Requirement: "each entry must be the name of a namespace, or \"*\" for all",
+		Requirement: `each entry must be a namespace name, or "*" for all namespaces`,
 		Example:     "allowedNamespaces: [team-*]",
 		Fix:         "use names that kubectl get namespaces shows",
 	})
 	warnModelClaimed = newRule(Rule{
 		ID: "model-claimed", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "another object has the same model on the same host; the first to serve it keeps it",
+		Requirement: "another object lists the same model on this host, and the first to serve the name keeps it",
 		Example:     "two ModelServings with the same host and models: [qwen]",
-		Fix:         "use another name; to move a name, now remove it from the other object; to share an alias, give both a weight",
+		Fix:         "use another name; to move a name, remove it from the other object now; to share an alias, give both objects a weight",
 	})
 	warnHostNotShared = newRule(Rule{
 		ID: "host-not-shared", Effect: Warns, Field: "spec.gatewayRef.host",
-		Requirement: "the first object on the host is in another namespace and does not allow this one, which gets no requests",
-		Example:     "models on the host of another team",
+		Requirement: "another namespace owns the host and does not allow this namespace, so this model does not receive requests",
+		Example:     "models on another team's host",
 		Fix:         "ask its owner to add the namespace to gatewayRef.allowedNamespaces, or use another host",
 	})
 	warnBodyRouting = newRule(Rule{
 		ID: "gateway-body-routing", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "the Gateway is not known to read the model from the body of a request",
-		Example:     "models on a Gateway of another implementation",
-		Fix:         "set up its body-based routing, or let clients send the header X-Gateway-Model-Name",
+		Requirement: "the Gateway might not support routing by the model name in the request body",
+		Example:     "models on a third-party Gateway",
+		Fix:         "set up its body-based routing, or have clients send the X-Gateway-Model-Name header",
 	})
 	warnAliasNotRewritten = newRule(Rule{
 		ID: "gateway-aliases-not-rewritten", Effect: Warns, Field: "spec.gatewayRef.aliases",
-		Requirement: "the data plane of the Gateway does not change bodies, so that the server gets the alias as its model",
-		Example:     "aliases with a Gateway of Istio",
-		Fix:         "use Gangway's own Gateway and data plane, or teach the server the names and move them to models",
+		Requirement: "this Gateway does not rewrite request bodies, so the engine receives the alias as the model name",
+		Example:     "aliases with an Istio Gateway",
+		Fix:         "use Gangway's own Gateway and data plane, or configure the engine to serve the names and move them to models",
 	})
 )
 
@@ -104,15 +104,15 @@ func validateModels(s served, path *field.Path) (errs field.ErrorList) {
 	switch {
 	case len(aliases) == 0:
 	case len(aliases) == len(all):
-		errs = append(errs, ruleRefAliases.required(path.Child("models"), "list the name that the server knows"))
+		errs = append(errs, ruleRefAliases.required(path.Child("models"), "list the engine's served model name"))
 	case len(all) > maxNames:
-		errs = append(errs, ruleRefAliases.invalid(path.Child("aliases"), len(aliases), "this makes %d names: remove %d", len(all), len(all)-maxNames))
+		errs = append(errs, ruleRefAliases.invalid(path.Child("aliases"), len(aliases), "there are %d names: remove %d", len(all), len(all)-maxNames))
 	}
 	for i := range limited(len(all), &errs) {
 		at, rule := s.field(i, path)
 		switch name := all[i]; {
 		case strings.Contains(name, "*"):
-			errs = append(errs, rule.invalid(at, name, "list each name, or remove models to get the requests for all other models"))
+			errs = append(errs, rule.invalid(at, name, "list each name, or remove models to receive the requests for all other models"))
 		case !isPrintableName(name):
 			errs = append(errs, rule.invalid(at, name, "use a name such as \"Qwen/Qwen3-8B\""))
 		case slices.Contains(all[:i], name):
@@ -153,7 +153,7 @@ func claimWarnings(in route.Input, s served, others []route.Claim, path *field.P
 		if needsPermission {
 			share += " and " + ask
 		}
-		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is the host of %s: use another host or listener, or %s",
+		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is already used by %s: use another host or listener, or %s",
 			clip(in.Ref.Host), claimants(rivals, namespace), share)}
 	}
 	if needsPermission {
@@ -169,7 +169,7 @@ func claimWarnings(in route.Input, s served, others []route.Claim, path *field.P
 			return !slices.Contains(c.Models, name) || own.Shares(sharedalias.Of(c), name)
 		})
 		if at, _ := s.field(i, path); len(rivals) > 0 && isNew(name) {
-			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: %s", clip(name), claimants(rivals, namespace), takenNameFix(own, rivals, name)))
+			warnings = append(warnings, warnModelClaimed.warn(at, "%q is already listed by %s: %s", clip(name), claimants(rivals, namespace), takenNameFix(own, rivals, name)))
 		}
 	}
 	return warnings
@@ -212,10 +212,11 @@ func aliasWarnings(models served, s ClusterState, path *field.Path) []Warning {
 
 func bodyRoutingWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
 	if len(in.Models) > 0 && runsEnvoy(s.Gateway) {
-		return []Warning{warnBodyRouting.warn(path.Child("models"), "it runs Envoy: set its parameter proxy to gangway, or let clients send the header X-Gateway-Model-Name")}
+		return []Warning{warnBodyRouting.warn(path.Child("models"), "it runs Envoy: set its proxy parameter to gangway, "+
+			"or have clients send the X-Gateway-Model-Name header")}
 	}
 	if len(in.Models) == 0 || s.Gateway == nil || s.ControllerName == names.GatewayController {
 		return nil
 	}
-	return []Warning{warnBodyRouting.warn(path.Child("models"), "it has the class %q: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnBodyRouting.Fix)}
+	return []Warning{warnBodyRouting.warn(path.Child("models"), "it uses the %q class: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnBodyRouting.Fix)}
 }

@@ -20,13 +20,13 @@ const (
 var (
 	ruleRefPath = newRule(Rule{
 		ID: "gateway-path", Effect: Rejects, Field: "spec.gatewayRef.paths",
-		Requirement: "each entry must be a path prefix that an HTTPRoute can match, and be listed once",
+		Requirement: "each entry must be a unique path prefix that an HTTPRoute can match",
 		Example:     "paths: [/v1/*]",
 		Fix:         "use the path that the message suggests",
 	})
 	ruleRefPathCount = newRule(Rule{
 		ID: "gateway-path-count", Effect: Rejects, Field: "spec.gatewayRef.paths",
-		Requirement: "an HTTPRoute has from 1 to 128 matches, and needs one for each path of each model and alias",
+		Requirement: "an HTTPRoute allows 1 to 128 matches, and each model or alias needs one per path",
 		Example:     "3 paths with 64 models",
 		Fix:         "list fewer and shorter prefixes, such as /v1",
 	})
@@ -45,7 +45,8 @@ func validatePaths(paths *[]string, models int, path *field.Path) (errs field.Er
 	}
 	count, each := len(*paths), max(1, models)
 	if count*each > maxMatches {
-		errs = append(errs, ruleRefPathCount.invalid(path, count, "this makes %d: list at most %d prefixes, such as \"/v1\" for all paths below it",
+		errs = append(errs, ruleRefPathCount.invalid(path, count, "this requires %d matches: list at most %d prefixes, "+
+			`such as "/v1" for all paths below it`,
 			count*each, maxMatches/each))
 	}
 	for i := range limited(min(count, maxMatches), &errs) {
@@ -69,19 +70,19 @@ func pathFix(entry string) string {
 	case len(entry) > maxPathLength:
 		return "remove " + characters(len(entry)-maxPathLength) + ": the maximum is " + strconv.Itoa(maxPathLength)
 	case strings.Contains(strings.TrimSpace(entry), " /"):
-		return "it cannot have several paths: write " + flowList(listItems(entry))
+		return "it cannot contain several paths: write " + flowList(listItems(entry))
 	case strings.Contains(entry, "://"):
-		reason = "it cannot have a scheme or a host"
+		reason = "it cannot contain a scheme or a host"
 	case strings.ContainsAny(entry, "*{"):
-		reason = "it cannot have wildcards, and covers all paths below it anyway"
+		reason = "it cannot contain wildcards, and already covers all paths below it"
 	case strings.ContainsAny(entry, "?#"):
-		reason = "it cannot have a query or a fragment"
+		reason = "it cannot contain a query or a fragment"
 	case !strings.HasPrefix(entry, "/"):
 		reason = "it must begin with \"/\""
 	case hasEmptyOrDotSegment(entry):
-		reason = "it cannot have \"//\", \".\" or \"..\""
+		reason = `it cannot contain "//", "." or ".."`
 	case !plainPath.MatchString(entry):
-		reason = "it can have only letters, digits, /-._~!$&'()+,;=:@ and, for spaces and what is not ASCII, escapes in upper case"
+		reason = "it can contain only letters, digits, /-._~!$&'()+,;=:@ and uppercase escapes for spaces and non-ASCII characters"
 	default:
 		return ""
 	}

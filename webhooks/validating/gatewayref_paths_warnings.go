@@ -17,27 +17,27 @@ import (
 var (
 	warnKeyBypassed = newRule(Rule{
 		ID: "engine-key-bypassed", Effect: Warns, Field: "spec.gatewayRef.paths",
-		Requirement: "vLLM's API key does not guard /invocations and other paths that run the model",
+		Requirement: "vLLM's API key does not protect /invocations and some other inference paths",
 		Example:     "--api-key or VLLM_API_KEY without paths",
 		Fix:         "set paths: [/v1]",
 	})
 	warnOperatorPaths = newRule(Rule{
 		ID: "operator-paths", Effect: Warns, Field: "spec.gatewayRef.paths",
-		Requirement: "the engine has paths that control it, and only Gangway's own data plane closes those that it knows",
+		Requirement: "the engine exposes administrative paths, and only Gangway's own data plane blocks the known ones",
 		Example:     "VLLM_SERVER_DEV_MODE=1 or VLLM_ALLOW_RUNTIME_LORA_UPDATING=true without paths",
 		Fix:         "list the paths that clients need, such as [/v1/chat/completions, /v1/models]",
 	})
 	warnDefaultOutranks = newRule(Rule{
 		ID: "default-with-paths", Effect: Warns, Field: "spec.gatewayRef.paths",
-		Requirement: "on a Gateway of another implementation the longest path wins, so that the default of a host can take the requests for its other models",
-		Example:     "paths without models, on a host that has objects with models",
+		Requirement: "third-party Gateways prefer the longest path, so a host's default model can capture requests for its other models",
+		Example:     "paths without models on a shared host",
 		Fix:         "set models, or give the other objects on the host the same paths",
 	})
 	warnTransferParams = newRule(Rule{
 		ID: "gateway-transfer-params", Effect: Warns, Field: "spec.gatewayRef.transferParams",
-		Requirement: "the data plane of the Gateway does not change bodies, so that the engine gets the transfer parameters of clients",
-		Example:     "transferParams: Remove with a Gateway of Istio",
-		Fix:         "use Gangway's own Gateway and data plane, or remove them in yours",
+		Requirement: "this Gateway does not rewrite request bodies, so clients' transfer parameters reach the engine",
+		Example:     "transferParams: Remove with an Istio Gateway",
+		Fix:         "use Gangway's own Gateway and data plane, or remove the parameters in your own Gateway",
 	})
 )
 
@@ -61,10 +61,10 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 		warnings = append(warnings, warnOperatorPaths.warn(path, "%s %s: %s", cause, effect, warnOperatorPaths.Fix))
 	}
 	if e.turnsOn(engine.VLLMRuntimeAdapters) && (e.paths == nil || foreign && e.coversAdapterPaths()) {
-		add(engine.VLLMRuntimeAdapters, "lets clients load and unload adapters below /v1")
+		add(engine.VLLMRuntimeAdapters, "lets clients load and unload adapters under /v1")
 	}
 	if setting := e.openPrefix(); setting != "" {
-		add(setting, "serves them below a prefix, where it does not know them")
+		add(setting, "serves them under a prefix, where the data plane does not recognize them")
 	}
 	if e.paths != nil {
 		if otherController && e.outranksModels(s.Claims) {

@@ -17,32 +17,32 @@ import (
 var (
 	rulePrefillProtocol = newRule(Rule{
 		ID: "prefill-protocol", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.protocol",
-		Requirement: "prefillDecode must name the protocol of the engine",
+		Requirement: "prefillDecode must specify the engine's protocol",
 		Example:     "prefillDecode: {}",
 		Fix:         "use vLLM or SGLang",
 	})
 	rulePrefillRoles = newRule(Rule{
 		ID: "prefill-roles", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.{prefillRole,decodeRole}",
-		Requirement: "prefillRole and decodeRole, by default prefill and decode, must be two different roles",
+		Requirement: "prefillRole and decodeRole (prefill and decode by default) must be two different roles",
 		Example:     "prefillRole: prefil",
 		Fix:         "use the names that the message lists",
 	})
 	rulePrefillFront = newRule(Rule{
 		ID: "prefill-front-role", Effect: Rejects, Field: "spec.gatewayRef.role",
-		Requirement: "with prefillDecode, the role that gets the traffic must be the decode role",
+		Requirement: "with prefillDecode, the role that receives traffic must be the decode role",
 		Example:     "role: prefill",
 		Fix:         "remove role",
 	})
 	rulePrefillMinPrompt = newRule(Rule{
 		ID: "prefill-min-prompt", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.minPromptBytes",
-		Requirement: "a decode server of SGLang cannot serve a prompt alone",
+		Requirement: "an SGLang decode server cannot process a prompt without a prefill server",
 		Example:     "minPromptBytes with protocol: SGLang",
 		Fix:         "remove minPromptBytes",
 	})
 	warnNoConnector = newRule(Rule{
 		ID: "prefill-connector", Effect: Warns, Field: "spec.template.roles.entryTemplate",
-		Requirement: "the arguments do not show that the engine hands requests over",
-		Example:     "prefillDecode with a vLLM without --kv-transfer-config",
+		Requirement: "the engine's arguments do not appear to enable KV cache transfer",
+		Example:     "prefillDecode with vLLM but without --kv-transfer-config",
 		Fix:         "add the flag that the message names",
 	})
 	warnReplacedConnector = newRule(Rule{
@@ -53,21 +53,21 @@ var (
 	})
 	warnBootstrapPort = newRule(Rule{
 		ID: "prefill-bootstrap-port", Effect: Warns, Field: "spec.template.roles.entryTemplate",
-		Requirement: "Gangway cannot read the bootstrap port of SGLang, and uses the default",
+		Requirement: "Gangway cannot determine the SGLang bootstrap port, so it uses the default",
 		Example:     "--disaggregation-bootstrap-port=$(PORT)",
 		Fix:         "write the number in the flag, or in the annotation " + engine.AnnotationBootstrapPort,
 	})
 	warnNoSideChannel = newRule(Rule{
 		ID: "prefill-running-pods", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
-		Requirement: "only new Pods get " + engine.EnvSideChannelHost + ", and a prefill Pod without it gets no requests",
-		Example:     "prefillDecode is added to a model that runs with a connector",
+		Requirement: "only new Pods receive " + engine.EnvSideChannelHost + ", and prefill Pods without it do not receive requests",
+		Example:     "adding prefillDecode to a running model that has a connector",
 		Fix:         "replace the Pods with kubectl gangway restart",
 	})
 	warnDecodeAlone = newRule(Rule{
 		ID: "prefill-gateway", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
-		Requirement: "only Gangway's own data plane calls both roles, and this Gateway sends requests to the decode role alone",
-		Example:     "prefillDecode with a Gateway of Istio",
-		Fix:         "use Gangway's own Gateway and data plane, or a router in place of prefillDecode",
+		Requirement: "prefillDecode requires Gangway's own data plane, so this Gateway sends requests only to the decode role",
+		Example:     "prefillDecode with an Istio Gateway",
+		Fix:         "use Gangway's own Gateway and data plane, or use a router instead of prefillDecode",
 	})
 )
 
@@ -85,7 +85,7 @@ func validatePrefillDecode(ms *workloadv1alpha1.ModelServing) (errs field.ErrorL
 		errs = append(errs, rulePrefillMinPrompt.invalid(path.Child("minPromptBytes"), settings.MinPromptBytes, "%s", rulePrefillMinPrompt.Fix))
 	}
 	if ref.Role != "" && ref.Role != settings.DecodeRole {
-		errs = append(errs, rulePrefillFront.invalid(field.NewPath("spec", "gatewayRef", "role"), ref.Role, "remove it for %q", clip(settings.DecodeRole)))
+		errs = append(errs, rulePrefillFront.invalid(field.NewPath("spec", "gatewayRef", "role"), ref.Role, "remove it to use %q", clip(settings.DecodeRole)))
 	}
 	roles := roleNames(ms)
 	for _, role := range [...]struct{ field, name string }{{"prefillRole", settings.PrefillRole}, {"decodeRole", settings.DecodeRole}} {
@@ -148,7 +148,7 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 		case role.Name == settings.PrefillRole:
 			needs(engine.Prefill, "--disaggregation-mode=prefill")
 			if port, unreadable := engine.BootstrapPort(&role.EntryTemplate); unreadable != "" {
-				warnings = append(warnings, warnBootstrapPort.warn(path, "that is %d, not %q: %s", port, clip(unreadable), warnBootstrapPort.Fix))
+				warnings = append(warnings, warnBootstrapPort.warn(path, "the default is %d, not %q: %s", port, clip(unreadable), warnBootstrapPort.Fix))
 			}
 		}
 	}

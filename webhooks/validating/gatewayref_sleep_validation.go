@@ -11,7 +11,7 @@ import (
 
 var ruleYieldBeforeIdle = newRule(Rule{
 	ID: "gateway-yield-order", Effect: Rejects, Field: "spec.gatewayRef.scaleToZero.yieldSeconds",
-	Requirement: "yieldSeconds must not exceed idleSeconds, after which the model sleeps anyway",
+	Requirement: "yieldSeconds must not exceed idleSeconds, after which the model scales to zero anyway",
 	Example:     "yieldSeconds: 3600 without idleSeconds",
 	Fix:         "lower it, or raise idleSeconds",
 })

@@ -9,14 +9,15 @@ import (
 
 var warnNeverSleeps = newRule(Rule{
 	ID: "gateway-scale-to-zero", Effect: Warns, Field: "spec.gatewayRef.scaleToZero",
-	Requirement: "the data plane of the Gateway cannot wake the model, so that it never sleeps",
-	Example:     "scaleToZero with a Gateway of Istio",
+	Requirement: "this Gateway cannot trigger a cold start, so the model never scales to zero",
+	Example:     "scaleToZero with an Istio Gateway",
 	Fix:         "use Gangway's own Gateway, or remove scaleToZero",
 })
 
 func sleepWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
 	if in.ScaleToZero != nil && runsEnvoy(s.Gateway) {
-		return []Warning{warnNeverSleeps.warn(path.Child("scaleToZero"), "it runs Envoy: set its parameter proxy to gangway, or remove scaleToZero")}
+		return []Warning{warnNeverSleeps.warn(path.Child("scaleToZero"), "it runs Envoy: set its proxy parameter to "+
+			"gangway, or remove scaleToZero")}
 	}
 	if in.ScaleToZero == nil || s.ControllerName == "" || s.ControllerName == names.GatewayController {
 		return nil

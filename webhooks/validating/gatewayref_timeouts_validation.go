@@ -14,21 +14,21 @@ import (
 var (
 	ruleRefTimeout = newRule(Rule{
 		ID: "gateway-timeout", Effect: Rejects, Field: "spec.gatewayRef.timeouts.{request,backendRequest}",
-		Requirement: "a timeout must consist of up to four whole numbers below 100000, each with the unit h, m, s or ms",
+		Requirement: "a timeout must consist of up to four integers below 100000, each followed by h, m, s or ms",
 		Example:     "request: 1.5h",
 		Fix:         "use a value such as 600s or 1h30m, or 0s for no limit",
 	})
 	ruleRefTimeoutOrder = newRule(Rule{
 		ID: "gateway-timeout-order", Effect: Rejects, Field: "spec.gatewayRef.timeouts.backendRequest",
-		Requirement: "backendRequest must not be longer than request",
+		Requirement: "backendRequest must not exceed request",
 		Example:     "request: 1m with backendRequest: 5m",
 		Fix:         "shorten it, or raise request",
 	})
 	warnDefaultTimeout = newRule(Rule{
 		ID: "gateway-default-timeout", Effect: Warns, Field: "spec.gatewayRef.timeouts.request",
-		Requirement: "by default, the Gateway ends each response after 15 s, also a stream",
-		Example:     "gatewayRef without timeouts to a Gateway of Envoy Gateway, kgateway or Contour",
-		Fix:         "set the time of your longest response, such as 10m, or 0s for no limit",
+		Requirement: "by default, this Gateway cuts off responses after 15 seconds, including streams",
+		Example:     "gatewayRef without timeouts on Envoy Gateway, kgateway or Contour",
+		Fix:         "set it to the duration of your longest response, such as 10m, or to 0s for no limit",
 	})
 )
 

@@ -24,31 +24,31 @@ import (
 var (
 	ruleRefName = newRule(Rule{
 		ID: "gateway-name", Effect: Rejects, Field: "spec.gatewayRef.{name,namespace}",
-		Requirement: "gatewayRef must contain the name of a Gateway, a DNS-1123 subdomain, and may contain its namespace, a DNS-1123 label",
+		Requirement: "the Gateway's name is required and must be a DNS-1123 subdomain, and its optional namespace must be a DNS-1123 label",
 		Example:     "gatewayRef without name",
 		Fix:         "use a name that kubectl get gateways -A shows",
 	})
 	ruleRefSection = newRule(Rule{
 		ID: "gateway-section", Effect: Rejects, Field: "spec.gatewayRef.sectionName",
-		Requirement: "sectionName must be the name of a listener of the Gateway, a DNS-1123 subdomain",
+		Requirement: "sectionName must be the name of a Gateway listener (a DNS-1123 subdomain)",
 		Example:     "gatewayRef without sectionName",
 		Fix:         "use the name of a listener from the Gateway's spec.listeners",
 	})
 	ruleRefHost = newRule(Rule{
 		ID: "gateway-host", Effect: Rejects, Field: "spec.gatewayRef.host",
-		Requirement: "host must be a DNS name in lower case, and may start with \"*.\"",
+		Requirement: `host must be a lowercase DNS name, optionally starting with "*."`,
 		Example:     "host: https://llm.example.com:443",
 		Fix:         "use the name that the message suggests",
 	})
 	ruleRefRole = newRule(Rule{
 		ID: "gateway-role", Effect: Rejects, Field: "spec.gatewayRef.role",
-		Requirement: "role must be the name of the role whose entry Pods get the traffic",
+		Requirement: "role must specify the role whose entry Pods receive traffic",
 		Example:     "role: prefil",
-		Fix:         "use the name that the message suggests, or remove the field for the first role",
+		Fix:         "use the name that the message suggests, or remove the field to use the first role",
 	})
 	ruleRefPort = newRule(Rule{
 		ID: "gateway-port", Effect: Rejects, Field: "spec.gatewayRef.port",
-		Requirement: "port must be a container port of the role's entry template",
+		Requirement: "port must be a container port in the role's entry template",
 		Example:     "port: 9000 with containerPort: 8000",
 		Fix:         "use one of the ports that the message lists, or add the containerPort",
 	})
@@ -63,16 +63,17 @@ func validateRef(ref *workloadv1alpha1.GatewayReference, path *field.Path) field
 		errs = append(errs, ruleRefName.invalid(path.Child("name"), ref.Name, "%s", gatewayNameFix(ref.Name)))
 	}
 	if ref.Namespace != "" && len(validation.IsDNS1123Label(ref.Namespace)) > 0 {
-		errs = append(errs, ruleRefName.invalid(path.Child("namespace"), ref.Namespace, "use lower case, digits and '-', or remove it for the namespace of the object"))
+		errs = append(errs, ruleRefName.invalid(path.Child("namespace"), ref.Namespace, "use lowercase letters, digits and '-', "+
+			"or remove it to use the object's namespace"))
 	}
 	switch {
 	case ref.SectionName == "":
 		errs = append(errs, ruleRefSection.required(path.Child("sectionName"), "use the name of a listener from the Gateway's spec.listeners"))
 	case len(validation.IsDNS1123Subdomain(ref.SectionName)) > 0:
-		errs = append(errs, ruleRefSection.invalid(path.Child("sectionName"), ref.SectionName, "use lower case, digits, '-' and '.'"))
+		errs = append(errs, ruleRefSection.invalid(path.Child("sectionName"), ref.SectionName, "use lowercase letters, digits, '-' and '.'"))
 	}
 	if ref.Host == "" {
-		return append(errs, ruleRefHost.required(path.Child("host"), "add the host name of the model, for example \"llm.example.com\""))
+		return append(errs, ruleRefHost.required(path.Child("host"), `add the model's hostname, for example "llm.example.com"`))
 	}
 	if fix := hostFix(ref.Host); fix != "" {
 		errs = append(errs, ruleRefHost.invalid(path.Child("host"), ref.Host, "%s", fix))
@@ -85,11 +86,11 @@ func gatewayNameFix(written string) string {
 	namespace, name, hasSlash := strings.Cut(written, "/")
 	switch {
 	case !hasSlash:
-		return "use lower case, digits, '-' and '.'"
+		return "use lowercase letters, digits, '-' and '.'"
 	case len(validation.IsDNS1123Label(namespace)) == 0 && isObjectName(name):
-		return fmt.Sprintf("set name to %q, and the field namespace to %q", clip(name), namespace)
+		return fmt.Sprintf("set name to %q and namespace to %q", clip(name), namespace)
 	default:
-		return "use the Gateway's name alone, and put its namespace into the field namespace"
+		return "use only the Gateway's name, and put its namespace in the namespace field"
 	}
 }
 
@@ -138,9 +139,9 @@ func hostFix(host string) string {
 func unsupportedPart(host string) string {
 	switch {
 	case strings.Contains(host, "://"):
-		return ": the protocol of the listener defines the scheme"
+		return ": the listener's protocol defines the scheme"
 	case strings.Contains(host, "/"):
-		return ": a host contains no path"
+		return ": a host cannot contain a path"
 	case strings.Contains(host, ":"):
 		return ": the listener defines the port"
 	default:
@@ -178,7 +179,7 @@ func validateRefTarget(ms *workloadv1alpha1.ModelServing, path *field.Path) fiel
 		return nil // validatePrefillDecode reports this error.
 	}
 	if role == nil {
-		return field.ErrorList{ruleRefRole.notFound(path.Child("role"), name, "remove it for %q, or correct it: %s", clip(roles[0]), chooseRole(name, roles))}
+		return field.ErrorList{ruleRefRole.notFound(path.Child("role"), name, "remove it to use %q, or correct it: %s", clip(roles[0]), chooseRole(name, roles))}
 	}
 	if ref.Port == nil {
 		return nil
@@ -189,7 +190,7 @@ func validateRefTarget(ms *workloadv1alpha1.ModelServing, path *field.Path) fiel
 		return field.ErrorList{ruleRefPort.invalid(path.Child("port"), *ref.Port, "use a number from 1 to 65535")}
 	case len(exposed) == 0 && *ref.Port != names.DefaultPort:
 		return field.ErrorList{ruleRefPort.invalid(path.Child("port"), *ref.Port,
-			"role %q lists no ports: add containerPort %d to spec.template.roles[%d].entryTemplate", clip(role.Name), *ref.Port, i)}
+			"role %q does not list any ports: add containerPort %d to spec.template.roles[%d].entryTemplate", clip(role.Name), *ref.Port, i)}
 	case len(exposed) > 0 && !slices.Contains(exposed, *ref.Port):
 		return field.ErrorList{ruleRefPort.invalid(path.Child("port"), *ref.Port,
 			"role %q exposes %s: use one of them, or add containerPort %d to spec.template.roles[%d].entryTemplate",

@@ -12,9 +12,9 @@ import (
 
 var warnListInString = newRule(Rule{
 	ID: "list-in-one-string", Effect: Warns, Field: "spec.gatewayRef.{paths,models,aliases}[], spec.modelName, spec.model (AIService)",
-	Requirement: "the text looks like a list, but counts as one value",
+	Requirement: "the text looks like a list but is treated as a single value",
 	Example:     `paths: ["/v1,/health"]`,
-	Fix:         "write each value as an entry of its own",
+	Fix:         "write each value as a separate entry",
 })
 
 // listItems splits a text at the characters with which people write a list in one line.
@@ -43,7 +43,7 @@ func listEntryWarnings(list *[]string, path *field.Path) []Warning {
 	for i, entry := range ptr.Deref(list, nil) {
 		if looksLikeList(entry) && len(warnings) < maxErrors {
 			warnings = append(warnings, warnListInString.warn(path.Index(i),
-				"requests match only %q as a whole: write %s", clip(entry), flowList(listItems(entry))))
+				"requests match only the entire string %q: write %s", clip(entry), flowList(listItems(entry))))
 		}
 	}
 	return warnings
@@ -54,7 +54,8 @@ func modelNameWarnings(name string, path *field.Path) []Warning {
 		return nil
 	}
 	return []Warning{warnListInString.warn(path,
-		"clients must send %q as a whole: keep one name, list it in gatewayRef.models, and the others in gatewayRef.aliases", clip(name))}
+		"clients must send the entire string %q: keep one name, list it in gatewayRef.models, "+
+			"and list the others in gatewayRef.aliases", clip(name))}
 }
 
 // flowList returns a list as it can be pasted into a manifest. A long list is cut.

@@ -14,21 +14,21 @@ import (
 var (
 	ruleCoordination = newRule(Rule{
 		ID: "coordination", Effect: Rejects, Field: "spec.rolloutStrategy.roleCoordination",
-		Requirement: "must have a maxSkew, and may have roles, and dependencies among them without a cycle",
-		Example:     "a depends on b, and b on a",
+		Requirement: "roleCoordination requires maxSkew, and its optional dependencies must connect coordinated roles without a cycle",
+		Example:     "two roles that depend on each other",
 		Fix:         "correct what the message names",
 	})
 	ruleCoordinationRole = newRule(Rule{
 		ID: "coordination-role", Effect: Rejects, Field: "roleCoordination.{roles,dependencies}",
 		Requirement: "must be the name of a role",
-		Example:     "dependsOn: [decoder] with a role decode",
+		Example:     "dependsOn: [decoder] when the role is decode",
 		Fix:         "use a name from spec.template.roles",
 	})
 	warnOnlyDependency = newRule(Rule{
 		ID: "coordination-one-replica", Effect: Warns, Field: "spec.template.roles[].replicas",
-		Requirement: "the only replica of a dependency is updated first, so that old replicas of other roles call the new one",
-		Example:     "dependsOn: [decode] with one replica of decode",
-		Fix:         "set maxSurge of the role to 1, or use more replicas",
+		Requirement: "a dependency's only replica is updated first, so other roles' old replicas call the new version",
+		Example:     "dependsOn: [decode] with one decode replica",
+		Fix:         "set the role's maxSurge to 1, or use more replicas",
 	})
 )
 

@@ -10,7 +10,7 @@ import (
 
 var ruleMaxDrain = newRule(Rule{
 	ID: "max-drain", Effect: Rejects, Field: "gatewayRef.maxDrainSeconds",
-	Requirement: "must be 0, or at least drainSeconds",
+	Requirement: "must be 0 or at least drainSeconds",
 	Example:     "maxDrainSeconds: 10 with the default drainSeconds of 30",
 	Fix:         "raise it, lower drainSeconds, or use 0 to drain only for drainSeconds",
 })
@@ -23,7 +23,7 @@ func validateDrain(ref *workloadv1alpha1.GatewayReference, path *field.Path) fie
 func validateMaxDrain(most, least int32, path *field.Path) (errs field.ErrorList) {
 	if most != 0 && most < least {
 		errs = append(errs, ruleMaxDrain.invalid(path.Child("maxDrainSeconds"), most,
-			"drainSeconds is %d, so raise this or lower that, or use 0 to drain only for drainSeconds", least))
+			"drainSeconds is %d: raise maxDrainSeconds, lower drainSeconds, or use 0 to drain only for drainSeconds", least))
 	}
 	return errs
 }

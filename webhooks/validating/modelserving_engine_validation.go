@@ -20,74 +20,74 @@ const engineArgsField = "*Template.spec.containers[].args"
 var (
 	ruleOneEngine = newRule(Rule{
 		ID: "engine-plugins", Effect: Rejects, Field: "spec.plugins[].name",
-		Requirement: "a role can have only one of the plugins vllm and sglang",
+		Requirement: "a role cannot use both the vllm and sglang plugins",
 		Example:     "plugins: [{name: vllm}, {name: sglang}]",
 		Fix:         "remove one, or give each its own scope.roles",
 	})
 	ruleEngineContainer = newRule(Rule{
 		ID: "engine-container", Effect: Rejects, Field: "*Template.spec.containers",
-		Requirement: "each role in the scope of an engine's plugin must have one container that runs this engine",
-		Example:     "plugins: [{name: vllm}] with a role for a router",
+		Requirement: "each role in an engine plugin's scope must have one container that runs that engine",
+		Example:     "plugins: [{name: vllm}] with a router role",
 		Fix:         "name the container after the plugin, or list only the other roles in scope.roles",
 	})
 	ruleEngineModel = newRule(Rule{
 		ID: "engine-model", Effect: Rejects, Field: engineArgsField,
-		Requirement: "the engine needs a model",
-		Example:     "plugins: [{name: vllm}] without weights and args",
+		Requirement: "the engine requires a model",
+		Example:     "plugins: [{name: vllm}] without weights or args",
 		Fix:         "set spec.weights, or make the model's name or path the first argument",
 	})
 	ruleEngineProtocol = newRule(Rule{
 		ID: "engine-protocol", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.protocol",
-		Requirement: "the protocol must be that of the engine of both roles",
-		Example:     "protocol: SGLang with the plugin vllm",
+		Requirement: "the protocol must match the engine in both roles",
+		Example:     "protocol: SGLang with the vllm plugin",
 		Fix:         "change the protocol or the plugin",
 	})
 	ruleEngineName = newRule(Rule{
 		ID: "engine-served-name", Effect: Rejects, Field: "spec.gatewayRef.models[]",
-		Requirement: "a served name cannot start with '-' or, in SGLang, contain ':'",
-		Example:     `models: ["qwen:8b"] with the plugin sglang`,
+		Requirement: "a served model name cannot start with '-' or, in SGLang, contain ':'",
+		Example:     `models: ["qwen:8b"] with the sglang plugin`,
 		Fix:         "use another name, and move this one to gatewayRef.aliases",
 	})
 	warnEngineNames = newRule(Rule{
 		ID: "engine-one-name", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "SGLang takes one served name, so the plugin passes only the first",
-		Example:     "models: [qwen, chat] with the plugin sglang",
+		Requirement: "SGLang accepts only one served model name, so the plugin passes only the first",
+		Example:     "models: [qwen, chat] with the sglang plugin",
 		Fix:         "move the others to gatewayRef.aliases",
 	})
 	warnEngineFlags = newRule(Rule{
 		ID: "engine-flags-withheld", Effect: Warns, Field: engineArgsField,
-		Requirement: "the plugin edits no script and overrides no --config",
+		Requirement: "the plugin does not edit scripts or override --config files",
 		Example:     `command: [sh, -c, "vllm serve /model"] with workerReplicas: 1`,
 		Fix:         "pass the arguments that the message lists",
 	})
 	warnEnginePort = newRule(Rule{
 		ID: "engine-port", Effect: Warns, Field: "spec.gatewayRef.port",
-		Requirement: "requests go to the first port of the Pod, which is not the engine's",
-		Example:     "a sidecar with a port before the engine's container",
-		Fix:         "set the port that is to get the requests",
+		Requirement: "requests go to the Pod's first port, which is not the engine's port",
+		Example:     "a sidecar with a port, listed before the engine",
+		Fix:         "set the port that should receive the requests",
 	})
 	warnEnginePortTaken = newRule(Rule{
 		ID: "engine-port-taken", Effect: Warns, Field: engineArgsField,
-		Requirement: "the engine cannot listen on the port of another container",
-		Example:     "a proxy on port 8000 beside vLLM without --port",
-		Fix:         "give the engine another one with --port",
+		Requirement: "the engine cannot listen on a port that another container uses",
+		Example:     "a proxy on port 8000 alongside vLLM without --port",
+		Fix:         "use --port to give the engine another port",
 	})
 	warnEngineProbe = newRule(Rule{
 		ID: "engine-probe", Effect: Warns, Field: "*Template.spec.containers[].readinessProbe",
-		Requirement: "the plugin knows no port at which it can probe the engine, so the Pod can be Ready before the model has loaded",
+		Requirement: "the plugin cannot find a port to probe, so the Pod can become Ready before the model loads",
 		Example:     "args: [--host=127.0.0.1]",
 		Fix:         "add a readinessProbe",
 	})
 	warnEngineBackend = newRule(Rule{
 		ID: "engine-transfer-backend", Effect: Warns, Field: engineArgsField,
-		Requirement: "prefill and decode of SGLang need the same transfer backend",
+		Requirement: "SGLang prefill and decode roles must use the same transfer backend",
 		Example:     "only the prefill role requests rdma/ib",
 		Fix:         "set " + engine.TransferBackendFlag + " in both roles",
 	})
 	warnEngineRDMA = newRule(Rule{
 		ID: "engine-rdma-unused", Effect: Warns, Field: engineArgsField,
-		Requirement: "the cache can go from prefill to decode over TCP, although the Pod may have RDMA",
-		Example:     "a privileged Pod of SGLang with hostNetwork",
+		Requirement: "the KV cache might be transferred over TCP even if the Pod supports RDMA",
+		Example:     "a privileged SGLang Pod with hostNetwork",
 		Fix:         "choose the network as the message says",
 	})
 )
@@ -200,7 +200,7 @@ func validateEngineRoute(ref engine.Route, r engineRole) (errs field.ErrorList) 
 	isPrefillOrDecode := ref.Protocol != "" && (r.Name == ref.PrefillRole || r.Name == ref.DecodeRole)
 	if isPrefillOrDecode && ref.Protocol != string(r.entry.Engine.Protocol) {
 		errs = append(errs, ruleEngineProtocol.invalid(prefillDecodePath.Child("protocol"), ref.Protocol,
-			"role %q has the plugin %s: use %s, or change the plugin", clip(r.Name), r.plugin, r.entry.Engine.Protocol))
+			"role %q uses the %s plugin: use %s, or change the plugin", clip(r.Name), r.plugin, r.entry.Engine.Protocol))
 	}
 	for i, name := range r.entry.ServedNames() {
 		isRefused := strings.HasPrefix(name, "-") || r.plugin == plugins.SGLang && i == 0 && strings.Contains(name, ":")
@@ -268,7 +268,8 @@ func enginePortWarnings(ms *workloadv1alpha1.ModelServing, r engineRole) []Warni
 	if !r.entry.TakesRequests || backend.Port == port {
 		return nil
 	}
-	return []Warning{warnEnginePort.warn(field.NewPath("spec", "gatewayRef", "port"), "set it to %d for the engine, or to %d if that is a proxy", port, backend.Port)}
+	return []Warning{warnEnginePort.warn(field.NewPath("spec", "gatewayRef", "port"), "set it to %d for the engine, "+
+		"or to %d if that port belongs to a proxy", port, backend.Port)}
 }
 
 func transferBackendWarnings(roles []engineRole) []Warning {
@@ -279,7 +280,7 @@ func transferBackendWarnings(roles []engineRole) []Warning {
 		return nil
 	}
 	has := func(r engineRole) string {
-		return fmt.Sprintf("%s has %q", clip(r.Name), clip(r.entry.TransferBackend()))
+		return fmt.Sprintf("%s uses %q", clip(r.Name), clip(r.entry.TransferBackend()))
 	}
 	return []Warning{warnEngineBackend.warn(pair[1].containerPath(pair[1].entry).Child("args"), "%s and %s: %s", has(pair[0]), has(pair[1]), warnEngineBackend.Fix)}
 }

@@ -22,11 +22,11 @@ var (
 		ID: "eviction-object", Effect: Rejects, Field: "evictionStrategy, evictionStrategy.roleMinAvailable",
 		Requirement: "must be an object",
 		Example:     "evictionStrategy: Role",
-		Fix:         "use for example evictionStrategy: {minAvailable: 2}, or {protectionLevel: Role, roleMinAvailable: {decode: 2}}",
+		Fix:         "use a value such as evictionStrategy: {minAvailable: 2}, or {protectionLevel: Role, roleMinAvailable: {decode: 2}}",
 	})
 	ruleEvictionField = newRule(Rule{
 		ID: "eviction-field", Effect: Rejects, Field: "evictionStrategy",
-		Requirement: "the fields are protectionLevel, minAvailable and roleMinAvailable",
+		Requirement: "the supported fields are protectionLevel, minAvailable and roleMinAvailable",
 		Example:     "evictionStrategy: {maxUnavailable: 1}",
 		Fix:         "use one of them, or remove the field",
 	})
@@ -34,23 +34,23 @@ var (
 		ID: "eviction-level", Effect: Rejects, Field: "evictionStrategy.protectionLevel",
 		Requirement: "must be ServingGroup or Role",
 		Example:     "protectionLevel: Pod",
-		Fix:         "use one of them, or remove it for ServingGroup",
+		Fix:         "use one of them, or remove it to use ServingGroup",
 	})
 	ruleEvictionRole = newRule(Rule{
 		ID: "eviction-role", Effect: Rejects, Field: "evictionStrategy.roleMinAvailable",
 		Requirement: "each key must be the name of a role",
-		Example:     "roleMinAvailable: {decoder: 1} with a role decode",
+		Example:     "roleMinAvailable: {decoder: 1} when the role is decode",
 		Fix:         "use a name from spec.template.roles",
 	})
 	ruleEvictionMinimum = newRule(Rule{
 		ID: "eviction-minimum", Effect: Rejects, Field: evictionMinimumFields,
-		Requirement: "must be a whole number from 0 to 2147483647, or a percentage from 0% to 100%",
+		Requirement: "must be an integer from 0 to 2147483647, or a percentage from 0% to 100%",
 		Example:     "minAvailable: -1",
-		Fix:         `use for example 2 without quotes, or "50%"`,
+		Fix:         `use a value such as 2 without quotes, or "50%"`,
 	})
 	ruleEvictionRequired = newRule(Rule{
 		ID: "eviction-required", Effect: Rejects, Field: evictionMinimumFields,
-		Requirement: "protectionLevel ServingGroup, the default, requires minAvailable, and Role requires roleMinAvailable",
+		Requirement: "protectionLevel ServingGroup (the default) requires minAvailable, and Role requires roleMinAvailable",
 		Example:     "evictionStrategy: {protectionLevel: Role}",
 		Fix:         "add it, change protectionLevel, or remove evictionStrategy",
 	})
@@ -62,7 +62,7 @@ var (
 	})
 	warnEvictionNever = newRule(Rule{
 		ID: "eviction-never", Effect: Warns, Field: evictionMinimumFields,
-		Requirement: "this minimum never allows the eviction of a replica that serves, so that a node drain does not end",
+		Requirement: "this minimum blocks the eviction of every serving replica, so node drains never finish",
 		Example:     "minAvailable: 3 with replicas: 3",
 		Fix:         "lower it, add replicas, or set a maxSurge",
 	})

@@ -15,7 +15,7 @@ import (
 var (
 	ruleGangRole = newRule(Rule{
 		ID: "gang-role", Effect: Rejects, Field: "spec.template.gangPolicy.minRoleReplicas[]",
-		Requirement: "the keys of minRoleReplicas must be names of roles",
+		Requirement: "each key in minRoleReplicas must be the name of a role",
 		Example:     "minRoleReplicas: {prefil: 2}",
 		Fix:         "use the name that the message suggests",
 	})
@@ -45,7 +45,7 @@ var (
 	})
 	ruleTopologyTier = newRule(Rule{
 		ID: "topology-tier", Effect: Rejects, Field: "spec.template.networkTopology.*",
-		Requirement: "only one of highestTierAllowed, which must be 0 or more, and highestTierName can be set",
+		Requirement: "highestTierAllowed must be 0 or more and cannot be combined with highestTierName",
 		Example:     "highestTierAllowed: 2 and highestTierName: rack",
 		Fix:         "remove one of them",
 	})
@@ -110,7 +110,7 @@ func validateTopologySpec(t *workloadv1alpha1.NetworkTopologySpec, path *field.P
 	}
 	if t.HighestTierAllowed != nil && t.HighestTierName != "" {
 		errs = append(errs, ruleTopologyTier.invalid(path, t.HighestTierName,
-			"remove highestTierName, or highestTierAllowed: %d", *t.HighestTierAllowed))
+			"remove either highestTierName or highestTierAllowed: %d", *t.HighestTierAllowed))
 	}
 	if t.HighestTierAllowed != nil && *t.HighestTierAllowed < 0 {
 		errs = append(errs, ruleTopologyTier.invalid(path.Child("highestTierAllowed"), int64(*t.HighestTierAllowed),

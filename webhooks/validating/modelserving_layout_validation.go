@@ -14,25 +14,25 @@ import (
 var (
 	ruleEngineGPUs = newRule(Rule{
 		ID: "engine-gpu-count", Effect: Rejects, Field: "*Template.spec.containers[].resources.limits",
-		Requirement: "the Pods of a role replica need as many GPUs as the product of the parallel sizes",
+		Requirement: "a role replica must request at least as many GPUs as the product of its parallel sizes",
 		Example:     "--tensor-parallel-size=16 with nvidia.com/gpu: 8 and no workers",
 		Fix:         "request more, raise workerReplicas, or lower the sizes",
 	})
 	ruleEngineRanks = newRule(Rule{
 		ID: "engine-ranks", Effect: Rejects, Field: engineArgsField,
-		Requirement: "the product of the parallel sizes must be the same in all Pods of a role replica, and a multiple of their number",
+		Requirement: "the product of the parallel sizes must be identical across a role replica's Pods and divisible by the Pod count",
 		Example:     "--tensor-parallel-size=16 with workerReplicas: 2",
 		Fix:         "change the sizes or workerReplicas",
 	})
 	ruleEngineNodes = newRule(Rule{
 		ID: "engine-nodes", Effect: Rejects, Field: engineArgsField,
-		Requirement: "the entry and its workers must form one server",
-		Example:     "--node-rank=0 in a template that the workers share",
+		Requirement: "the entry Pod and its worker Pods must form one server",
+		Example:     "--node-rank=0 in a template shared with workers",
 		Fix:         "leave the flag to the plugin, or write a workerTemplate",
 	})
 	ruleEngineServers = newRule(Rule{
 		ID: "engine-data-parallel", Effect: Rejects, Field: engineArgsField,
-		Requirement: "the Pods of a role replica must divide the data-parallel ranks among them in one way",
+		Requirement: "the flags must define one consistent layout of data-parallel ranks across a role replica's Pods",
 		Example:     "--data-parallel-size=16 --data-parallel-hybrid-lb with workerReplicas: 2",
 		Fix:         "write only the parallel sizes and one flag for the layout, and leave the rest to the plugin",
 	})
@@ -63,7 +63,8 @@ func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
 	}
 	layout, ranks, args := s.Layout(), s.Ranks(), r.containerPath(s).Child("args")
 	if ranks.Ports != r.entry.Ranks().Ports {
-		return ruleEngineServers.required(args, "the entry has %s, so its workers take requests too: give them that flag and no --headless, or remove it from the entry",
+		return ruleEngineServers.required(args, "the entry Pod uses %s, so its workers also receive requests: "+
+			"give them that flag without --headless, or remove it from the entry Pod",
 			r.entry.Layout().PortsFlag)
 	}
 	if found := s.RanksContradiction(); found != nil {
@@ -86,7 +87,8 @@ func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
 		return ruleEngineServers.invalid(args, fmt.Sprint(engine.VLLMLocalSizeFlag, "=", ranks.Count),
 			"%s leaves %d for each of the %d Pods (1 + workerReplicas): remove the flag, or change workerReplicas", size, each, s.Pods)
 	default:
-		return ruleEngineServers.invalid(args, layout.PortsFlag, "it allows one rank in each Pod, and %s needs %d: replace it with %s", size, each, engine.VLLMMultiPortFlag)
+		return ruleEngineServers.invalid(args, layout.PortsFlag, "it allows one rank per Pod, "+
+			"but %s needs %d: replace it with %s", size, each, engine.VLLMMultiPortFlag)
 	}
 }
 
@@ -105,19 +107,20 @@ func nodesError(r engineRole, s *engineplugin.Server) *field.Error {
 	switch {
 	case layout.LocalCopies > 1 && s.Pods > 1:
 		return ruleEngineNodes.invalid(args, fmt.Sprint("--dp-size=", layout.LocalCopies),
-			"SGLang refuses this flag on several nodes: raise the role's replicas instead, or use --attn-dp-size")
+			"SGLang does not support this flag across nodes: raise the role's replicas instead, or use --attn-dp-size")
 	case layout.Nodes > 0 && layout.Nodes != s.Pods:
 		return ruleEngineNodes.invalid(args, fmt.Sprint("--nnodes=", layout.Nodes), "remove the flag, or set workerReplicas from %d to %d", r.WorkerReplicas, layout.Nodes-1)
 	case layout.FixedRank != "" && isRepeated(r, s, layout.FixedRank == "0"):
 		return ruleEngineNodes.invalid(args, "--node-rank="+layout.FixedRank, "remove the flag, so that the plugin gives each Pod its own rank")
 	case s.HasOwnCluster && r.derivesWorkers():
 		return ruleEngineNodes.required(r.path.Child("workerTemplate"),
-			"the plugin starts no workers for Ray, a launcher or --data-parallel-address: add the template, or remove that flag")
+			"the plugin does not start workers for Ray, a launcher or --data-parallel-address: add the template, or remove that flag")
 	case s.HasOwnCluster && s.HasCommandOfEntry:
 		return ruleEngineNodes.required(r.containerPath(s).Child("command"),
-			"the plugin starts no workers for Ray, a launcher or --data-parallel-address: write their command, or remove that flag")
+			"the plugin does not start workers for Ray, a launcher or --data-parallel-address: write their command, or remove that flag")
 	case s.CannotBeWorker() && (r.derivesWorkers() || s.IsWorker):
-		return ruleEngineNodes.invalid(r.containerPath(s).Child("command"), strings.Join(s.Container().Command, " "), "this module cannot be a worker: use [vllm, serve]")
+		return ruleEngineNodes.invalid(r.containerPath(s).Child("command"), strings.Join(s.Container().Command, " "), "this module "+
+			"cannot run as a worker: use [vllm, serve]")
 	default:
 		return nil
 	}
@@ -130,12 +133,13 @@ func ranksError(r engineRole, s *engineplugin.Server) *field.Error {
 	case layout.WorldSize == 0:
 		return nil
 	case ofEntry.WorldSize > 0 && layout.WorldSize != ofEntry.WorldSize:
-		return ruleEngineRanks.invalid(args, sizes, "it is %d here and %d in the entry: use the same sizes", layout.WorldSize, ofEntry.WorldSize)
+		return ruleEngineRanks.invalid(args, sizes, "it is %d here but %d in the entry Pod: use the same sizes", layout.WorldSize, ofEntry.WorldSize)
 	case layout.WorldSize%s.Pods == 0:
 		return nil
 	case sizes == "":
 		flag, each := s.Engine.TensorFlag[0], max(gpus, 1)
-		return ruleEngineRanks.required(args, "add for example %s=%d for %d Pods, or remove workerReplicas and use %s=%d", flag, each*s.Pods, s.Pods, flag, each)
+		return ruleEngineRanks.required(args, "add a flag such as %s=%d for %d Pods, "+
+			"or remove workerReplicas and use %s=%d", flag, each*s.Pods, s.Pods, flag, each)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.WorldSize, s.Pods, ruleEngineRanks.Fix)
 	}

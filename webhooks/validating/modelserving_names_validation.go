@@ -15,14 +15,14 @@ import (
 var (
 	ruleName = newRule(Rule{
 		ID: "name", Effect: Rejects, Field: "metadata.name",
-		Requirement: "must be a DNS-1035 label, which starts with a letter and contains only a-z, 0-9 and '-', since the names of Pods and Services start with it",
+		Requirement: "must be a DNS-1035 label (a-z, 0-9 and '-', starting with a letter), because it prefixes Pod and Service names",
 		Example:     "name: llama-3.1",
-		Fix:         "replace dots by '-'; start with a letter",
+		Fix:         "replace dots with '-', and start with a letter",
 	})
 	ruleNameLength = newRule(Rule{
 		ID: "name-length", Effect: Rejects, Field: "metadata.name",
-		Requirement: "all names that Gangway derives from it must have at most 63 characters",
-		Example:     "a name of 55 characters with a role of 12",
+		Requirement: "every name that Gangway derives from this name must be at most 63 characters long",
+		Example:     "a 55-character name with a 12-character role name",
 		Fix:         "shorten the name, or the name of the role, by the number of characters in the message",
 	})
 )
@@ -48,7 +48,7 @@ func shorten(l names.Length) string {
 	if l.Role != "" {
 		where = fmt.Sprintf("this name or from the role's name %q", clip(l.Role))
 	}
-	return fmt.Sprintf("%q would have %d: remove %s from %s", clip(l.Name), len(l.Name), characters(l.Excess), where)
+	return fmt.Sprintf("%q would have %d characters: remove %s from %s", clip(l.Name), len(l.Name), characters(l.Excess), where)
 }
 
 // isDNS1035Shaped returns true for a DNS-1035 label of any length.

@@ -18,15 +18,15 @@ import (
 var (
 	rulePlugin = newRule(Rule{
 		ID: "plugin", Effect: Rejects, Field: "spec.plugins[].{config,scope.target}",
-		Requirement: "the plugin must be able to use it",
+		Requirement: "must be a value that the plugin supports",
 		Example:     "config: {env: {LEVEL: 1}}",
 		Fix:         "use the form that the message shows",
 	})
 	warnPlugins = newRule(Rule{
 		ID: "plugins", Effect: Warns, Field: "spec.plugins[]",
-		Requirement: "Gangway ignores plugins, settings and roles that it does not know",
+		Requirement: "Gangway ignores unknown plugins, settings and roles",
 		Example:     "plugins: [{name: gang}]",
-		Fix:         "correct the name, or put the changes of the plugin into the templates",
+		Fix:         "correct the name, or make the plugin's changes in the templates",
 	})
 )
 
@@ -62,7 +62,8 @@ func pluginWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warni
 
 // choosePlugin returns what to do about a plugin with an unknown name or type.
 func choosePlugin(name string) string {
-	ways := fmt.Sprintf("remove it and put the changes of %q into the templates, or use type BuiltIn with one of %s", clip(name), quotedList(plugins.Names()))
+	ways := fmt.Sprintf("remove %q and make its changes in the templates, "+
+		"or use type BuiltIn with one of %s", clip(name), quotedList(plugins.Names()))
 	// Typos seldom change the first letter, and whoever writes "gang" does not mean "sglang".
 	if best, ok := nearest.Name(name, plugins.Names()); ok && best != name && strings.HasPrefix(strings.ToLower(name), best[:1]) {
 		return fmt.Sprintf("did you mean %q? If not, %s", best, ways)

@@ -19,7 +19,7 @@ const maxRequests = math.MaxInt64 / 1000
 
 var ruleRequests = newRule(Rule{
 	ID: "requests", Effect: Rejects, Field: "spec.template.roles",
-	Requirement: "the requests of all Pods of a ServingGroup must not exceed 9223372036854775 of a resource, the maximum that schedulers support",
+	Requirement: "a ServingGroup's total requests for a resource must not exceed 9223372036854775, the maximum that schedulers support",
 	Example:     "requests: {cpu: \"9223372036854775807\"}",
 	Fix:         "decrease the requests, or the limits, of the resource in the message",
 })
@@ -37,7 +37,7 @@ func validateRequests(ms *workloadv1alpha1.ModelServing, path *field.Path) field
 	var errs field.ErrorList
 	for _, name := range slices.Sorted(maps.Keys(total)) {
 		if q := total[name]; len(errs) < maxErrors && q.CmpInt64(maxRequests) > 0 {
-			errs = append(errs, ruleRequests.invalid(path, q.String(), "decrease the requests of %s", clip(string(name))))
+			errs = append(errs, ruleRequests.invalid(path, q.String(), "decrease the requests for %s", clip(string(name))))
 		}
 	}
 	return errs

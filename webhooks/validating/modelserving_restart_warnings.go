@@ -12,9 +12,9 @@ import (
 
 var warnRestartContainer = newRule(Rule{
 	ID: "restart-container", Effect: Warns, Field: "spec.template.roles[].*Template.metadata.annotations",
-	Requirement: "the template has no container of this name, so it has no effect unless a webhook adds one",
-	Example:     names.AnnotationIgnoreRestarts + ": log with a container logs",
-	Fix:         "use names of containers, separated by commas",
+	Requirement: "the template has no such container, so the name has no effect unless a webhook adds one",
+	Example:     names.AnnotationIgnoreRestarts + ": log when the container is logs",
+	Fix:         "use container names, separated by commas",
 })
 
 func restartWarnings(template *workloadv1alpha1.PodTemplateSpec, path *field.Path) []Warning {

@@ -21,13 +21,13 @@ var (
 	})
 	ruleRoleName = newRule(Rule{
 		ID: "role-name", Effect: Rejects, Field: "spec.template.roles[].name",
-		Requirement: "must be a DNS label of at most 12 characters, which contains only a-z, 0-9 and '-', with a letter before the first '-'",
+		Requirement: "must be a DNS label of at most 12 characters (a-z, 0-9 and '-'), with a letter before the first '-'",
 		Example:     "name: Prefill",
 		Fix:         "use the name that the message suggests",
 	})
 	ruleRoleUnique = newRule(Rule{
 		ID: "role-unique", Effect: Rejects, Field: "spec.template.roles[].name",
-		Requirement: "the names of roles must be unique",
+		Requirement: "role names must be unique",
 		Example:     "two roles named prefill",
 		Fix:         "rename one role, or increase the replicas of the other",
 	})
@@ -41,19 +41,19 @@ var (
 		ID: "progress-deadline", Effect: Rejects, Field: "spec.{template,rolloutStrategy}.progressDeadlineSeconds",
 		Requirement: "must be 1 or more",
 		Example:     "progressDeadlineSeconds: 0",
-		Fix:         "use a positive number of seconds, or remove it for 1800",
+		Fix:         "use a positive number of seconds, or remove it to use 1800",
 	})
 	ruleWorkerTemplate = newRule(Rule{
 		ID: "worker-template", Effect: Rejects, Field: "spec.template.roles[].workerTemplate",
 		Requirement: "a role with workers must have a workerTemplate",
-		Example:     "workerReplicas: 1 without workerTemplate, unless the plugin vllm or sglang derives it from the entryTemplate",
+		Example:     "workerReplicas: 1 without a workerTemplate or a vllm or sglang plugin",
 		Fix:         "add workerTemplate, or set workerReplicas to 0",
 	})
 	ruleRecoveryPolicy = newRule(Rule{
 		ID: "recovery-policy", Effect: Rejects, Field: "spec.recoveryPolicy",
 		Requirement: "must be ServingGroupRecreate, RoleRecreate or None",
 		Example:     "recoveryPolicy: Restart",
-		Fix:         "use one of these values, or remove it for RoleRecreate",
+		Fix:         "use one of these values, or remove it to use RoleRecreate",
 	})
 )
 
@@ -70,7 +70,7 @@ func validateRecovery(ms *workloadv1alpha1.ModelServing, spec *field.Path) field
 	case "", workloadv1alpha1.RecoverServingGroup, workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverNone:
 	default:
 		errs = append(errs, ruleRecoveryPolicy.invalid(spec.Child("recoveryPolicy"), string(ms.Spec.RecoveryPolicy),
-			"use one of them, or remove it for RoleRecreate"))
+			"use one of them, or remove it to use RoleRecreate"))
 	}
 	return errs
 }

@@ -17,11 +17,11 @@ var (
 		ID: "rollout-type", Effect: Rejects, Field: "spec.rolloutStrategy.type",
 		Requirement: "must be ServingGroupRollingUpdate or RoleRollingUpdate",
 		Example:     "type: Recreate",
-		Fix:         "use one of these values, or remove it for ServingGroupRollingUpdate",
+		Fix:         "use one of these values, or remove it to use ServingGroupRollingUpdate",
 	})
 	ruleIntOrPercent = newRule(Rule{
 		ID: "int-or-percent", Effect: Rejects, Field: "partition, maxUnavailable, maxSurge",
-		Requirement: "must be a number of 0 or more, or a percentage",
+		Requirement: "must be a non-negative integer or a percentage",
 		Example:     "maxUnavailable: \"25\"",
 		Fix:         "use 25 without quotes for a number, or \"25%\"",
 	})
@@ -33,13 +33,13 @@ var (
 	})
 	ruleNoBudget = newRule(Rule{
 		ID: "rollout-budget", Effect: Rejects, Field: "maxUnavailable",
-		Requirement: "maxUnavailable and maxSurge must not both be 0, since the rollout could not replace any Pod",
+		Requirement: "maxUnavailable and maxSurge cannot both be 0, because the rollout could not replace any Pods",
 		Example:     "maxUnavailable: 0 with maxSurge: 0",
 		Fix:         "increase maxUnavailable or maxSurge to 1 or more",
 	})
 	ruleRecreateUnderRole = newRule(Rule{
 		ID: "recovery-undoes-rollout", Effect: Rejects, Field: "spec.recoveryPolicy",
-		Requirement: "ServingGroupRecreate is not supported with RoleRollingUpdate: it recreates groups that the rollout keeps",
+		Requirement: "ServingGroupRecreate is incompatible with RoleRollingUpdate, because it recreates groups that the rollout keeps",
 		Example:     "recoveryPolicy: ServingGroupRecreate with type: RoleRollingUpdate",
 		Fix:         "use RoleRecreate, or ServingGroupRollingUpdate",
 	})
@@ -77,7 +77,7 @@ func validateRollout(ms *workloadv1alpha1.ModelServing, path *field.Path) field.
 		}
 	default:
 		errs = append(errs, ruleRolloutType.invalid(path.Child("type"), string(strategy.Type),
-			"use one of them, or remove it for ServingGroupRollingUpdate"))
+			"use one of them, or remove it to use ServingGroupRollingUpdate"))
 	}
 	return errs
 }
@@ -97,7 +97,7 @@ func validateBudget(maxUnavailable, maxSurge *intstr.IntOrString, replicas *int3
 	if !isIntZero(maxUnavailable) || !isZero(maxSurge) || ptr.Deref(replicas, 1) == 0 {
 		return nil
 	}
-	return field.ErrorList{ruleNoBudget.invalid(path.Child("maxUnavailable"), *maxUnavailable, "increase it, or maxSurge, to 1 or more")}
+	return field.ErrorList{ruleNoBudget.invalid(path.Child("maxUnavailable"), *maxUnavailable, "increase this field or maxSurge to 1 or more")}
 }
 
 // validateIntOrPercent accepts nil: all these fields have defaults.
@@ -112,7 +112,7 @@ func validateIntOrPercent(v *intstr.IntOrString, atMost100 bool, path *field.Pat
 		return nil
 	}
 	if len(validation.IsValidPercent(v.StrVal)) > 0 {
-		fix := "use for example 1 or \"25%\""
+		fix := `use a value such as 1 or "25%"`
 		if n, err := strconv.ParseUint(v.StrVal, 10, 31); err == nil {
 			fix = "use " + strconv.FormatUint(n, 10) + " without quotes, or \"" + strconv.FormatUint(n, 10) + "%\""
 		}

@@ -11,13 +11,13 @@ import (
 var (
 	warnGroupUnderRole = newRule(Rule{
 		ID: "group-configuration", Effect: Warns, Field: "spec.rolloutStrategy.rollingUpdateConfiguration",
-		Requirement: "RoleRollingUpdate ignores partition and maxSurge of ServingGroups",
+		Requirement: "RoleRollingUpdate ignores the group-level partition and maxSurge settings",
 		Example:     "type: RoleRollingUpdate with rollingUpdateConfiguration.partition: 1",
 		Fix:         "move it to the roles, or use ServingGroupRollingUpdate",
 	})
 	warnRoleUnderGroup = newRule(Rule{
 		ID: "role-configuration", Effect: Warns, Field: "spec.template.roles[].{partition,maxUnavailable,maxSurge}, roleCoordination",
-		Requirement: "ServingGroupRollingUpdate ignores the rollout settings of roles",
+		Requirement: "ServingGroupRollingUpdate ignores role-level rollout settings",
 		Example:     "maxUnavailable: 2 on a role, without rolloutStrategy",
 		Fix:         "set spec.rolloutStrategy.type to RoleRollingUpdate, or move it to rollingUpdateConfiguration",
 	})
@@ -46,7 +46,8 @@ func rolloutWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) []Warn
 			warnIf(!isZero(c.Partition), warnGroupUnderRole, at.Child("partition"))
 			warnIf(!isZero(c.MaxSurge), warnGroupUnderRole, at.Child("maxSurge"))
 			if isIntZero(c.MaxUnavailable) {
-				warnings = append(warnings, warnGroupUnderRole.warn(at.Child("maxUnavailable"), "0 therefore counts as 1: remove it, and set maxSurge: 1 and maxUnavailable: 0 on the roles"))
+				warnings = append(warnings, warnGroupUnderRole.warn(at.Child("maxUnavailable"), "0 is therefore treated as 1: "+
+					"remove it, and set maxSurge: 1 and maxUnavailable: 0 on the roles"))
 			}
 		}
 		return warnings

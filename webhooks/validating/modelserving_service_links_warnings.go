@@ -10,7 +10,7 @@ import (
 
 var warnServiceLinks = newRule(Rule{
 	ID: "service-links", Effect: Warns, Field: "metadata.name",
-	Requirement: "a Service with the name vllm sets VLLM_PORT to a URL in the Pods of its namespace, and vLLM does not start with it",
+	Requirement: "a Service named vllm sets VLLM_PORT to a URL in its namespace's Pods, which prevents vLLM from starting",
 	Example:     "name: vllm",
 	Fix:         "set enableServiceLinks: false in the Pod templates, or use another name",
 })

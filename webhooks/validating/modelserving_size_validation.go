@@ -11,7 +11,7 @@ import (
 
 var ruleSize = newRule(Rule{
 	ID: "size", Effect: Rejects, Field: "spec.replicas",
-	Requirement: "all ServingGroups together must have at most 150000 Pods, the maximum that Kubernetes supports in a cluster",
+	Requirement: "the ServingGroups must not exceed 150000 Pods in total, the maximum for a Kubernetes cluster",
 	Example:     "replicas: 2000000000",
 	Fix:         "decrease replicas, or the replicas or workerReplicas of a role",
 })
@@ -23,9 +23,10 @@ func validateSize(ms *workloadv1alpha1.ModelServing, replicas int32, path *field
 	per := names.PodsPerGroup(&ms.Spec)
 	switch {
 	case per > names.MaxPods:
-		return field.ErrorList{ruleSize.invalid(path, replicas, "each group would have %d: decrease the replicas or workerReplicas of a role", per)}
+		return field.ErrorList{ruleSize.invalid(path, replicas, "each group would have %d Pods: "+
+			"decrease the replicas or workerReplicas of a role", per)}
 	case per > 1:
-		return field.ErrorList{ruleSize.invalid(path, replicas, "use at most %d, or smaller roles: each group has %d", names.MaxPods/per, per)}
+		return field.ErrorList{ruleSize.invalid(path, replicas, "use at most %d, or use smaller roles: each group has %d Pods", names.MaxPods/per, per)}
 	default:
 		return field.ErrorList{ruleSize.invalid(path, replicas, "use at most %d", names.MaxPods)}
 	}
@@ -33,7 +34,7 @@ func validateSize(ms *workloadv1alpha1.ModelServing, replicas int32, path *field
 
 var ruleMemory = newRule(Rule{
 	ID: "manager-memory", Effect: Rejects, Field: "spec.replicas",
-	Requirement: "the manager must have memory for all Pods",
+	Requirement: "the manager must have enough memory to track all Pods",
 	Example:     "replicas: 100000 with a memory limit of 1Gi",
 	Fix:         "decrease replicas, or raise resources.limits.memory of the manager",
 })

@@ -15,25 +15,25 @@ import (
 var (
 	warnVolcano = newRule(Rule{
 		ID: "volcano-not-installed", Effect: Warns, Field: "spec.schedulerName",
-		Requirement: "Volcano is not installed, so that the Pods stay Pending",
+		Requirement: "Volcano is not installed, so the Pods stay Pending",
 		Example:     "schedulerName: volcano on a cluster without Volcano",
-		Fix:         "install Volcano, or set the name of another scheduler",
+		Fix:         "install Volcano, or specify another scheduler",
 	})
 	warnSchedulerEmpty = newRule(Rule{
 		ID: "scheduler-empty", Effect: Warns, Field: "spec.schedulerName",
-		Requirement: "the default scheduler of Kubernetes schedules the Pods one by one",
+		Requirement: "the default Kubernetes scheduler places Pods individually, without gang scheduling",
 		Example:     `schedulerName: ""`,
 		Fix:         "remove the field to schedule each ServingGroup as a gang with Volcano",
 	})
 	warnGangOmits = newRule(Rule{
 		ID: "gang-omits-role", Effect: Warns, Field: "spec.template.gangPolicy.minRoleReplicas",
-		Requirement: "the gang does not require roles that are missing in minRoleReplicas",
-		Example:     "minRoleReplicas: {prefill: 2} with a role decode",
+		Requirement: "the gang does not require roles that minRoleReplicas omits",
+		Example:     "minRoleReplicas: {prefill: 2} with a decode role",
 		Fix:         "add each role that a group requires to serve",
 	})
 	warnGangEmpty = newRule(Rule{
 		ID: "gang-empty", Effect: Warns, Field: "spec.template.gangPolicy.minRoleReplicas",
-		Requirement: "the gang requires no Pods, so that the Pods are scheduled one by one",
+		Requirement: "the gang does not require any Pods, so they are scheduled individually",
 		Example:     "minRoleReplicas: {prefill: 0, decode: 0}",
 		Fix:         "require at least one replica, or remove minRoleReplicas to require all",
 	})
@@ -51,7 +51,7 @@ func modelServingWarnings(written *workloadv1alpha1.ModelServing, s ClusterState
 	var warnings []Warning
 	if ms.Spec.SchedulerName == names.SchedulerVolcano && s.Volcano == Absent {
 		warnings = append(warnings, warnVolcano.warn(spec.Child("schedulerName"),
-			"install Volcano, or set the name of another scheduler"))
+			"install Volcano, or specify another scheduler"))
 	}
 	if ms.Spec.SchedulerName == "" {
 		warnings = append(warnings, warnSchedulerEmpty.warn(spec.Child("schedulerName"),
@@ -101,7 +101,7 @@ func gangWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warning
 	if len(omitted) == 0 {
 		return nil
 	}
-	return []Warning{warnGangOmits.warn(path, "add %s if a group requires it to serve", quotedList(omitted))}
+	return []Warning{warnGangOmits.warn(path, "add %s if a group needs it to serve requests", quotedList(omitted))}
 }
 
 func reservedEnvWarnings(template *workloadv1alpha1.PodTemplateSpec, path *field.Path) []Warning {

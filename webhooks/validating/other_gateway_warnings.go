@@ -20,21 +20,22 @@ import (
 var (
 	warnOtherGatewayNames = newRule(Rule{
 		ID: "other-gateway-names", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "old and new Pods have different names, and this Gateway sends a request to either, so that some get 404",
-		Example:     "a new --served-model-name behind a Gateway of Istio",
+		Requirement: "old and new Pods serve different model names, and this Gateway routes to both, so some requests return 404",
+		Example:     "a new --served-model-name behind an Istio Gateway",
 		Fix:         "first roll out both names in --served-model-name, then move the route and the clients to the new one, and only then drop the old one",
 	})
 	warnOtherGatewayPort = newRule(Rule{
 		ID: "other-gateway-port", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "old and new Pods have different ports, and this Gateway knows only one, so that requests can fail during the rollout",
-		Example:     "a new port behind a Gateway of Istio",
+		Requirement: "old and new Pods use different ports, but this Gateway supports only one, so requests can fail during the rollout",
+		Example:     "a new port behind an Istio Gateway",
 		Fix:         "keep the port, or first create a copy of the model with the new one, wait until it is available, and then delete this one",
 	})
 	warnUnpairedWeights = newRule(Rule{
 		ID: "other-gateway-weights", Effect: Warns, Field: "spec.rolloutStrategy.type",
-		Requirement: "RoleRollingUpdate mixes old and new weights in a ServingGroup, and only Gangway's own data plane keeps such prefill and decode servers apart",
-		Example:     "new weights for prefill and decode behind a router or a Gateway of Istio",
-		Fix:         "first change the type to ServingGroupRollingUpdate, and then the weights",
+		Requirement: "RoleRollingUpdate mixes old and new weights in a ServingGroup, " +
+			"and only Gangway's own data plane avoids pairing mismatched prefill and decode servers",
+		Example: "new prefill and decode weights behind a router or an Istio Gateway",
+		Fix:     "first change the type to ServingGroupRollingUpdate, and then the weights",
 	})
 )
 

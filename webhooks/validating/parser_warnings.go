@@ -10,8 +10,8 @@ import (
 
 var warnParserDropped = newRule(Rule{
 	ID: "edit-drops-parser", Effect: Warns, Field: "args, spec.extraArgs",
-	Requirement: "the edit drops a flag for tools or a parser, so requests with tools can fail, or answers keep their markup",
-	Example:     "--tool-call-parser=hermes is left out with a new image",
+	Requirement: "the edit removes a tool-calling or parser flag, so tool requests can fail or responses can contain raw markup",
+	Example:     "omitting --tool-call-parser=hermes when changing the image",
 	Fix:         "keep the flag",
 })
 

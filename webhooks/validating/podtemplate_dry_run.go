@@ -16,20 +16,20 @@ import (
 var (
 	rulePodTemplate = newRule(Rule{
 		ID: "pod-template", Effect: Rejects, Field: "*Template",
-		Requirement: "the API server must accept the template: it validates it like the template of a Deployment, in a server-side dry run",
+		Requirement: "the template must pass the same server-side dry run as a Deployment's Pod template",
 		Example:     "ports: [{containerPort: 0}]",
 		Fix:         "correct the field that the message names",
 	})
 	warnPodRejected = newRule(Rule{
 		ID: "pod-rejected", Effect: Warns, Field: "*Template",
-		Requirement: "the API server would reject a Pod of this template now",
-		Example:     "a ServiceAccount that does not exist, a quota, the Pod Security Standard of the namespace, a policy",
+		Requirement: "the API server would currently reject Pods from this template",
+		Example:     "a missing ServiceAccount, a quota, a Pod Security Standard or a policy",
 		Fix:         "resolve what the message describes; Gangway retries until the Pods are created",
 	})
 	warnPodNotChecked = newRule(Rule{
 		ID: "pod-not-checked", Effect: Warns, Field: "*Template",
-		Requirement: "it is not known whether the API server would create a Pod of this template now",
-		Example:     "another webhook for Pods that does not support dry run, or that does not respond within 1 s",
+		Requirement: "Gangway could not check whether the API server would accept Pods from this template",
+		Example:     "another Pod webhook that does not support dry runs or takes over 1 second",
 		Fix:         "see the status of the object after it is created",
 	})
 	warnFieldDropped = newRule(Rule{
@@ -40,8 +40,8 @@ var (
 	})
 	warnPod = newRule(Rule{
 		ID: "pod-warning", Effect: Warns, Field: "*Template",
-		Requirement: "the API server returns a warning for a Pod of this template",
-		Example:     "a Pod that violates the Pod Security Standard that the namespace warns about",
+		Requirement: "the API server returns a warning for Pods from this template",
+		Example:     "a violation of the namespace's warn-level Pod Security Standard",
 		Fix:         "see the message",
 	})
 )

@@ -14,7 +14,7 @@ import (
 var (
 	rulePodImage = newRule(Rule{
 		ID: "pod-image", Effect: Rejects, Field: "*Template.spec.containers[].image",
-		Requirement: "must be an image: [registry/]repository[:tag][@digest], the repository in lower case",
+		Requirement: "must be an image reference ([registry/]repository[:tag][@digest]) with a lowercase repository",
 		Example:     "image: registry.example/LLM:1",
 		Fix:         "correct the name of the image",
 	})
@@ -56,7 +56,7 @@ func validateImage(image string, path *field.Path) field.ErrorList {
 		return field.ErrorList{rulePodImage.required(path, "set the image, for example \"registry.example/llm:1\"")}
 	}
 	if len(image) > maxImage {
-		return field.ErrorList{rulePodImage.invalid(path, image, "shorten it to less than %d characters", maxImage)}
+		return field.ErrorList{rulePodImage.invalid(path, image, "shorten it to fewer than %d characters", maxImage)}
 	}
 	if _, err := reference.ParseNormalizedNamed(image); err != nil {
 		return field.ErrorList{rulePodImage.invalid(path, image, "correct it: %s", clipDetail(err.Error()))}

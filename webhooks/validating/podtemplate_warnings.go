@@ -19,7 +19,7 @@ import (
 var (
 	warnPodRestartPolicy = newRule(Rule{
 		ID: "pod-restart-policy", Effect: Warns, Field: "*Template.spec[.containers[]].restartPolicy",
-		Requirement: "unless it is Always, a container that ends may stay down until all containers of the Pod have ended, and the Pod cannot be updated in place",
+		Requirement: "unless the policy is Always, an exited container might stay down until all containers exit, and in-place updates are not possible",
 		Example:     "restartPolicy: Never",
 		Fix:         "remove it; spec.recoveryPolicy defines what happens after a failure",
 	})
@@ -31,26 +31,26 @@ var (
 	})
 	warnPodReservedAnnotation = newRule(Rule{
 		ID: "pod-reserved-annotation", Effect: Warns, Field: "*Template.metadata.annotations[]",
-		Requirement: "Gangway overwrites this annotation, to assign the Pod to its gang",
+		Requirement: "Gangway overwrites this annotation to assign the Pod to its gang",
 		Example:     "annotations: {scheduling.k8s.io/group-name: x}",
 		Fix:         "remove it",
 	})
 	warnPodScheduler = newRule(Rule{
 		ID: "pod-scheduler", Effect: Warns, Field: "*Template.spec.schedulerName",
-		Requirement: "spec.schedulerName overwrites it in all Pods",
+		Requirement: "spec.schedulerName overrides this field in all Pods",
 		Example:     "schedulerName: default-scheduler in a template",
 		Fix:         "remove it from the template, or change spec.schedulerName",
 	})
 	warnPodHostname = newRule(Rule{
 		ID: "pod-hostname", Effect: Warns, Field: "*Template.spec.{hostname,subdomain,hostnameOverride}",
-		Requirement: "all Pods of the template get this name, unless the plugin headless-service overwrites hostname and subdomain",
+		Requirement: "all Pods from this template share this name, unless the headless-service plugin overrides hostname and subdomain",
 		Example:     "hostname: server",
-		Fix:         "remove it; for a DNS name of each Pod, use that plugin and give the role a workerTemplate",
+		Fix:         "remove it; to give each Pod a DNS name, use that plugin and give the role a workerTemplate",
 	})
 	warnPodDNS = newRule(Rule{
 		ID: "pod-dns-policy", Effect: Warns, Field: "*Template.spec.dnsPolicy",
-		Requirement: "with hostNetwork and this policy, ENTRY_ADDRESS does not resolve, so the workers wait for ever",
-		Example:     "hostNetwork: true with workerReplicas: 1, and no plugin for the engine",
+		Requirement: "with hostNetwork and this DNS policy, ENTRY_ADDRESS does not resolve, so the workers wait forever",
+		Example:     "hostNetwork: true with workerReplicas: 1 and no engine plugin",
 		Fix:         "set it to ClusterFirstWithHostNet",
 	})
 	warnPodMountPath = newRule(Rule{
@@ -61,9 +61,9 @@ var (
 	})
 	warnPodTopologyKey = newRule(Rule{
 		ID: "pod-topology-key", Effect: Warns, Field: "[*Template.]spec.topologySpreadConstraints[].topologyKey",
-		Requirement: "no node can have a label with this key",
+		Requirement: "this is not a valid node label key",
 		Example:     "topologyKey: a zone",
-		Fix:         "use for example topology.kubernetes.io/zone",
+		Fix:         "use a key such as topology.kubernetes.io/zone",
 	})
 )
 

@@ -18,14 +18,14 @@ import (
 var (
 	warnPolicyTarget = newRule(Rule{
 		ID: "policy-target", Effect: Warns, Field: "spec.targetRefs[] (policies), spec.scaleTargetRef (ModelAutoscaler)",
-		Requirement: "has no effect without its target",
+		Requirement: "this object has no effect without its target",
 		Example:     "name: caht",
 		Fix:         "create it, or correct the name",
 	})
 	warnPolicyConflict = newRule(Rule{
 		ID: "policy-conflict", Effect: Warns, Field: "spec.targetRefs[] (policies)",
-		Requirement: "only one policy of a kind applies to a target",
-		Example:     "one BackendLBPolicy with queue, and another with healthCheck",
+		Requirement: "only one policy of each kind applies to a target",
+		Example:     "two BackendLBPolicies for the same backend",
 		Fix:         "merge the two, or delete one",
 	})
 	warnAutoscalerConflict = newRule(Rule{
@@ -85,7 +85,8 @@ func Policy(policy metav1.Object, s PolicyState) []Warning {
 
 func missingTargetWarnings(ref policies.Target, target PolicyTarget, path *field.Path) []Warning {
 	if target == (PolicyTarget{}) && strings.Contains(ref.Name, "/") {
-		return []Warning{warnPolicyTarget.warn(path, "%q is no name of a %s: use the name alone, and create this object in the namespace of its target", clip(ref.Name), ref.Kind)}
+		return []Warning{warnPolicyTarget.warn(path, "%q is not a valid %s name: use only the name, "+
+			"and create this object in its target's namespace", clip(ref.Name), ref.Kind)}
 	}
 	if target == (PolicyTarget{}) {
 		return []Warning{warnPolicyTarget.warn(path, "%s %q does not exist in this namespace: %s", ref.Kind, clip(ref.Name), warnPolicyTarget.Fix)}
@@ -158,9 +159,9 @@ func policyConflictWarnings(policy metav1.Object, others []metav1.Object, target
 	}
 	consequence := "has no effect there"
 	if authenticates(loser) && !authenticates(winner) {
-		consequence = "cannot check its keys, and all requests get status 503"
+		consequence = "cannot validate API keys, so all requests receive a 503 response"
 	}
-	return []Warning{warnPolicyConflict.warn(path, "%s %q has precedence, so %q %s: %s",
+	return []Warning{warnPolicyConflict.warn(path, "%s %q takes precedence, so %q %s: %s",
 		kind.Name, clip(winner.GetName()), clip(loser.GetName()), consequence, warnPolicyConflict.Fix)}
 }
 
@@ -179,7 +180,7 @@ func autoscalerWarnings(a *gangwayv1alpha1.ModelAutoscaler, s PolicyState) (warn
 	}
 	for _, other := range s.Others {
 		warnings = append(warnings, warnAutoscalerConflict.warn(path,
-			"this one has precedence, so ModelAutoscaler %q has no effect: %s", clip(other.GetName()), warnAutoscalerConflict.Fix))
+			"this one takes precedence, so ModelAutoscaler %q has no effect: %s", clip(other.GetName()), warnAutoscalerConflict.Fix))
 	}
 	return warnings
 }

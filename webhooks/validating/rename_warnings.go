@@ -10,7 +10,7 @@ import (
 
 var warnNameDropped = newRule(Rule{
 	ID: "rename-drops-name", Effect: Warns, Field: "spec.gatewayRef.aliases",
-	Requirement: "the edit renames the model, and clients that use its old name get 404, at the latest when the rollout ends",
+	Requirement: "the edit renames the model, so requests for the old name return 404 by the end of the rollout",
 	Example:     "models: [qwen-2] becomes models: [qwen-3]",
 	Fix:         "list the new name first in models, and keep the old one in aliases",
 })

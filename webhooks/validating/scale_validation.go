@@ -10,8 +10,8 @@ import (
 
 var ruleScaleNames = newRule(Rule{
 	ID: "scale-name-length", Effect: Rejects, Field: "spec.replicas (of /scale)",
-	Requirement: "the names of all Pods must have at most 63 characters",
-	Example:     "kubectl scale ms/<a name of 50 characters> --replicas 1000",
+	Requirement: "Pod names must be at most 63 characters long",
+	Example:     "kubectl scale ms/<50-character name> --replicas 1000",
 	Fix:         "use at most the number of replicas in the message",
 })
 
@@ -45,7 +45,7 @@ func Scale(ms *workloadv1alpha1.ModelServing, replicas int32) field.ErrorList {
 		}
 	}
 	return field.ErrorList{ruleScaleNames.invalid(path, replicas,
-		"%q would have %d: use at most %d replicas", clip(l.Name), len(l.Name), fits)}
+		"%q would have %d characters: use at most %d replicas", clip(l.Name), len(l.Name), fits)}
 }
 
 // withReplicas returns a shallow copy, to compute the length of names.

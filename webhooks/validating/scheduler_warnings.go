@@ -12,14 +12,14 @@ import (
 var (
 	warnQueue = newRule(Rule{
 		ID: "queue-not-open", Effect: Warns, Field: "metadata.annotations[" + names.AnnotationQueue + "]",
-		Requirement: "the queue does not exist or is not open, so that no Pod is scheduled and rollouts wait",
+		Requirement: "the queue does not exist or is not open, so Pods are not scheduled and rollouts wait",
 		Example:     names.AnnotationQueue + ": team-a before that Queue is created",
-		Fix:         "create or open the queue, or name another one",
+		Fix:         "create or open the queue, or specify another one",
 	})
 	warnSchedulerIgnores = newRule(Rule{
 		ID: "scheduler-ignores", Effect: Warns, Field: "spec",
-		Requirement: "the gang scheduler, or its configuration, ignores a field or cannot keep the Pods of a role replica together",
-		Example:     "networkTopology without the plugin network-topology-aware; an entry Pod without requests",
+		Requirement: "the gang scheduler, as configured, ignores a field or cannot keep a role replica's Pods together",
+		Example:     "networkTopology without the network-topology-aware plugin, or an entry Pod without requests",
 		Fix:         "see the message",
 	})
 )

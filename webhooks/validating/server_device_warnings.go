@@ -9,13 +9,13 @@ const limitsFields = "spec.resources.limits, *Template.spec.containers[].resourc
 var (
 	warnNoGPU = newRule(Rule{
 		ID: "gpu-missing", Effect: Warns, Field: limitsFields,
-		Requirement: "the engine has parallel workers, but its container requests no device",
+		Requirement: "the engine uses parallel workers, but its container does not request any devices",
 		Example:     "tensorParallelSize: 4 without nvidia.com/gpu",
 		Fix:         "request a GPU for each worker, unless they run on CPUs",
 	})
 	warnFewDevices = newRule(Rule{
 		ID: "device-count", Effect: Warns, Field: limitsFields,
-		Requirement: "the engine has more parallel workers than its container requests devices",
+		Requirement: "the container requests fewer devices than the engine has parallel workers",
 		Example:     "tensorParallelSize: 4 with habana.ai/gaudi: 1",
 		Fix:         "request a device for each worker, unless one device counts as several",
 	})
@@ -65,11 +65,11 @@ func deviceWarnings(s server) []Warning {
 	isRefused := gpus > 0 && (s.hasPlugin && layout.WorldSize > 0 || s.service != nil && len(validateGPUs(s.service, s.podPath)) > 0)
 	switch {
 	case needed < gpus && pods > 0 && layout.WorldSize == needed*pods:
-		return []Warning{warnIdleGPUs.warn(limits.Key(string(resource)), "raise that from %d to %d, or request %d in each Pod", layout.WorldSize, gpus*pods, needed)}
+		return []Warning{warnIdleGPUs.warn(limits.Key(string(resource)), "raise the product from %d to %d, or request %d in each Pod", layout.WorldSize, gpus*pods, needed)}
 	case needed <= max(devices, 1), isRefused:
 		return nil
 	case devices == 0:
-		return []Warning{warnNoGPU.warn(limits, "add for example nvidia.com/gpu: %d, unless they run on CPUs", needed)}
+		return []Warning{warnNoGPU.warn(limits, "add a limit such as nvidia.com/gpu: %d, unless the workers run on CPUs", needed)}
 	default:
 		return []Warning{warnFewDevices.warn(limits, "request %d instead of %d, unless one device counts as several", needed, devices)}
 	}

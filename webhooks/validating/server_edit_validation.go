@@ -17,15 +17,15 @@ import (
 var (
 	ruleEditCannotStart = newRule(Rule{
 		ID: "edit-cannot-start", Effect: Rejects, Field: serverArgsFields,
-		Requirement: "this edit would replace the Pods with ones that cannot start",
+		Requirement: "this edit would replace the Pods with Pods that cannot start",
 		Example:     "an edit that adds --node-rank=$(LWS_WORKER_INDEX)",
 		Fix:         "follow the advice in the message",
 	})
 	warnPluginBegins = newRule(Rule{
 		ID: "engine-plugin-begins", Effect: Warns, Field: "*Template.spec.containers[].command",
-		Requirement: "this edit turns on a plugin that an earlier release ignored, and the plugin replaces the image's entrypoint",
-		Example:     "a new tag for a model of 0.3.0 that lists the plugin vllm",
-		Fix:         "remove the plugin, or write the entrypoint as the command",
+		Requirement: "this edit activates a plugin that an earlier release ignored, which replaces the image's entrypoint",
+		Example:     "changing the image of a 0.3.0 model that lists the vllm plugin",
+		Fix:         "remove the plugin, or set the command to the entrypoint",
 	})
 )
 

@@ -7,19 +7,19 @@ import (
 var (
 	warnLocalhost = newRule(Rule{
 		ID: "engine-localhost", Effect: Warns, Field: serverArgsFields,
-		Requirement: "the engine takes connections only from its own Pod, so neither requests nor probes reach it",
-		Example:     "args: [--host=127.0.0.1], or SGLang without --host and without its plugin",
+		Requirement: "the engine accepts connections only from its own Pod, so requests and probes cannot reach it",
+		Example:     "args: [--host=127.0.0.1], or SGLang without --host or its plugin",
 		Fix:         "pass --host=0.0.0.0",
 	})
 	warnOtherPort = newRule(Rule{
 		ID: "engine-other-port", Effect: Warns, Field: serverArgsFields,
-		Requirement: "requests go to a port on which the engine does not listen",
+		Requirement: "requests go to a port that the engine does not listen on",
 		Example:     "args: [--port=9000] with containerPort: 8000",
 		Fix:         "pass the port that the message names",
 	})
 	warnModelNotServed = newRule(Rule{
 		ID: "model-not-served", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "vLLM answers 404 for a model that it does not know",
+		Requirement: "vLLM returns 404 for model names that it does not serve",
 		Example:     "modelName: qwen with models: [chat]",
 		Fix:         "use the name of the model and list other names in aliases, or add the name to --served-model-name or --lora-modules",
 	})
@@ -35,7 +35,7 @@ func listenWarnings(s server) []Warning {
 	case flag != "":
 		return []Warning{warnLocalhost.warn(s.argsPath, "replace %s with --host=0.0.0.0", flag)}
 	case s.ListensLocally() && !s.hasPlugin: // A plugin lists the flags that it cannot add.
-		return []Warning{warnLocalhost.warn(s.argsPath, "that is the default of %s: %s", s.Engine.Name, warnLocalhost.Fix)}
+		return []Warning{warnLocalhost.warn(s.argsPath, "this is the default for %s: %s", s.Engine.Name, warnLocalhost.Fix)}
 	case port > 0 && s.requestPort > 0 && port != s.requestPort && s.service == nil: // There, a --port that contradicts the field is an error.
 		return []Warning{warnOtherPort.warn(s.argsPath, "it listens on %d: pass --port=%d", port, s.requestPort)}
 	default:

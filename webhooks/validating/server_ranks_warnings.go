@@ -10,15 +10,15 @@ import (
 var (
 	warnRankFlags = newRule(Rule{
 		ID: "engine-rank-flags", Effect: Warns, Field: serverArgsFields,
-		Requirement: "the engine does not start with these flags for data parallelism",
+		Requirement: "the engine cannot start with these data parallelism flags",
 		Example:     "--dp-size=2 with --attn-dp-size=8",
 		Fix:         "follow the advice in the message",
 	})
 	warnUnreachedRanks = newRule(Rule{
 		ID: "other-gateway-ranks", Effect: Warns, Field: "spec.gatewayRef",
-		Requirement: "servers on workers or on further ports need Gangway's own Gateway; this one calls only the first port of each entry Pod, so the other ranks stay idle",
-		Example:     "--data-parallel-hybrid-lb with workerReplicas: 1 behind a Gateway of Istio",
-		Fix:         "use a Gateway of Gangway's class, or remove the flag, so that one port has all ranks",
+		Requirement: "this Gateway calls only each entry Pod's first port, so ranks on worker Pods or other ports stay idle",
+		Example:     "--data-parallel-hybrid-lb with workerReplicas: 1 behind an Istio Gateway",
+		Fix:         "use Gangway's own Gateway, or remove the flag so that one port serves all ranks",
 	})
 )
 
@@ -46,7 +46,7 @@ func unreachedRanksWarnings(s ClusterState, servers ...server) []Warning {
 	for _, server := range servers {
 		if server.requestPort > 0 && server.ReplicaPorts() > 1 {
 			return []Warning{warnUnreachedRanks.warn(field.NewPath("spec", "gatewayRef"),
-				"use a Gateway of Gangway's class, or remove %s, so that one port has all ranks", server.Layout().PortsFlag)}
+				"use Gangway's own Gateway, or remove %s so that one port serves all ranks", server.Layout().PortsFlag)}
 		}
 	}
 	return nil

@@ -21,27 +21,27 @@ const serverArgsFields = "spec.extraArgs, *Template.spec.containers[].args"
 var (
 	warnUnsetVariable = newRule(Rule{
 		ID: "variable-not-replaced", Effect: Warns, Field: "spec.extraArgs, *.{containers,initContainers}[]",
-		Requirement: "the command uses a variable that gets no value",
+		Requirement: "the command references a variable that is not set or not expanded",
 		Example:     "args: [--node-rank=$(LWS_WORKER_INDEX)], or $PORT without a shell",
 		Fix:         "set it in env, or use the one that the message names, and write it as $(NAME)",
 	})
 	warnNoNumber = newRule(Rule{
 		ID: "engine-flag-number", Effect: Warns, Field: serverArgsFields,
-		Requirement: "the engine does not start unless this flag has a whole number",
+		Requirement: "the engine cannot start unless this flag's value is an integer",
 		Example:     "args: [--tensor-parallel-size=auto]",
-		Fix:         "write a number",
+		Fix:         "use a number",
 	})
 	warnDtype = newRule(Rule{
 		ID: "engine-dtype", Effect: Warns, Field: "spec.engineArgs.dtype, " + serverArgsFields,
-		Requirement: "the engine does not start with a dtype that it does not know",
+		Requirement: "the engine cannot start with an unknown dtype",
 		Example:     "dtype: bf16",
 		Fix:         "use one of the names that the message lists",
 	})
 	warnShutdownUnsupported = newRule(Rule{
 		ID: "shutdown-old-version", Effect: Warns, Field: "spec.image, *Template.spec.containers[].image",
-		Requirement: "vLLM before 0.18 does not start with --shutdown-timeout",
+		Requirement: "vLLM versions before 0.18 cannot start with --shutdown-timeout",
 		Example:     "shutdownTimeoutSeconds: 60 with image: vllm/vllm-openai:v0.11.0",
-		Fix:         "use a later image, or gatewayRef.drainSeconds instead of the timeout",
+		Fix:         "use a newer image, or use gatewayRef.drainSeconds instead of the timeout",
 	})
 	warnIncompleteCommand = newRule(Rule{
 		ID: "engine-command", Effect: Warns, Field: engineArgsField,
@@ -78,7 +78,7 @@ func unsetVariableFaults(s server) (faults []startFault) {
 			if len(faults) >= maxErrors {
 				return
 			}
-			fault := startFault{Warning: warnUnsetVariable.warn(path, "nothing sets %s: %s", clip(name), variableFix(s, name)), value: name}
+			fault := startFault{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
 			if commandline.IsOfLeaderWorkerSet(name) {
 				fault.value = "LWS_" // If a policy gives a model one of them, it gives it the others too.
 			}
@@ -106,11 +106,11 @@ func unsetVariableFaults(s server) (faults []startFault) {
 func variableFix(s server, name string) string {
 	switch counterpart := counterparts[name]; {
 	case counterpart != "" && s.service == nil:
-		return "use " + counterpart + " in its place"
+		return "use " + counterpart + " instead"
 	case name == weightsmount.EnvModelPath:
-		return "add spec.weights, or write the model"
+		return "add spec.weights, or specify the model directly"
 	default:
-		return "set it in env before it is used, or write the value"
+		return "set it in env before it is used, or specify the value directly"
 	}
 }
 
@@ -153,8 +153,9 @@ func shellVariableFaults(s server) (faults []startFault) {
 		}
 		isNumber := slices.ContainsFunc(numbers, func(flag commandline.Flag) bool { return flag.Index+len(flag.Words)-1 == i })
 		faults = append(faults, startFault{
-			Warning: warnUnsetVariable.warn(s.argsPath, "no shell replaces %s: write $(%s), and set it in env", clip(match[1]), clip(name)),
-			value:   match[1], isCertain: s.IsCertain() && (isNumber || i == s.PositionalModel()),
+			Warning: warnUnsetVariable.warn(s.argsPath, "%s is not expanded without a shell: "+
+				"write $(%s), and set it in env", clip(match[1]), clip(name)),
+			value: match[1], isCertain: s.IsCertain() && (isNumber || i == s.PositionalModel()),
 		})
 	}
 	return faults
@@ -169,7 +170,7 @@ func numberFaults(s server) (faults []startFault) {
 		hasOwnRule := s.service != nil && vllmspec.IsShutdownFlag(flag.Name)
 		if !isNumber && engine.IsReadable(flag.Value) && !hasOwnRule {
 			faults = append(faults, startFault{
-				Warning: warnNoNumber.warn(s.pathOf(flag), "%s has %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),
+				Warning: warnNoNumber.warn(s.pathOf(flag), "%s is set to %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),
 				value:   flag.Name + "=" + flag.Value, isCertain: s.IsCertain(),
 			})
 		}
@@ -204,7 +205,7 @@ func shutdownFaults(s server) []startFault {
 	}
 	return []startFault{{
 		Warning: warnShutdownUnsupported.warn(s.containerPath.Child("image"),
-			"use a later image than %q, or gatewayRef.drainSeconds instead of the timeout", clip(image)),
+			"use a newer image than %q, or use gatewayRef.drainSeconds instead of the timeout", clip(image)),
 		value: image, isCertain: s.isOfficial(),
 	}}
 }
@@ -232,9 +233,9 @@ func commandFaults(s server) []startFault {
 		return fault(len(s.Container().Command) > 0, `add "serve" after %q`, clip(words[0]))
 	case s.RepeatsEntrypoint():
 		return fault(engine.RunsVLLMServe(s.Container().Image, nil),
-			"the image starts vLLM, which takes %q for its model: begin args with the model, or move the program to command", clip(words[0]))
+			"the image starts vLLM, which treats %q as its model: begin args with the model, or move the executable to command", clip(words[0]))
 	case s.LacksEntrypoint() && !s.hasPlugin:
-		faults := fault(false, "the image starts no server: set command to [%s, serve], or add the plugin %[1]s", s.Engine.Name)
+		faults := fault(false, "the image does not start a server: set command to [%s, serve], or add the %[1]s plugin", s.Engine.Name)
 		// The first argument can also be a program, unless it is a flag or was the model.
 		faults[0].isShownBy = func(old server) bool {
 			return old.IsCertain() && (len(words) == 0 || commandline.IsFlag(words[0]) || s.WrittenModel() == old.WrittenModel())
@@ -243,7 +244,7 @@ func commandFaults(s server) []startFault {
 	case s.LacksModel() && s.Engine.NeedsModel && !s.hasPlugin:
 		// A word between the flags may be the model, but the module takes none.
 		mayHaveModel := !s.IsModule() && slices.ContainsFunc(s.Arguments().Words, func(word string) bool { return !commandline.IsFlag(word) })
-		return fault(s.IsCertain() && !mayHaveModel, "name a model, as the first argument or with %s", s.Engine.ModelFlag[0])
+		return fault(s.IsCertain() && !mayHaveModel, "specify a model as the first argument or with %s", s.Engine.ModelFlag[0])
 	default:
 		return nil
 	}

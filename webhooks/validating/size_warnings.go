@@ -16,13 +16,13 @@ import (
 var (
 	warnQueueSize = newRule(Rule{
 		ID: "queue-size", Effect: Warns, Field: "spec.queue.requestsPerServer (BackendLBPolicy)",
-		Requirement: "requests will wait in the engine, which knows no fairness",
+		Requirement: "requests will wait in the engine, which does not queue them fairly",
 		Example:     "requestsPerServer: 32 with --max-num-seqs=8",
 		Fix:         "remove that field",
 	})
 	warnTargetSize = newRule(Rule{
 		ID: "autoscaler-size", Effect: Warns, Field: "spec.targetRequests (ModelAutoscaler)",
-		Requirement: "requests will wait before a replica is added",
+		Requirement: "requests will have to wait before the autoscaler adds a replica",
 		Example:     "targetRequests: 200 with --parallel 4",
 		Fix:         "remove that field",
 	})

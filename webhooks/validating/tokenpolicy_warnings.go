@@ -14,63 +14,63 @@ import (
 var (
 	warnSharedCounter = newRule(Rule{
 		ID: "client-limits", Effect: Warns, Field: "spec.clients (TokenPolicy)",
-		Requirement: "the limits of a client have no effect with scope: model, where all clients share a counter",
+		Requirement: "per-client limits have no effect with scope: model, because all clients share a counter",
 		Example:     "clients: [{name: batch, tokensPerHour: 1000}]",
 		Fix:         "remove them, or use another scope",
 	})
 	warnModelsOfNobody = newRule(Rule{
 		ID: "client-models", Effect: Warns, Field: "spec.clients[].models (TokenPolicy)",
-		Requirement: "has no effect on a Gateway whose policy does not ask who a request is from",
-		Example:     "models: [small], without apiKeys and jwt",
+		Requirement: "the list has no effect unless the Gateway's policy authenticates clients",
+		Example:     "models: [small] without apiKeys or jwt",
 		Fix:         "add apiKeys or jwt to this policy",
 	})
 	warnValuesWithoutJWT = newRule(Rule{
 		ID: "claim-values-jwt", Effect: Warns, Field: "spec.clients[].claimValues (TokenPolicy)",
-		Requirement: "has no effect in a policy without jwt",
-		Example:     "claimValues: [/staff], and only apiKeys",
+		Requirement: "claimValues has no effect in a policy without jwt",
+		Example:     "claimValues: [/staff] with only apiKeys",
 		Fix:         "add the issuer of the tokens to jwt",
 	})
 	warnValueOfNoIssuer = newRule(Rule{
 		ID: "claim-value-issuer", Effect: Warns, Field: "spec.clients[].claimValues[] (TokenPolicy)",
-		Requirement: "if all issuers have names, a value that does not begin with an issuer's name matches no token",
-		Example:     "/staff/research, and one issuer with name: staff",
+		Requirement: "if all issuers are named, a value without an issuer prefix never matches a token",
+		Example:     "/staff/research when the only issuer has name: staff",
 		Fix:         "write it as NAME:VALUE",
 	})
 	warnValueTaken = newRule(Rule{
 		ID: "claim-value-taken", Effect: Warns, Field: "spec.clients[].claimValues[] (TokenPolicy)",
-		Requirement: "a token belongs to the first client that has its value",
+		Requirement: "a token is assigned to the first client that lists its claim value",
 		Example:     "/staff for two clients",
 		Fix:         "remove it from one of the two",
 	})
 	warnIssuerOfNobody = newRule(Rule{
 		ID: "issuer-clients", Effect: Warns, Field: "spec.jwt[] (TokenPolicy)",
-		Requirement: "all tokens of an issuer get status 401 if no client has claimValues for it",
+		Requirement: "an issuer's tokens are all rejected with 401 unless a client has claimValues for that issuer",
 		Example:     "jwt without clients",
 		Fix:         "add a client with claimValues, or set allowUnlisted: true",
 	})
 	warnAuthorityWithoutTLS = newRule(Rule{
 		ID: "issuer-authority", Effect: Warns, Field: "spec.jwt[].caConfigMap (TokenPolicy)",
-		Requirement: "needs https, or the issuer's keys are not fetched",
+		Requirement: "caConfigMap requires https, or the issuer's signing keys are not fetched",
 		Example:     "caConfigMap with service.scheme: http",
-		Fix:         "ask for the keys with https, or remove this field",
+		Fix:         "fetch the keys over https, or remove this field",
 	})
 	warnHeaderWithoutKeys = newRule(Rule{
 		ID: "user-header-keys", Effect: Warns, Field: "spec.clients[].userHeader (TokenPolicy)",
-		Requirement: "counts only with a key of the same policy",
-		Example:     "userHeader: X-User, and only jwt",
+		Requirement: "userHeader applies only to API keys from the same policy",
+		Example:     "userHeader: X-User with only jwt",
 		Fix:         "set it in a policy with apiKeys",
 	})
 	warnBudgetOfNoUser = newRule(Rule{
 		ID: "user-budget-users", Effect: Warns, Field: "spec.userBudget (TokenPolicy)",
-		Requirement: "limits nobody on a Gateway whose policy does not ask who a request is from",
-		Example:     "userBudget: {tokens: 1000}, without apiKeys and jwt",
+		Requirement: "userBudget has no effect unless the Gateway's policy authenticates clients",
+		Example:     "userBudget: {tokens: 1000} without apiKeys or jwt",
 		Fix:         "add apiKeys or jwt to this policy",
 	})
 	warnCostWithoutPrices = newRule(Rule{
 		ID: "budget-prices", Effect: Warns, Field: "spec.budget.cost, spec.userBudget.cost, spec.clients[].budget.cost, spec.clients[].userBudget.cost (TokenPolicy)",
-		Requirement: "is never reached without prices, because all requests cost nothing",
-		Example:     `budget: {cost: "500"} for a Gateway, without prices`,
-		Fix:         "add prices, or give the budget in tokens",
+		Requirement: "without prices, all requests are free, so a cost budget is never reached",
+		Example:     `budget: {cost: "500"} on a Gateway without prices`,
+		Fix:         "add prices, or set the budget in tokens",
 	})
 )
 
@@ -105,9 +105,9 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 			at := path.Child("clients").Index(i).Child("claimValues").Index(j)
 			switch issuer, _, exists := policies.SplitClaimValue(spec, written); {
 			case !exists && ofNoIssuer == nil:
-				ofNoIssuer = []Warning{warnValueOfNoIssuer.warn(at, "%q is such a value: %s", clip(written), warnValueOfNoIssuer.Fix)}
+				ofNoIssuer = []Warning{warnValueOfNoIssuer.warn(at, "%q has no such prefix: %s", clip(written), warnValueOfNoIssuer.Fix)}
 			case owners[written] != "" && taken == nil:
-				taken = []Warning{warnValueTaken.warn(at, "%q is that of %q: %s", clip(written), clip(owners[written]), warnValueTaken.Fix)}
+				taken = []Warning{warnValueTaken.warn(at, "%q already belongs to %q: %s", clip(written), clip(owners[written]), warnValueTaken.Fix)}
 			case exists:
 				owners[written], hasClients[issuer] = client.Name, true
 			}

@@ -72,7 +72,7 @@ func scriptFix(words []string) string {
 		return `the shell drops them: use the form [sh, -c, 'exec vllm serve "$@"', vllm]`
 	}
 	if len(words) == 1 && !strings.Contains(words[0], "$0") {
-		return `the shell takes the first of them as $0: add the entry "vllm" after the script`
+		return `the shell treats the first of them as $0: add the entry "vllm" after the script`
 	}
 	return ""
 }

@@ -13,7 +13,7 @@ import (
 var (
 	warnConfigOverridden = newRule(Rule{
 		ID: "config-overridden", Effect: Warns, Field: "spec.extraArgs[]",
-		Requirement: "the flags that Gangway passes by default override the file of --config",
+		Requirement: "Gangway's default flags override the settings in the --config file",
 		Example:     "extraArgs: [--config, /etc/vllm/config.yaml] without engineArgs.omit",
 		Fix:         "add their fields to spec.engineArgs.omit, and set spec.shutdownTimeoutSeconds",
 	})
@@ -21,7 +21,7 @@ var (
 		ID: "config-joined", Effect: Warns, Field: serverArgsFields,
 		Requirement: "vLLM may ignore --config=FILE without an error",
 		Example:     "extraArgs: [--config=/etc/vllm/config.yaml]",
-		Fix:         "write --config and the file as two elements",
+		Fix:         "write --config and the file as two separate entries",
 	})
 )
 
@@ -41,12 +41,12 @@ func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) [
 	}
 	if len(fields) > 0 {
 		warnings = append(warnings, warnConfigOverridden.warn(path,
-			"add %s to spec.engineArgs.omit, or vLLM gets %s", strings.Join(fields, ", "), strings.Join(flags, " ")))
+			"add %s to spec.engineArgs.omit, or vLLM receives %s", strings.Join(fields, ", "), strings.Join(flags, " ")))
 	}
 	_, inExtraArgs := vllmspec.ShutdownArgument(s)
 	if !inExtraArgs && s.ShutdownTimeoutSeconds == nil && engine.VLLMShutdownSupport(s.Image) == engine.Supported {
 		warnings = append(warnings, warnConfigOverridden.warn(path,
-			"if the file has a shutdown timeout, set spec.shutdownTimeoutSeconds to it, so that the grace period covers it"))
+			"if the file sets a shutdown timeout, set spec.shutdownTimeoutSeconds to the same value, so that the grace period covers it"))
 	}
 	return warnings
 }

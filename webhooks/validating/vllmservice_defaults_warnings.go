@@ -16,15 +16,15 @@ import (
 
 var warnSmallDefaults = newRule(Rule{
 	ID: "engine-defaults", Effect: Warns, Field: "spec.engineArgs.{maxModelLen,maxNumSeqs}",
-	Requirement: "the defaults are too small for most uses",
-	Example:     "a manifest that names neither",
+	Requirement: "the default limits are too low for most workloads",
+	Example:     "a manifest that sets neither field",
 	Fix:         "set your own values, or let vLLM choose with engineArgs.omit",
 })
 
 // smallDefaults say what each of these defaults does. The %s is its value.
 var smallDefaults = map[aiinfrav1alpha1.EngineArg]string{
-	aiinfrav1alpha1.EngineArgMaxModelLen: "refuses requests of more than %s tokens (maxModelLen)",
-	aiinfrav1alpha1.EngineArgMaxNumSeqs:  "runs only %s requests at once (maxNumSeqs)",
+	aiinfrav1alpha1.EngineArgMaxModelLen: "rejects requests of more than %s tokens (maxModelLen)",
+	aiinfrav1alpha1.EngineArgMaxNumSeqs:  "runs only %s concurrent requests (maxNumSeqs)",
 }
 
 // smallDefaultWarnings warns when a default begins to apply to a manifest that does not name its field. old is nil for a new object.

@@ -15,15 +15,15 @@ import (
 var (
 	ruleGPUMemory = newRule(Rule{
 		ID: "gpu-memory", Effect: Rejects, Field: "spec.engineArgs.gpuMemoryUtilization",
-		Requirement: "must be a decimal above 0 and at most 1",
+		Requirement: "must be a decimal greater than 0 and at most 1",
 		Example:     "gpuMemoryUtilization: \"90%\"",
-		Fix:         "use for example \"0.9\"",
+		Fix:         `use a value such as "0.9"`,
 	})
 	ruleEngineNumber = newRule(Rule{
 		ID: "engine-number", Effect: Rejects, Field: "spec.engineArgs",
 		Requirement: "must be 1 or more",
 		Example:     "maxModelLen: -1",
-		Fix:         "use a positive number, or remove it for the default",
+		Fix:         "use a positive number, or remove it to use the default",
 	})
 	ruleExtraArgs = newRule(Rule{
 		ID: "extra-args", Effect: Rejects, Field: "spec.extraArgs[]",
@@ -33,7 +33,7 @@ var (
 	})
 	ruleOmitted = newRule(Rule{
 		ID: "engine-omitted", Effect: Rejects, Field: "spec.engineArgs",
-		Requirement: "has no effect, because engineArgs.omit lists it",
+		Requirement: "the field has no effect because engineArgs.omit lists it",
 		Example:     "engineArgs: {maxModelLen: 8192, omit: [maxModelLen]}",
 		Fix:         "remove the field, or remove its name from omit",
 	})
@@ -43,7 +43,7 @@ func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.
 	path, e := spec.Child("engineArgs"), &s.EngineArgs
 	var errs field.ErrorList
 	if u := e.GPUMemoryUtilization; u != "" && !isShare(u) {
-		errs = append(errs, ruleGPUMemory.invalid(path.Child("gpuMemoryUtilization"), u, "use for example \"0.9\""))
+		errs = append(errs, ruleGPUMemory.invalid(path.Child("gpuMemoryUtilization"), u, `use a value such as "0.9"`))
 	}
 	for _, n := range []struct {
 		field string

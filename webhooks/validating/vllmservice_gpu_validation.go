@@ -19,7 +19,7 @@ var (
 	})
 	warnClaimUnused = newRule(Rule{
 		ID: "resource-claim-unused", Effect: Warns, Field: "spec.resourceClaims[]",
-		Requirement: "vLLM gets the devices of a claim only if resources.claims names it",
+		Requirement: "vLLM receives a claim's devices only if resources.claims lists the claim",
 		Example:     "resourceClaims: [{name: gpu}] without resources.claims",
 		Fix:         "add its name to resources.claims",
 	})

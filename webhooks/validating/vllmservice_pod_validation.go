@@ -16,7 +16,7 @@ import (
 var (
 	ruleVLLMProbe = newRule(Rule{
 		ID: "vllm-probe", Effect: Rejects, Field: "spec.{startup,liveness,readiness}Probe.path",
-		Requirement: "the path of a probe must start with '/'",
+		Requirement: "a probe's path must start with '/'",
 		Example:     "readinessProbe: {path: health}",
 		Fix:         "add the '/'",
 	})
@@ -34,9 +34,9 @@ var (
 	})
 	ruleShmSize = newRule(Rule{
 		ID: "shm-size", Effect: Rejects, Field: "spec.shmSize",
-		Requirement: "the size of /dev/shm must be above 0",
+		Requirement: "the size of /dev/shm must be greater than 0",
 		Example:     "shmSize: \"0\"",
-		Fix:         "use for example 8Gi, or remove it",
+		Fix:         "use a value such as 8Gi, or remove it",
 	})
 )
 
@@ -45,7 +45,7 @@ var (
 func validateVLLMPod(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	if s.ShmSize != nil && s.ShmSize.Sign() <= 0 {
-		errs = append(errs, ruleShmSize.invalid(spec.Child("shmSize"), s.ShmSize.String(), "use for example 8Gi, or remove it"))
+		errs = append(errs, ruleShmSize.invalid(spec.Child("shmSize"), s.ShmSize.String(), "use a value such as 8Gi, or remove it"))
 	}
 	for _, p := range []struct {
 		field string
@@ -73,7 +73,7 @@ func validateMonitoring(m *aiinfrav1alpha1.Monitoring, path *field.Path) field.E
 		errs = append(errs, ruleMonitoring.invalid(path.Child("path"), m.Path, "use %q", clip("/"+m.Path)))
 	}
 	if m.Interval != "" && (!duration.MatchString(m.Interval) || strings.Trim(m.Interval, "0hms") == "") {
-		errs = append(errs, ruleMonitoring.invalid(path.Child("interval"), m.Interval, "use for example \"30s\""))
+		errs = append(errs, ruleMonitoring.invalid(path.Child("interval"), m.Interval, `use a value such as "30s"`))
 	}
 	for _, key := range slices.Sorted(maps.Keys(m.Labels)) {
 		if len(validation.IsQualifiedName(key))+len(validation.IsValidLabelValue(m.Labels[key])) > 0 {
@@ -106,7 +106,7 @@ func validateStrategy(s *appsv1.DeploymentStrategy, path *field.Path) field.Erro
 	errs = append(errs, validateIntOrPercent(u.MaxSurge, false, rolling.Child("maxSurge"))...)
 	// A Deployment rounds maxUnavailable down, so that 0% is 0. The default of maxSurge is 25%.
 	if u.MaxUnavailable != nil && isZero(u.MaxUnavailable) && u.MaxSurge != nil && isZero(u.MaxSurge) {
-		errs = append(errs, ruleStrategy.invalid(rolling.Child("maxUnavailable"), *u.MaxUnavailable, "increase it, or maxSurge, to 1 or more"))
+		errs = append(errs, ruleStrategy.invalid(rolling.Child("maxUnavailable"), *u.MaxUnavailable, "increase this field or maxSurge to 1 or more"))
 	}
 	return errs
 }

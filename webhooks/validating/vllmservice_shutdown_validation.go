@@ -12,19 +12,19 @@ import (
 var (
 	ruleShutdownArgument = newRule(Rule{
 		ID: "shutdown-argument", Effect: Rejects, Field: "spec.extraArgs[]",
-		Requirement: "--shutdown-timeout must be a whole number of seconds, 0 or more",
+		Requirement: "--shutdown-timeout must be a non-negative integer number of seconds",
 		Example:     "extraArgs: [--shutdown-timeout=5m]",
 		Fix:         "remove the flag, and set spec.shutdownTimeoutSeconds",
 	})
 	warnShutdownUnknown = newRule(Rule{
 		ID: "shutdown-unknown-version", Effect: Warns, Field: "spec.shutdownTimeoutSeconds",
-		Requirement: "the image shows no version of vLLM, so Gangway sets no --shutdown-timeout, and a Pod that stops may abort long requests",
+		Requirement: "Gangway cannot determine the image's vLLM version and omits --shutdown-timeout, so terminating Pods might abort long requests",
 		Example:     "image: vllm/vllm-openai:latest",
-		Fix:         "set it if the image has vLLM 0.18 or later, otherwise set gatewayRef.drainSeconds",
+		Fix:         "set it if the image has vLLM 0.18 or later; otherwise, set gatewayRef.drainSeconds",
 	})
 	warnShutdownVariable = newRule(Rule{
 		ID: "shutdown-variable", Effect: Warns, Field: "spec.extraArgs[]",
-		Requirement: "Gangway cannot read this value of --shutdown-timeout, so the grace period of the Pods may be shorter",
+		Requirement: "Gangway cannot read this --shutdown-timeout value, so the Pods' grace period might be too short",
 		Example:     "extraArgs: [--shutdown-timeout=$(TIMEOUT)] with envFrom",
 		Fix:         "remove the flag, and set spec.shutdownTimeoutSeconds",
 	})
@@ -58,7 +58,7 @@ func shutdownWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Wa
 	switch support := engine.VLLMShutdownSupport(s.Image); {
 	case support == engine.SupportUnknown && !chosen && s.Image != "":
 		return []Warning{warnShutdownUnknown.warn(spec.Child("shutdownTimeoutSeconds"),
-			"set it, for example to 120, if %q has vLLM 0.18 or later, otherwise set gatewayRef.drainSeconds", clip(s.Image))}
+			"set it, for example to 120, if %q has vLLM 0.18 or later; otherwise, set gatewayRef.drainSeconds", clip(s.Image))}
 	case arg.HasVariable():
 		return []Warning{warnShutdownVariable.warn(spec.Child("extraArgs").Index(arg.Index), "%s", warnShutdownVariable.Fix)}
 	}

@@ -15,33 +15,33 @@ import (
 var (
 	ruleMountPath = newRule(Rule{
 		ID: "mount-path", Effect: Rejects, Field: "spec.storage.mountPath",
-		Requirement: "must be an absolute path without ':', and not the root",
+		Requirement: "must be an absolute path other than '/' and must not contain ':'",
 		Example:     "mountPath: data/models",
 		Fix:         "add a '/' at the start",
 	})
 	ruleModelPath = newRule(Rule{
 		ID: "model-path", Effect: Rejects, Field: "spec.modelPath",
-		Requirement: "the path of a model must be absolute and below storage.mountPath",
+		Requirement: "the model path must be absolute and under storage.mountPath",
 		Example:     "modelPath: /models/qwen with mountPath: /data",
-		Fix:         "use a path below mountPath, or change mountPath",
+		Fix:         "use a path under mountPath, or change mountPath",
 	})
 	ruleClaimName = newRule(Rule{
 		ID: "claim-name", Effect: Rejects, Field: "spec.storage.pvcName, spec.weights.claimName",
-		Requirement: "must be the name of a PersistentVolumeClaim: a DNS-1123 subdomain",
+		Requirement: "must be a PersistentVolumeClaim name (a DNS-1123 subdomain)",
 		Example:     "pvcName: My Claim",
 		Fix:         "use the name that kubectl get pvc shows",
 	})
 	warnHubModel = newRule(Rule{
 		ID: "hub-model", Effect: Warns, Field: "spec.modelPath",
-		Requirement: "this is a model ID and not a path, so that each Pod downloads the model when it starts",
+		Requirement: "this is a model ID rather than a path, so each Pod downloads the model at startup",
 		Example:     "modelPath: Qwen/Qwen2.5-1.5B-Instruct",
 		Fix:         "to download it once, add weights: {claimName: CLAIM} with a PersistentVolumeClaim",
 	})
 	warnModelURL = newRule(Rule{
 		ID: "model-url", Effect: Warns, Field: "spec.modelPath",
-		Requirement: "vLLM takes a URL only for object storage: s3://, gs:// or az://",
+		Requirement: "vLLM accepts only object storage URLs (s3://, gs:// or az://)",
 		Example:     "modelPath: oci://registry.example/qwen",
-		Fix:         "name a model on Hugging Face as OWNER/NAME and add weights, or mount an OCI image as an image volume and use its path",
+		Fix:         "specify a Hugging Face model as OWNER/NAME and add weights, or mount an OCI image as an image volume and use its path",
 	})
 	warnModelInImage = newRule(Rule{
 		ID: "model-in-image", Effect: Warns, Field: "spec.modelPath",
@@ -69,7 +69,7 @@ func validateStorage(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field
 	case !path.IsAbs(mount):
 		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use %q", clip(path.Clean("/"+mount))))
 	case strings.Contains(mount, ":") || path.Clean(mount) == "/":
-		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use for example %q", clip(mountAbove(s.ModelPath))))
+		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use a path such as %q", clip(mountAbove(s.ModelPath))))
 	default:
 		mountValid = true
 	}
@@ -96,7 +96,7 @@ func validateModelPath(s *aiinfrav1alpha1.VLLMServiceSpec, mountValid bool, mode
 		errs = append(errs, ruleModelPath.invalid(modelAt, model, "use the absolute path, for example %q", clip(path.Join("/", mount, model))))
 	case mountValid && !isBelow(mount, model) && !isInVolumeMount(s):
 		errs = append(errs, ruleModelPath.invalid(modelAt, model,
-			"use for example %q, or change storage.mountPath from %q", clip(path.Join(mount, path.Base(path.Clean(model)))), clip(mount)))
+			"use a path such as %q, or change storage.mountPath from %q", clip(path.Join(mount, path.Base(path.Clean(model)))), clip(mount)))
 	}
 	return errs
 }
@@ -121,7 +121,8 @@ func modelPathWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, at *field.Path) []War
 	case s.ModelPath != "" && !engine.IsPath(s.ModelPath) && !cached:
 		return []Warning{warnHubModel.warn(at, "%s", warnHubModel.Fix)}
 	case path.IsAbs(s.ModelPath) && s.Storage.MountPath == "" && !isInVolumeMount(s):
-		return []Warning{warnModelInImage.warn(at, "if it has no %q, add storage or volumeMounts, or use a model ID with weights", clip(s.ModelPath))}
+		return []Warning{warnModelInImage.warn(at, "if the image does not contain %q, add storage or volumeMounts, "+
+			"or use a model ID with weights", clip(s.ModelPath))}
 	}
 	return nil
 }

@@ -16,19 +16,19 @@ import (
 var (
 	ruleServiceName = newRule(Rule{
 		ID: "service-name", Effect: Rejects, Field: "metadata.name (VLLMService)",
-		Requirement: "must be a DNS-1035 label of at most 63 characters, since the Service has the same name",
+		Requirement: "must be a DNS-1035 label of at most 63 characters, because the Service has the same name",
 		Example:     "name: qwen2.5",
 		Fix:         "use the name that the message suggests",
 	})
 	ruleVLLMRequired = newRule(Rule{
 		ID: "vllm-required", Effect: Rejects, Field: "spec.{modelPath,modelName,storage.pvcName}",
-		Requirement: "the model and its name are required, and so is the claim of storage",
+		Requirement: "modelPath and modelName are required, and storage requires pvcName",
 		Example:     "modelName: \"\"",
 		Fix:         "add it",
 	})
 	ruleVLLMSelector = newRule(Rule{
 		ID: "vllm-selector", Effect: Rejects, Field: "spec.labels[]",
-		Requirement: "must not be set, since the Deployment and the Service select their Pods by this label",
+		Requirement: "this label is reserved, because the Deployment and Service use it to select Pods",
 		Example:     "labels: {gangway.dev/vllmservice: x}",
 		Fix:         "remove it, or use another key",
 	})

@@ -17,19 +17,19 @@ import (
 var (
 	ruleWeightsTwice = newRule(Rule{
 		ID: "weights-twice", Effect: Rejects, Field: "spec.weights.additional[].model",
-		Requirement: "a repository can be named only once, because the engine finds it by its name",
+		Requirement: "each repository can be listed only once, because the engine looks it up by name",
 		Example:     "two revisions of one adapter",
 		Fix:         "remove this entry",
 	})
 	warnWeightsOffline = newRule(Rule{
 		ID: "weights-offline", Effect: Warns, Field: engineFields,
-		Requirement: "with weights, Pods have HF_HUB_OFFLINE and download nothing",
-		Example:     "weights with an adapter, a draft model or a tokenizer that is named on the hub",
+		Requirement: "with weights, Pods run with HF_HUB_OFFLINE and cannot download other repositories",
+		Example:     "weights with an adapter, draft model or tokenizer from the Hugging Face Hub",
 		Fix:         "add it to weights.additional",
 	})
 	warnWeightsHubCache = newRule(Rule{
 		ID: "weights-hub-cache", Effect: Warns, Field: "spec.env, *Template.spec.containers[].env",
-		Requirement: "the engine uses the files of weights.additional only offline, and with Gangway's " + weightsfetch.EnvHubCache,
+		Requirement: "the engine finds weights.additional only in offline mode and with Gangway's " + weightsfetch.EnvHubCache,
 		Example:     `weights.additional with HF_HUB_OFFLINE: "0"`,
 		Fix:         "remove the variable",
 	})
@@ -46,9 +46,9 @@ func validateAdditionalWeights(w *workloadv1alpha1.WeightsSpec) field.ErrorList 
 		switch shown := withoutCredentials(a.Model); {
 		case !download.IsHubName(a.Model):
 		case strings.EqualFold(a.Model, w.Model):
-			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "it is the model itself, which is at $(MODEL_PATH): %s", ruleWeightsTwice.Fix))
+			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "it is the main model, which is at $(MODEL_PATH): %s", ruleWeightsTwice.Fix))
 		case first < i:
-			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "%s has it already: %s", additionalEntry(first), ruleWeightsTwice.Fix))
+			errs = append(errs, ruleWeightsTwice.invalid(model, shown, "%s already lists it: %s", additionalEntry(first), ruleWeightsTwice.Fix))
 		}
 	}
 	return errs
@@ -66,15 +66,15 @@ func offlineWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Comman
 		i := slices.IndexFunc(w.Additional, func(a workloadv1alpha1.AdditionalWeights) bool { return strings.EqualFold(a.Model, name) })
 		switch {
 		case strings.EqualFold(name, w.Model):
-			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %q: replace it with $(MODEL_PATH)", name))
+			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot download %q: replace it with $(MODEL_PATH)", name))
 		case i < 0:
 			missing = append(missing, name)
 		case w.Additional[i].Model != name:
-			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %q: spell it as weights.additional does", name))
+			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot download %q: spell it as in weights.additional", name))
 		}
 	}
 	if len(missing) > 0 {
-		warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %s: %s", quotedList(missing), warnWeightsOffline.Fix))
+		warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot download %s: %s", quotedList(missing), warnWeightsOffline.Fix))
 	}
 	return warnings
 }

@@ -19,15 +19,15 @@ import (
 var (
 	warnWeightsClaim = newRule(Rule{
 		ID: "weights-claim", Effect: Warns, Field: "spec.weights.claimName",
-		Requirement: "the download needs a claim to which it can write files",
-		Example:     "a claim that does not exist, or has only the access mode ReadOnlyMany",
-		Fix:         "create the claim, or name another one",
+		Requirement: "the download requires a writable claim",
+		Example:     "a missing or ReadOnlyMany claim",
+		Fix:         "create the claim, or specify another one",
 	})
 	warnWeightsAccess = newRule(Rule{
 		ID: "weights-access-mode", Effect: Warns, Field: "spec.weights.claimName",
-		Requirement: "all Pods of the model and its download mount the claim",
-		Example:     "a claim with the access mode ReadWriteOnce for replicas: 2",
-		Fix:         "use a claim with the access mode ReadWriteMany",
+		Requirement: "the download and all of the model's Pods must be able to mount the claim",
+		Example:     "a ReadWriteOnce claim with replicas: 2",
+		Fix:         "use a claim with the ReadWriteMany access mode",
 	})
 )
 
@@ -44,13 +44,14 @@ func WeightsClaim(model metav1.Object, name string, claim *corev1.PersistentVolu
 	modes := sets.New(slices.Concat(claim.Spec.AccessModes, claim.Status.AccessModes)...)
 	switch {
 	case claim.DeletionTimestamp != nil:
-		return warn(warnWeightsClaim, "is being deleted: name another claim")
+		return warn(warnWeightsClaim, "is being deleted: specify another claim")
 	case ptr.Deref(claim.Spec.VolumeMode, "") == corev1.PersistentVolumeBlock:
-		return warn(warnWeightsClaim, "is a block device: use a claim with the volumeMode Filesystem")
+		return warn(warnWeightsClaim, "is a block device: use a claim with volumeMode Filesystem")
 	case modes.Has(corev1.ReadWriteMany):
 		return nil
 	case modes.Has(corev1.ReadWriteOncePod):
-		return warn(warnWeightsAccess, "is ReadWriteOncePod, so neither a second Pod nor the next download can start beside a server: "+warnWeightsAccess.Fix)
+		return warn(warnWeightsAccess, "is ReadWriteOncePod, so a second Pod or another download cannot start "+
+			"while a server is running: "+warnWeightsAccess.Fix)
 	case !modes.Has(corev1.ReadWriteOnce):
 		return warn(warnWeightsClaim, "is read-only: "+warnWeightsAccess.Fix)
 	}

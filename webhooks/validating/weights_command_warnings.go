@@ -25,7 +25,7 @@ var (
 	})
 	warnWeightsFlag = newRule(Rule{
 		ID: "weights-flag", Effect: Warns, Field: engineFields,
-		Requirement: "weights decides which files are downloaded, and where to",
+		Requirement: "spec.weights determines which files are downloaded and where they are stored",
 		Example:     "weights with --revision or --download-dir",
 		Fix:         "remove the flag, and use weights.revision or weights.claimName",
 	})
@@ -39,7 +39,7 @@ func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container
 	var warnings []Warning
 	arguments := slices.Concat(c.Command, c.Args)
 	if slices.ContainsFunc(arguments, shellModelPath.MatchString) && !slices.ContainsFunc(arguments, isShell) {
-		warnings = append(warnings, warnWeightsUnused.warn(path, "without a shell, $MODEL_PATH is not replaced: write it with parentheses"))
+		warnings = append(warnings, warnWeightsUnused.warn(path, "without a shell, $MODEL_PATH is not expanded: write it with parentheses"))
 	}
 	// Whoever has chosen a value knows what the container can load.
 	isOffline := !setsVariable(c, "HF_HUB_OFFLINE")
@@ -85,7 +85,7 @@ func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.C
 	downloaded := cmp.Or(w.Revision, "main")
 	if revision, isSet := command.Value("--revision"); isSet && revision != downloaded {
 		warnings = append(warnings, warnWeightsFlag.warn(path,
-			"--revision has no effect, and the engine gets %q: move its value to weights.revision", clip(withoutCredentials(downloaded))))
+			"--revision has no effect, and the engine loads %q: move its value to weights.revision", clip(withoutCredentials(downloaded))))
 	}
 	if command.Has("--download-dir") {
 		effect := "has no effect on the model"

@@ -38,7 +38,7 @@ func validateJobPod(pod *workloadv1alpha1.WeightsJobPod) (errs field.ErrorList) 
 		c, at := &pod.InitContainers[i], at.Child("initContainers").Index(i)
 		if slices.Contains(taken, c.Name) || len(validation.IsDNS1123Label(c.Name)) > 0 {
 			errs = append(errs, ruleWeightsJobPod.invalid(at.Child("name"), c.Name,
-				"use a name of lowercase letters, digits and '-' that is neither %q nor that of another container", weightsjob.Container))
+				"use a name of lowercase letters, digits and '-' that is not %q and that no other container uses", weightsjob.Container))
 		}
 		taken, errs = append(taken, c.Name), append(errs, validateImage(c.Image, at.Child("image"))...)
 	}

@@ -15,12 +15,13 @@ import (
 
 var ruleWeightsModel = newRule(Rule{
 	ID: "weights-model", Effect: Rejects, Field: "spec.weights.model, or spec.modelPath as its default",
-	Requirement: "weights need the name of a model on Hugging Face, such as Qwen/Qwen3-8B",
+	Requirement: "weights requires a Hugging Face model name, such as Qwen/Qwen3-8B",
 	Example:     "model: https://huggingface.co/Qwen/Qwen3-8B",
 	Fix:         "use the form that the message suggests",
 })
 
-const hubNameForm = "use OWNER/NAME: each has at most 96 letters, digits, '_', '-' and '.', with no '-' or '.' at its ends and no '--' or '..'"
+const hubNameForm = "use OWNER/NAME: each part can contain up to 96 letters, digits, '_', '-' and '.', " +
+	"cannot start or end with '-' or '.', and cannot contain '--' or '..'"
 
 var (
 	// hubAddress matches what precedes the name in a URL of the hub or of a mirror, and in the spellings of other tools.
@@ -58,15 +59,16 @@ func modelFix(text string, entry weightsEntry) string {
 	address := hubAddress.FindString(text)
 	switch {
 	case objectStorage.MatchString(text):
-		return fmt.Sprintf("the engine loads from object storage itself: remove %s, and give it the URL as its model", entry)
+		return fmt.Sprintf("the engine loads directly from object storage: remove %s, and give it the URL as its model", entry)
 	case engine.IsPath(text), strings.HasPrefix(text, "file://"), strings.HasPrefix(text, "pvc://"):
-		return fmt.Sprintf("files on a volume or in the image need no download: remove %s, and give the engine their path", entry)
+		return fmt.Sprintf("files on a volume or in the image do not need to be downloaded: remove %s, and give the engine their path", entry)
 	case address == "" && registryAddress.MatchString(text):
-		return fmt.Sprintf("an OCI image needs no download: remove %s, mount it as an image volume, and give the engine its path", entry)
+		return fmt.Sprintf("an OCI image does not need to be downloaded: remove %s, mount it as an image volume, "+
+			"and give the engine its path", entry)
 	}
 	fix := referenceFix(strings.TrimPrefix(text, address), entry)
 	if isMirror(address) {
-		fix += "; for a mirror, set HF_ENDPOINT in the Secret of weights.secretName"
+		fix += "; for a mirror, set HF_ENDPOINT in the Secret that weights.secretName references"
 	}
 	return fix
 }
@@ -108,7 +110,7 @@ func referenceParts(reference string) map[string]string {
 // referenceFix divides a reference to a model among the fields of an entry.
 func referenceFix(reference string, entry weightsEntry) string {
 	if strings.HasPrefix(reference, "datasets/") || strings.HasPrefix(reference, "spaces/") {
-		return "name a model, and not a dataset or a Space"
+		return "specify a model, not a dataset or a Space"
 	}
 	parts := referenceParts(reference)
 	if !download.IsHubName(parts["name"]) {

@@ -14,19 +14,19 @@ import (
 var (
 	ruleWeightsVolume = newRule(Rule{
 		ID: "weights-volume", Effect: Rejects, Field: "spec.volumes[].name, *Template.spec.volumes[].name",
-		Requirement: "the volume of the weights has this name",
+		Requirement: "this name is reserved for the weights volume",
 		Example:     "weights with an emptyDir named " + weightsmount.ClaimVolume,
 		Fix:         "rename your volume",
 	})
 	ruleWeightsContainer = newRule(Rule{
 		ID: "weights-container", Effect: Rejects, Field: "*.initContainers[].name, *Template.spec.containers[].name",
-		Requirement: "without a claim, the init container that downloads the weights has this name",
+		Requirement: "without a claim, this name is reserved for the init container that downloads the weights",
 		Example:     "weights with an init container named " + weightsfetch.Container,
 		Fix:         "rename your container",
 	})
 	ruleWeightsMount = newRule(Rule{
 		ID: "weights-mount", Effect: Rejects, Field: "spec.storage.mountPath, *.volumeMounts[].mountPath",
-		Requirement: "must not hide the weights, which Gangway mounts at " + weightsmount.ClaimPath,
+		Requirement: "the mount must not hide the weights, which Gangway mounts at " + weightsmount.ClaimPath,
 		Example:     "weights with mountPath: " + weightsmount.ClaimPath,
 		Fix:         "use another path, or remove the mount",
 	})

@@ -16,19 +16,19 @@ import (
 var (
 	ruleWeightsPlace = newRule(Rule{
 		ID: "weights-place", Effect: Rejects, Field: "spec.weights.hostPath",
-		Requirement: "the files are either on a claim or on the nodes",
+		Requirement: "the files can be stored on a claim or on the nodes, but not both",
 		Example:     "claimName: models with hostPath: /mnt/models",
 		Fix:         "remove claimName or hostPath",
 	})
 	ruleWeightsHostPath = newRule(Rule{
 		ID: "weights-host-path", Effect: Rejects, Field: "spec.weights.hostPath",
-		Requirement: `must be an absolute path without ".." or ":", of a folder that is only for models`,
+		Requirement: `must be the absolute path of a dedicated model directory, without ".." or ":"`,
 		Example:     "hostPath: /mnt/../etc, or /var",
-		Fix:         "use for example /var/lib/models or /var/lib/gangway",
+		Fix:         "use a path such as /var/lib/models or /var/lib/gangway",
 	})
 	warnWeightsPodSecurity = newRule(Rule{
 		ID: "weights-pod-security", Effect: Warns, Field: "spec.weights.hostPath",
-		Requirement: "the Pod Security Standard of the namespace forbids hostPath volumes, so no Pod with these weights can be created",
+		Requirement: "the namespace's Pod Security Standard forbids hostPath volumes, so Pods with these weights cannot be created",
 		Example:     "hostPath in a namespace that enforces baseline or restricted",
 		Fix:         "remove hostPath, use claimName instead, or label the namespace with pod-security.kubernetes.io/enforce=privileged",
 	})

@@ -18,9 +18,9 @@ import (
 
 var warnModelPathIgnored = newRule(Rule{
 	ID: "weights-model-path", Effect: Warns, Field: "spec.modelPath",
-	Requirement: "has no effect, because vLLM serves weights.model",
+	Requirement: "modelPath has no effect because vLLM serves weights.model",
 	Example:     "modelPath: Qwen/Qwen3-8B with weights.model: Qwen/Qwen3-4B",
-	Fix:         "name the model only in modelPath, and remove weights.model",
+	Fix:         "specify the model only in modelPath, and remove weights.model",
 })
 
 func validateModelServingWeights(ms *workloadv1alpha1.ModelServing) field.ErrorList {
@@ -44,7 +44,7 @@ func modelServingWeightsWarnings(ms *workloadv1alpha1.ModelServing, s ClusterSta
 			c, at := &pod.Containers[i], path.Child("containers").Index(i)
 			warnings = append(warnings, hubCacheWarnings(ms.Spec.Weights, c.Env, at.Child("env"))...)
 			if setsVariable(c, weightsmount.EnvModelPath) {
-				warnings = append(warnings, warnWeightsUnused.warn(at.Child("env"), "remove your own MODEL_PATH, which replaces that of Gangway"))
+				warnings = append(warnings, warnWeightsUnused.warn(at.Child("env"), "remove your own MODEL_PATH, which overrides Gangway's"))
 				continue
 			}
 			warnings = append(warnings, weightsCommandWarnings(ms.Spec.Weights, c, at)...)

@@ -15,27 +15,27 @@ import (
 var (
 	ruleWeightsRevision = newRule(Rule{
 		ID: "weights-revision", Effect: Rejects, Field: "spec.weights.revision",
-		Requirement: "must be a branch, a tag or a commit, as Git names them",
+		Requirement: "must be a valid Git branch, tag or commit",
 		Example:     "revision: main~1",
-		Fix:         "use for example main, v1.0, refs/pr/1 or the hash of a commit",
+		Fix:         "use a value such as main, v1.0, refs/pr/1 or a commit hash",
 	})
 	ruleWeightsInclude = newRule(Rule{
 		ID: "weights-include", Effect: Rejects, Field: "spec.weights.include[]",
-		Requirement: "must be a file or a pattern relative to the top of the model's repository",
+		Requirement: "must be a file or pattern relative to the repository root",
 		Example:     "include: [../config.json]",
-		Fix:         `use for example "*.safetensors" or "original/*"`,
+		Fix:         `use a pattern such as "*.safetensors" or "original/*"`,
 	})
 	ruleWeightsSecret = newRule(Rule{
 		ID: "weights-secret", Effect: Rejects, Field: "spec.weights.secretName",
-		Requirement: "must be the name of a Secret in this namespace: a DNS-1123 subdomain",
-		Example:     "the token itself",
+		Requirement: "must be the name of a Secret in this namespace (a DNS-1123 subdomain)",
+		Example:     "a token instead of a Secret name",
 		Fix:         tokenFix,
 	})
 	warnWeightsPattern = newRule(Rule{
 		ID: "weights-pattern", Effect: Warns, Field: "spec.weights.include[]",
-		Requirement: "each entry is one pattern, in which only *, ? and [...] have a special meaning",
+		Requirement: "each entry is a single pattern that supports only the *, ? and [...] wildcards",
 		Example:     `include: ["*.{json,safetensors}"]`,
-		Fix:         `list each pattern to download as an entry of its own, as in ["*.json", "*.safetensors"]`,
+		Fix:         `list each pattern as a separate entry, as in ["*.json", "*.safetensors"]`,
 	})
 )
 
@@ -127,7 +127,7 @@ func includeWarnings(include []string, path *field.Path) []Warning {
 	for i, pattern := range include {
 		if isRelativePattern(pattern) && foreignPattern.MatchString(pattern) && len(warnings) < maxErrors {
 			warnings = append(warnings, warnWeightsPattern.warn(path.Child("include").Index(i),
-				"%q probably matches no file: %s", clip(withoutCredentials(pattern)), warnWeightsPattern.Fix))
+				"%q probably does not match any files: %s", clip(withoutCredentials(pattern)), warnWeightsPattern.Fix))
 		}
 	}
 	return warnings

@@ -13,7 +13,7 @@ import (
 
 var warnZeroLosesRevisions = newRule(Rule{
 	ID: "zero-replicas-loses-revisions", Effect: Warns, Field: "spec.replicas",
-	Requirement: "at zero replicas, a model forgets how far its unfinished rollout has come, and can come back with other revisions and names",
+	Requirement: "scaling to zero discards an unfinished rollout's progress, so replicas can return with different revisions and names",
 	Example:     "replicas: 0 while a canary is paused",
 	Fix:         "first finish the rollout, or undo it",
 })

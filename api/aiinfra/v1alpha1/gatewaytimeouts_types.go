@@ -1,15 +1,15 @@
 package v1alpha1
 
-// GatewayTimeouts limit the time until the end of a response, also of a stream. "0s" turns a limit off.
+// GatewayTimeouts limits the total duration of a response, including a streamed response. Use "0s" to disable a timeout.
 // Since: Gangway 0.2.0.
 type GatewayTimeouts struct {
-	// Request is the time for the request of a client, with all attempts.
+	// Request is the timeout for a client request, including all retries.
 	// +optional
 	// +kubebuilder:example="10m"
 	// +kubebuilder:validation:MaxLength=32
 	Request string `json:"request,omitempty"`
 
-	// BackendRequest is the time for one attempt. It must not be longer than request.
+	// BackendRequest is the timeout for one attempt. It must not exceed request.
 	// +optional
 	// +kubebuilder:example="5m"
 	// +kubebuilder:validation:MaxLength=32

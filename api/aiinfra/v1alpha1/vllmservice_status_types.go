@@ -20,7 +20,7 @@ const (
 
 // VLLMServiceStatus is the observed state of a VLLMService.
 type VLLMServiceStatus struct {
-	// ObservedGeneration is the most recent generation that this status is based on.
+	// ObservedGeneration is the most recent generation that Gangway has processed.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
@@ -40,7 +40,7 @@ type VLLMServiceStatus struct {
 	// +optional
 	ReadyReplicas int32 `json:"readyReplicas"`
 
-	// LabelSelector selects the Pods. The scale subresource reports it.
+	// LabelSelector selects the Pods. The scale subresource reports this selector.
 	// +optional
 	LabelSelector string `json:"labelSelector,omitempty"`
 
@@ -56,11 +56,11 @@ type VLLMServiceStatus struct {
 	// +optional
 	HTTPRouteName string `json:"httpRouteName,omitempty"`
 
-	// GatewayRefName is the name of the Gateway that the gatewayRef refers to.
+	// GatewayRefName is the name of the referenced Gateway.
 	// +optional
 	GatewayRefName string `json:"gatewayRefName,omitempty"`
 
-	// GatewayRefNamespace is the namespace of that Gateway.
+	// GatewayRefNamespace is the namespace of the referenced Gateway.
 	// +optional
 	GatewayRefNamespace string `json:"gatewayRefNamespace,omitempty"`
 
@@ -68,40 +68,42 @@ type VLLMServiceStatus struct {
 	// +optional
 	ServiceMonitorName string `json:"serviceMonitorName,omitempty"`
 
-	// Address is the URL of the model, once its route is accepted.
+	// Address is the model's URL. It is set once the route is accepted.
 	// +optional
 	Address string `json:"address,omitempty"`
 
-	// Host is what the object holds on the host of its gatewayRef.
+	// Host records this object's claim on gatewayRef.host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Host *HostStatus `json:"host,omitempty"`
 
-	// Weights has the download of spec.weights first, and then up to 10 earlier ones, for rollbacks.
+	// Weights lists the current download, followed by up to 10 earlier downloads for rollbacks.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
-	// JudgedRevisions has the new version of a rollout, and the versions that have failed requests and still matter.
+	// JudgedRevisions lists the revisions whose responses the Gateway checks: the one being rolled out, and failed revisions
+	// that are still relevant.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	JudgedRevisions []workloadv1alpha1.JudgedRevision `json:"judgedRevisions,omitempty"`
 
-	// Turn is set only while a model with yieldSeconds is awake.
+	// Turn is the model swapping state. It is set only while a model with yieldSeconds is running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Turn *workloadv1alpha1.TurnStatus `json:"turn,omitempty"`
 
-	// Conditions: Ready, Available, DeploymentReady, StorageReady, RouteReady, MonitoringReady, WeightsReady.
+	// Conditions contains the Ready, Available, DeploymentReady, StorageReady, RouteReady, MonitoringReady and WeightsReady
+	// conditions.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// PodDefaults records which of Gangway's defaults the Pod template has. Those of a later release apply
-	// when a change of the spec replaces the Pods.
+	// PodDefaults records which version of Gangway's defaults the Pod template uses. Newer defaults take effect when a spec
+	// change next replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PodDefaults PodDefaultsStatus `json:"podDefaults,omitzero"`
@@ -109,12 +111,12 @@ type VLLMServiceStatus struct {
 
 // PodDefaultsStatus identifies Gangway's defaults in a Pod template.
 type PodDefaultsStatus struct {
-	// Version of the defaults. Those of Gangway 0.1.0 have version 0.
+	// Version of the defaults. Gangway 0.1.0 uses version 0.
 	// Since: Gangway 0.2.0.
 	// +optional
 	Version int32 `json:"version,omitempty"`
 
-	// TemplateHash is set while later defaults wait for a change of the Pod template with this hash.
+	// TemplateHash is set while newer defaults are pending. They take effect when the Pod template's hash changes.
 	// Since: Gangway 0.2.0.
 	// +optional
 	TemplateHash string `json:"templateHash,omitempty"`

@@ -9,7 +9,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// VLLMService serves one model with vLLM: a Deployment, a Service and, with a gatewayRef, an HTTPRoute.
+// VLLMService serves one model with vLLM. Gangway creates a Deployment, a Service and, if you set gatewayRef, an
+// HTTPRoute.
 // Since: Gangway 0.1.0.
 //
 // +kubebuilder:object:root=true
@@ -33,7 +34,9 @@ type VLLMService struct {
 	// Spec is the desired state.
 	Spec VLLMServiceSpec `json:"spec"`
 
-	// Status is the observed state. The default shows tools such as Flux that a new object is not processed yet.
+	// The default tells tools such as Flux that Gangway has not processed a new object yet.
+
+	// Status is the observed state.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status VLLMServiceStatus `json:"status,omitempty"`
@@ -50,12 +53,12 @@ type VLLMServiceList struct {
 
 // VLLMServiceSpec is the desired state of a VLLMService.
 type VLLMServiceSpec struct {
-	// Image of vLLM's OpenAI-compatible server.
+	// Image is the container image of vLLM's OpenAI-compatible server.
 	// +kubebuilder:example=vllm/vllm-openai:v0.36.0
 	// +kubebuilder:validation:MinLength=1
 	Image string `json:"image"`
 
-	// ModelPath is the directory of the model in a volume or in the image, or the ID of a model on a hub.
+	// ModelPath is the model's directory in a volume or the image, or a model ID on a model hub.
 	// +kubebuilder:example=/data/models/Qwen2.5-1.5B-Instruct
 	// +kubebuilder:validation:MinLength=1
 	ModelPath string `json:"modelPath"`
@@ -71,72 +74,74 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// Port is the port of vLLM and of the Service.
+	// Port is the port that vLLM and the Service use.
 	// +optional
 	// +kubebuilder:default=8000
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port,omitempty"`
 
-	// GatewayRef attaches the service to a listener of an existing Gateway.
-	// Without it, no HTTPRoute is created.
+	// GatewayRef attaches the VLLMService to a listener of an existing Gateway. If unset, Gangway does not create an
+	// HTTPRoute.
 	// +optional
 	GatewayRef *GatewayReference `json:"gatewayRef,omitempty"`
 
-	// Resources of the vLLM container.
+	// Resources sets the vLLM container's requests and limits.
 	Resources corev1.ResourceRequirements `json:"resources"`
 
-	// Storage is the volume that contains the model. A model of a hub needs none.
+	// Storage mounts the volume that contains the model. Omit it if you use a model ID.
 	// +optional
 	Storage Storage `json:"storage,omitzero"`
 
-	// Weights are downloaded from Hugging Face at one commit, to a claim, to each node or to each Pod. vLLM serves them in
-	// place of modelPath.
+	// Weights downloads the model from the Hugging Face Hub and pins it to one commit. vLLM serves these files instead of
+	// modelPath.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Weights *workloadv1alpha1.WeightsSpec `json:"weights,omitempty"`
 
-	// Volumes of the Pods. One with the name vllm-cache replaces the emptyDir that models are downloaded to.
+	// Volumes are added to the Pods. A volume named vllm-cache replaces the emptyDir that stores downloaded models.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	Volumes []corev1.Volume `json:"volumes,omitempty"`
 
-	// VolumeMounts of the vLLM container.
+	// VolumeMounts are added to the vLLM container.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
 
-	// InitContainers of the Pods. They can mount the claim of storage as the volume "model".
+	// InitContainers run before vLLM starts. They can mount the storage claim as the "model" volume.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	InitContainers []corev1.Container `json:"initContainers,omitempty"`
 
-	// ResourceClaims of the Pods, for dynamic resource allocation. resources.claims gives them to vLLM.
+	// ResourceClaims lists the Pods' claims for dynamic resource allocation. To give vLLM access, also list them in
+	// resources.claims.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	ResourceClaims []corev1.PodResourceClaim `json:"resourceClaims,omitempty"`
 
-	// PodAnnotations are added to the Pods. A change replaces the Pods.
+	// PodAnnotations are added to the Pods. Changing them replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +kubebuilder:example={"prometheus.io/scrape":"true"}
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 
-	// RuntimeClassName of the Pods.
+	// RuntimeClassName is the RuntimeClass for the Pods.
 	// +optional
 	// +kubebuilder:example=nvidia
 	RuntimeClassName *string `json:"runtimeClassName,omitempty"`
 
-	// SchedulerName of the Pods. Default: the cluster's default scheduler.
+	// SchedulerName selects the scheduler for the Pods.
+	// Default: the cluster's default scheduler.
 	// +optional
 	// +kubebuilder:example=volcano
 	SchedulerName string `json:"schedulerName,omitempty"`
 
-	// NodeSelector of the Pods.
+	// NodeSelector restricts the Pods to nodes with these labels.
 	// +optional
 	// +kubebuilder:example={"nvidia.com/gpu.product":"NVIDIA-L4"}
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
@@ -145,111 +150,113 @@ type VLLMServiceSpec struct {
 	// +optional
 	HostIPC bool `json:"hostIPC,omitempty"`
 
-	// Labels are added to all objects that Gangway creates for the VLLMService, and to the Pods.
+	// Labels are added to the Pods and all other objects that Gangway creates for the VLLMService.
 	// +optional
 	// +kubebuilder:example={team:chat}
 	Labels map[string]string `json:"labels,omitempty"`
 
-	// EngineArgs are the arguments of the vLLM engine.
+	// EngineArgs configures the vLLM engine.
 	// +optional
 	// +kubebuilder:default={}
 	EngineArgs EngineArgs `json:"engineArgs,omitempty"`
 
-	// Command replaces the entrypoint of the image. It must start vLLM's server with the arguments that Gangway appends:
-	// the model, the flags of the other fields, and extraArgs.
+	// Command replaces the image's entrypoint. It must start the vLLM server with the arguments that Gangway appends: the
+	// model, flags from other fields, and extraArgs.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={vllm,serve}
 	Command []string `json:"command,omitempty"`
 
-	// ExtraArgs are appended unchanged to the arguments of vLLM.
+	// ExtraArgs are appended to the vLLM arguments unchanged.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"--enable-prefix-caching"}
 	ExtraArgs []string `json:"extraArgs,omitempty"`
 
-	// ShutdownTimeoutSeconds is how long vLLM waits for open requests when its Pod terminates
-	// (--shutdown-timeout, vLLM 0.18 and later). The grace period of the Pods covers it. 0 omits the flag.
+	// ShutdownTimeoutSeconds is how long vLLM waits for open requests when its Pod terminates (--shutdown-timeout, vLLM 0.18
+	// or later). The Pod's grace period includes this time. Use 0 to omit the flag.
 	// Since: Gangway 0.2.0.
-	// Default: 120 if the image tag shows vLLM 0.18 or later.
+	// Default: 120 if the image tag indicates vLLM 0.18 or later.
 	// +optional
 	// +kubebuilder:example=300
 	ShutdownTimeoutSeconds *int32 `json:"shutdownTimeoutSeconds,omitempty"`
 
-	// Monitoring configures a ServiceMonitor. It requires the Prometheus operator.
+	// Monitoring configures a ServiceMonitor, which requires the Prometheus Operator.
 	// +optional
 	Monitoring *Monitoring `json:"monitoring,omitempty"`
 
-	// StartupProbe is enabled by default: GET /health, for up to 30 minutes.
+	// StartupProbe is enabled by default and checks /health for up to 30 minutes.
 	// +optional
 	StartupProbe *Probe `json:"startupProbe,omitempty"`
 
-	// LivenessProbe is disabled by default. It starts after the startup probe has succeeded.
+	// LivenessProbe is disabled by default. It starts after the startup probe succeeds.
 	// +optional
 	LivenessProbe *Probe `json:"livenessProbe,omitempty"`
 
-	// ReadinessProbe is enabled by default: GET /health.
+	// ReadinessProbe is enabled by default and checks /health.
 	// +optional
 	ReadinessProbe *Probe `json:"readinessProbe,omitempty"`
 
-	// Env of the vLLM container.
+	// Env sets environment variables in the vLLM container.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	Env []corev1.EnvVar `json:"env,omitempty"`
 
-	// EnvFrom of the vLLM container.
+	// EnvFrom lists sources of environment variables for the vLLM container.
 	// +optional
 	// +listType=atomic
 	EnvFrom []corev1.EnvFromSource `json:"envFrom,omitempty"`
 
-	// ImagePullSecrets of the Pods.
+	// ImagePullSecrets lists the Secrets for pulling the Pods' images.
 	// +optional
 	// +listType=atomic
 	ImagePullSecrets []corev1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
 
-	// Tolerations of the Pods.
+	// Tolerations are added to the Pods.
 	// +optional
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
-	// Affinity of the Pods.
+	// Affinity sets the Pods' scheduling constraints.
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
-	// TopologySpreadConstraints of the Pods. A constraint without a labelSelector counts the Pods of this VLLMService.
+	// TopologySpreadConstraints controls how the Pods are spread across the cluster. A constraint without a labelSelector
+	// applies to this VLLMService's Pods.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
 
-	// ServiceAccountName of the Pods.
+	// ServiceAccountName is the ServiceAccount that the Pods run as.
 	// +optional
 	// +kubebuilder:example=model-reader
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 
-	// SecurityContext of the vLLM container.
+	// SecurityContext is the vLLM container's security context.
 	// +optional
 	SecurityContext *corev1.SecurityContext `json:"securityContext,omitempty"`
 
-	// PodSecurityContext is the securityContext of the Pods, for settings such as fsGroup.
+	// PodSecurityContext is the Pod-level security context, for settings such as fsGroup.
 	// Since: Gangway 0.4.0.
 	// +optional
 	PodSecurityContext *corev1.PodSecurityContext `json:"podSecurityContext,omitempty"`
 
-	// PriorityClassName of the Pods.
+	// PriorityClassName is the PriorityClass for the Pods.
 	// +optional
 	// +kubebuilder:example=production-models
 	PriorityClassName string `json:"priorityClassName,omitempty"`
 
-	// ShmSize limits the memory-backed /dev/shm. Default: the memory limit of the Pod.
+	// ShmSize limits the memory-backed /dev/shm.
+	// Default: the Pod's memory limit.
 	// +optional
 	// +kubebuilder:example="8Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
 
-	// Strategy of the Deployment. Default: RollingUpdate with maxSurge 0 and maxUnavailable 1,
-	// because a surge Pod does not fit on a GPU node that is in full use.
+	// Strategy is the Deployment's update strategy.
+	// Default: RollingUpdate with maxSurge 0 and maxUnavailable 1, because a full GPU node cannot fit a surge Pod.
 	// +optional
 	Strategy *appsv1.DeploymentStrategy `json:"strategy,omitempty"`
 }
@@ -261,7 +268,7 @@ type Storage struct {
 	// +kubebuilder:validation:MinLength=1
 	PVCName string `json:"pvcName"`
 
-	// MountPath is the path at which the claim is mounted.
+	// MountPath is where the claim is mounted.
 	// +kubebuilder:example=/data/models
 	// +kubebuilder:validation:MinLength=1
 	MountPath string `json:"mountPath"`
@@ -271,38 +278,39 @@ type Storage struct {
 	// +kubebuilder:default=true
 	ReadOnly *bool `json:"readOnly,omitempty"`
 
-	// SubPath is the directory within the claim that is mounted.
+	// SubPath is the directory within the claim to mount.
 	// +optional
 	// +kubebuilder:example=qwen
 	SubPath string `json:"subPath,omitempty"`
 }
 
-// EngineArgs are arguments of the vLLM engine. Each sets the flag in parentheses.
+// EngineArgs configures the vLLM engine. Each field sets the flag shown in parentheses.
 type EngineArgs struct {
-	// Dtype of weights and activations (--dtype).
+	// Dtype is the data type for weights and activations (--dtype).
 	// +optional
 	// +kubebuilder:default=auto
 	Dtype string `json:"dtype,omitempty"`
 
-	// MaxModelLen is the context length in tokens (--max-model-len). vLLM does not start if the model has less; see omit.
+	// MaxModelLen is the context window in tokens (--max-model-len). vLLM fails to start if the model supports fewer tokens.
+	// To use the model's maximum, list this field in omit.
 	// +optional
 	// +kubebuilder:default=4096
 	// +kubebuilder:validation:Minimum=1
 	MaxModelLen int32 `json:"maxModelLen,omitempty"`
 
-	// GPUMemoryUtilization is the fraction of GPU memory to use: above 0, at most 1
-	// (--gpu-memory-utilization).
+	// GPUMemoryUtilization is the fraction of GPU memory to use (--gpu-memory-utilization). It must be greater than 0 and at
+	// most 1.
 	// +optional
 	// +kubebuilder:example="0.9"
 	GPUMemoryUtilization string `json:"gpuMemoryUtilization,omitempty"`
 
-	// MaxNumSeqs is the number of sequences in one batch (--max-num-seqs).
+	// MaxNumSeqs is the maximum number of sequences per batch (--max-num-seqs).
 	// +optional
 	// +kubebuilder:default=8
 	// +kubebuilder:validation:Minimum=1
 	MaxNumSeqs int32 `json:"maxNumSeqs,omitempty"`
 
-	// TensorParallelSize is the number of GPUs that share each layer (--tensor-parallel-size).
+	// TensorParallelSize is the number of GPUs that each layer is split across (--tensor-parallel-size).
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TensorParallelSize *int32 `json:"tensorParallelSize,omitempty"`
@@ -312,13 +320,13 @@ type EngineArgs struct {
 	// +kubebuilder:validation:Minimum=1
 	PipelineParallelSize *int32 `json:"pipelineParallelSize,omitempty"`
 
-	// Quantization is the quantization method of the weights (--quantization).
+	// Quantization is the weight quantization method (--quantization).
 	// +optional
 	// +kubebuilder:example=fp8
 	Quantization string `json:"quantization,omitempty"`
 
-	// Omit lists those of dtype, maxModelLen and maxNumSeqs whose defaults Gangway does not pass. vLLM then takes the
-	// value from extraArgs, from the file of --config, or from the model. The object still shows the default.
+	// Omit lists the fields (dtype, maxModelLen or maxNumSeqs) whose defaults Gangway does not pass. vLLM then takes the
+	// value from extraArgs, the --config file or the model. The object still shows the default.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=set
@@ -338,7 +346,7 @@ const (
 	EngineArgMaxNumSeqs  EngineArg = "maxNumSeqs"
 )
 
-// Monitoring configures a ServiceMonitor. It requires the Prometheus operator.
+// Monitoring configures a ServiceMonitor, which requires the Prometheus Operator.
 type Monitoring struct {
 	// Enabled creates the ServiceMonitor.
 	// +optional
@@ -349,7 +357,7 @@ type Monitoring struct {
 	// +kubebuilder:default=/metrics
 	Path string `json:"path,omitempty"`
 
-	// Interval between scrapes, as in a ServiceMonitor.
+	// Interval is the time between scrapes.
 	// +optional
 	// +kubebuilder:default="30s"
 	Interval string `json:"interval,omitempty"`
@@ -370,22 +378,22 @@ type Probe struct {
 	// +optional
 	Path string `json:"path,omitempty"`
 
-	// InitialDelaySeconds before the first probe.
+	// InitialDelaySeconds is the delay before the first probe.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	InitialDelaySeconds *int32 `json:"initialDelaySeconds,omitempty"`
 
-	// PeriodSeconds between probes.
+	// PeriodSeconds is the time between probes.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	PeriodSeconds *int32 `json:"periodSeconds,omitempty"`
 
-	// TimeoutSeconds of one probe.
+	// TimeoutSeconds is the timeout for each probe.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
 
-	// FailureThreshold is the number of consecutive failures after which the probe has failed.
+	// FailureThreshold is the number of consecutive failures before the probe is considered failed.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	FailureThreshold *int32 `json:"failureThreshold,omitempty"`

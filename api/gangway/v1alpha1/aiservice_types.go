@@ -13,8 +13,8 @@ const AIServiceKind = "AIService"
 // credential, or "true" for any host.
 const LabelAIService = "gangway.dev/ai-service"
 
-// AIService is a model outside the cluster. HTTPRoutes of Gangway's own Gateway use it as a backend, and clients call
-// it with OpenAI's API, or with Anthropic's if it has that format.
+// AIService represents a model outside the cluster. HTTPRoutes on Gangway's own Gateway can use it as a backend. Clients
+// call it with the OpenAI API or, if the format is anthropic, the Anthropic API.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -35,7 +35,7 @@ type AIService struct {
 	// Spec is the desired state.
 	Spec AIServiceSpec `json:"spec"`
 
-	// Status has the conditions Accepted and ResolvedRefs for each Gateway whose routes use the AIService.
+	// Status reports the Accepted and ResolvedRefs conditions for each Gateway whose routes use the AIService.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -54,88 +54,89 @@ type AIServiceList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || self.endpoint.startsWith('https://')",message="needs an endpoint with https: change the endpoint, or remove this field",fieldPath=".caConfigMap"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultMaxTokens) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".defaultMaxTokens"
 type AIServiceSpec struct {
-	// Provider names who runs the model.
+	// Provider identifies who hosts the model.
 	// +optional
 	// +kubebuilder:example=anthropic
 	// +kubebuilder:validation:MaxLength=63
 	Provider string `json:"provider,omitempty"`
 
-	// Model is the provider's name of the model. It replaces the name in each request.
+	// Model is the provider's name for the model. It replaces the model name in each request.
 	// +kubebuilder:example=claude-haiku-4-5
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="must be one line: remove line breaks and other control characters"
 	Model string `json:"model"`
 
-	// Format is the API of the provider. Without it, the providers anthropic and ollama have their own, the host
-	// api.openai.com has openai, and all others openai-compat.
+	// Format is the provider's API format. If unset, the anthropic and ollama providers use their own formats,
+	// api.openai.com uses openai, and all others use openai-compat.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`
 
-	// Endpoint is the base URL of the API, as in the provider's own client. Without a path, it has the path /v1.
+	// Endpoint is the API's base URL, as used by the provider's SDK. The path defaults to /v1.
 	// +kubebuilder:example="https://api.anthropic.com"
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user, password and fragment, such as https://api.openai.com/v1"
 	Endpoint string `json:"endpoint"`
 
-	// CAConfigMap names a ConfigMap in the same namespace whose key ca.crt has the certificate authorities of the
-	// endpoint. Without it, the public ones are trusted.
+	// CAConfigMap is the name of a ConfigMap in the same namespace whose ca.crt key contains the endpoint's CA certificates.
+	// If unset, public CAs are trusted.
 	// +optional
 	// +kubebuilder:example=company-ca
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	CAConfigMap string `json:"caConfigMap,omitempty"`
 
-	// Auth is the credential for the provider. Those of clients are never sent.
+	// Auth is the credential for the provider. Client credentials are never forwarded.
 	// +optional
 	Auth *AIServiceAuth `json:"auth,omitempty"`
 
-	// Timeout is how long the provider may be silent: before its response, and between the parts of it. 0s is no limit.
+	// Timeout is how long to wait for the provider's response, and for each subsequent chunk. Use 0s for no limit.
 	// +optional
 	// +kubebuilder:default="10m"
 	// +kubebuilder:validation:MaxLength=28
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')",message="must be a duration such as 90s or 10m"
 	Timeout string `json:"timeout,omitempty"`
 
-	// Retry repeats a request after an error of the connection, the timeout, or status 408, 429 or 5xx.
+	// Retry configures retries after a connection error, a timeout, or a 408, 429 or 5xx response.
 	// +optional
 	Retry *AIServiceRetry `json:"retry,omitempty"`
 
-	// Fallback makes the AIService the reserve of each rule that has it as a backend, whatever its weight. It gets a
-	// request only if the selected backend has no server, fails, or responds with status 429 or 5xx.
+	// Fallback makes the AIService the fallback for every rule that references it, regardless of its weight. It receives a
+	// request only if the selected backend has no server, fails, or returns 429 or 5xx.
 	// +optional
 	Fallback bool `json:"fallback,omitempty"`
 
-	// DefaultMaxTokens limits the answer to a request that has no limit, which the format anthropic requires. Without
-	// it, the limit is 4096.
+	// DefaultMaxTokens is the output token limit for requests that do not set one. The anthropic format requires such a
+	// limit.
+	// Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	DefaultMaxTokens int32 `json:"defaultMaxTokens,omitempty"`
 
-	// PromptCache makes Anthropic keep prompts in its cache for this time, unless a request has its own cache_control.
-	// Writing to the cache costs more than other input, and reading from it much less. It is only for the format anthropic.
+	// PromptCache is how long Anthropic caches prompts, unless a request sets its own cache_control. Cache writes cost more
+	// than regular input, and cache reads cost much less. This field applies only to the anthropic format.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Enum="5m";"1h"
 	PromptCache string `json:"promptCache,omitempty"`
 
-	// Parameters changes the JSON of each request.
+	// Parameters modifies the JSON body of each request.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Parameters *AIServiceParameters `json:"parameters,omitempty"`
 }
 
-// AIServiceParameters says which members of a request are dropped or set.
+// AIServiceParameters specifies request fields to drop or set.
 type AIServiceParameters struct {
-	// Drop has members that the provider does not get.
+	// Drop lists the fields to remove from each request.
 	// +optional
 	// +listType=set
 	// +kubebuilder:example={temperature,top_p}
 	// +kubebuilder:validation:MaxItems=64
 	Drop []AIServiceParameterName `json:"drop,omitempty"`
 
-	// Set has members that the provider gets with each request that runs the model, whatever the client has sent.
+	// Set lists the fields to set in each inference request, overriding the client's values.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -143,50 +144,51 @@ type AIServiceParameters struct {
 	Set []AIServiceParameter `json:"set,omitempty"`
 }
 
-// AIServiceParameterName names a member of a request. Dots lead into objects, as in thinking.type.
+// AIServiceParameterName identifies a request field. Use dots for nested fields, as in thinking.type.
 //
 // +kubebuilder:validation:MaxLength=128
 // +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+){0,3}$')",message="must be up to four names of letters, digits, _ and - with dots between them, such as top_p or thinking.type"
 // +kubebuilder:validation:XValidation:rule="!self.matches('^(model|stream|messages|input|prompt)([.]|$)')",message="must not be model, stream, messages, input, prompt or a part of them: remove it; spec.model sets the model"
 type AIServiceParameterName string
 
-// AIServiceParameter is a member of a request with its value.
+// AIServiceParameter is a request field and its value.
 type AIServiceParameter struct {
-	// Name is that of the member in the API of the provider.
+	// Name is the field name in the provider's API.
 	// +kubebuilder:example=reasoning_effort
 	Name AIServiceParameterName `json:"name"`
 
-	// Value replaces the whole member. It can have any type.
+	// Value replaces the entire field. It can be of any type.
 	// +kubebuilder:example=low
 	Value apiextensionsv1.JSON `json:"value"`
 }
 
-// AIServiceAuth says how a credential is sent.
+// AIServiceAuth specifies how to send a credential.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.header) || !has(self.type) || self.type != 'Custom'",message="is required with the type Custom: name the header",fieldPath=".header"
+// +kubebuilder:validation:XValidation:rule="has(self.header) || !has(self.type) || self.type != 'Custom'",message="is required with the type Custom: specify the header",fieldPath=".header"
 // +kubebuilder:validation:XValidation:rule="!has(self.header) || has(self.type) && self.type in ['ApiKey', 'Custom']",message="needs the type ApiKey or Custom: set the type, or remove this field",fieldPath=".header"
 type AIServiceAuth struct {
-	// Type is Bearer for a token or Basic for USER:PASSWORD, both in the header Authorization. ApiKey and Custom send the
-	// credential as it is. Without a type, the format anthropic has ApiKey, and the others Bearer.
+	// Type is the authentication scheme. Bearer sends a token and Basic sends USER:PASSWORD, both in the Authorization
+	// header. ApiKey and Custom send the credential unchanged.
+	// Default: ApiKey for the anthropic format, otherwise Bearer.
 	// +optional
 	// +kubebuilder:validation:Enum=Bearer;Basic;ApiKey;Custom
 	Type string `json:"type,omitempty"`
 
-	// Secret names a Secret in the same namespace. It needs the label gangway.dev/ai-service, with the host of the
-	// endpoint or with "true".
+	// Secret is the name of a Secret in the same namespace. The Secret's gangway.dev/ai-service label must be set to the
+	// endpoint's host or "true".
 	// +kubebuilder:example=anthropic
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Secret string `json:"secret"`
 
-	// Key is that of the credential in the Secret. White space around the credential is ignored.
+	// Key is the Secret key that contains the credential. Leading and trailing whitespace is ignored.
 	// +optional
 	// +kubebuilder:default=apiKey
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key,omitempty"`
 
-	// Header gets the credential. Custom requires it, and ApiKey has X-Api-Key without it.
+	// Header is the header that carries the credential. It is required for Custom and defaults to X-Api-Key for ApiKey.
 	// +optional
 	// +kubebuilder:example=api-key
 	// +kubebuilder:validation:MaxLength=256
@@ -194,7 +196,7 @@ type AIServiceAuth struct {
 	Header string `json:"header,omitempty"`
 }
 
-// AIServiceRetry says how requests are repeated.
+// AIServiceRetry configures retries.
 type AIServiceRetry struct {
 	// MaxRetries is the number of attempts after the first one.
 	// +optional
@@ -203,8 +205,8 @@ type AIServiceRetry struct {
 	// +kubebuilder:validation:Maximum=10
 	MaxRetries *int32 `json:"maxRetries,omitempty"`
 
-	// Backoff is the time before the first retry. It doubles up to 30 s. A longer Retry-After of the provider replaces
-	// it; with more than 30 s, the client gets that response.
+	// Backoff is the delay before the first retry. It doubles with each retry, up to 30 seconds. A longer Retry-After from
+	// the provider takes precedence. If Retry-After exceeds 30 seconds, the client receives the provider's response.
 	// +optional
 	// +kubebuilder:default="500ms"
 	// +kubebuilder:validation:MaxLength=28

@@ -11,7 +11,7 @@ const BackendLBPolicyKind = "BackendLBPolicy"
 // LabelHealthCheck, with the value "true", allows the BackendLBPolicies of a namespace to send a Secret to their servers.
 const LabelHealthCheck = "gangway.dev/health-check"
 
-// BackendLBPolicy says how Gangway's own Gateway selects the servers of a backend, and when it avoids one.
+// BackendLBPolicy configures load balancing and health checks for a backend of Gangway's own Gateway.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -32,7 +32,7 @@ type BackendLBPolicy struct {
 	// Spec is the desired state.
 	Spec BackendLBPolicySpec `json:"spec"`
 
-	// Status has the conditions Accepted and ResolvedRefs for each Gateway whose routes use a target.
+	// Status reports the Accepted and ResolvedRefs conditions for each Gateway whose routes use a target.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -48,8 +48,8 @@ type BackendLBPolicyList struct {
 
 // BackendLBPolicySpec is the desired state of a BackendLBPolicy.
 type BackendLBPolicySpec struct {
-	// TargetRefs are Services, ServiceImports, ModelServings or VLLMServices in the same namespace. A sectionName selects a
-	// port of a Service.
+	// TargetRefs lists Services, ServiceImports, ModelServings or VLLMServices in the same namespace. Use sectionName to
+	// select a Service port.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
@@ -57,148 +57,153 @@ type BackendLBPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(t, t.kind == 'Service' || !has(t.sectionName))",message="sectionName is only for the ports of a Service: remove it"
 	TargetRefs []gatewayv1.LocalPolicyTargetReferenceWithSectionName `json:"targetRefs"`
 
-	// LoadBalancing selects the server of a request.
+	// LoadBalancing selects a server for each request.
 	// +optional
 	LoadBalancing *LoadBalancing `json:"loadBalancing,omitempty"`
 
-	// SessionPersistence sends the requests of a session to one server, as the field of a route's rule does. That one has
-	// precedence.
+	// SessionPersistence sends all requests in a session to the same server. The sessionPersistence field of a route rule
+	// takes precedence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!has(self.sessionName) || self.sessionName.matches('^[-A-Za-z0-9_.]+$')",message="must be the name of a cookie or header: use letters, digits, '-', '_' and '.'",fieldPath=".sessionName"
 	SessionPersistence *gatewayv1.SessionPersistence `json:"sessionPersistence,omitempty"`
 
-	// CircuitBreaker limits the open requests.
+	// CircuitBreaker limits the number of open requests.
 	// +optional
 	CircuitBreaker *CircuitBreaker `json:"circuitBreaker,omitempty"`
 
-	// HealthCheck makes each data plane send HTTP requests to each server.
+	// HealthCheck makes each proxy Pod check each server over HTTP.
 	// +optional
 	HealthCheck *BackendHealthCheck `json:"healthCheck,omitempty"`
 
-	// OutlierDetection tunes when a server that fails requests is ejected.
+	// OutlierDetection controls when a failing server is ejected.
 	// +optional
 	OutlierDetection *OutlierDetection `json:"outlierDetection,omitempty"`
 
-	// Connection has the time limits of connections to the servers.
+	// Connection configures connection timeouts.
 	// +optional
 	Connection *BackendConnection `json:"connection,omitempty"`
 
-	// Timeouts limit how long a stream of a model waits for its server. Since: Gangway 0.3.0.
+	// Timeouts limits how long a stream waits for tokens.
+	// Since: Gangway 0.3.0.
 	// +optional
 	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
 
-	// Queue lets requests wait in the data plane while the servers are full, where they are ordered by priority and client.
-	// Without it, they wait in the engine in the order of arrival. Since: Gangway 0.3.0.
+	// Queue makes requests wait in the data plane while the servers are at capacity, ordered by priority and client. If
+	// unset, requests wait in the engine in order of arrival.
+	// Since: Gangway 0.3.0.
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`
 
-	// KeepAlive sends an event without content to a client whose stream is silent, so that no load balancer ends the
-	// connection while the request waits. The first one commits the status 200, so a later refusal arrives as an error event.
-	// A request without a stream gets none. Since: Gangway 0.5.0.
+	// KeepAlive sends empty events on idle streams, so that load balancers do not close the connection. The first event
+	// commits the response to status 200, so a later rejection arrives as an error event. Non-streaming requests do not
+	// receive keep-alives.
+	// Since: Gangway 0.5.0.
 	// +optional
 	KeepAlive *StreamKeepAlive `json:"keepAlive,omitempty"`
 }
 
-// StreamKeepAlive says how often a silent stream of a model gets an event that clients ignore.
+// StreamKeepAlive configures keep-alive events, which clients ignore.
 type StreamKeepAlive struct {
-	// Interval is the silence after which a keep-alive is sent. Choose at most half of the shortest idle timeout between the
-	// clients and the Gateway.
+	// Interval is how long a stream can be idle before a keep-alive is sent. Use at most half the shortest idle timeout
+	// between clients and the Gateway.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms: use half of your load balancer's idle timeout, such as 30s, or remove keepAlive to send none"
 	Interval PositiveDuration `json:"interval,omitempty"`
 }
 
-// BackendQueue limits the requests that run a model on each server, and lets the others wait.
+// BackendQueue limits concurrent inference requests per server and queues the rest.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set that, or remove this field",fieldPath=".reservedForPriority"
+// +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set it, or remove this field",fieldPath=".reservedForPriority"
 type BackendQueue struct {
-	// RequestsPerServer gives each server a fixed number of slots, which the data planes divide. Without it, a server has as
-	// many as its engine runs at once: --max-num-seqs, --max-running-requests or --parallel of its container, or else what the
-	// engine reports or is known to use, and fewer when its cache is full. The condition gangway.dev/Slots then has the number.
+	// RequestsPerServer sets a fixed number of slots per server, shared among the proxy Pods. If unset, Gangway uses the
+	// container's --max-num-seqs, --max-running-requests or --parallel flag. Without a flag, Gangway uses the engine's
+	// reported or known concurrency. Automatic sizing reduces the slots when the KV cache is full, and reports the number in
+	// the gangway.dev/Slots condition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +kubebuilder:example=32
 	RequestsPerServer int32 `json:"requestsPerServer,omitempty"`
 
-	// MaxWaiting is the number of requests that can wait in each data plane. Past it, the client with the most waiting
-	// requests in the lowest priority gets status 429 for its newest one.
+	// MaxWaiting is the number of requests that each proxy Pod can queue. When the queue is full, the proxy Pod finds the
+	// client with the most queued requests at the lowest priority. That client's newest request receives a 429 response.
 	// +optional
 	// +kubebuilder:default=2000
 	// +kubebuilder:validation:Minimum=1
 	MaxWaiting int32 `json:"maxWaiting,omitempty"`
 
-	// Timeout is the time after which a request that still waits gets status 429.
+	// Timeout is how long a request can be queued before it receives a 429 response.
 	// +optional
 	// +kubebuilder:default="5m"
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
-	// ReservedPercent is the share of the slots that requests below reservedForPriority cannot use, even while they are free.
-	// At least one slot is always outside the reserve.
+	// ReservedPercent is the percentage of slots that requests with a priority below reservedForPriority cannot use, even
+	// when the slots are free. At least one slot always remains unreserved.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=99
 	// +kubebuilder:example=25
 	ReservedPercent int32 `json:"reservedPercent,omitempty"`
 
-	// ReservedForPriority is the lowest priority that can use the reserved slots. Clients have the priority 0 unless a
-	// TokenPolicy gives them another. Default: 1.
+	// ReservedForPriority is the lowest priority that can use the reserved slots. Clients have priority 0 unless a
+	// TokenPolicy sets another.
+	// Default: 1.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
 	// +kubebuilder:validation:Maximum=1000
 	ReservedForPriority *int32 `json:"reservedForPriority,omitempty"`
 }
 
-// TokenTimeouts limit how long a stream of a model waits for its server. They count against the server, and are off by
-// default. Answers that are not streamed have no such limits.
+// TokenTimeouts limits how long a stream waits for tokens. A timeout counts as a server failure. These timeouts are
+// disabled by default and apply only to streamed responses.
 type TokenTimeouts struct {
-	// FirstToken is the time after which a request without a token goes to another server, or else gets status 504. It
-	// includes the wait in the queue of the engine.
+	// FirstToken limits the time to first token (TTFT), including time in the engine's queue. A request that times out is
+	// retried on another server or receives a 504 response.
 	// +optional
 	// +kubebuilder:example="60s"
 	FirstToken PositiveDuration `json:"firstToken,omitempty"`
 
-	// BetweenTokens is the time without a further token after which a stream ends with an error event.
+	// BetweenTokens limits the time between tokens. A stream that times out ends with an error event.
 	// +optional
 	// +kubebuilder:example="30s"
 	BetweenTokens PositiveDuration `json:"betweenTokens,omitempty"`
 }
 
-// PositiveDuration is a time such as 500ms, 10s or 1h30m.
+// PositiveDuration is a duration such as 500ms, 10s or 1h30m.
 //
 // +kubebuilder:validation:MaxLength=28
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) > duration('0s')",message="must be a positive duration such as 500ms, 10s or 1h30m"
 type PositiveDuration string
 
-// LoadBalancing selects the server of a request.
+// LoadBalancing selects a server for each request.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.consistentHash) == (has(self.type) && self.type == 'ConsistentHash')",message="is required for the type ConsistentHash, and only for it: set both or neither",fieldPath=".consistentHash"
-// +kubebuilder:validation:XValidation:rule="!has(self.slowStart) || !has(self.consistentHash)",message="would move keys between servers: remove it, or use another type than ConsistentHash",fieldPath=".slowStart"
+// +kubebuilder:validation:XValidation:rule="!has(self.slowStart) || !has(self.consistentHash)",message="would move keys between servers: remove it, or use a type other than ConsistentHash",fieldPath=".slowStart"
 type LoadBalancing struct {
-	// Type is the algorithm. Without it, the backend keeps its default.
+	// Type is the algorithm. If unset, the backend uses its default.
 	// +optional
 	// +kubebuilder:validation:Enum=RoundRobin;LeastRequest;Random;ConsistentHash;PrefixAware
 	Type string `json:"type,omitempty"`
 
-	// ConsistentHash says what requests for the same server have in common.
+	// ConsistentHash sends requests with the same key to the same server.
 	// +optional
 	ConsistentHash *ConsistentHash `json:"consistentHash,omitempty"`
 
-	// SlowStart gives new servers fewer requests at first.
+	// SlowStart gradually increases traffic to new servers.
 	// +optional
 	SlowStart *SlowStart `json:"slowStart,omitempty"`
 }
 
-// ConsistentHash says what requests for the same server have in common.
+// ConsistentHash sends requests with the same key to the same server.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.headerName) == (self.keyType == 'Header')",message="is required for the keyType Header, and only for it: set both or neither",fieldPath=".headerName"
 type ConsistentHash struct {
-	// KeyType is the address of the client, a header, or the host of the request.
+	// KeyType selects the key: the client's IP address, a header or the request's hostname.
 	// +kubebuilder:validation:Enum=SourceIP;Header;Hostname
 	KeyType string `json:"keyType"`
 
-	// HeaderName is the header with the key. Requests without it are spread over all servers.
+	// HeaderName is the header that contains the key. Requests without this header are spread across all servers.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:Pattern=`^[-A-Za-z0-9_.]+$`
@@ -206,102 +211,107 @@ type ConsistentHash struct {
 	HeaderName string `json:"headerName,omitempty"`
 }
 
-// SlowStart gives new servers fewer requests at first.
+// SlowStart gradually increases traffic to new servers.
 type SlowStart struct {
-	// Window is the time in which the weight of a new server grows from a tenth to that of the others.
+	// Window is how long a new server's weight takes to grow from 10% to 100%.
 	// +kubebuilder:example="2m"
 	Window PositiveDuration `json:"window"`
 }
 
-// CircuitBreaker limits the open requests.
+// CircuitBreaker limits the number of open requests.
 type CircuitBreaker struct {
-	// MaxInflightRequests is for all servers of a port together, in each data plane. Further requests get status 503.
+	// MaxInflightRequests is the limit per proxy Pod, across all servers of a port. Additional requests receive a 503
+	// response.
 	// +kubebuilder:validation:Minimum=1
 	MaxInflightRequests int32 `json:"maxInflightRequests"`
 }
 
-// BackendHealthCheck is an HTTP GET, a request for one token, or both.
+// BackendHealthCheck checks servers with an HTTP GET request, a request for one token, or both.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.path) || has(self.generate) && self.generate",message="is required unless generate is true: set one of them",fieldPath=".path"
 // +kubebuilder:validation:XValidation:rule="has(self.generate) && self.generate || !has(self.replaceAfter) && !has(self.model) && !has(self.apiKeySecret)",message="must be true for replaceAfter, model and apiKeySecret: set it, or remove them",fieldPath=".generate"
 type BackendHealthCheck struct {
-	// Path is that of a GET that passes with a status of 2xx. It can have a query.
+	// Path is the path to check with a GET request, optionally with a query string. Any 2xx response passes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/([-A-Za-z0-9/._~!$&()*+,;=:@?]|%[0-9a-fA-F]{2})*$')",message="must be a path such as /health: encode other characters with %"
 	// +kubebuilder:example="/health"
 	Path string `json:"path,omitempty"`
 
-	// Generate asks an engine that has produced nothing for an interval for one token. A server is avoided after two such
-	// checks have failed, and until it produces something. Since: Gangway 0.3.0.
+	// Generate requests one token from an engine that produced no output during the last interval. After two failed checks,
+	// the Gateway avoids the server until it produces output.
+	// Since: Gangway 0.3.0.
 	// +optional
 	Generate bool `json:"generate,omitempty"`
 
-	// Model is the name in that request. Without it, the first one in the server's /v1/models is used.
+	// Model is the model name for the generate check. If unset, Gangway uses the first model in the server's /v1/models.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:example="qwen"
 	Model string `json:"model,omitempty"`
 
-	// APIKeySecret is for engines with an API key of their own. It names a Secret in the same namespace with the key apiKey
-	// and the label gangway.dev/health-check=true. Since: Gangway 0.3.0.
+	// APIKeySecret is the name of a Secret in the same namespace that stores the engine's own API key under apiKey. The
+	// Secret must have the gangway.dev/health-check=true label.
+	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:example="qwen-key"
 	APIKeySecret string `json:"apiKeySecret,omitempty"`
 
-	// ReplaceAfter is the time after which a server is replaced that accepts connections and fails the check of generate
-	// for all data planes. It applies to a ModelServing or VLLMService with a gatewayRef. Without it, none is replaced.
+	// ReplaceAfter is how long Gangway waits before replacing a hung server. A server is hung if it accepts connections but
+	// fails the generate check from every proxy Pod. This field applies to a ModelServing or VLLMService with a gatewayRef.
+	// If unset, servers are not replaced.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example="5m"
 	ReplaceAfter PositiveDuration `json:"replaceAfter,omitempty"`
 
-	// Interval is the time between two checks of a server.
+	// Interval is the time between checks.
 	// +optional
 	// +kubebuilder:default="10s"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms"
 	Interval PositiveDuration `json:"interval,omitempty"`
 
-	// Timeout is the time after which a check has failed.
+	// Timeout is how long a check can take.
 	// +optional
 	// +kubebuilder:default="5s"
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
-	// UnhealthyThreshold is the number of failed checks of the path in a row after which a server is avoided.
+	// UnhealthyThreshold is the number of consecutive failed path checks before the Gateway avoids a server.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=1
 	UnhealthyThreshold int32 `json:"unhealthyThreshold,omitempty"`
 
-	// HealthyThreshold is the number of passed checks of the path in a row after which it is used again.
+	// HealthyThreshold is the number of consecutive successful path checks before the Gateway uses the server again.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1
 	HealthyThreshold int32 `json:"healthyThreshold,omitempty"`
 }
 
-// OutlierDetection tunes when a server that fails requests is ejected.
+// OutlierDetection controls when a failing server is ejected.
 type OutlierDetection struct {
-	// Consecutive5xx is the number of failed requests in a row that ejects a server.
+	// Consecutive5xx is the number of consecutive failed requests before a server is ejected.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=1
 	Consecutive5xx int32 `json:"consecutive5xx,omitempty"`
 
-	// Interval is the time between two probes to an ejected server while the first has no result. For Envoy, it is how
-	// often ejected servers are reviewed.
+	// Interval is how long to wait for a probe of an ejected server before sending another. With Envoy, it sets how often
+	// ejected servers are reevaluated.
 	// +optional
 	// +kubebuilder:default="6s"
 	Interval PositiveDuration `json:"interval,omitempty"`
 
-	// BaseEjectionTime is the length of the first ejection. Further ones are longer, up to 15 times this time.
+	// BaseEjectionTime is the duration of the first ejection. Later ejections last longer, up to 15 times this value.
 	// +optional
 	// +kubebuilder:default="2s"
 	BaseEjectionTime PositiveDuration `json:"baseEjectionTime,omitempty"`
 
-	// MaxEjectionPercent limits the share of the servers that are ejected. 0 ejects none for failed requests.
+	// MaxEjectionPercent is the maximum percentage of servers that can be ejected. Use 0 to disable ejection for failed
+	// requests.
 	// +optional
 	// +kubebuilder:default=50
 	// +kubebuilder:validation:Minimum=0
@@ -309,14 +319,14 @@ type OutlierDetection struct {
 	MaxEjectionPercent *int32 `json:"maxEjectionPercent,omitempty"`
 }
 
-// BackendConnection has the time limits of connections to servers.
+// BackendConnection configures timeouts for connections to servers.
 type BackendConnection struct {
 	// ConnectTimeout limits the time to open a connection. Default: 5s.
 	// +optional
 	ConnectTimeout PositiveDuration `json:"connectTimeout,omitempty"`
 
-	// IdleTimeout closes HTTP connections without requests. It should be shorter than that of the servers. Default: the
-	// parameter upstreamIdleTimeout of the Gateway.
+	// IdleTimeout is how long an idle HTTP connection stays open. Keep it shorter than the servers' idle timeout.
+	// Default: the Gateway's upstreamIdleTimeout parameter.
 	// +optional
 	IdleTimeout PositiveDuration `json:"idleTimeout,omitempty"`
 }

@@ -27,7 +27,9 @@ type RoleScalingAdapter struct {
 	// Spec is the desired state.
 	Spec RoleScalingAdapterSpec `json:"spec"`
 
-	// Status is the observed state. The default shows tools such as Flux that a new object is not processed yet.
+	// The default tells tools such as Flux that Gangway has not processed a new object yet.
+
+	// Status is the observed state.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status RoleScalingAdapterStatus `json:"status,omitempty"`
@@ -58,9 +60,8 @@ type RoleScalingAdapterSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed: create another RoleScalingAdapter"
 	Role string `json:"role"`
 
-	// Replicas is the desired number of role replicas in all ServingGroups together. All ServingGroups have
-	// the same number, so Gangway rounds it up to a multiple of the number of ServingGroups. If it is not
-	// set, Gangway sets it to the current number.
+	// Replicas is the desired total number of role replicas across all ServingGroups. Gangway rounds it up so that every
+	// ServingGroup has the same number. If unset, Gangway sets it to the current number.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
@@ -68,20 +69,19 @@ type RoleScalingAdapterSpec struct {
 
 // RoleScalingAdapterStatus is the observed state of a RoleScalingAdapter.
 type RoleScalingAdapterStatus struct {
-	// ObservedGeneration is the most recent generation that this status is based on.
+	// ObservedGeneration is the most recent generation that Gangway has processed.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Replicas is the number of role replicas in all ServingGroups all of whose Pods exist.
+	// Replicas is the number of role replicas whose Pods all exist, across all ServingGroups.
 	// +optional
 	Replicas int32 `json:"replicas"`
 
-	// Selector selects the entry Pod of each role replica in all ServingGroups. The scale subresource
-	// reports it.
+	// Selector selects the entry Pod of each role replica in all ServingGroups. The scale subresource reports this selector.
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
-	// Conditions: Ready.
+	// Conditions contains the Ready condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

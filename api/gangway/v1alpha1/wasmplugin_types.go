@@ -5,7 +5,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
-// WasmPlugin runs a WebAssembly module with the ABI proxy-wasm 0.2 for the requests of a Gateway or route.
+// WasmPlugin runs a WebAssembly module on requests to a Gateway or route. The module must use the proxy-wasm 0.2 ABI.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -24,7 +24,7 @@ type WasmPlugin struct {
 	// Spec is the desired state.
 	Spec WasmPluginSpec `json:"spec"`
 
-	// Status has the conditions Accepted and ResolvedRefs for each Gateway.
+	// Status reports the Accepted and ResolvedRefs conditions for each Gateway.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -40,25 +40,26 @@ type WasmPluginList struct {
 
 // WasmPluginSpec is the desired state of a WasmPlugin.
 type WasmPluginSpec struct {
-	// TargetRefs are Gateways, ListenerSets, HTTPRoutes or GRPCRoutes in the same namespace. A sectionName selects a
-	// listener or a rule.
+	// TargetRefs lists Gateways, ListenerSets, HTTPRoutes or GRPCRoutes in the same namespace. Use sectionName to select a
+	// listener or rule.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:XValidation:rule="self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])",message="use the group gateway.networking.k8s.io and the kind Gateway, ListenerSet, HTTPRoute or GRPCRoute"
 	TargetRefs []gatewayv1.LocalPolicyTargetReferenceWithSectionName `json:"targetRefs"`
 
-	// Wasm says where the module is. Set one of url, configMap and inline.
+	// Wasm specifies the module's source. Set one of url, configMap or inline.
 	Wasm WasmSource `json:"wasm"`
 
-	// RootID is the name under which the module registers the plugin, if it uses one: root_id in Envoy, pluginName in Istio.
+	// RootID is the name under which the module registers the plugin, if any. Envoy calls it root_id, and Istio calls it
+	// pluginName.
 	// +optional
 	// +kubebuilder:example=add_header
 	// +kubebuilder:validation:MaxLength=256
 	RootID string `json:"rootID,omitempty"`
 
-	// Hooks are what the plugin is called for: onRequest for the request, onResponse for the response except for the body
-	// of an event stream, and onStreamChunk for that body.
+	// Hooks selects when the plugin runs. Use onRequest for requests, onStreamChunk for event stream bodies, and onResponse
+	// for all other parts of responses.
 	// Default: all.
 	// +optional
 	// +listType=set
@@ -66,17 +67,17 @@ type WasmPluginSpec struct {
 	// +kubebuilder:validation:MaxItems=3
 	Hooks []WasmHook `json:"hooks,omitempty"`
 
-	// Config is the text that the plugin gets as its configuration.
+	// Config is the configuration text passed to the plugin.
 	// +optional
 	// +kubebuilder:example="PRIVATE KEY-----"
 	// +kubebuilder:validation:MaxLength=262144
 	Config string `json:"config,omitempty"`
 
-	// Sandbox has the limits of each instance of the module.
+	// Sandbox sets resource limits for each module instance.
 	// +optional
 	Sandbox WasmSandbox `json:"sandbox,omitzero"`
 
-	// FailOpen lets requests pass without the plugin if it fails or cannot be loaded. Otherwise they get 503.
+	// FailOpen lets requests bypass the plugin if it fails or cannot be loaded. Otherwise, they receive a 503 response.
 	// +optional
 	FailOpen bool `json:"failOpen,omitempty"`
 }
@@ -92,33 +93,33 @@ const (
 	WasmHookOnStreamChunk WasmHook = "onStreamChunk"
 )
 
-// WasmSource is a module of at most 32 MiB. It can be compressed with gzip.
+// WasmSource is a module of at most 32 MiB, optionally compressed with gzip.
 // +kubebuilder:validation:XValidation:rule="[has(self.url), has(self.configMap), has(self.inline)].exists_one(x, x)",message="set exactly one of url, configMap and inline"
-// +kubebuilder:validation:XValidation:rule="!has(self.url) || has(self.sha256)",message="sha256 is required with url; add what sha256sum prints for the file"
+// +kubebuilder:validation:XValidation:rule="!has(self.url) || has(self.sha256)",message="sha256 is required with url; add the file's checksum from sha256sum"
 type WasmSource struct {
-	// URL from which the control plane fetches the module.
+	// URL is where the control plane downloads the module from.
 	// +optional
 	// +kubebuilder:example="https://plugins.example.com/deny-text.wasm"
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.startsWith('https://')",message="must begin with https://; for other sources, put the module into a ConfigMap"
 	URL string `json:"url,omitempty"`
 
-	// ConfigMap in the same namespace that has the module.
+	// ConfigMap references a module in the same namespace.
 	// +optional
 	ConfigMap *WasmConfigMapReference `json:"configMap,omitempty"`
 
-	// Inline is the module in base64.
+	// Inline is the base64-encoded module.
 	// +optional
 	// +kubebuilder:example="AGFzbQEAAAA="
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1048576
 	Inline string `json:"inline,omitempty"`
 
-	// SHA256 is the checksum of the file. Required with url.
+	// SHA256 is the file's checksum. It is required if you set url.
 	// +optional
 	// +kubebuilder:example="93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476"
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-fA-F]{64}$')",message="must have 64 hexadecimal digits; use what sha256sum prints for the file"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9a-fA-F]{64}$')",message="must have 64 hexadecimal digits; use the file's checksum from sha256sum"
 	SHA256 string `json:"sha256,omitempty"`
 }
 
@@ -130,7 +131,7 @@ type WasmConfigMapReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 
-	// Key of the module.
+	// Key is the ConfigMap key that contains the module.
 	// Default: the only key.
 	// +optional
 	// +kubebuilder:example=deny-text.wasm
@@ -138,18 +139,18 @@ type WasmConfigMapReference struct {
 	Key string `json:"key,omitempty"`
 }
 
-// WasmSandbox limits a plugin.
+// WasmSandbox limits a plugin's resources.
 type WasmSandbox struct {
-	// MaxMemoryBytes limits the memory of each instance, and the data that they share. If it is not set, requests
-	// with a body above 512 KiB get more.
+	// MaxMemoryBytes limits each instance's memory and the data that instances share. If unset, the limit is higher for
+	// request bodies larger than 512 KiB.
 	// Default: 16777216.
 	// +optional
 	// +kubebuilder:validation:Minimum=65536
 	// +kubebuilder:validation:Maximum=268435456
 	MaxMemoryBytes int64 `json:"maxMemoryBytes,omitempty"`
 
-	// MaxExecutionTimeMs limits the CPU time of each call of the plugin, in milliseconds. A call gets more for its
-	// body and for the memory of its instance.
+	// MaxExecutionTimeMs limits the CPU time per plugin call, in milliseconds. Each call receives extra time based on the
+	// size of the body and the instance's memory.
 	// Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

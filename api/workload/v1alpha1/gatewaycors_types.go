@@ -1,9 +1,9 @@
 package v1alpha1
 
-// GatewayCORS has the fields of the Gateway API's CORS filter, with defaults that suit the clients of models.
+// GatewayCORS mirrors the Gateway API CORS filter, with defaults suited to LLM clients.
 // Since: Gangway 0.3.0.
 type GatewayCORS struct {
-	// AllowOrigins are the origins of the pages, or "*" for all. A host may start with "*.". Required.
+	// AllowOrigins lists the allowed origins. Use "*" to allow all. A host can start with "*.". Required.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"https://chat.example.com"}
@@ -11,11 +11,12 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	AllowOrigins []string `json:"allowOrigins,omitempty"`
 
-	// AllowCredentials lets pages send cookies. An API key does not need it.
+	// AllowCredentials lets web pages send cookies. API keys work without it.
 	// +optional
 	AllowCredentials bool `json:"allowCredentials,omitempty"`
 
-	// AllowMethods are the methods that pages can use. Default: all.
+	// AllowMethods lists the allowed HTTP methods.
+	// Default: all.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"GET","POST"}
@@ -23,7 +24,10 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=16
 	AllowMethods []string `json:"allowMethods,omitempty"`
 
-	// AllowHeaders are the headers that pages can send. Default: all, because SDKs send many of their own.
+	// All headers are allowed by default because SDKs send many of their own.
+
+	// AllowHeaders lists the allowed request headers.
+	// Default: all.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"Authorization","Content-Type"}
@@ -31,8 +35,8 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	AllowHeaders []string `json:"allowHeaders,omitempty"`
 
-	// ExposeHeaders are the headers of a response that pages can read.
-	// Default: all; with allowCredentials, X-Request-Id and those of rate limits.
+	// ExposeHeaders lists the response headers that web pages can read.
+	// Default: all, or only X-Request-Id and the rate limit headers with allowCredentials.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"Retry-After"}
@@ -40,7 +44,8 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	ExposeHeaders []string `json:"exposeHeaders,omitempty"`
 
-	// MaxAge is the number of seconds for which a browser can keep the answer to a preflight. Default: 5.
+	// MaxAge is how long a browser can cache a preflight response, in seconds.
+	// Default: 5.
 	// +optional
 	// +kubebuilder:example=600
 	MaxAge int32 `json:"maxAge,omitempty"`

@@ -25,7 +25,7 @@ type GatewayReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	SectionName string `json:"sectionName,omitempty"`
 
-	// Host is the host name under which the model is served. It may start with "*.". Required.
+	// Host is the model's hostname. It can start with "*.". Required.
 	// +optional
 	// +kubebuilder:example=llm.example.com
 	// +kubebuilder:validation:MaxLength=253
@@ -33,8 +33,8 @@ type GatewayReference struct {
 
 	// The lists are pointers, so that a GatewayReference can be compared with ==.
 
-	// Models are the values of "model" in the requests that this object gets. Its servers must accept these names.
-	// Objects with different models can share a host. One without models gets all other requests of the host.
+	// Models lists the "model" values that route a request to this object. The engine must accept these names. Objects with
+	// different models can share a host. An object without models receives the host's remaining requests.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -43,8 +43,9 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Models *[]string `json:"models,omitempty"`
 
-	// Aliases are further names of the first entry of models, which its servers need not know: Gangway's own Gateway
-	// rewrites "model" in requests and responses. They follow the rules of models, and count towards its limit of 64.
+	// Aliases are additional names for the first entry in models. Gangway's own Gateway rewrites "model" in requests and
+	// responses, so the engine does not need to accept aliases. Aliases follow the same rules as models and count toward the
+	// limit of 64.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -53,9 +54,9 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Aliases *[]string `json:"aliases,omitempty"`
 
-	// Weight is the model's share of the requests for its aliases. Models of one namespace share an alias if they all list it
-	// and all have a weight. A conversation stays with one model. With 0, the model gets requests only while no other model
-	// has a server. It needs Gangway's own data plane.
+	// Weight is the model's traffic weight for its aliases. Models in one namespace split an alias's traffic if they all
+	// list the alias and set a weight. A conversation stays with one model. A model with weight 0 receives requests only if
+	// no other model has a server. This field requires Gangway's own data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example=90
@@ -63,25 +64,27 @@ type GatewayReference struct {
 	// +kubebuilder:validation:Maximum=1000000
 	Weight *int32 `json:"weight,omitempty"`
 
-	// Fallback is another name on the same host, which answers when this model has no server, fails before its first output,
-	// or has no room in its queue in time. The name must belong to a model or an HTTPRoute in this namespace. It needs
-	// Gangway's own data plane.
+	// Fallback is the model that serves a request if this model has no server, fails before producing output, or cannot
+	// admit the request from its queue in time. Specify a name that a model or HTTPRoute in this namespace serves on the
+	// same host. This field requires Gangway's own data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="small"
 	// +kubebuilder:validation:MaxLength=256
 	Fallback string `json:"fallback,omitempty"`
 
-	// HoldRolloutOn says which errors of a new version stop its rollout, if old Pods then answer the same requests.
-	// ServerErrors are 500, 502 and an error event before the first token. AllErrors adds 400, 404 and 422, and sends such a
-	// request once more, to an old Pod. Never counts none. It needs Gangway's own data plane.
-	// Since: Gangway 0.7.0. Default: ServerErrors.
+	// HoldRolloutOn selects which errors from a new revision hold its rollout. An error counts only if an old Pod then
+	// serves the same request. ServerErrors covers 500, 502 and error events before the first token. AllErrors adds 400, 404
+	// and 422, and retries those requests once on an old Pod. Never disables the check. This field requires Gangway's own
+	// data plane.
+	// Since: Gangway 0.7.0.
+	// Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
 
-	// AllowedNamespaces are the other namespaces whose objects may share the host, or "*" for all. Only the list of
-	// the first object of the namespace that owns the host counts.
+	// AllowedNamespaces lists the other namespaces that can share the host. Use "*" to allow all. Gangway reads this field
+	// only from the first object in the namespace that owns the host.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -90,42 +93,43 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	AllowedNamespaces *[]string `json:"allowedNamespaces,omitempty"`
 
-	// Paths are the prefixes that are forwarded. All other paths are closed. Gangway's own Gateway opens a path of the
-	// engine's operator, such as /metrics or /v1/load_lora_adapter, only if it is listed itself, or if "/" is.
-	// An HTTPRoute has room for 128 paths, divided by the number of models and aliases.
+	// Paths lists the path prefixes to forward. All other paths are blocked. Gangway's own Gateway exposes an operator path,
+	// such as /metrics or /v1/load_lora_adapter, only if you list that path or "/". The number of paths multiplied by the
+	// number of models and aliases must not exceed 128.
 	// Since: Gangway 0.3.0.
-	// Default: all paths; on Gangway's own Gateway, all but those of the operator.
+	// Default: all paths, except operator paths on Gangway's own Gateway.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"/v1"}
 	Paths *[]string `json:"paths,omitempty"`
 
-	// TransferParams says what happens to the members of a request that make an engine connect to another one, such as
-	// kv_transfer_params and bootstrap_host. Remove them unless the client is a router. It needs Gangway's own Gateway.
+	// TransferParams controls request fields that make an engine connect to another engine, such as kv_transfer_params and
+	// bootstrap_host. Use Remove unless the client is a router. This field requires Gangway's own Gateway.
 	// Since: Gangway 0.3.0.
 	// Default: Forward.
 	// +optional
 	// +kubebuilder:example=Remove
 	TransferParams TransferParamsPolicy `json:"transferParams,omitempty"`
 
-	// CORS lets web pages of other origins call the model. It needs the CRDs of Gateway API 1.5 or later.
+	// CORS lets web pages from other origins call the model. It requires Gateway API 1.5 or later CRDs.
 	// Since: Gangway 0.3.0.
 	// +optional
 	CORS *GatewayCORS `json:"cors,omitempty"`
 
-	// Timeouts become those of the HTTPRoute.
+	// Timeouts sets the HTTPRoute's timeouts.
 	// Since: Gangway 0.2.0.
-	// Default: those of the Gateway. Gangway's has none; Envoy Gateway ends a response after 15 seconds.
+	// Default: the Gateway's timeouts (none on Gangway's own Gateway, 15 seconds on Envoy Gateway).
 	// +optional
 	Timeouts *GatewayTimeouts `json:"timeouts,omitempty"`
 
-	// PrefillDecode sends each request to a prefill and a decode replica of one ServingGroup. It needs Gangway's own
-	// Gateway: others send requests to the decode role alone.
+	// PrefillDecode sends each request to a prefill replica and a decode replica in the same ServingGroup. It requires
+	// Gangway's own Gateway. Other Gateways send requests only to the decode role.
 	// Since: Gangway 0.3.0.
 	// +optional
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
 
-	// Role whose entry Pods receive the traffic. Default: the first role; with prefillDecode, the decode role.
+	// Role is the role whose entry Pods receive traffic.
+	// Default: the first role, or the decode role with prefillDecode.
 	// +optional
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MaxLength=12
@@ -139,66 +143,68 @@ type GatewayReference struct {
 	Port *int32 `json:"port,omitempty"`
 
 	// DrainSeconds is how long an entry Pod keeps running after its last new request, so that open requests can finish.
-	// New Pods get it as a preStop hook, unless their server has one. A change restarts nothing. 0 turns it off.
+	// Gangway adds this delay to new Pods as a preStop hook, unless the engine's container already has one. Changing the
+	// value does not restart Pods. Use 0 to disable the delay.
 	// Since: Gangway 0.2.0.
 	// Default: 30.
 	// +optional
 	// +kubebuilder:example=120
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
-	// MaxDrainSeconds is how long a planned deletion or in-place update waits at most while Gangway's own Gateway
-	// reports open requests. If they end, drainSeconds follows. A change restarts nothing. 0 turns the wait off.
+	// MaxDrainSeconds is the maximum time that a planned deletion or in-place update waits for open requests on Gangway's
+	// own Gateway. If the requests finish in time, the drainSeconds delay follows. Changing the value does not restart Pods.
+	// Use 0 to disable the wait.
 	// Since: Gangway 0.3.0.
 	// Default: 600, or 0 if drainSeconds is 0.
 	// +optional
 	// +kubebuilder:example=1800
 	MaxDrainSeconds *int32 `json:"maxDrainSeconds,omitempty"`
 
-	// ScaleToZero deletes all Pods of an idle model, and creates them again for the next request. It needs Gangway's own
-	// Gateway. spec.replicas does not change.
+	// ScaleToZero deletes an idle model's Pods and recreates them on the next request, without changing spec.replicas. It
+	// requires Gangway's own Gateway.
 	// Since: Gangway 0.2.0.
 	// +optional
 	ScaleToZero *ScaleToZero `json:"scaleToZero,omitempty"`
 }
 
-// TransferParamsPolicy says what happens to the members of a request by which engines talk to each other.
+// TransferParamsPolicy controls the request fields that engines use to connect to each other.
 // +kubebuilder:validation:Enum=Forward;Remove
 type TransferParamsPolicy string
 
 const (
-	// TransferParamsForward lets the engine get them.
+	// TransferParamsForward forwards the fields to the engine.
 	TransferParamsForward TransferParamsPolicy = "Forward"
-	// TransferParamsRemove removes them, and refuses a body that is neither JSON nor a form.
+	// TransferParamsRemove removes the fields, and rejects a body that is neither JSON nor a form.
 	TransferParamsRemove TransferParamsPolicy = "Remove"
 )
 
-// HostStatus records what an object holds on the host of its gatewayRef, so that no later object can take it.
+// HostStatus records an object's claim on a host, so that newer objects cannot take it.
 type HostStatus struct {
-	// Claim identifies the host that this record and the condition HostClaimed are about, as
-	// NAMESPACE/GATEWAY/LISTENER/HOST.
+	// Claim identifies the host that this status and the HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Claim string `json:"claim,omitempty"`
 
-	// Admitted is true if the object may use the host.
+	// Admitted is true if the object can use the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Admitted bool `json:"admitted"`
 
-	// AdmittedBy has the UIDs of the objects that have let it in, and can withdraw that. It is empty in the namespace
-	// that came to the host first.
+	// AdmittedBy lists the UIDs of the objects that granted access and can revoke it. It is empty in the namespace that owns
+	// the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	AdmittedBy []types.UID `json:"admittedBy,omitempty"`
 
-	// Models are the models and aliases that it serves, or "*" for the default of the host.
+	// Models lists the models and aliases that the object serves. The value "*" means that the object is the default for the
+	// host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	Models []string `json:"models,omitempty"`
 
-	// Standby are those that it takes over when another object of its namespace gives them up.
+	// Standby lists the names that the object takes over if another object in its namespace releases them.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic

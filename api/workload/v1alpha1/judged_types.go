@@ -12,17 +12,17 @@ const (
 	HoldNever = "Never"
 )
 
-// JudgedRevision is a new version of a model whose answers the Gateway compares with the answers of the old Pods.
+// JudgedRevision is a new revision whose responses the Gateway compares with responses from the old Pods.
 type JudgedRevision struct {
-	// Revision identifies the new version.
+	// Revision identifies the new revision.
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// PodSelector is the label selector for the Pods of the new version, among the Pods of the model.
+	// PodSelector selects the model's Pods that run the new revision.
 	// Since: Gangway 0.7.0.
 	PodSelector string `json:"podSelector"`
 
-	// HoldRolloutOn says which errors count: ServerErrors or AllErrors.
+	// HoldRolloutOn specifies which errors count: ServerErrors or AllErrors.
 	// Since: Gangway 0.7.0.
 	HoldRolloutOn string `json:"holdRolloutOn"`
 
@@ -30,40 +30,41 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	Since metav1.Time `json:"since"`
 
-	// Failure ends the comparison. From then on, the Pods get a request only if no other Pod can take it.
+	// Failure is set if the revision fails the comparison. The revision's Pods then receive requests only if no other Pod
+	// can serve them.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`
 }
 
-// RevisionFailure is the evidence that a new version fails requests which the old version answers. It has no message of the
-// engine, since such a message can quote a prompt.
+// RevisionFailure is the evidence that a new revision fails requests that the old revision can serve. It omits engine
+// error messages, which can contain prompts.
 type RevisionFailure struct {
-	// Time is when the evidence was enough.
+	// Time is when Gangway marked the revision as failing.
 	// Since: Gangway 0.7.0.
 	Time metav1.Time `json:"time"`
 
-	// Requests is the number of requests that new Pods had got in the ten minutes before.
+	// Requests is the number of requests that new Pods received in the preceding 10 minutes.
 	// Since: Gangway 0.7.0.
 	Requests int32 `json:"requests"`
 
-	// Contradictions is how many of these requests failed at a new Pod, and were then answered by an old Pod.
+	// Contradictions is the number of requests that failed on a new Pod but succeeded on an old Pod.
 	// Since: Gangway 0.7.0.
 	Contradictions int32 `json:"contradictions"`
 
-	// Statuses are the HTTP statuses with which they failed.
+	// Statuses lists the HTTP status codes of the failed requests.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Statuses []int32 `json:"statuses,omitempty"`
 
-	// Clients are some of the clients that sent them.
+	// Clients lists some of the affected clients.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Clients []string `json:"clients,omitempty"`
 
-	// RequestIDs identify some of them in the access log.
+	// RequestIDs identifies some failed requests in the access log.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic

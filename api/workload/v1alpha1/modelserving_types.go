@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// ModelServing serves one large model with groups of Pods. The Pods of a group are scheduled all or nothing.
+// ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled.
 // Since: Gangway 0.1.0.
 //
 // +kubebuilder:object:root=true
@@ -24,7 +24,7 @@ import (
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +kubebuilder:printcolumn:name="Revision",type=string,priority=1,JSONPath=`.status.updateRevision`
-// +kubebuilder:printcolumn:name="Serving",type=integer,priority=1,JSONPath=`.status.servingReplicas`,description="ServingGroups that can answer requests"
+// +kubebuilder:printcolumn:name="Serving",type=integer,priority=1,JSONPath=`.status.servingReplicas`,description="ServingGroups that can serve requests"
 type ModelServing struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -32,7 +32,9 @@ type ModelServing struct {
 	// Spec is the desired state.
 	Spec ModelServingSpec `json:"spec"`
 
-	// Status is the observed state. The default shows tools such as Flux that a new object is not processed yet.
+	// The default tells tools such as Flux that Gangway has not processed a new object yet.
+
+	// Status is the observed state.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status ModelServingStatus `json:"status,omitempty"`
@@ -55,8 +57,8 @@ type ModelServingSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// SchedulerName is the scheduler of all Pods. With "volcano", each ServingGroup is a gang.
-	// So it is with "default-scheduler" and a gangPolicy, if the cluster serves the PodGroups of Kubernetes.
+	// SchedulerName selects the scheduler for all Pods. With "volcano", each ServingGroup is gang scheduled. Gang scheduling
+	// also works with "default-scheduler" if you set gangPolicy and the cluster serves the Kubernetes PodGroup API.
 	// +optional
 	// +kubebuilder:default=volcano
 	SchedulerName string `json:"schedulerName,omitempty"`
@@ -64,42 +66,42 @@ type ModelServingSpec struct {
 	// Template describes one ServingGroup.
 	Template ServingGroup `json:"template"`
 
-	// Weights are downloaded from Hugging Face at one commit, to a claim, to each node or to each Pod. Containers find them in
-	// the folder $(MODEL_PATH).
+	// Weights downloads the model from the Hugging Face Hub and pins it to one commit. Containers find the files in
+	// the $(MODEL_PATH) directory.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Weights *WeightsSpec `json:"weights,omitempty"`
 
-	// RecoveryPolicy defines what is recreated when a Pod fails: its role replica (entry and workers),
-	// its ServingGroup, or with None only Pods that were deleted or are in phase Failed.
+	// RecoveryPolicy determines whether Gangway recreates the role replica or the entire ServingGroup when a Pod fails. With
+	// None, Gangway recreates only Pods that were deleted or are in the Failed phase.
 	// +optional
 	// +kubebuilder:default=RoleRecreate
 	// +kubebuilder:validation:Enum=ServingGroupRecreate;RoleRecreate;None
 	RecoveryPolicy RecoveryPolicy `json:"recoveryPolicy,omitempty"`
 
-	// RolloutStrategy defines how a change of the template is rolled out to the Pods.
+	// RolloutStrategy controls how template changes are rolled out.
 	// +optional
 	RolloutStrategy *RolloutStrategy `json:"rolloutStrategy,omitempty"`
 
-	// Plugins change the Pods, in this order. A change of them starts a rollout.
+	// Plugins modify the Pods in the order listed. Changing them starts a rollout.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	Plugins []PluginSpec `json:"plugins,omitempty"`
 
-	// GatewayRef attaches the ModelServing to a listener of an existing Gateway.
-	// Without it, no HTTPRoute is created.
+	// GatewayRef attaches the ModelServing to a listener of an existing Gateway. If unset, Gangway does not create an
+	// HTTPRoute.
 	// +optional
 	GatewayRef *GatewayReference `json:"gatewayRef,omitempty"`
 
-	// RevisionHistoryLimit is the number of ControllerRevisions that are kept in addition to those in use.
+	// RevisionHistoryLimit is the number of unused ControllerRevisions to keep.
 	// +optional
 	// +kubebuilder:default=10
 	// +kubebuilder:validation:Minimum=0
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
 
-	// MinReadySeconds is how long a ServingGroup or role replica must have served before rollouts and evictions count on
-	// it, before it proves its revision, and before scaling down prefers it. It gets requests at once. Use it for a load
-	// balancer that takes time to add a Pod, or for versions that may fail under their first requests.
+	// MinReadySeconds is how long a ServingGroup or role replica must serve before rollouts, evictions and scale-down treat
+	// it as stable. Until then, a new revision remains unproven, although the replica already receives requests. Use this
+	// field if your load balancer registers Pods slowly, or if new versions might fail on their first requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example=60
@@ -122,25 +124,24 @@ const (
 
 // ServingGroup describes the Pods that together serve one copy of the model.
 type ServingGroup struct {
-	// RestartGracePeriodSeconds is the time that a Pod has to become Ready again after a container
-	// restarted, before the recovery policy applies. 0 applies the policy immediately, and -1 never. Pods that were
-	// deleted or are in phase Failed have no grace period.
+	// RestartGracePeriodSeconds is how long a Pod has to become Ready after a container restart before the recovery policy
+	// applies. Use 0 to apply the policy immediately, or -1 to never apply it. Deleted and failed Pods have no grace period.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=-1
 	RestartGracePeriodSeconds *int64 `json:"restartGracePeriodSeconds,omitempty"`
 
-	// ProgressDeadlineSeconds is the time that a role replica has to become Ready after it was
-	// recreated, before its ServingGroup is recreated. It is also the time without
-	// progress after which a rollout is reported as stalled.
+	// ProgressDeadlineSeconds is how long a recreated role replica has to become Ready before Gangway recreates its
+	// ServingGroup. A rollout that makes no progress for this long is reported as stalled.
 	// +optional
 	// +kubebuilder:default=1800
 	// +kubebuilder:validation:Minimum=1
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
-	// LeaveFailingNodes moves a replica whose engine has failed to start three times on a node, if its revision has served
-	// before.
-	// Since: Gangway 0.7.0. Default: true, except with recoveryPolicy None.
+	// LeaveFailingNodes moves a replica to another node after three failed engine startups, provided that its revision has
+	// served before.
+	// Since: Gangway 0.7.0.
+	// Default: true, except with recoveryPolicy None.
 	// +optional
 	LeaveFailingNodes *bool `json:"leaveFailingNodes,omitempty"`
 
@@ -148,7 +149,7 @@ type ServingGroup struct {
 	// +optional
 	GangPolicy *GangPolicy `json:"gangPolicy,omitempty"`
 
-	// NetworkTopology constrains how far apart in the network Volcano places the Pods.
+	// NetworkTopology limits how far apart in the network Volcano can place the Pods.
 	// +optional
 	NetworkTopology *NetworkTopology `json:"networkTopology,omitempty"`
 
@@ -162,15 +163,14 @@ type ServingGroup struct {
 
 // GangPolicy defines how many Pods of a ServingGroup the scheduler must place together.
 type GangPolicy struct {
-	// MinRoleReplicas maps a role to the number of its replicas that the gang requires.
-	// Roles that are not in the map are not required. Without the map, all replicas of all roles
-	// are required.
+	// MinRoleReplicas maps each role to the number of replicas that the gang requires. Unlisted roles are not required. If
+	// unset, the gang requires all replicas of all roles.
 	// +optional
 	// +kubebuilder:example={prefill:2,decode:2}
 	MinRoleReplicas map[string]int32 `json:"minRoleReplicas,omitempty"`
 }
 
-// NetworkTopology constrains how far apart in the network Volcano places the Pods.
+// NetworkTopology limits how far apart in the network Volcano can place the Pods.
 type NetworkTopology struct {
 	// GroupPolicy applies to all Pods of a ServingGroup.
 	// +optional
@@ -181,32 +181,33 @@ type NetworkTopology struct {
 	RolePolicy *NetworkTopologySpec `json:"rolePolicy,omitempty"`
 }
 
-// NetworkTopologySpec limits the part of the network in which the Pods run. It is the type of the same name in
-// Volcano's PodGroup API (scheduling.volcano.sh/v1beta1).
+// NetworkTopologySpec restricts Pods to part of the network. It mirrors the same type in Volcano's PodGroup
+// API (scheduling.volcano.sh/v1beta1).
 //
 // +kubebuilder:validation:XValidation:rule="!(has(self.highestTierAllowed) && has(self.highestTierName))",message="set highestTierAllowed or highestTierName, not both"
 type NetworkTopologySpec struct {
-	// Mode is hard (the constraint is required) or soft (it is preferred).
+	// Mode determines whether the constraint is required (hard) or preferred (soft).
 	// +optional
 	// +kubebuilder:default=hard
 	// +kubebuilder:validation:Enum=hard;soft
 	Mode string `json:"mode,omitempty"`
 
-	// HighestTierAllowed is the highest tier of HyperNodes that the Pods may span.
+	// HighestTierAllowed is the highest HyperNode tier that the Pods can span.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	HighestTierAllowed *int `json:"highestTierAllowed,omitempty"`
 
-	// HighestTierName is the name of the highest tier that the Pods may span, instead of highestTierAllowed.
+	// HighestTierName specifies the highest tier by name, as an alternative to highestTierAllowed.
 	// +optional
 	// +kubebuilder:example=rack
 	// +kubebuilder:validation:MaxLength=253
 	HighestTierName string `json:"highestTierName,omitempty"`
 }
 
-// Role is one part of a ServingGroup. Each of its replicas is an entry Pod and its workers.
+// Role is one part of a ServingGroup. Each role replica consists of an entry Pod and its worker Pods.
 type Role struct {
-	// Name is unique among the roles. It has only lowercase letters, digits and "-", and a letter before the first "-".
+	// Name must be unique among the roles. It can contain lowercase letters, digits and "-". A letter must precede the
+	// first "-".
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=12
@@ -222,46 +223,49 @@ type Role struct {
 	// EntryTemplate describes the entry Pod of each role replica.
 	EntryTemplate PodTemplateSpec `json:"entryTemplate"`
 
-	// WorkerReplicas is the number of worker Pods of each role replica.
+	// WorkerReplicas is the number of worker Pods per role replica.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=0
 	WorkerReplicas int32 `json:"workerReplicas,omitempty"`
 
-	// WorkerTemplate describes the worker Pods. Required when workerReplicas is above 0, unless the plugin vllm or
-	// sglang derives it from entryTemplate.
+	// WorkerTemplate describes the worker Pods. It is required if workerReplicas is greater than 0, unless the vllm or
+	// sglang plugin derives it from entryTemplate.
 	// +optional
 	WorkerTemplate *PodTemplateSpec `json:"workerTemplate,omitempty"`
 
-	// MaxUnavailable is the number or percentage of this role's replicas that may be unavailable
-	// during a RoleRollingUpdate. Percentages are rounded down, but not below 1 unless maxSurge is above 0. Default: 1.
+	// MaxUnavailable is the number or percentage of this role's replicas that can be unavailable during a RoleRollingUpdate.
+	// Percentages round down, to a minimum of 1 if maxSurge is 0.
+	// Default: 1.
 	// +optional
 	// +kubebuilder:example="50%"
 	// +kubebuilder:validation:XIntOrString
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// Partition limits a RoleRollingUpdate. Replicas with an ordinal below a number are not updated. A percentage,
-	// rounded up, is the share of the replicas that keeps the current template. Default: 0.
+	// Partition excludes replicas from a RoleRollingUpdate. If you specify a number, replicas with a lower ordinal are not
+	// updated. If you specify a percentage, that fraction of the replicas (rounded up) keeps the current template.
+	// Default: 0.
 	// +optional
 	// +kubebuilder:example=2
 	// +kubebuilder:validation:XIntOrString
 	Partition *intstr.IntOrString `json:"partition,omitempty"`
 
-	// MaxSurge is the number or percentage of replicas that a RoleRollingUpdate may add to this role in each
-	// ServingGroup. Percentages are rounded up. Default: 0.
+	// MaxSurge is the number or percentage of extra replicas that a RoleRollingUpdate can add to this role in each
+	// ServingGroup. Percentages round up.
+	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1
 	// +kubebuilder:validation:XIntOrString
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
 }
 
-// PodTemplateSpec describes a Pod. Its metadata may set labels and annotations.
+// PodTemplateSpec describes a Pod.
 type PodTemplateSpec struct {
 	// Metadata contains labels and annotations for the Pod.
 	// +optional
 	Metadata *PodMetadata `json:"metadata,omitempty"`
 
-	// Spec is the Pod's specification. Only a workerTemplate of a role without workers may omit it.
+	// Spec is the Pod specification. You can omit it only in the workerTemplate of a role without workers.
 	// +optional
 	Spec corev1.PodSpec `json:"spec"`
 }
@@ -279,7 +283,7 @@ type PodMetadata struct {
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// RolloutStrategy defines how a change of the template is rolled out to the Pods.
+// RolloutStrategy controls how template changes are rolled out.
 type RolloutStrategy struct {
 	// Type is the unit that a rollout replaces: ServingGroups or role replicas.
 	// +optional
@@ -287,7 +291,7 @@ type RolloutStrategy struct {
 	// +kubebuilder:validation:Enum=ServingGroupRollingUpdate;RoleRollingUpdate
 	Type RolloutStrategyType `json:"type,omitempty"`
 
-	// RollingUpdateConfiguration limits a rollout. With RoleRollingUpdate, only its maxUnavailable applies.
+	// RollingUpdateConfiguration limits a rollout. With RoleRollingUpdate, only its maxUnavailable field applies.
 	// +optional
 	RollingUpdateConfiguration *RollingUpdateConfiguration `json:"rollingUpdateConfiguration,omitempty"`
 
@@ -295,28 +299,32 @@ type RolloutStrategy struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// UpdateMethod InPlace keeps the Pods and restarts their containers if only images change. After other changes, and
-	// with Recreate, Pods are deleted and created again. Default: Recreate.
+	// UpdateMethod determines how Pods are updated. If only images change, InPlace keeps the Pods and restarts their
+	// containers. In all other cases, Gangway deletes and recreates the Pods.
+	// Default: Recreate.
 	// +optional
 	// +kubebuilder:validation:Enum=Recreate;InPlace
 	UpdateMethod string `json:"updateMethod,omitempty"`
 
-	// ProgressDeadlineSeconds is the time that Pods have to become Ready in an in-place update, before the recovery
-	// policy applies. Default: 1800.
+	// ProgressDeadlineSeconds is how long Pods have to become Ready during an in-place update before the recovery policy
+	// applies.
+	// Default: 1800.
 	// +kubebuilder:example=600
 	// +optional
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
-	// RoleCoordination keeps roles in step during a RoleRollingUpdate. It applies to those in its list roles, or to all.
-	// maxSkew is the percentage by which one may be ahead of the slowest. Each of its dependencies has a role and the
-	// list dependsOn of the roles that it calls: these get a new replica first, and lose their last old one last.
+	// RoleCoordination synchronizes roles during a RoleRollingUpdate. It applies to all roles unless you list specific ones
+	// in roles. maxSkew is the percentage by which a role can be ahead of the slowest role. Each entry in dependencies
+	// specifies a role and, in dependsOn, the roles that it calls. A called role gets a new replica before its callers do,
+	// and keeps an old replica until its callers have none.
 	// +kubebuilder:example={maxSkew:"25%"}
 	// +optional
 	RoleCoordination *apiextensionsv1.JSON `json:"roleCoordination,omitempty"`
 
-	// EvictionStrategy makes evictions, as of a node drain, wait while they would go below a minimum. With
-	// protectionLevel ServingGroup, the default, minAvailable ServingGroups keep serving. With Role, roleMinAvailable
-	// maps a role to the Ready replicas that each ServingGroup keeps. A minimum is a number or a percentage, rounded up.
+	// EvictionStrategy delays evictions, such as those from a node drain, to maintain a minimum availability. With
+	// protectionLevel ServingGroup (the default), minAvailable is the number of ServingGroups that must keep serving. With
+	// protectionLevel Role, roleMinAvailable sets the minimum number of Ready replicas per role in each ServingGroup. Both
+	// fields also accept percentages, which round up.
 	// +kubebuilder:example={minAvailable:2}
 	// +optional
 	EvictionStrategy *apiextensionsv1.JSON `json:"evictionStrategy,omitempty"`
@@ -337,32 +345,33 @@ const (
 
 // RollingUpdateConfiguration limits how many ServingGroups a rollout changes.
 type RollingUpdateConfiguration struct {
-	// MaxUnavailable is the number or percentage of ServingGroups that may stop serving during
-	// the rollout. Percentages are rounded down, but not below 1 unless maxSurge is above 0.
+	// MaxUnavailable is the number or percentage of ServingGroups that can stop serving during the rollout. Percentages
+	// round down, to a minimum of 1 if maxSurge is 0.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:example="25%"
 	// +kubebuilder:validation:XIntOrString
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// MaxSurge is the number or percentage of ServingGroups that the rollout may create
-	// above replicas. Percentages are rounded up. Default: 0.
+	// MaxSurge is the number or percentage of extra ServingGroups that the rollout can create. Percentages round up.
+	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1
 	// +kubebuilder:validation:XIntOrString
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
 
-	// Partition limits the rollout. ServingGroups with an ordinal below a number are not updated. A percentage,
-	// rounded up, is the share of the ServingGroups that keeps the current revision. Default: 0.
+	// Partition excludes ServingGroups from the rollout. If you specify a number, ServingGroups with a lower ordinal are not
+	// updated. If you specify a percentage, that fraction of the ServingGroups (rounded up) keeps the current revision.
+	// Default: 0.
 	// +optional
 	// +kubebuilder:example="50%"
 	// +kubebuilder:validation:XIntOrString
 	Partition *intstr.IntOrString `json:"partition,omitempty"`
 }
 
-// PluginSpec selects a built-in change of the Pods.
+// PluginSpec selects a built-in plugin that modifies Pods.
 type PluginSpec struct {
-	// Name of the plugin: vllm, sglang, headless-service, lws-standard-labels or demo-pod-tweaks. Others are ignored.
+	// Name is vllm, sglang, headless-service, lws-standard-labels or demo-pod-tweaks. Gangway ignores other names.
 	// +kubebuilder:example=headless-service
 	Name string `json:"name"`
 
@@ -371,19 +380,20 @@ type PluginSpec struct {
 	// +kubebuilder:default=BuiltIn
 	Type string `json:"type,omitempty"`
 
-	// Config is the configuration of the plugin. demo-pod-tweaks has runtimeClassName, annotations and env.
+	// Config configures the plugin. The demo-pod-tweaks plugin accepts runtimeClassName, annotations and env.
 	// +kubebuilder:example={runtimeClassName:nvidia}
 	// +optional
 	Config *apiextensionsv1.JSON `json:"config,omitempty"`
 
-	// Scope limits the plugin to some roles and Pods.
+	// Scope limits the plugin to specific roles and Pods.
 	// +optional
 	Scope *PluginScope `json:"scope,omitempty"`
 }
 
-// PluginScope limits a plugin to some roles and Pods.
+// PluginScope selects roles and Pods.
 type PluginScope struct {
-	// Roles are the names of the roles. Default: all roles.
+	// Roles lists the role names.
+	// Default: all roles.
 	// +optional
 	Roles []string `json:"roles,omitempty"`
 

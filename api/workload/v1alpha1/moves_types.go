@@ -21,57 +21,57 @@ const (
 	ReasonRevisionUnproven = "RevisionUnproven"
 )
 
-// FailedStartsStatus records the failed starts and the moves of a role replica, until it serves or gets another revision.
+// FailedStartsStatus tracks a role replica's failed startups and moves until it serves or its revision changes.
 type FailedStartsStatus struct {
 	// Group is the name of the ServingGroup.
 	// Since: Gangway 0.7.0.
 	Group string `json:"group"`
 
-	// RoleID is the role replica, for example "prefill-0".
+	// RoleID identifies the role replica, such as "prefill-0".
 	// Since: Gangway 0.7.0.
 	RoleID string `json:"roleID"`
 
-	// Revision is the name of the replica's ControllerRevision.
+	// Revision is the replica's ControllerRevision.
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// Nodes counts the failed starts since the last move. The node on which the replica failed first comes first.
+	// Nodes counts the failed startups per node since the last move, in order of first failure.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Nodes []NodeFailuresStatus `json:"nodes,omitempty"`
 
-	// Moves lists the replica's moves, the oldest first.
+	// Moves lists the replica's moves, oldest first.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Moves []MoveStatus `json:"moves,omitempty"`
 
-	// State is Moving, or says why a replica stays after three failed starts: AnotherReplicaMoves, NoOtherNode,
-	// MovingHasNotHelped or RevisionUnproven.
+	// State is Moving, or the reason that a replica was not moved after three failed startups: AnotherReplicaMoves,
+	// NoOtherNode, MovingHasNotHelped or RevisionUnproven.
 	// Since: Gangway 0.7.0.
 	// +optional
 	State string `json:"state,omitempty"`
 }
 
-// NodeFailuresStatus counts the failed starts of a role replica on one node.
+// NodeFailuresStatus counts a role replica's failed startups on one node.
 type NodeFailuresStatus struct {
 	// Node is the name of the node.
 	// Since: Gangway 0.7.0.
 	Node string `json:"node"`
 
-	// Count is the number of failed starts. It stops at 3.
+	// Count is the number of failed startups, up to 3.
 	// Since: Gangway 0.7.0.
 	Count int32 `json:"count"`
 
-	// CountedUntil is the end of the last start that Count has considered, by the clock of the node.
+	// CountedUntil is when the last counted startup ended, according to the node's clock.
 	// Since: Gangway 0.7.0.
 	CountedUntil metav1.Time `json:"countedUntil"`
 }
 
-// MoveStatus records that a role replica was recreated in order to leave a node.
+// MoveStatus records that Gangway moved a role replica off a node.
 type MoveStatus struct {
-	// Node is the name of the node on which the replica failed to start.
+	// Node is the node where the replica failed to start.
 	// Since: Gangway 0.7.0.
 	Node string `json:"node"`
 

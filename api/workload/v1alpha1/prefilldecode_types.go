@@ -1,14 +1,14 @@
 package v1alpha1
 
-// PrefillDecode names the two roles that share the work of a request, and how their engines hand it over.
+// PrefillDecode configures the roles and protocol for disaggregated prefill and decode.
 type PrefillDecode struct {
-	// Protocol is that of the engine: vLLM or SGLang. Required.
+	// Protocol is the transfer protocol, which must match the engine. Required.
 	// +optional
 	// +kubebuilder:example=vLLM
 	Protocol PrefillDecodeProtocol `json:"protocol,omitempty"`
 
-	// PrefillRole computes the prompt. It is called on the port of the decode role if its entry template has that port or
-	// none, and otherwise on its first one.
+	// PrefillRole processes the prompt. The Gateway calls it on the decode role's port, unless its entry template lists only
+	// other ports. In that case, the Gateway uses the first listed port.
 	// Default: prefill.
 	// +optional
 	// +kubebuilder:example=prefill
@@ -22,7 +22,7 @@ type PrefillDecode struct {
 	// +kubebuilder:validation:MaxLength=12
 	DecodeRole string `json:"decodeRole,omitempty"`
 
-	// MinPromptBytes sends shorter prompts to the decode role alone. Only for vLLM.
+	// MinPromptBytes is the size below which a prompt skips the prefill role. Only vLLM supports it.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1024
@@ -30,13 +30,13 @@ type PrefillDecode struct {
 	MinPromptBytes int32 `json:"minPromptBytes,omitempty"`
 }
 
-// PrefillDecodeProtocol says how a prefill server hands a request over to a decode server.
+// PrefillDecodeProtocol determines how a prefill server transfers a request to a decode server.
 // +kubebuilder:validation:Enum=vLLM;SGLang
 type PrefillDecodeProtocol string
 
 const (
-	// ProtocolVLLM calls prefill, and then decode with the kv_transfer_params of its answer.
+	// ProtocolVLLM calls prefill, and then calls decode with the kv_transfer_params from the prefill response.
 	ProtocolVLLM PrefillDecodeProtocol = "vLLM"
-	// ProtocolSGLang calls both at once, with a bootstrap room in which they meet.
+	// ProtocolSGLang calls both servers concurrently, with the same bootstrap room.
 	ProtocolSGLang PrefillDecodeProtocol = "SGLang"
 )

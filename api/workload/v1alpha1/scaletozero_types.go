@@ -1,28 +1,29 @@
 package v1alpha1
 
-// ScaleToZero lets a model sleep while it gets no requests.
+// ScaleToZero scales an idle model to zero.
 type ScaleToZero struct {
-	// IdleSeconds is the time without open requests after which all Pods are deleted.
+	// IdleSeconds is how long the model must be idle before Gangway deletes its Pods.
 	// Default: 900.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	IdleSeconds int32 `json:"idleSeconds,omitempty"`
 
-	// YieldSeconds lets models take turns on GPUs: after this time without open requests, the model falls asleep early if that
-	// makes room for another model with this field, for which requests wait. It must not exceed idleSeconds.
+	// YieldSeconds enables model swapping. After being idle this long, the model yields its GPUs if another model with this
+	// field needs them for waiting requests. The value must not exceed idleSeconds.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	YieldSeconds int32 `json:"yieldSeconds,omitempty"`
 
-	// HoldSeconds is how long a request waits for the model to wake. Then it gets 503, and the model goes on loading.
+	// HoldSeconds is how long a request is buffered during a cold start. The request then receives a 503 response, but the
+	// model continues loading.
 	// Default: 300.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3600
 	HoldSeconds int32 `json:"holdSeconds,omitempty"`
 
-	// MaxHeldRequests is the number of requests that can wait in each data plane. Further ones get 503.
+	// MaxHeldRequests is the number of requests that each proxy Pod can buffer. Additional requests receive a 503 response.
 	// Default: 1000.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

@@ -2,35 +2,35 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// TurnStatus is what Gangway remembers of a model with yieldSeconds while the model is awake.
+// TurnStatus is the model swapping state of a running model.
 type TurnStatus struct {
-	// Start is set while no replica serves.
+	// Start is set while no replica is serving.
 	// +optional
 	Start *StartStatus `json:"start,omitempty"`
 
-	// Withheld lists the ServingGroups and role replicas that get no Pods while another model takes its turn.
+	// Withheld lists the ServingGroups and role replicas whose Pods are not created while another model is swapped in.
 	// +optional
 	// +listType=atomic
 	Withheld []string `json:"withheld,omitempty"`
 
-	// PlacedReplicas is the highest number of a VLLMService's replicas that have had nodes at the same time.
+	// PlacedReplicas is the peak number of VLLMService replicas that were scheduled simultaneously.
 	// +optional
 	PlacedReplicas int32 `json:"placedReplicas,omitempty"`
 
-	// UrgentReplicas is how many Pods a VLLMService asks for even while another model takes its turn.
+	// UrgentReplicas is the number of Pods that a VLLMService requests even while another model is swapped in.
 	// +optional
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
 }
 
-// StartStatus records the attempts of a model to start, which outlast its Pods.
+// StartStatus tracks a model's startup attempts across Pod replacements.
 type StartStatus struct {
-	// Time is when the model last woke, served, or had its Pods edited. Earlier attempts do not count.
+	// Time is when the model last scaled up from zero, served, or changed its Pod template. Earlier attempts do not count.
 	Time metav1.Time `json:"time"`
 
-	// TemplateHash changes when the Pods are edited.
+	// TemplateHash identifies the Pod template.
 	TemplateHash string `json:"templateHash"`
 
-	// LoadingSince is when a replica got its nodes. The deadline for progress starts here.
+	// LoadingSince is when a replica was scheduled. The progress deadline counts from this time.
 	// +optional
 	LoadingSince *metav1.Time `json:"loadingSince,omitempty"`
 
@@ -38,15 +38,15 @@ type StartStatus struct {
 	// +optional
 	FirstFailureTime *metav1.Time `json:"firstFailureTime,omitempty"`
 
-	// Failure is the cause, once a second attempt has failed or the deadline has passed.
+	// Failure reports the cause after a second failed attempt or a missed deadline.
 	// +optional
 	Failure string `json:"failure,omitempty"`
 
-	// FreesRoom is true while Pods of the model terminate on their nodes.
+	// FreesRoom is true while the model's Pods are terminating and releasing capacity.
 	// +optional
 	FreesRoom bool `json:"freesRoom,omitempty"`
 
-	// RoomFreedTime is when the last of these Pods was gone.
+	// RoomFreedTime is when the last terminating Pod was removed.
 	// +optional
 	RoomFreedTime *metav1.Time `json:"roomFreedTime,omitempty"`
 }

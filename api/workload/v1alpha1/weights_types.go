@@ -5,25 +5,26 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// WeightsSpec names the files of a model on Hugging Face, and the place that they are downloaded to: a claim, a folder of
-// each node, or each Pod.
+// WeightsSpec specifies a model on the Hugging Face Hub and where to download it: to a PersistentVolumeClaim, each node
+// or each Pod.
 type WeightsSpec struct {
-	// Model is the name of the repository. A ModelServing requires it. In a VLLMService, the default is modelPath.
+	// Model is the repository name. It is required in a ModelServing and defaults to modelPath in a VLLMService.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=Qwen/Qwen3-8B
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model,omitempty"`
 
-	// Revision is a branch, a tag or a commit. It is resolved once, and status.weights has the commit. Default: main.
+	// Revision is a branch, tag or commit. Gangway resolves it once and records the commit in status.weights.
 	// Since: Gangway 0.4.0.
+	// Default: main.
 	// +optional
 	// +kubebuilder:example=main
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. Models can share one. Without it and
-	// hostPath, each Pod downloads the files for itself.
+	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. Several models can share a claim. Without
+	// claimName or hostPath, each Pod downloads its own copy.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=models
@@ -31,8 +32,8 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	ClaimName string `json:"claimName,omitempty"`
 
-	// HostPath is a folder of the nodes, in place of a claim. Each node downloads the files once, to a folder in it that
-	// has the name of the namespace.
+	// HostPath is a node directory to use instead of a claim. Each node downloads the files once, into a subdirectory named
+	// after the namespace.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +kubebuilder:example=/var/lib/models
@@ -40,22 +41,25 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the name of a Secret with the key HF_TOKEN, and HF_ENDPOINT for a mirror. Only the download gets it.
+	// SecretName is the name of a Secret that contains HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses this
+	// Secret.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=hugging-face
 	// +kubebuilder:validation:MaxLength=253
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image of the download. It needs python3 and huggingface_hub. Default: the image of the engine.
+	// Image is the container image that runs the download. It must include python3 and huggingface_hub.
 	// Since: Gangway 0.4.0.
+	// Default: the engine's image.
 	// +optional
 	// +kubebuilder:example=vllm/vllm-openai:v0.36.0
 	// +kubebuilder:validation:MaxLength=1024
 	Image string `json:"image,omitempty"`
 
-	// Include has patterns for the files to download. Default: one format of the weights, and the files that go with it.
+	// Include lists patterns for the files to download.
 	// Since: Gangway 0.4.0.
+	// Default: the weights in one format, plus their supporting files.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"*.json","*.safetensors"}
@@ -63,38 +67,39 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:items:MaxLength=255
 	Include []string `json:"include,omitempty"`
 
-	// Additional repositories, such as a draft model or an adapter, are downloaded to the same place. The engine finds them
-	// offline, by their names on the hub. weights.include does not apply to them.
+	// Additional lists other repositories to download to the same location, such as a draft model or an adapter. The engine
+	// finds them offline by repository name. weights.include does not apply to them.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Additional []AdditionalWeights `json:"additional,omitempty"`
 
-	// JobPod is merged into the Pod of the Job that downloads.
+	// JobPod customizes the download Job's Pod.
 	// Since: Gangway 0.5.0.
 	// +optional
 	JobPod *WeightsJobPod `json:"jobPod,omitempty"`
 }
 
-// AdditionalWeights names a further repository that the engine needs.
+// AdditionalWeights specifies another repository that the engine needs.
 type AdditionalWeights struct {
-	// Model is the name of the repository.
+	// Model is the repository name.
 	// Since: Gangway 0.7.0.
 	// +kubebuilder:example=RedHatAI/Qwen3-8B-speculator.eagle3
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model"`
 
-	// Revision is a branch, a tag or a commit. It is resolved once, and status.weights has the commit.
-	// Since: Gangway 0.7.0. Default: main.
+	// Revision is a branch, tag or commit. Gangway resolves it once and records the commit in status.weights.
+	// Since: Gangway 0.7.0.
+	// Default: main.
 	// +optional
 	// +kubebuilder:example=main
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// Include has patterns for the files to download, such as only the tokenizer of a large model. Default: one format of the
-	// weights, and the files that go with it.
+	// Include lists patterns for the files to download, such as only a large model's tokenizer.
 	// Since: Gangway 0.7.0.
+	// Default: the weights in one format, plus their supporting files.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"*.json","*.safetensors"}
@@ -103,7 +108,7 @@ type AdditionalWeights struct {
 	Include []string `json:"include,omitempty"`
 }
 
-// WeightsJobPod has what a cluster requires of the download's Pod, beyond what that takes from the engine's Pods.
+// WeightsJobPod supplements the settings that the download Pod inherits from the engine's Pods.
 type WeightsJobPod struct {
 	// Labels of the Pod and the Job.
 	// Since: Gangway 0.5.0.
@@ -117,7 +122,8 @@ type WeightsJobPod struct {
 	// +kubebuilder:example={"karpenter.sh/do-not-disrupt":"true"}
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// Resources of the download. A resource that is named here gets neither a default request nor a default limit.
+	// Resources sets the download container's requests and limits. Gangway does not apply its default request or limit to
+	// resources that you list.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
@@ -128,14 +134,14 @@ type WeightsJobPod struct {
 	// +kubebuilder:example={pool:downloads}
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 
-	// Tolerations replace those of the engine, and those for its GPUs.
+	// Tolerations replace the engine's tolerations, including GPU tolerations.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
-	// InitContainers run before the download. They can mount the claim as the volume "gangway-weights", and the engine's
-	// volumes.
+	// InitContainers run before the download. They can mount the engine's volumes, and the claim as the "gangway-weights"
+	// volume.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
@@ -144,87 +150,89 @@ type WeightsJobPod struct {
 
 // WeightsStatus records one download.
 type WeightsStatus struct {
-	// Model is the name of the repository.
+	// Model is the repository name.
 	// Since: Gangway 0.4.0.
 	Model string `json:"model"`
 
-	// Revision is the branch, tag or commit that the spec named.
+	// Revision is the requested branch, tag or commit.
 	// Since: Gangway 0.4.0.
 	Revision string `json:"revision"`
 
-	// ClaimName is the claim that has the files. It is empty if the nodes or the Pods have them.
+	// ClaimName is the claim that stores the files, if any.
 	// Since: Gangway 0.4.0.
 	ClaimName string `json:"claimName"`
 
-	// HostPath is the folder of the nodes that has the files.
+	// HostPath is the node directory that stores the files.
 	// Since: Gangway 0.5.0.
 	// +optional
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the Secret with which Pods download the files. With a claim, they need none.
+	// SecretName is the Secret that Pods use to download the files when there is no claim.
 	// Since: Gangway 0.5.0.
 	// +optional
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the one that the spec named for the download in Pods. With a claim, they need none.
+	// Image is the requested download image for Pods when there is no claim.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Image string `json:"image,omitempty"`
 
-	// Include has the patterns that the spec named.
+	// Include lists the requested file patterns.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	Include []string `json:"include,omitempty"`
 
-	// EngineFormat is the format that the engine's flags asked for: Auto, HuggingFace or Mistral.
+	// EngineFormat is the format that the engine's flags request: Auto, HuggingFace or Mistral.
 	// Since: Gangway 0.5.0.
 	// +optional
 	EngineFormat string `json:"engineFormat,omitempty"`
 
-	// Format is Mistral if the files are Mistral's copy of weights that the repository has in two formats.
+	// Format is Mistral if the repository offers two formats and Gangway downloaded the Mistral format.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Format string `json:"format,omitempty"`
 
-	// Commit is what the revision was resolved to. It is set once Pods can get it: with a claim, when all files are on it.
+	// Commit is the commit that the revision resolved to. It is set once Pods can use the commit. With a claim, that is when
+	// the download completes.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Commit string `json:"commit,omitempty"`
 
-	// PendingCommit becomes the commit when the nodes on which the model runs have its files under hostPath.
+	// PendingCommit becomes the commit once the model's nodes have downloaded it to hostPath.
 	// Since: Gangway 0.5.0.
 	// +optional
 	PendingCommit string `json:"pendingCommit,omitempty"`
 
-	// Additional has the repositories of weights.additional, in the order of their names.
+	// Additional lists the repositories from weights.additional, sorted by name.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Additional []AdditionalWeightsStatus `json:"additional,omitempty"`
 
-	// Bytes is the size of the files that a Pod or a node downloads.
+	// Bytes is the download size for each Pod or node.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Bytes int64 `json:"bytes,omitempty"`
 
-	// Nodes are known to have the files under hostPath, the latest first. New Pods of a ModelServing prefer them.
+	// Nodes lists the nodes known to store the files in hostPath, most recent first. New ModelServing Pods prefer these
+	// nodes.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
 	Nodes []string `json:"nodes,omitempty"`
 
-	// Failures is the number of Jobs in a row that have failed. The delay before the next one grows with it.
+	// Failures is the number of consecutive failed Jobs. Each failure increases the retry delay.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Failures int32 `json:"failures,omitempty"`
 
-	// JobRemoved is true if Gangway has deleted the finished Job, because that was in the way.
+	// JobRemoved is true if Gangway had to delete the finished Job.
 	// Since: Gangway 0.5.0.
 	// +optional
 	JobRemoved bool `json:"jobRemoved,omitempty"`
 
-	// Check is the value of the model's annotation gangway.dev/check-weights for which the files were last checked.
+	// Check is the value of the gangway.dev/check-weights annotation when the files were last checked.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Check string `json:"check,omitempty"`
@@ -235,23 +243,23 @@ type WeightsStatus struct {
 	LastJobTime *metav1.Time `json:"lastJobTime,omitempty"`
 }
 
-// AdditionalWeightsStatus records a further repository of a download.
+// AdditionalWeightsStatus records an additional repository in a download.
 type AdditionalWeightsStatus struct {
-	// Model is the name of the repository.
+	// Model is the repository name.
 	// Since: Gangway 0.7.0.
 	Model string `json:"model"`
 
-	// Revision is the branch, tag or commit that the spec named.
+	// Revision is the requested branch, tag or commit.
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// Include has the patterns that the spec named.
+	// Include lists the requested file patterns.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Include []string `json:"include,omitempty"`
 
-	// Commit is what the revision was resolved to.
+	// Commit is the commit that the revision resolved to.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Commit string `json:"commit,omitempty"`

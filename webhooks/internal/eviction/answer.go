@@ -25,8 +25,8 @@ const (
 
 var evictions = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "gangway_eviction_requests_total",
-	Help: "Number of requests to evict a Pod of a ModelServing, without dry runs. The result is allowed, refused, " +
-		"replaced (the Pod has already left the drained node) or unchecked (allowed after an error).",
+	Help: "Number of requests to evict a ModelServing's Pods, excluding dry runs, by result: allowed, refused, " +
+		"replaced (the Pod already left the drained node) or unchecked (allowed after an error).",
 }, []string{"result"})
 
 func init() {
@@ -50,7 +50,7 @@ func unchecked(ctx context.Context, err error) answer {
 		return answer{result: resultRefused, message: "Gangway could not check this eviction in time; retry"}
 	}
 	ctrl.LoggerFrom(ctx).Error(err, "Eviction allowed without a check")
-	return answer{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; its log contains the cause"}}
+	return answer{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; see the manager's log for the cause"}}
 }
 
 // isOverload reports whether an error passes by itself, so that a refusal delays a drain and does not block it.

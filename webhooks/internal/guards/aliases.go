@@ -14,8 +14,8 @@ import (
 
 var warnAliasGuards = validating.Rule{
 	ID: "alias-guards", Effect: validating.Warns, Field: "spec.gatewayRef.aliases, spec.gatewayRef.paths, spec.gatewayRef.cors, spec.targetRefs (TokenPolicy)",
-	Requirement: "models that share an alias should have the same guards",
-	Example:     "a canary whose HTTPRoute is missing in the targetRefs of the policy with allowedClients",
+	Requirement: "models that share an alias should have the same access policies",
+	Example:     "a canary's HTTPRoute is missing from a policy with allowedClients",
 	Fix:         "give both models the same TokenPolicy, paths and cors",
 }
 

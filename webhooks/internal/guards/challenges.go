@@ -75,6 +75,6 @@ func (s State) challengeWarnings(field string) []validating.Warning {
 		return nil
 	}
 	l := guarded[refusing]
-	return []validating.Warning{warn(warnChallenge, field, "TokenPolicy %q answers them with 401 on listener %q of Gateway %q: %s",
+	return []validating.Warning{warn(warnChallenge, field, "TokenPolicy %q rejects them with 401 on listener %q of Gateway %q: %s",
 		s.guardOfListener(l), l.Name, s.Gateway.Name, warnChallenge.Fix)}
 }

@@ -19,15 +19,15 @@ import (
 var (
 	warnChallenge = validating.Rule{
 		ID: "challenge-needs-key", Effect: validating.Warns, Field: "spec.targetRefs (TokenPolicy), spec.listeners (Gateway), spec.acme.solvers (Issuer)",
-		Requirement: "the challenges of Let's Encrypt have no key, so cert-manager can neither get nor renew a certificate",
-		Example:     "apiKeys for a whole Gateway whose Issuer solves http01 there",
-		Fix:         "let the policy name only the HTTPS listener in sectionName and move the models there, or give the issuer a solver for dns01",
+		Requirement: "Let's Encrypt challenges do not send an API key, so cert-manager cannot issue or renew certificates",
+		Example:     "apiKeys for an entire Gateway that also serves http01 challenges",
+		Fix:         "restrict the policy to the HTTPS listener with sectionName and move the models there, or add a dns01 solver to the issuer",
 	}
 	warnOpenModel = validating.Rule{
 		ID: "model-without-key", Effect: validating.Warns, Field: "spec.gatewayRef.sectionName, spec.parentRefs (HTTPRoute), spec.targetRefs (TokenPolicy), spec.listeners (Gateway)",
-		Requirement: "the keys of a listener do not guard the models on another one",
-		Example:     "sectionName: http, and apiKeys for the listener https",
-		Fix:         "name the guarded listener in sectionName, or give the model's HTTPRoute a TokenPolicy with apiKeys",
+		Requirement: "one listener's API keys do not protect models on another listener",
+		Example:     "sectionName: http with apiKeys on the https listener",
+		Fix:         "set sectionName to the protected listener, or give the model's HTTPRoute a TokenPolicy with apiKeys",
 	}
 )
 

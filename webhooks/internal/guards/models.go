@@ -103,7 +103,8 @@ func (s State) openModelWarnings(field, namespace string) (warnings []validating
 		if r.namespace == namespace {
 			subject = fmt.Sprintf("%s %q", r.kind, r.name)
 		}
-		w := warn(warnOpenModel, field, "%s answers without a key on listener %q: give it %s, or give its HTTPRoute a TokenPolicy with apiKeys",
+		w := warn(warnOpenModel, field, "%s is accessible without an API key on listener %q: give it %s, "+
+			"or give its HTTPRoute a TokenPolicy with apiKeys",
 			subject, listener, r.placeAmong(guarded))
 		if !slices.Contains(warnings, w) {
 			warnings = append(warnings, w)

@@ -11,8 +11,8 @@ import (
 
 var warnNoStore = validating.Rule{
 	ID: "budget-store", Effect: validating.Warns, Field: "spec.budget, spec.userBudget, spec.clients[].budget, spec.clients[].userBudget (TokenPolicy)",
-	Requirement: "without a store, each data plane grants the whole budget, and forgets it in a restart",
-	Example:     "a budget for a Gateway that has no parameters, and whose class has none",
+	Requirement: "without Valkey, each proxy Pod grants the full budget and resets it on restart",
+	Example:     "a budget when neither the Gateway nor its class has parameters",
 	Fix:         conditions.StoreAdvice,
 }
 
@@ -23,7 +23,7 @@ func (s State) storeWarnings(p *gangwayv1alpha1.TokenPolicy) []validating.Warnin
 		return nil
 	}
 	for path := range policies.Budgets(&p.Spec) {
-		return []validating.Warning{warn(warnNoStore, path.String(), "Gateway %q has none: %s", s.Gateway.Name, warnNoStore.Fix)}
+		return []validating.Warning{warn(warnNoStore, path.String(), "Gateway %q does not use Valkey: %s", s.Gateway.Name, warnNoStore.Fix)}
 	}
 	return nil
 }

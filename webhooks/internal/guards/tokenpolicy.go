@@ -18,33 +18,33 @@ import (
 var (
 	warnPriceOfNoModel = validating.Rule{
 		ID: "price-model", Effect: validating.Warns, Field: "spec.prices[].model (TokenPolicy)",
-		Requirement: "a price that matches no model counts for no request",
-		Example:     "model: Qwen/Qwen3-8B for the ModelServing qwen3-8b",
-		Fix:         "write the name of the ModelServing, VLLMService or AIService",
+		Requirement: "a price that does not match any model is never applied",
+		Example:     "model: Qwen/Qwen3-8B for a ModelServing named qwen3-8b",
+		Fix:         "use the name of the ModelServing, VLLMService or AIService",
 	}
 	warnUnknownClient = validating.Rule{
 		ID: "client-unknown", Effect: validating.Warns, Field: "spec.clients[].name, spec.allowedClients[] (TokenPolicy)",
-		Requirement: "a name that is no client applies to nobody",
-		Example:     "allowedClients: [/staff], which is one of the claimValues of the client staff",
-		Fix:         "write the name of a client that has a key or claimValues",
+		Requirement: "the name does not match any client, so it has no effect",
+		Example:     "allowedClients: [/staff], a claim value instead of a client name",
+		Fix:         "use the name of a client that has an API key or claimValues",
 	}
 	warnNobodyAllowed = validating.Rule{
 		ID: "allowed-clients-keys", Effect: validating.Warns, Field: "spec.allowedClients (TokenPolicy)",
-		Requirement: "closes its targets where no policy asks for a key or a token",
-		Example:     "allowedClients for a model on a Gateway without a TokenPolicy",
+		Requirement: "allowedClients blocks all requests unless a policy requires an API key or token",
+		Example:     "allowedClients on a Gateway without another TokenPolicy",
 		Fix:         tokenrules.AddFinder,
 	}
 	warnNoCommonCredential = validating.Rule{
 		ID: "common-credential", Effect: validating.Warns, Field: "spec.apiKeys, spec.jwt (TokenPolicy)",
-		Requirement: "a request must pass all policies of its route",
-		Example:     "apiKeys for a route, and only jwt for its Gateway",
+		Requirement: "a request must satisfy every policy that applies to its route",
+		Example:     "apiKeys on a route and only jwt on its Gateway",
 		Fix:         tokenrules.UseClientsAbove,
 	}
 	warnNotPrivate = validating.Rule{
 		ID: "clients-not-private", Effect: validating.Warns, Field: "spec.clients[].models (TokenPolicy)",
-		Requirement: "restricts only its own client, so the model stays open to all others",
-		Example:     "clients: [{name: support, models: [support-8b]}] for the HTTPRoute of that model",
-		Fix:         "to make the model private, name its clients in allowedClients",
+		Requirement: "the list restricts only this client, so other clients can still use the model",
+		Example:     "clients: [{name: support, models: [support-8b]}] on that model's HTTPRoute",
+		Fix:         "to make the model private, list its clients in allowedClients",
 	}
 )
 
