@@ -140,7 +140,7 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	awaitAnswer("hello", "the HTTP proxy cannot be reached")
 	p.squid.Password += "-new"
 	p.squid.Restart(t)
-	awaitAnswer("hello", "refuses the user or the password (status 407)")
+	awaitAnswer("hello", "rejected the username or password (status 407)")
 	p.follow(t, "Change the password")
 	awaitAnswer("hello", "from outside")
 

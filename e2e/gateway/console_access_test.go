@@ -80,7 +80,7 @@ func TestConsoleSaysSinceWhenItsFiguresAreOld(t *testing.T) {
 	p.await(t, ".legend", "^1 ready$")
 
 	c.setOut(true)
-	p.await(t, ".alerts", `^These figures are from \d\d:\d\d:\d\d\. The API server does not answer`)
+	p.await(t, ".alerts", `^Last updated at \d\d:\d\d:\d\d\. The API server is not responding`)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(2)) })
 	p.audit(t, "outage")
 	p.await(t, ".legend", "^1 ready$")
@@ -125,12 +125,12 @@ func TestConsoleWithRightsForOneNamespace(t *testing.T) {
 	p.audit(t, "one-namespace")
 	p.follow(t, "/models/"+ns+"/ms/llm")
 	p.await(t, ".legend", "^1 ready$")
-	p.await(t, ".gaps", "^This may be incomplete, because you may not read ")
+	p.await(t, ".gaps", "^This page may be incomplete because you do not have permission to read ")
 	p.follow(t, "/usage")
 	p.await(t, ".gaps", "^Usage is not shown: .* --resource=serviceaccounts/token")
 	p.follow(t, "/chat")
 	p.ask(t, "hello")
-	p.await(t, lastAnswer, `create pods/portforward there; the ClusterRole "edit" allows that`)
+	p.await(t, lastAnswer, `create pods/portforward in namespace \S+\. The ClusterRole "edit" grants these permissions`)
 
 	// To the API server, the token is now as invalid as one that has expired.
 	kubectl(t, "delete", "serviceaccount", "--namespace="+ns, "viewer")

@@ -66,7 +66,7 @@ func TestConsoleWakesAModelAndStopsIt(t *testing.T) {
 	other.deploy(t)
 	p := openConsole(t)
 	p.do(t, "goto", "http://"+p.url.Host+"/chat/"+m.Namespace+"/ms/llm")
-	p.await(t, ".state", "^The model sleeps")
+	p.await(t, ".state", "^The model is scaled to zero")
 	g := &guarded{model: m}
 	g.awaitSum(t, "gangway_proxy_control_plane_connected", 2)
 
@@ -75,7 +75,7 @@ func TestConsoleWakesAModelAndStopsIt(t *testing.T) {
 	p.do(t, "evaluate", `const thread = document.querySelector(".thread")
 		new MutationObserver(() => { window.firstWords ??= thread.querySelector(".answer").textContent }).observe(thread, {childList: true})`)
 	p.ask(t, strings.Repeat("word ", 5000))
-	p.awaitTrue(t, `firstWords.includes("Waking the model")`)
+	p.awaitTrue(t, `firstWords.includes("The model is scaling up from zero")`)
 	p.await(t, lastAnswer+"[aria-busy=true]", "^word word .* first token after")
 	g.awaitSum(t, "gangway_proxy_model_open_requests", 1)
 	p.do(t, "click", "[name=stop]")
@@ -136,7 +136,7 @@ func TestConsoleFormatsAnAnswer(t *testing.T) {
 	p.do(t, "evaluate", "getSelection().selectAllChildren(document.querySelector('.answer h4'))")
 	write("nt(client.models.list())\n```\n> It may sleep.\n\n| Model | Quantization | Architecture | Tokens |\n|---|---|---|--:|\n| qwen | compressed-tensors | Qwen3ForCausalLM | 32,768 |", "stop")
 	p.do(t, "evaluate", `engine.enqueue(new TextEncoder().encode("data: [DONE]\n\nanswered-by: <b>small\n\n")); engine.close()`)
-	p.await(t, lastAnswer+" .meta", "^answered by <b>small · first token")
+	p.await(t, lastAnswer+" .meta", "^served by <b>small · first token")
 	p.await(t, lastAnswer+"[aria-busy=false] td[align=right]", "^32,768$")
 	p.awaitTrue(t, `getSelection().toString() === "Call the model"`)
 	p.do(t, "evaluate", "getSelection().empty()")

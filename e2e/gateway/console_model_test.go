@@ -43,8 +43,8 @@ func TestConsoleFollowsALog(t *testing.T) {
 	p := openConsole(t, "--namespace="+ns, "--as=jane")
 	page := "/models/" + ns + "/vllm/llm"
 	p.follow(t, page)
-	p.await(t, ".description", "Weights /data/models/llm, from claim llm/llm Engine vLLM Image registry.example.com/vllm-openai:v1 GPUs 1 nvidia.com/gpu for each Pod Flags .*--api-key REDACTED")
-	p.await(t, ".log .note", "^You may not read this log. That takes the right to get pods/log in namespace "+ns)
+	p.await(t, ".description", "Weights /data/models/llm, from claim llm/llm Engine vLLM Image registry.example.com/vllm-openai:v1 GPUs 1 nvidia.com/gpu per Pod Flags .*--api-key REDACTED")
+	p.await(t, ".log .note", "^You do not have permission to read this log. You need get access to pods/log in namespace "+ns)
 	kubectl(t, "create", "rolebinding", "--namespace="+ns, "view", "--clusterrole=view", "--user=jane")
 	p.await(t, ".lines", "^A stand-in for the model server starts")
 	p.await(t, ".name .phase", "^Ready$")
@@ -61,7 +61,7 @@ func TestConsoleFollowsALog(t *testing.T) {
 
 	p.do(t, "evaluate", lines+".lastChild.scrollIntoView()") // The audit has changed the width.
 	postToPod(t, pod, "/log", strings.Repeat(shard, 1200))
-	p.await(t, ".lines p:first-child", "^For earlier lines: kubectl logs "+pod.Name)
+	p.await(t, ".lines p:first-child", "^To see earlier lines, run: kubectl logs "+pod.Name)
 	p.awaitTrue(t, fmt.Sprintf("%[1]s.children.length === 1001 && %[1]s.scrollHeight - %[1]s.scrollTop - %[1]s.clientHeight < 2", lines))
 
 	// Someone who has scrolled up keeps the place, while lines are added and dropped.
@@ -71,17 +71,17 @@ func TestConsoleFollowsALog(t *testing.T) {
 	p.awaitTrue(t, "Math.abs(read.getBoundingClientRect().top - place) < 2")
 
 	postToPod(t, pod, "/crash?code=3", "")
-	p.await(t, ".log .note", "^The container has been restarted")
+	p.await(t, ".log .note", "^The container restarted")
 	p.do(t, "choose", "#log-container", "vllm, previous run")
-	p.await(t, ".log .note", "^This is the previous run, which has ended with exit code 3")
+	p.await(t, ".log .note", "^This is the previous run, which exited with code 3")
 	p.await(t, ".lines p:last-child", "^last words$")
 	p.do(t, "choose", "#log-container", "fetch (init)")
 	p.await(t, ".lines", "^This container is simulated")
 
 	remove(t, pod)
-	p.await(t, ".log .note", fmt.Sprintf("The model has no Pod %q now", pod.Name))
+	p.await(t, ".log .note", fmt.Sprintf("The model no longer has a Pod named %q,", pod.Name))
 	p.do(t, "goto", "http://"+p.url.Host+page+"?pod=other-0-server-0-0")
-	p.await(t, ".log", `^Log llm-\S+ .* The model has no Pod "other-0-server-0-0" now.* A stand-in for the model server starts`)
+	p.await(t, ".log", `^Log llm-\S+ .* The model no longer has a Pod named "other-0-server-0-0", .* A stand-in for the model server starts`)
 }
 
 func TestConsoleDescribesModelsThatWait(t *testing.T) {
@@ -116,10 +116,10 @@ func TestConsoleDescribesModelsThatWait(t *testing.T) {
 		p.follow(t, "/models/"+ns+"/"+model)
 		p.await(t, ".events", "FailedScheduling")
 		saysItOnce(".why, .rollout, .events")
-		p.await(t, ".log .note", "^The Pod has no node yet")
+		p.await(t, ".log .note", "^The Pod is not scheduled yet")
 		kind, _, _ := strings.Cut(model, "/")
 		p.audit(t, "waiting-"+kind)
 	}
-	p.await(t, ".description", `Role serve 1 Pod in each ServingGroup Weights /data/models/deepseek Engine vLLM Image \S+ GPUs 64 nvidia.com/gpu for each Pod `+
+	p.await(t, ".description", `Role serve 1 Pod in each ServingGroup Weights /data/models/deepseek Engine vLLM Image \S+ GPUs 64 nvidia.com/gpu per Pod `+
 		"Flags .*--hf-token=REDACTED .* Workers of role serve 2 Pods .*--headless")
 }

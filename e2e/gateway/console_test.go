@@ -88,10 +88,10 @@ func TestConsole(t *testing.T) {
 	m.awaitKeys(t)
 	p.follow(t, "/chat")
 	p.ask(t, "hello")
-	p.await(t, lastAnswer, `^This model needs an API key \(status 401\)`)
+	p.await(t, lastAnswer, `^This model requires an API key \(status 401\)`)
 	p.do(t, "fill", "#key", "sk-wrong")
 	p.ask(t, "hello")
-	p.await(t, lastAnswer, `^The key was refused \(status 401\): \w+`)
+	p.await(t, lastAnswer, `^The API key was rejected \(status 401\): \w+`)
 	p.do(t, "fill", "#key", "sk-alice")
 	p.ask(t, "say "+markup)
 	p.await(t, lastAnswer, "^say "+regexp.QuoteMeta(markup)+` first token after .* tokens in.* out`)
@@ -103,7 +103,7 @@ func TestConsole(t *testing.T) {
 
 	p.follow(t, "/usage")
 	p.await(t, ".budgets", `^alice \d+% [\d.]+ of 50 this month`)
-	p.await(t, ".gaps", "has no store.*gateway.store.enabled=true")
+	p.await(t, ".gaps", "does not use Valkey.*gateway.store.enabled=true")
 	p.await(t, "[data-key=Models] tbody", "^"+ns+"/llm [1-9]")
 	p.audit(t, "usage")
 	p.do(t, "click", "[data-key=Clients] a")
@@ -155,7 +155,7 @@ spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: cl
 	p := openConsole(t, "--namespace="+ns)
 
 	p.await(t, ".models .phase", "^Closed by policy Crash looping Not scheduled Asleep$")
-	p.await(t, rowOf(ns, "ms/asleep"), "the model sleeps: it had no request for 1s")
+	p.await(t, rowOf(ns, "ms/asleep"), "the model is scaled to zero: it received no requests for 1s")
 	problems := []string{"ms/closed", "vllm/crashing", "ms/too-large"}
 	for _, model := range problems {
 		p.awaitWordsOfWhy(t, rowOf(ns, model), ns, model, func(a explain.Answer) []string {
@@ -204,7 +204,7 @@ func TestConsoleLeavesTheUserInPeace(t *testing.T) {
 		idle.Spec.Replicas = new(int32(0))
 		create(t, idle)
 	}
-	p.await(t, ".counts", "^1 ready 12 at rest$")
+	p.await(t, ".counts", "^1 ready 12 scaled to zero$")
 	p.await(t, ".gaps", "only Gangway's own Gateway measures it")
 	link := fmt.Sprintf("document.querySelector('%s a')", rowOf(ns, "ms/last"))
 	p.do(t, "evaluate", fmt.Sprintf("%[1]s.focus(); getSelection().selectAllChildren(%[1]s); scrollTo(0, 60)", link))
@@ -220,7 +220,7 @@ func TestConsoleLeavesTheUserInPeace(t *testing.T) {
 
 	second := &consolePage{Tab: p.browser.NewTab()}
 	second.do(t, "goto", "http://"+p.url.Host+"/chat/"+ns+"/ms/last")
-	second.await(t, ".state", "it is on no Gateway; give it a gatewayRef")
+	second.await(t, ".state", "it is not attached to a Gateway; add a gatewayRef")
 	second.do(t, "click", "summary")
 	second.do(t, "fill", "[name=system]", "Be brief.")
 	edit(t, last, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(1)) })
@@ -230,7 +230,7 @@ func TestConsoleLeavesTheUserInPeace(t *testing.T) {
 	if err := p.stop(); err != nil {
 		t.Fatal(err)
 	}
-	second.await(t, ".alerts", `^These figures are from \d\d:\d\d:\d\d\. The console does not answer`)
+	second.await(t, ".alerts", `^Last updated at \d\d:\d\d:\d\d\. The console is not responding`)
 }
 
 func TestConsoleShowsARollout(t *testing.T) {
@@ -281,10 +281,10 @@ func TestConsoleShowsAFlood(t *testing.T) {
 
 	streams := m.startStreams(t)
 	p.await(t, "[data-key=Requests] .values", `^1\d open [1-9]\d* waiting$`)
-	p.await(t, "[data-key='First token'] .values", `^[\d.]+m?s mean [\d.]+m?s P95$`)
+	p.await(t, "[data-key='Time to first token'] .values", `^[\d.]+m?s mean [\d.]+m?s P95$`)
 	p.await(t, ".autoscaler .values", "^2 serving 2 desired$")
 	p.await(t, ".servers li", `^llm-0-serve-0-0 [1-9] llm-1-serve-0-0 [1-9]$`)
-	for _, curve := range []string{"[data-key=Requests] g + g", "[data-key='First token'] g", ".autoscaler g + g"} {
+	for _, curve := range []string{"[data-key=Requests] g + g", "[data-key='Time to first token'] g", ".autoscaler g + g"} {
 		p.awaitTrue(t, fmt.Sprintf("document.querySelector(%q).querySelector('.line').getBBox().height > 0", curve))
 	}
 	p.audit(t, "flood")

@@ -142,7 +142,7 @@ func TestGPUsShowsModelsThatTakeTurns(t *testing.T) {
 
 	stop, answered := first.keepBusy(t), make(chan error, 1)
 	go func() { answered <- second.ask(t.Context(), 0) }()
-	output := awaitGPUs(t, local.Kubeconfig(), "vllm/second "+p.namespace+` \d+s asleep until its turn 1 Pod with 2 nvidia.com/gpu`)
+	output := awaitGPUs(t, local.Kubeconfig(), "vllm/second "+p.namespace+` \d+s waiting to be swapped in 1 Pod with 2 nvidia.com/gpu`)
 	if regexp.MustCompile("ms/first +" + p.namespace + " .* idle").MatchString(output) {
 		t.Errorf("a busy model is shown as idle:\n%s", output)
 	}

@@ -43,7 +43,7 @@ func TestTheGuide(t *testing.T) {
 	}
 	t.Run("usage while the store is down", func(t *testing.T) {
 		g.store.Kill()
-		g.awaitOutput(t, "kubectl gangway usage", "error: no usage of Gateway default/llm: the store cannot be read: ")
+		g.awaitOutput(t, "kubectl gangway usage", "error: cannot read the usage of Gateway default/llm: usage cannot be read from Valkey: ")
 	})
 }
 

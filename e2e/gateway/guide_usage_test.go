@@ -42,10 +42,10 @@ func testWhoMayReadUsage(t *testing.T, g *guide) {
 	create(t, other)
 	viewer := "viewer-" + g.ns
 	g.mustRun(t, fmt.Sprintf("kubectl -n gangway-system create rolebinding %s --role=gangway-gateway-viewer --user=%[1]s", viewer))
-	g.awaitOutput(t, "kubectl-gangway usage --as="+viewer, "you may not list the ServiceAccounts of namespace default")
+	g.awaitOutput(t, "kubectl-gangway usage --as="+viewer, "you do not have permission to list the ServiceAccounts of namespace default")
 	grants := codeUnder(t, string(readRepositoryFile(t, "docs/usage.md")), "Let others see it")
 	g.mustRun(t, grants[0])
-	g.awaitOutput(t, asFinance, "you may not reach the admin API")
+	g.awaitOutput(t, asFinance, "you do not have permission to reach the admin API")
 	t.Cleanup(func() { g.mustRun(t, "kubectl -n gangway-system delete role,rolebinding reach-admin-api") })
 	g.mustRun(t, grants[1])
 	g.awaitOutput(t, asFinance, "(total)")

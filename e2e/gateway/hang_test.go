@@ -30,7 +30,7 @@ func freezeUntilSilent(t *testing.T, victim *corev1.Pod) {
 
 	gangwaytesting.Eventually(t, "top names the silent server", func(context.Context) error {
 		out := command(t, "bin/kubectl-gangway", "top", "--window=100ms", "--namespace="+victim.Namespace)
-		if !regexp.MustCompile(`server ` + victim.Status.PodIP + `:\d+ of \S+ produces no tokens`).MatchString(out) {
+		if !regexp.MustCompile(`server ` + victim.Status.PodIP + `:\d+ of \S+ is not producing tokens`).MatchString(out) {
 			return errors.New(out)
 		}
 		return nil

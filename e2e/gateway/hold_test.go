@@ -83,7 +83,7 @@ func TestFailingVersionIsHeld(t *testing.T) {
 	defer keepAsking(t, m.gateway, members{"model": "chat"})()
 	m.rollOutFailure(t)
 	waitReadyReason(t, ns, "ms/llm", "NewRevisionFails")
-	wantPhrases(t, command(t, "bin/kubectl-gangway", "why", "-n", ns, "ms/llm"), "is not Ready", "with status 500", "ids in the access log", "undo ms/llm", `"Never"`)
+	wantPhrases(t, command(t, "bin/kubectl-gangway", "why", "-n", ns, "ms/llm"), "is not Ready", "with status 500", "request IDs from the access log", "undo ms/llm", `"Never"`)
 
 	command(t, "bin/kubectl-gangway", "undo", "-n", ns, "ms/llm")
 	m.waitFor(t, firstVersion)
@@ -101,7 +101,7 @@ func TestFailingVersionOfADeploymentIsReported(t *testing.T) {
 	waitReadyReason(t, ns, "vllm/llm", "NewRevisionFails")
 	stop()
 	m.waitFor(t, secondVersion)
-	wantPhrases(t, command(t, "bin/kubectl-gangway", "why", "-n", ns, "vllm/llm"), "is not Ready", "with status 500", "apply the earlier manifest")
+	wantPhrases(t, command(t, "bin/kubectl-gangway", "why", "-n", ns, "vllm/llm"), "is not Ready", "with status 500", "apply the previous manifest")
 
 	m.env = nil
 	kubectl(t, "patch", "-n", ns, "vllm/llm", "--type=merge", "-p", string(m.manifest(t, firstVersion)))

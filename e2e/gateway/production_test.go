@@ -83,7 +83,7 @@ func (p production) testUsage(t *testing.T) {
 	}
 	gangwaytesting.Eventually(t, "usage has the cost and the budgets", func(context.Context) error {
 		out := command(t, "bin/kubectl-gangway", "usage", "-n", p.Namespace, "-o=csv")
-		for _, want := range []string{",carol,4,4,0,4,0.000004,0.000004 of 500 this month", " of 5000 this month", "has no store"} {
+		for _, want := range []string{",carol,4,4,0,4,0.000004,0.000004 of 500 this month", " of 5000 this month", "does not use Valkey"} {
 			if !strings.Contains(out, want) {
 				return fmt.Errorf("want %q in:\n%s", want, out)
 			}

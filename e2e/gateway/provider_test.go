@@ -85,7 +85,7 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	patch(`{endpoint: "https://` + host + `:8080", caConfigMap: provider}`)
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "anthropic"}, Data: map[string][]byte{"apiKey": []byte("sk-expired")}}
 	create(t, secret)
-	wantStatus("lacks the label gangway.dev/ai-service")
+	wantStatus("is missing the label gangway.dev/ai-service")
 	wantAnswer("chat", "served by chat-0")
 	wantAnswer("claude", "no_server")
 

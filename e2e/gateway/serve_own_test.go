@@ -140,7 +140,7 @@ func TestVLLMFineTuneInABucket(t *testing.T) {
 	request := tr.serve(t, tr.command(t, "serve s3://"))
 
 	// Nobody has uploaded the next version.
-	tr.wantCause(t, tr.command(t, "--overwrite"), "Invalid repository ID or local directory", "the folder in the bucket has no config.json")
+	tr.wantCause(t, tr.command(t, "--overwrite"), "Invalid repository ID or local directory", "the directory in the bucket has no config.json")
 	tr.wantChat(t, request)
 }
 
@@ -162,7 +162,7 @@ func TestVLLMFineTuneOnAClaim(t *testing.T) {
 	request := tr.serve(t, serve)
 
 	wrong := strings.Replace(serve, "models/support-8b", "models/missing", 1) + " --name=support-8b --served-name=support-8b --overwrite"
-	tr.wantCause(t, wrong, "'/mnt/weights/missing'", "the container has no such folder")
+	tr.wantCause(t, wrong, "'/mnt/weights/missing'", "the container has no such directory")
 	tr.wantChat(t, request)
 }
 
@@ -183,7 +183,7 @@ func TestFineTuneInAnImage(t *testing.T) {
 	output, _ := runWith(t, n.env, "bash", "-c", `"$@" 2>&1`, "bash", filepath.Join(root, "bin/kubectl-gangway"), "serve", "oci://registry.example/support-8b:3",
 		"--like=org/base", "--cpu", "--image="+fakeEngineImage, "--wait=false", "--namespace="+n.namespace, n.gatewayFlag())
 	err := k8s.Get(t.Context(), client.ObjectKey{Namespace: n.namespace, Name: "support-8b"}, &workloadv1alpha1.ModelServing{})
-	if isRefused := strings.Contains(output, "turn on the feature gate ImageVolume"); isRefused == hasImageVolumes || (err == nil) != hasImageVolumes {
+	if isRefused := strings.Contains(output, "enable the ImageVolume feature gate"); isRefused == hasImageVolumes || (err == nil) != hasImageVolumes {
 		t.Errorf("the cluster has image volumes: %t; serve has refused: %t; reading the model gives %v", hasImageVolumes, isRefused, err)
 	}
 }

@@ -88,7 +88,7 @@ func testWeightAndFallbackOnEnvoy(t *testing.T) {
 	create(t, g, m.ModelServing, h.withoutServer(t, "small", "").ModelServing)
 	awaitCondition(t, h.ns, "ms/small", "RouteReady", "True")
 	m.awaitWarning(t, "weight", "90", "90 has no effect")
-	m.awaitWarning(t, "fallback", "small", `"small" has no effect, since the Gateway runs Envoy`)
+	m.awaitWarning(t, "fallback", "small", `"small" has no effect, because the Gateway runs Envoy`)
 	awaitCondition(t, h.ns, "ms/old", "RouteReady", "True")
 }
 

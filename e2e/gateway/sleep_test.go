@@ -146,7 +146,7 @@ func TestScaleToZero(t *testing.T) {
 			waitForDataPlanes(t, g)
 			s.waitAsleep(t)
 			for _, verb := range []string{"why", "status"} {
-				if out := command(t, "bin/kubectl-gangway", verb, "-n", g.Namespace, name+"/"+name); !strings.Contains(out, "the model sleeps: it had no request for 1s") {
+				if out := command(t, "bin/kubectl-gangway", verb, "-n", g.Namespace, name+"/"+name); !strings.Contains(out, "the model is scaled to zero: it received no requests for 1s") {
 					t.Errorf("%s:\n%s", verb, out)
 				}
 			}

@@ -61,7 +61,7 @@ func TestTokenPolicyWithLlamaCpp(t *testing.T) {
 		t.Errorf("without the store: %v", err)
 	}
 	g.awaitSum(t, "gangway_proxy_rate_limit_store_down", 2)
-	g.awaitMessage(t, "because the rateLimitStore fails")
+	g.awaitMessage(t, "because the rateLimitStore is failing")
 
 	edit(t, keys, func(s *corev1.Secret) { delete(s.Data, "alice") })
 	g.awaitStatus(t, "alice", http.StatusUnauthorized)

@@ -44,5 +44,5 @@ func TestWasmPlugin(t *testing.T) {
 	expect("True", "my github_pat_1 does not work", http.StatusBadRequest)
 
 	kubectl(t, "-n", ns, "patch", "wasmplugin", "no-credentials", "--type=merge", "-p", `{"spec":{"config":"","failOpen":true}}`)
-	expect("spec.config: the plugin refuses its configuration", "my github_pat_1 does not work", http.StatusOK)
+	expect("spec.config: the plugin rejected its configuration", "my github_pat_1 does not work", http.StatusOK)
 }

@@ -43,7 +43,7 @@ func TestWindowsWakeModels(t *testing.T) {
 	alone.waitAsleep(t)
 	a := openWindow(t, alone)
 	alone.waitAwake(t)
-	alone.wantWhy(t, `the window "office" of ModelAutoscaler "alone" keeps it awake`)
+	alone.wantWhy(t, `the schedule "office" of ModelAutoscaler "alone" keeps it running`)
 	edit(t, a, func(a *gangwayv1alpha1.ModelAutoscaler) { a.Spec.Schedules = nil })
 	alone.waitAsleep(t)
 
@@ -55,7 +55,7 @@ func TestWindowsWakeModels(t *testing.T) {
 	second.waitSleepsFor(t, workloadv1alpha1.ReasonWaitingForTurn)
 	gangwaytesting.Eventually(t, "why names the model in the window", func(context.Context) error {
 		out := command(t, "bin/kubectl-gangway", "why", "-n", second.GetNamespace(), second.object)
-		if !strings.Contains(out, "a window of its autoscaler keeps awake: vllm/first") {
+		if !strings.Contains(out, "a model with an active autoscaler schedule: vllm/first") {
 			return fmt.Errorf("it says %s", out)
 		}
 		return nil

@@ -90,7 +90,7 @@ func TestAModelThatDoesNotStartGivesWay(t *testing.T) {
 	if err := broken.ask(t.Context(), 0); err == nil || !strings.Contains(err.Error(), "model_failed") {
 		t.Errorf("got %v, want model_failed", err)
 	}
-	broken.wantWhy(t, "its last turn failed")
+	broken.wantWhy(t, "the last attempt to swap it in failed")
 	if err := gangwaytesting.Equal(pods, good.podUIDs(t)); err != nil {
 		t.Errorf("a model has given way for a model that has just failed: %v", err)
 	}
@@ -114,7 +114,7 @@ func TestRequestsThatAFallbackAnswersAskForATurn(t *testing.T) {
 		t.Fatalf("got %v, want an answer of the fallback", err)
 	}
 	large.waitSleepsFor(t, workloadv1alpha1.ReasonWaitingForTurn)
-	large.wantWhy(t, "kept by a busy model: "+holder.object, "meanwhile its share")
+	large.wantWhy(t, "in use by a busy model: "+holder.object, "in the meantime, its traffic")
 	stop()
 	large.waitAwake(t)
 	holder.waitSleepsFor(t, workloadv1alpha1.ReasonGaveWay)

@@ -49,7 +49,7 @@ func TestIdleModelsGiveWay(t *testing.T) {
 
 	third.wantAnswer(t)
 	idle.waitSleepsFor(t, workloadv1alpha1.ReasonGaveWay)
-	idle.wantWhy(t, "it gave its GPUs to another model")
+	idle.wantWhy(t, "it yielded its GPUs to another model")
 	if err := gangwaytesting.Equal(recentPods, recent.podUIDs(t)); err != nil {
 		t.Errorf("only the model that was idle for the longest time must give way: %v", err)
 	}
@@ -128,13 +128,13 @@ func TestABusyModelKeepsItsGPUs(t *testing.T) {
 		done <- err
 	}()
 	waiting.waitSleepsFor(t, workloadv1alpha1.ReasonWaitingForTurn)
-	waiting.wantWhy(t, "kept by a busy model: "+busy.object)
+	waiting.wantWhy(t, "in use by a busy model: "+busy.object)
 	if err := <-done; err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("%d %s", refusal.Code, refusal.Body)
 	reason := gjson.GetBytes(refusal.Body, "error")
-	if refusal.Code != http.StatusServiceUnavailable || reason.Get("code").Str != "gpus_busy" || !strings.Contains(reason.Get("message").Str, "a busy model keeps the GPUs") {
+	if refusal.Code != http.StatusServiceUnavailable || reason.Get("code").Str != "gpus_busy" || !strings.Contains(reason.Get("message").Str, "in use by a busy model") {
 		t.Error("want a 503 that says that a busy model keeps the GPUs")
 	}
 	if err := gangwaytesting.Equal(pods, busy.podUIDs(t)); err != nil {
@@ -146,7 +146,7 @@ func TestABusyModelKeepsItsGPUs(t *testing.T) {
 		return gangwaytesting.Equal(pods, busy.podUIDs(t))
 	})
 	waiting.wantAnswer(t)
-	busy.wantWhy(t, "it gave its GPUs to another model")
+	busy.wantWhy(t, "it yielded its GPUs to another model")
 	p.wantPromisesKept(t)
 }
 

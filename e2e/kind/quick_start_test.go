@@ -60,7 +60,7 @@ func TestQuickStart(t *testing.T) {
 	t.Logf("%s", out)
 	must(t, err)
 	for want, times := range map[string]int{
-		"answers at http://llm.default.internal/v1": 2, `"model":"chat"`: 2, `"model":"` + largeModel + `"`: 1, `"object":"chat.completion"`: 3,
+		"is served at http://llm.default.internal/v1": 2, `"model":"chat"`: 2, `"model":"` + largeModel + `"`: 1, `"object":"chat.completion"`: 3,
 	} {
 		if got := strings.Count(string(out), want); got != times {
 			t.Errorf("the output has %q %d times, want %d", want, got, times)
