@@ -188,7 +188,7 @@ func TestReadmeMatchesTheSamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown := regexp.MustCompile("(?s)From \\[`(config/samples/[^`]*)`\\].*?```yaml\n(.*?)```").FindAllSubmatch(readme, -1)
+	shown := regexp.MustCompile("(?s)from \\[`(config/samples/[^`]*)`\\].*?```yaml\n(.*?)```").FindAllSubmatch(readme, -1)
 	if len(shown) == 0 {
 		t.Fatal("the README shows no sample")
 	}

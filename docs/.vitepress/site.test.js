@@ -85,7 +85,7 @@ test('each kind of redirect', async () => {
     'guides/kueue.html': 'recipes/kueue.html',
     'guides/kueue.html#keep-models-outside-kueue': 'recipes/kueue.html#keep-models-outside-kueue',
     'console.html': 'load.html#the-console',
-    'load.html#answers-are-slow': 'guide/failed-requests.html#answers-are-slow',
+    'load.html#answers-are-slow': 'guide/failed-requests.html#diagnose-slow-responses',
     'monitoring.html#without-helm-or-the-operator': 'install.html#monitoring-without-helm-or-the-operator',
     '#migrate': 'index.html#recipes',
     'upgrade.html#from-050': `${repository}/blob/main/CHANGELOG.md#upgrade-from-050`,

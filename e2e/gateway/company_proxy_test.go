@@ -126,7 +126,7 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	}
 	before := dataPlanes()
 
-	p.follow(t, "Name the proxy")
+	p.follow(t, "Configure the proxy")
 	defer kubectl(t, "-n", controlPlane.Namespace, "delete", "secret/http-proxy", "configmap/company-ca")
 	chart, restore := p.installChart(t)
 	defer restore()

@@ -21,7 +21,7 @@ func TestVLLMOnTheNodesOfTheGuide(t *testing.T) {
 
 func TestVLLMOnNodesByHand(t *testing.T) {
 	gangwaytesting.Variant(t)
-	runsOnTwoNodes(t, vllmEngine().modelOfPage(t, multiNodeRecipe, "By hand"))
+	runsOnTwoNodes(t, vllmEngine().modelOfPage(t, multiNodeRecipe, "With another engine"))
 }
 
 func TestSGLangOnTheNodesOfTheGuide(t *testing.T) {

@@ -34,7 +34,7 @@ func followQuickStart(t *testing.T, g *guide) {
 	g.replace(t, "kubectl port-forward service/llm-gangway 8080:80 >/dev/null &\n", "")
 	g.follow(t, "Create a Gateway", "Serve a model without a GPU")
 	g.forwardPortTo(t, awaitTwoDataPlanes(t, g.ns)[0])
-	g.follow(t, "Chat")
+	g.follow(t, "Send a chat request")
 	g.awaitOutput(t, "ask chat", `"object":"chat.completion"`)
 }
 
@@ -101,7 +101,7 @@ func followFallback(t *testing.T, g *guide) {
 	rotate("sk-unknown", "provider_credential_refused")
 	rotate("sk-provider", "200 OK")
 	g.mustRun(t, "kubectl delete pod/chat-0-server-0-0 --now --ignore-not-found") // Its preStop hook would wait for 30 seconds.
-	g.follow(t, "Start the model again")
+	g.follow(t, "Restore the primary model")
 	g.awaitOutput(t, "ask chat", `"model":"chat"`)
 }
 
@@ -111,6 +111,6 @@ func followQueue(t *testing.T, g *guide) {
 	g.open(t, "timeouts.md")
 	g.follow(t, "Keep-alives")
 	g.open(t, "recipes/batch.md")
-	g.follow(t, "Put the job last")
+	g.follow(t, "Give the job the lowest priority")
 	g.awaitOutput(t, "KEY=$BATCH_KEY ask chat -i", "200 OK")
 }

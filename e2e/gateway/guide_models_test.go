@@ -46,7 +46,7 @@ func followRollouts(t *testing.T, g *guide) {
 	// The page's loop over all models comes to this model first, and must neither change it nor stop at it.
 	g.mustRun(t, "kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu --name=another --image="+registry.StandInEngine+"-patched")
 	g.replace(t, "IMAGE\n", "IMAGE\n...\n")
-	g.follow(t, "Upgrade the engine of many models")
+	g.follow(t, "Upgrade the engine for multiple models")
 	g.awaitOutput(t, "kubectl get ms -o jsonpath='{.items[*].spec..image}'", registry.StandInEngine+"-patched "+newImage)
 	g.mustRun(t, "kubectl delete ms/another")
 }
@@ -55,9 +55,9 @@ func followRollouts(t *testing.T, g *guide) {
 func followCanary(t *testing.T, g *guide) {
 	gangwaytesting.Variant(t)
 	g.mustRun(t, finishRollout)
-	g.follow(t, "Make the name an alias", "Start the canary", "Promote it")
+	g.follow(t, "Turn the model name into an alias", "Start the canary", "Promote the canary")
 	g.awaitOutput(t, "ask chat -i", "X-Gangway-Model: chat-v2")
-	g.follow(t, "Go back")
+	g.follow(t, "Roll back the canary")
 	g.awaitOutput(t, "ask chat -i", "200 OK")
 }
 
@@ -101,11 +101,11 @@ func TestModelsOfTheGuideChangeUnderLoad(t *testing.T) {
 	t.Run("canary", func(t *testing.T) {
 		g.open(t, "guide/canary.md")
 		g.replace(t, "--cpu", "--cpu "+steady)
-		step(t, "Make the name an alias", "chat-v1")
+		step(t, "Turn the model name into an alias", "chat-v1")
 		step(t, "Start the canary", "chat-v1", "chat-v2")
 		awaitComparison(t, g)
-		step(t, "Promote it", "chat-v2")
-		step(t, "Go back", "chat-v1")
+		step(t, "Promote the canary", "chat-v2")
+		step(t, "Roll back the canary", "chat-v1")
 	})
 	s.wantAllComplete(t)
 	t.Run("move-model", func(t *testing.T) { followMove(t, g) })
@@ -136,7 +136,7 @@ func awaitComparison(t *testing.T, g *guide) {
 	form := func(table string) string {
 		return strings.Join(strings.Fields(figure.ReplaceAllString(table, " N")), " ")
 	}
-	line, shown, _ := strings.Cut(codeUnder(t, g.page, "Compare the two")[0], "\n")
+	line, shown, _ := strings.Cut(codeUnder(t, g.page, "Compare the models")[0], "\n")
 	g.await(t, strings.TrimPrefix(line, "$ ")+" -n default", shown, func(output string) bool {
 		t.Log(output)
 		return strings.Contains(form(output), form(strings.ReplaceAll(shown, "...", "")))
@@ -166,8 +166,8 @@ func TestVLLMImageFollowsTheGuideToWeights(t *testing.T) {
 	g.open(t, "guide/weights.md")
 	g.replace(t, "--cpu", "--cpu --wait=false "+image)
 	g.replace(t, "257 MiB", "...") // TestCommandsOfTheManual has the real size.
-	step("Keep them on the nodes", "/var/lib/models")
-	step("Or keep them on a shared volume", "claimName: models")
+	step("Cache weights on the nodes", "/var/lib/models")
+	step("Cache weights on a shared volume", "claimName: models")
 	commit := g.hub.Push("HuggingFaceTB/SmolLM2-135M-Instruct", filesOf("newer", 1))
 	g.replace(t, "COMMIT", commit)
 	step("Update to a newer commit", commit)
@@ -181,7 +181,7 @@ func followAutoscaling(t *testing.T, g *guide) {
 	g.replace(t, "Mon 2027-01-04", later.Format("Mon "+time.DateOnly))
 	const always = `kubectl patch modelautoscaler/chat --type=merge -p 'spec: {schedules: [
   {name: office, from: "00:00", to: "24:00", timeZone: Europe/Berlin, minReplicas: 2}]}'`
-	g.replace(t, "choose times around the present:", "```sh\n"+always+"\n```")
+	g.replace(t, "choose a time range that includes the current time:", "```sh\n"+always+"\n```")
 	wholePage(t, g)
 	g.mustRun(t, "kubectl scale ms/chat --replicas=1") // The second replica would stay for the scaleDownDelay.
 }

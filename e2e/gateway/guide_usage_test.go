@@ -23,9 +23,9 @@ func followUsage(t *testing.T, g *guide) {
 		g.forwardPortTo(t, plane)
 		g.awaitOutput(t, `curl -sS http://llm.default.internal/v1/gangway/usage --connect-to ::localhost:8080 -H "Authorization: Bearer $KEY"`, `"cost":"500"`)
 	}
-	g.follow(t, "See the usage")
+	g.follow(t, "View usage")
 	g.forwardPortTo(t, planes[0])
-	g.follow(t, "See who in a team has spent it", "Let a client see its own usage", "When a budget is spent")
+	g.follow(t, "Track usage per user", "Let clients check their own usage", "Test a budget")
 	g.awaitOutput(t, "KEY=$ALICE_KEY ask chat -i", "200 OK")
 	g.awaitOutput(t, "KEY=$PAGE_KEY ask chat -H 'X-OpenWebUI-User-Email: carol@example.com'; kubectl gangway usage --by=user", "carol@example.com")
 	g.editPolicy(t, "clients: [{name: support, budget: {per: Day, tokens: 1000000}}]")

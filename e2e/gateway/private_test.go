@@ -18,10 +18,10 @@ func TestThePageOnAPrivateModel(t *testing.T) {
 	t.Cleanup(func() { g.mustRun(t, "kubectl delete --wait=false namespace "+team) })
 	g.open(t, "recipes/private-model.md")
 	g.replace(t, "team-support", team)
-	g.follow(t, "Let the team in", "Create the policy first", "Put it on the shared URL")
+	g.follow(t, "Allow the team's namespace", "Create the policy first", "Deploy the model")
 	for _, plane := range awaitTwoDataPlanes(t, g.ns) {
 		g.forwardPortTo(t, plane)
-		g.follow(t, "Check it")
+		g.follow(t, "Verify access")
 	}
 	if status := kubectl(t, "-n", team, "get", "tokenpolicy/tickets", "-o", "jsonpath={.status}"); strings.Contains(status, "503") {
 		t.Errorf("the policy says that it closes its route: %s", status)

@@ -30,7 +30,7 @@ func TestVLLMGuideToSpeech(t *testing.T) {
 	t.Run("serve", func(t *testing.T) {
 		t.Parallel()
 		p := newSpeechPage(t)
-		command, want, _ := strings.Cut(codeUnder(t, p.text, "Speech to text")[0], "\n")
+		command, want, _ := strings.Cut(codeUnder(t, p.text, "Serve a speech-to-text model")[0], "\n")
 		output := p.mustRun(t, strings.TrimPrefix(command, "$ ")+" 2>&1")
 		if !strings.HasPrefix(output, strings.TrimSuffix(want, "...\n")) {
 			t.Errorf("the page shows:\n%s", want)
@@ -42,7 +42,7 @@ func TestVLLMGuideToSpeech(t *testing.T) {
 	t.Run("manifest", func(t *testing.T) {
 		t.Parallel()
 		p := newSpeechPage(t)
-		p.mustRun(t, "kubectl apply -f - <<END\n"+codeUnder(t, p.text, "Or write the manifest")[0]+"END\n"+
+		p.mustRun(t, "kubectl apply -f - <<END\n"+codeUnder(t, p.text, "Write the manifest yourself")[0]+"END\n"+
 			"kubectl wait modelserving/whisper-tiny --for=condition=Ready --timeout=15m")
 		curl := p.transcribe(t)
 		p.checkFormats(t, curl)

@@ -26,8 +26,8 @@ func TestVLLMGuideToVision(t *testing.T) {
 	t.Parallel()
 	p := newRecipeReader(t, "docs/recipes/vision.md")
 	p.mustRun(t, "kubectl patch tokenpolicy clients --type=merge --patch='spec: {usage: {}}'")
-	p.mustRun(t, codeUnder(t, p.text, "A vision model and its uploads")[0])
-	blocks := codeUnder(t, p.text, "Ask about an image")
+	p.mustRun(t, codeUnder(t, p.text, "Serve a vision model")[0])
+	blocks := codeUnder(t, p.text, "Send an image")
 	ask, usage := strings.Replace(blocks[0], "curl ", "curl --write-out '%{http_code}' ", 1), blocks[1]
 	gets := func(command, status, message string) error {
 		answer, err := p.run(t, command)

@@ -48,7 +48,7 @@ func TestVLLMPrefillAndDecodeOfADeepModel(t *testing.T) {
 // The guide has weights, the plugin, workers and both roles at once.
 func TestVLLMPrefillAndDecodeOnTheNodesOfTheGuide(t *testing.T) {
 	gangwaytesting.Variant(t)
-	transfersItsCache(t, vllmEngine().modelOfPage(t, "docs/recipes/prefill-decode.md", "Separate prefill and decode"))
+	transfersItsCache(t, vllmEngine().modelOfPage(t, "docs/recipes/prefill-decode.md", "Disaggregate prefill and decode"))
 }
 
 func transfersItsCache(t *testing.T, m *model) {

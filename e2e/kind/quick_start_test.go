@@ -28,7 +28,7 @@ import os
 path = os.environ["MODEL_PATH"]
 assert path in open("/proc/1/cmdline").read()
 assert open(path + "/model.safetensors").read() == "weights of the hub"'`,
-	"Remove everything": `[[ -z $(kubectl get pods,jobs,pvc -o name; helm list --all-namespaces --short) ]]`,
+	"Clean up": `[[ -z $(kubectl get pods,jobs,pvc -o name; helm list --all-namespaces --short) ]]`,
 }
 
 // TestQuickStart runs the commands of docs/guide/quick-start.md and docs/guide/serve.md in a new cluster that has only nodes and images.
@@ -89,7 +89,7 @@ func loadFakeVLLM(t *testing.T, c *Cluster) {
 func quickStart(t *testing.T, c *Cluster) (script string) {
 	t.Helper()
 	// A reader removes the example only after the next pages.
-	const removal = "\n## Remove everything\n"
+	const removal = "\n## Clean up\n"
 	page := replace(t, readFile(t, c, "docs/guide/quick-start.md"), removal, "\n"+readFile(t, c, "docs/guide/serve.md")+removal)
 	block := regexp.MustCompile("(?s)```sh\n(.*?)```|\n\\$ ([^\n]*\n)") // A script, or a command before its output.
 	for section := range strings.SplitSeq(page, "\n## ") {

@@ -58,13 +58,13 @@ func TestTheStoreIsRestoredFromTheBackupOfThePage(t *testing.T) {
 	users := Users{Administrator: "admin", Gateways: map[types.NamespacedName][]string{llm: {"secret"}}}
 	p := backupPage{start(t, users), t.TempDir()}
 	count(t, p.as(llm, "secret"), llm)
-	must(t, p.follow("Back up the store"))
+	must(t, p.follow("Back up Valkey"))
 	file, deleted := filepath.Join(p.folder, "store.rdb"), filepath.Join(p.folder, "deleted")
 	backup, err := os.ReadFile(file)
 	must(t, err)
 
 	must(t, os.WriteFile(file, backup[:len(backup)/2], 0o600))
-	if p.follow("Restore the store") == nil {
+	if p.follow("Restore Valkey") == nil {
 		t.Error("half of a backup was accepted")
 	}
 	p.Kill()
@@ -74,7 +74,7 @@ func TestTheStoreIsRestoredFromTheBackupOfThePage(t *testing.T) {
 	_, err = p.as(llm, "secret").Do("HSET", Prefix(llm)+"usage", "alice", 9)
 	must(t, err)
 	must(t, os.WriteFile(file, backup, 0o600))
-	must(t, p.follow("Restore the store"))
+	must(t, p.follow("Restore Valkey"))
 	must(t, os.Remove(deleted))
 	p.Kill()
 	p.Restart(t)
