@@ -261,7 +261,7 @@ func inContainer(t *testing.T, source string, c *corev1.Container) []commandLine
 	}
 	words := slices.Concat(c.Command, c.Args)
 	for i := range words {
-		words[i] = expandAsKubelet(words[i], env)
+		words[i] = withLocalTemplate(expandAsKubelet(words[i], env), c.VolumeMounts)
 	}
 	isScript := len(c.Command) > 1 && c.Command[1] == "-c"
 	if isScript && !strings.HasSuffix(words[2], `exec "$@"`) {
@@ -277,6 +277,16 @@ func inContainer(t *testing.T, source string, c *corev1.Container) []commandLine
 		}
 	}
 	return nil
+}
+
+// withLocalTemplate replaces a chat template on a mounted volume with a local file, because vLLM's parser checks that
+// the file exists. Any other path is left for the parser to reject.
+func withLocalTemplate(arg string, mounts []corev1.VolumeMount) string {
+	const flag = "--chat-template="
+	if slices.ContainsFunc(mounts, func(m corev1.VolumeMount) bool { return strings.HasPrefix(arg, flag+m.MountPath+"/") }) {
+		return flag + os.DevNull
+	}
+	return arg
 }
 
 func expandAsKubelet(text string, env map[string]string) string {
