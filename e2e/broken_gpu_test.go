@@ -116,7 +116,7 @@ func TestAModelLeavesABrokenGPU(t *testing.T) {
 				if slices.ContainsFunc(mustPods(t, m.ms, nil), func(p corev1.Pod) bool { return p.Spec.NodeName == node }) || m.ms.Status.UpdateRevision != revision {
 					t.Errorf("the model has not left node %s with revision %s: %+v", node, revision, m.ms.Status)
 				}
-				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "left after failed starts", node)
+				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "replica moved after failed startups", node)
 			})
 		}
 	}
@@ -136,7 +136,7 @@ func TestACrashThatFollowsTheModelEndsItsMoves(t *testing.T) {
 		}
 		return gangwaytesting.Equal(4, m.seen.Len())
 	})
-	mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), append(sets.List(m.broken), "moving has not helped")...)
+	mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), append(sets.List(m.broken), "moving did not help")...)
 }
 
 func TestLeaveFailingNodesIsABooleanThatReplacesNoPod(t *testing.T) {

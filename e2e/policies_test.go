@@ -48,5 +48,5 @@ func TestKeysThatRefuseTheChallengesOfTheSampleGetAWarning(t *testing.T) {
 	kubectl(t, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/gateway.yaml"))
 	kubectl(t, "patch", "-n", ns, "tokenpolicy/keys", "--type=json", "-p", `[{"op": "remove", "path": "/spec/targetRefs/0/sectionName"}]`)
 	// This is a dry run. It creates no Issuer, which cert-manager would register with Let's Encrypt.
-	waitWarning(t, `TokenPolicy "keys" answers them with 401`, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/issuer.yaml"))
+	waitWarning(t, `TokenPolicy "keys" rejects them with 401`, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/issuer.yaml"))
 }

@@ -136,7 +136,7 @@ func TestQueueIsMissingThenFullThenClosed(t *testing.T) {
 	before, manifest := uids(mustPods(t, ms, nil)), writeManifest(t, next)
 	mustContain(t, pluginOutput(t, "plan", "-f", manifest), "the rollout waits for queue "+name)
 	kubectlWithWarning(t, "is not open", "apply", "-f", manifest)
-	waitMessage(t, ms, ready, workloadv1alpha1.ReasonQueueNotOpen, "the rollout waits")
+	waitMessage(t, ms, ready, workloadv1alpha1.ReasonQueueNotOpen, "the rollout is waiting")
 	checkWhy("queue " + name + " to be open")
 	keepsPods(t, ms, before, 5*tick)
 
@@ -170,7 +170,7 @@ func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
 		for _, user := range []string{"", "viewer"} {
 			gangwaytesting.Eventually(t, "why names the queue", func(context.Context) error {
 				out := pluginOutput(t, "why", "ms/single", "-n", ms.Namespace, "--as="+user)
-				if !strings.Contains(out, held) || !strings.Contains(out, "shrink or delete what holds the queue") || strings.Contains(out, "add nodes") {
+				if !strings.Contains(out, held) || !strings.Contains(out, "shrink or delete the gangs that are blocking the queue") || strings.Contains(out, "add nodes") {
 					return fmt.Errorf("as user %q: %s", user, out)
 				}
 				return nil
@@ -252,8 +252,8 @@ func TestPriorityPreemptsInAFullCluster(t *testing.T) {
 	}
 	create(t, low)
 	waitReady(t, low)
-	kubectlWithWarning(t, "without the action preempt", "apply", "-f", writeManifest(t, high))
-	waitMessage(t, high, workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonGangPending, "without the action preempt")
+	kubectlWithWarning(t, "without the preempt action", "apply", "-f", writeManifest(t, high))
+	waitMessage(t, high, workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonGangPending, "without the preempt action")
 
 	configureVolcano(t, "allocate,", "allocate, preempt,")
 	waitReady(t, high)
@@ -269,7 +269,7 @@ func TestTopologyWithoutItsPluginIsReported(t *testing.T) {
 	ms := singleRole(t, 1, 2)
 	requestGPUs(ms, "8") // three nodes, and a rack has two
 	ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(1)}}
-	const want = "without the plugin network-topology-aware; add that to ConfigMap"
+	const want = "without the network-topology-aware plugin; add that to ConfigMap"
 	kubectlWithWarning(t, want, "apply", "-f", writeManifest(t, ms))
 	waitMessage(t, ms, workloadv1alpha1.ConditionSchedulingSupported, workloadv1alpha1.ReasonFeatureIgnored, want)
 	mustContain(t, pluginOutput(t, "why", "ms/single", "-n", ms.Namespace), want)

@@ -41,12 +41,12 @@ var causes = []struct {
 }{
 	{
 		name: "no node has the resource", arrange: func(w *waiting) { w.addNodes(1, ""); w.apply(1, w.spec("gpu=2")) },
-		status: "2 GPU", why: []string{"waits for GPUs", "it needs 1 Pod with 2 GPU", "no node offers GPU"},
+		status: "2 GPU", why: []string{"waiting for GPUs", "it needs 1 Pod with 2 GPU", "no node offers GPU"},
 		ways: []string{"add nodes with 2 GPU", "start the device plugin on the nodes that have the hardware"},
 	},
 	{
 		name: "no node is large enough", arrange: func(w *waiting) { w.addNodes(2, "gpu=4"); w.apply(1, w.spec("gpu=8")) },
-		status: "8 GPU", why: []string{"a Pod needs 8 GPU, and the largest node for it has 4"},
+		status: "8 GPU", why: []string{"a Pod needs 8 GPU, but the largest eligible node has 4"},
 		ways: []string{"add nodes with 8 GPU", "spread the model over several Pods with at most 4 each"},
 	},
 	{
@@ -57,7 +57,7 @@ var causes = []struct {
 			w.apply(1, spec)
 		},
 		status: "1 GPU", why: []string{"the nodeSelector or node affinity excludes 2 nodes"},
-		ways: []string{"change the nodeSelector or node affinity", "add nodes with 1 GPU that the Pods may use"},
+		ways: []string{"change the nodeSelector or node affinity", "add nodes with 1 GPU that the Pods can be scheduled on"},
 	},
 	{
 		name: "a taint and a cordon", arrange: func(w *waiting) {
@@ -67,8 +67,8 @@ var causes = []struct {
 			})
 			w.apply(1, w.spec("gpu=1"))
 		},
-		status: "1 GPU", why: []string{"a cordon excludes 1 node and the taint team=a:NoSchedule excludes 1 node"},
-		ways: []string{"uncordon the nodes", "add a toleration for team=a:NoSchedule", "add nodes with 1 GPU that the Pods may use"},
+		status: "1 GPU", why: []string{"cordoning excludes 1 node and the taint team=a:NoSchedule excludes 1 node"},
+		ways: []string{"uncordon the nodes", "add a toleration for team=a:NoSchedule", "add nodes with 1 GPU that the Pods can be scheduled on"},
 	},
 	{
 		name: "others hold them", onlyGangs: true, arrange: func(w *waiting) {
@@ -77,7 +77,7 @@ var causes = []struct {
 			w.object = w.model("new", 3, w.spec("gpu=8"))
 			create(w.T, w.object)
 		},
-		status: "it needs 3 Pods with 8 GPU each", why: []string{"the 4 nodes that match have 8 of 32 GPU free, and 24 are needed", "ms/llama holds 24"},
+		status: "it needs 3 Pods with 8 GPU each", why: []string{"the 4 matching nodes have 8 of 32 GPU free, but 24 are needed", "ms/llama is using 24"},
 		ways: []string{"add 2 nodes like node-0", "scale down ms/llama"},
 	},
 	{
@@ -86,7 +86,7 @@ var causes = []struct {
 			w.llama(1)
 			w.apply(3, w.spec("gpu=8"))
 		},
-		status: "8 GPU", why: []string{"they need 2 Pods with 8 GPU each", "the 2 nodes that match have 0 of 16 GPU free, and 16 are needed", "ms/llama holds 8"},
+		status: "8 GPU", why: []string{"they need 2 Pods with 8 GPU each", "the 2 matching nodes have 0 of 16 GPU free, but 16 are needed", "ms/llama is using 8"},
 		ways: []string{"add 2 nodes like node-0", "lower replicas to 1"},
 	},
 	{
@@ -96,7 +96,7 @@ var causes = []struct {
 			w.occupy(1, "training", "gpu=3")
 			w.apply(1, w.spec("gpu=8"))
 		},
-		status: "8 GPU", why: []string{"have 12 GPU free, but scattered: a Pod needs 8 on one node, and no node has more than 7 free", "pod/training holds 3 and pod/notebook holds 1"},
+		status: "8 GPU", why: []string{"have 12 GPU free, but the capacity is fragmented: a Pod needs 8 on one node, and no node has more than 7 free", "pod/training is using 3 and pod/notebook is using 1"},
 		ways: []string{"add 1 node like node-0", "stop pod/notebook"},
 	},
 	{
@@ -105,8 +105,8 @@ var causes = []struct {
 			w.occupy(0, "batch", "cpu=6")
 			w.apply(1, w.spec("gpu=1 cpu=4"))
 		},
-		status: "1 GPU and 4 cpu", why: []string{"waits for CPU", "has 2 of 8 cpu free, and 4 are needed"},
-		ways: []string{"add 1 node like node-0", "stop pod/batch", "lower the Pods' requests of cpu to 2"},
+		status: "1 GPU and 4 cpu", why: []string{"waiting for CPU", "has 2 of 8 cpu free, but 4 are needed"},
+		ways: []string{"add 1 node like node-0", "stop pod/batch", "lower the Pods' cpu requests to 2"},
 	},
 	{
 		name: "memory", arrange: func(w *waiting) {
@@ -114,8 +114,8 @@ var causes = []struct {
 			w.occupy(0, "cache", "memory=40Gi")
 			w.apply(1, w.spec("gpu=1 memory=32Gi"))
 		},
-		status: "32Gi memory", why: []string{"waits for memory", "has 24Gi of 64Gi memory free, and 32Gi are needed"},
-		ways: []string{"add 1 node like node-0", "stop pod/cache", "lower the Pods' requests of memory to 24Gi"},
+		status: "32Gi memory", why: []string{"waiting for memory", "has 24Gi of 64Gi memory free, but 32Gi are needed"},
+		ways: []string{"add 1 node like node-0", "stop pod/cache", "lower the Pods' memory requests to 24Gi"},
 	},
 	{
 		name: "disk", arrange: func(w *waiting) {
@@ -123,8 +123,8 @@ var causes = []struct {
 			w.occupy(0, "logs", "ephemeral-storage=80Gi")
 			w.apply(1, w.spec("gpu=1 ephemeral-storage=30Gi"))
 		},
-		status: "30Gi ephemeral-storage", why: []string{"waits for disk", "has 20Gi of 100Gi ephemeral-storage free, and 30Gi are needed"},
-		ways: []string{"add 1 node like node-0", "stop pod/logs", "lower the Pods' requests of ephemeral-storage to 20Gi"},
+		status: "30Gi ephemeral-storage", why: []string{"waiting for disk", "has 20Gi of 100Gi ephemeral-storage free, but 30Gi are needed"},
+		ways: []string{"add 1 node like node-0", "stop pod/logs", "lower the Pods' ephemeral-storage requests to 20Gi"},
 	},
 	{
 		name: "too many required replicas", onlyGangs: true, arrange: func(w *waiting) {
@@ -133,7 +133,7 @@ var causes = []struct {
 			ms.Spec.Template.Roles[0].Replicas, w.object = new(int32(2)), ms
 			create(w.T, ms)
 		},
-		status: "2 Pods with 8 GPU each", why: []string{"the only node that matches has 8 GPU in all, and 16 are needed"},
+		status: "2 Pods with 8 GPU each", why: []string{"the only matching node has 8 GPU in total, but 16 are needed"},
 		ways: []string{"add 1 node like node-0", "start with fewer role replicas: set gangPolicy.minRoleReplicas to {server: 1}"},
 	},
 	{
@@ -144,7 +144,7 @@ var causes = []struct {
 			w.waitServing()
 			w.editPods(func(spec *corev1.PodSpec) { spec.Containers[0].Image = imageName(2) })
 		},
-		status: "8 GPU", why: []string{"the rollout adds a replica before it removes one (maxSurge), and it needs 1 Pod with 8 GPU", "/new holds 8"},
+		status: "8 GPU", why: []string{"the rollout adds a replica before it removes one (maxSurge), and it needs 1 Pod with 8 GPU", "/new is using 8"},
 		ways: []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first", "add 1 node like node-0"},
 	},
 	{
@@ -156,8 +156,8 @@ var causes = []struct {
 			kubectl(w.T, "annotate", "namespace", w.namespace, names.AnnotationQueue+"="+w.namespace)
 			w.apply(1, w.spec("gpu=8"))
 		},
-		status: "8 GPU", why: []string{`queue "NAMESPACE" has too little GPU left: the Pods need 8 of its capability of 4`, "the nodes have room"},
-		ways: []string{"raise the capability of the queue or free some of it, use another queue"}, rest: ", or lower the requests",
+		status: "8 GPU", why: []string{`queue "NAMESPACE" has too little GPU left: the Pods need 8 of its capability of 4`, "the nodes have enough capacity"},
+		ways: []string{"raise the queue's capability, free up resources in the queue, use another queue"}, rest: ", or lower the resource requests",
 	},
 	{
 		name: "a quota", arrange: func(w *waiting) {
@@ -206,22 +206,22 @@ func TestWhyAndPlanTellEachUserWhatTheyMayKnow(t *testing.T) {
 	w.llama(1)
 	stranger := w.model("secret", 1, w.spec("gpu=8"))
 	stranger.Namespace = namespaceWithPrefix(t, "hidden-")
-	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, stranger)), "Room: the nodes have room")
+	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, stranger)), "Capacity: the nodes have enough capacity")
 	create(t, stranger)
 	waitReady(t, stranger)
 	w.apply(1, w.spec("gpu=8"))
-	w.waitFinding([]string{"ms/llama holds 8", "ms/secret in namespace " + stranger.Namespace + " holds 8"})
+	w.waitFinding([]string{"ms/llama is using 8", "ms/secret in namespace " + stranger.Namespace + " is using 8"})
 
 	another := writeManifest(t, w.model("another", 2, w.spec("gpu=8")))
-	mustContain(t, w.short(pluginOutput(t, "plan", "-f", another)), "Room: none now for 2 Pods with 8 GPU each", "you can add 2 nodes like node-0")
+	mustContain(t, w.short(pluginOutput(t, "plan", "-f", another)), "Capacity: currently insufficient for 2 Pods with 8 GPU each", "you can add 2 nodes like node-0")
 	surge := stranger.DeepCopy()
 	surge.ObjectMeta, surge.Status = metav1.ObjectMeta{Namespace: stranger.Namespace, Name: stranger.Name}, workloadv1alpha1.ModelServingStatus{}
 	setImage(surge, 0, imageName(2))
-	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Room: the nodes have room")
+	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Capacity: the nodes have enough capacity")
 	surge.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
 		MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0)),
 	}}
-	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Room: none now for the first step of the rollout", "set maxSurge to 0")
+	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Capacity: currently insufficient for the first step of the rollout", "set maxSurge to 0")
 
 	user := w.namespace + "-member"
 	kubectl(t, "create", "rolebinding", "member", "-n", w.namespace, "--clusterrole=edit", "--user="+user)
@@ -234,12 +234,12 @@ func TestWhyAndPlanTellEachUserWhatTheyMayKnow(t *testing.T) {
 			t.Errorf("the user is told of another namespace: %s", all)
 		}
 	}
-	w.waitFinding([]string{"it needs 1 Pod with 8 GPU", "ms/llama holds 8", "you may not list nodes"}, "--as="+user)
-	checkDiscreet("you may not list nodes")
+	w.waitFinding([]string{"it needs 1 Pod with 8 GPU", "ms/llama is using 8", "you do not have permission to list nodes"}, "--as="+user)
+	checkDiscreet("you do not have permission to list nodes")
 
 	kubectl(t, "create", "clusterrole", user, "--verb=list", "--resource=nodes")
 	kubectl(t, "create", "clusterrolebinding", user, "--clusterrole="+user, "--user="+user)
 	t.Cleanup(func() { _, _ = runKubectl(context.Background(), "delete", "clusterrole,clusterrolebinding", user) })
-	w.waitFinding([]string{"it needs 1 Pod with 8 GPU", "ms/llama holds 8", "you may not list the Pods of other namespaces"}, "--as="+user)
+	w.waitFinding([]string{"it needs 1 Pod with 8 GPU", "ms/llama is using 8", "you do not have permission to list Pods in other namespaces"}, "--as="+user)
 	checkDiscreet("have at most 8 of 16")
 }

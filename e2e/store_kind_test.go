@@ -62,7 +62,7 @@ func TestUsageOutlastsTheStoresPodAndAnUpgrade(t *testing.T) {
 	kubectl(t, "-n", ns, "delete", "pods", "-l", names.LabelGateway+"=llm", "--timeout="+timeout.String())
 	kubectl(t, "-n", ns, "rollout", "status", dataPlanes, "--timeout="+timeout.String())
 	kubectl(t, "-n", gangwayNamespace, "scale", "statefulset/"+builtInStore, "--replicas=0")
-	awaitUsage(t, ns, "error: no usage of Gateway "+ns+"/llm: the store cannot be read")
+	awaitUsage(t, ns, "error: cannot read the usage of Gateway "+ns+"/llm: usage cannot be read from Valkey")
 	kubectl(t, "-n", gangwayNamespace, "scale", "statefulset/"+builtInStore, "--replicas=1")
 	awaitUsage(t, ns, once)
 
@@ -139,7 +139,7 @@ func awaitUsage(t *testing.T, ns, want string) {
 	t.Helper()
 	gangwaytesting.EventuallyWithin(t, timeout, "usage shows "+want, func(ctx context.Context) error {
 		out, _ := exec.CommandContext(ctx, repositoryPath("bin/kubectl-gangway"), "usage", "--kubeconfig="+kubeconfig, "--gateway="+ns+"/llm", "-o=csv").CombinedOutput()
-		if !strings.Contains(string(out), want) || strings.Contains(string(out), "has no store") {
+		if !strings.Contains(string(out), want) || strings.Contains(string(out), "does not use Valkey") {
 			return errors.New(string(out))
 		}
 		return nil

@@ -38,7 +38,7 @@ func TestTranscripts(t *testing.T) {
 		t.Fatalf("no pages match docs/kubectl*.md: %v", err)
 	}
 	pages = append([]string{repositoryPath("docs/rollouts.md")}, pages...)
-	for _, path := range append(pages, repositoryPath("docs/recipes/pending-gang.md")) {
+	for _, path := range append(pages, repositoryPath("docs/recipes/pending-gang.md"), repositoryPath("docs/recipes/gpu-quota.md")) {
 		page := strings.TrimSuffix(filepath.Base(path), ".md")
 		t.Run(page, func(t *testing.T) {
 			documented, err := os.ReadFile(path)
@@ -117,7 +117,7 @@ var readsOnly = regexp.MustCompile(`^kubectl gangway (status|why|history|plan)\b
 const settleTime = 15 * time.Second
 
 // slowDryRun matches a warning that depends on the load of the machine.
-var slowDryRun = regexp.MustCompile(`(?m)^Warning: .* it is not known whether the API server would create a Pod .*\n`)
+var slowDryRun = regexp.MustCompile(`(?m)^Warning: .* Gangway could not check whether the API server would accept Pods .*\n`)
 
 // shell runs the commands of one page.
 type shell struct {

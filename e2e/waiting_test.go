@@ -130,7 +130,7 @@ func (w *waiting) waitServing() {
 	w.Helper()
 	gangwaytesting.Eventually(w, "the model serves", func(ctx context.Context) error {
 		a, err := w.why(ctx)
-		if !a.Healthy && !strings.Contains(a.Summary, "1 of 1 ServingGroups serve") {
+		if !a.Healthy && !strings.Contains(a.Summary, "1 of 1 ServingGroups are serving") {
 			return errors.Join(err, fmt.Errorf("%+v", a))
 		}
 		return nil
@@ -188,7 +188,7 @@ var ways = map[string]func(w *waiting, words []string){
 		kubectl(w.T, "scale", words[1], "--replicas=0", "-n", w.namespace)
 	},
 	`stop (pod/\w+)`: func(w *waiting, words []string) { kubectl(w.T, "delete", words[1], "-n", w.namespace) },
-	`lower the Pods' requests of (\S+) to (\S+)`: func(w *waiting, words []string) {
+	`lower the Pods' (\S+) requests to (\S+)`: func(w *waiting, words []string) {
 		w.editPods(func(spec *corev1.PodSpec) {
 			spec.Containers[0].Resources.Limits[corev1.ResourceName(words[1])] = resource.MustParse(words[2])
 		})
@@ -202,7 +202,7 @@ var ways = map[string]func(w *waiting, words []string){
 			ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{words[1]: 1}}
 		}, nil)
 	},
-	`raise the capability of the queue .*`: func(w *waiting, _ []string) {
+	`raise the queue's capability, .*`: func(w *waiting, _ []string) {
 		kubectl(w.T, "patch", "queue", w.namespace, "--type=merge", "-p", fmt.Sprintf(`{"spec": {"capability": {%q: "8"}}}`, w.gpu))
 	},
 	`raise the quota`: func(w *waiting, _ []string) {

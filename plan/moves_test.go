@@ -111,7 +111,7 @@ func TestAReplicaMovesAfterThreeFailedStarts(t *testing.T) {
 		revision := f.ModelServing.Status.UpdateRevision
 		f.crash(1+2, failingPod)
 		f.expectRemovals("")
-		f.expectWhy("Node [of-ms-0-a-0-0] failed starts", "after 3 failed startups")
+		f.expectWhy("Node [of-ms-0-a-0-0] failed startups", "after 3 failed startups")
 		f.exit(failingPod)
 		if p := f.expectRemovals("ms-0/a-0/Recovery"); !p.StatusFirst || !strings.Contains(fmt.Sprint(p.Events), `on node "of-ms-0-a-0-0"`) {
 			t.Errorf("StatusFirst %v, Events %v", p.StatusFirst, p.Events)

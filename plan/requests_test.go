@@ -104,7 +104,7 @@ func TestDrainEndsAtItsLimit(t *testing.T) {
 	f.reportAfter(99*time.Second, 2)
 	f.now = f.now.Add(f.carryOut().RequeueAfter)
 	p := f.carryOut(deleteEntry)
-	want := []string{`the drain of Pod "ms-1-a-0-0" ends after 1m40s with 2 open requests; to give requests more time, raise gatewayRef.maxDrainSeconds`}
+	want := []string{`the drain of Pod "ms-1-a-0-0" timed out after 1m40s with 2 open requests; to give requests more time, raise gatewayRef.maxDrainSeconds`}
 	if got := messagesOf(p, workloadv1alpha1.EventDrainTimeout); !slices.Equal(got, want) || gracePeriodOf(p) != 1 {
 		t.Errorf("Events %q and a grace period of %d s", got, gracePeriodOf(p))
 	}

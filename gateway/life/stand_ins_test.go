@@ -194,7 +194,7 @@ func (w *world) checkWhyNamesNode() {
 	if !isToBlame || slices.ContainsFunc(down, isElsewhere) {
 		return
 	}
-	if answer := w.why(); !strings.Contains(answer, node) || strings.Contains(answer, "take long to load") {
+	if answer := w.why(); !strings.Contains(answer, node) || strings.Contains(answer, "take a long time to load") {
 		w.violate("node not blamed: %s has failed, and why says: %s", node, answer)
 	}
 }

@@ -135,7 +135,7 @@ func (s *sharing) follow(message string) {
 			}
 		},
 		`set gatewayRef.paths of "(\w+)" to (\[.*?\])`: func(said []string) { s.values[said[1]]["paths"] = said[2] },
-		`remove gatewayRef.paths of "(\w+)"`:           func(said []string) { s.values[said[1]]["paths"] = "null" },
+		`remove gatewayRef.paths from "(\w+)"`:         func(said []string) { s.values[said[1]]["paths"] = "null" },
 		`copy gatewayRef.cors from "(\w+)" to "(\w+)"`: func(said []string) { s.values[said[2]]["cors"] = s.values[said[1]]["cors"] },
 	} {
 		if said := regexp.MustCompile(pattern).FindStringSubmatch(message); said != nil {

@@ -189,7 +189,7 @@ func TestAnAliasMovesWithoutAFailedRequest(t *testing.T) {
 		s.keep(map[request]answer{r: {}}, oldOrNew, func() {
 			s.apply(to, host, "models: [new], aliases: [chat]")
 			s.pass(s.find(to), false)
-			s.wantRoute(to, "HostConflict", "remove it there to move it here")
+			s.wantRoute(to, "HostConflict", "remove the name from that object to move it to this one")
 			s.apply(from, host, "models: [old]")
 			for range 4 {
 				s.somePasses()

@@ -62,18 +62,18 @@ func TestModelsShareAnAlias(t *testing.T) {
 	}{
 		"both kinds":                         {"m1=90, m2=10", "a/m1=90 a/m2=10", "", ""},
 		"three models":                       {"m1=90, m2=10 m3=0", "a/m1=90 a/m2=10 a/m3=0", "", ""},
-		"only the canary has a weight":       {"m1=none, m2=10", "a/m1", "a/m2", "set gatewayRef.weight there too"},
-		"only the incumbent has a weight":    {"m1=0, m2=none", "a/m1=0", "a/m2", "set gatewayRef.weight here too"},
+		"only the canary has a weight":       {"m1=none, m2=10", "a/m1", "a/m2", "set gatewayRef.weight on the other model"},
+		"only the incumbent has a weight":    {"m1=0, m2=none", "a/m1=0", "a/m2", "set gatewayRef.weight on this model"},
 		"the incumbent gets its weight late": {"m1=none, m2=10, m1=90", "a/m1=90 a/m2=10", "", ""},
 		"the canary gets its weight late":    {"m1=90, m2=none, m2=10", "a/m1=90 a/m2=10", "", ""},
-		"the larger loses its weight":        {"m2=10, m1=90, m1=none", "a/m1", "a/m2", "weight there too"},
-		"the smaller loses its weight":       {"m2=10, m1=90, m2=none", "a/m1=90", "a/m2", "weight here too"},
-		"both lose their weights":            {"m2=10, m1=90, m1=none m2=none", "a/m1", "a/m2", "remove it there"},
-		"one of three loses its weight":      {"m1=30, m2=60 m3=10, m1=none", "a/m2=60 a/m3=10", "a/m1", "weight here too"},
+		"the larger loses its weight":        {"m2=10, m1=90, m1=none", "a/m1", "a/m2", "weight on the other model"},
+		"the smaller loses its weight":       {"m2=10, m1=90, m2=none", "a/m1=90", "a/m2", "weight on this model"},
+		"both lose their weights":            {"m2=10, m1=90, m1=none m2=none", "a/m1", "a/m2", "remove the name from that object"},
+		"one of three loses its weight":      {"m1=30, m2=60 m3=10, m1=none", "a/m2=60 a/m3=10", "a/m1", "weight on this model"},
 		"a sharer is deleted":                {"m1=90, m2=10, m1=deleted", "a/m2=10", "", ""},
 		"a sharer drops the alias":           {"m1=90, m2=10, m1=dropped", "a/m2=10", "", ""},
 		"a promotion in one step":            {"m1=90, m2=10, m1=dropped m2=none", "a/m2", "", ""},
-		"a sharer leaves before a standby":   {"m1=90, m2=10, m3=none, m1=dropped", "a/m2=10", "a/m3", "weight here too"},
+		"a sharer leaves before a standby":   {"m1=90, m2=10, m3=none, m1=dropped", "a/m2=10", "a/m3", "weight on this model"},
 		"all sharers leave to a standby":     {"m1=90, m2=10, m3=none, m1=dropped m2=dropped", "a/m3", "", ""},
 		"two take over from one":             {"m1=none, m2=10 m3=90, m1=dropped", "a/m2=10 a/m3=90", "", ""},
 		"the alias is a model of the other":  {"m1=model, m2=10", "a/m1", "a/m2", "make it an alias there"},
@@ -126,7 +126,7 @@ func TestACanaryWaitsForTheWeightInTheRouteOfTheIncumbent(t *testing.T) {
 	w.edit("m1=0 m2=100")
 	w.pass(w.find("a/m1"), false)
 	w.wantServed(llm, "chat", "a/m2")
-	w.wantRoute("a/m1", "WaitingForGatewayController", "is shared as soon as")
+	w.wantRoute("a/m1", "WaitingForGatewayController", "will be shared once")
 	w.settle()
 	w.wantRoute("a/m1", "RouteAccepted", "")
 }
@@ -139,5 +139,5 @@ func TestOnEnvoyAnAliasStaysWithItsModel(t *testing.T) {
 	w.edit("m1=90")
 	w.settle()
 	w.wantServed(llm, "chat", "a/m2")
-	w.wantRoute("a/m1", "HostConflict", "needs Gangway's own Gateway and data plane")
+	w.wantRoute("a/m1", "HostConflict", "requires Gangway's own Gateway and data plane")
 }

@@ -62,7 +62,7 @@ func TestHostsThatOverlap(t *testing.T) {
 		"other names":               {"", wildcard, "models: [qwen]" + invitesB, llm, "models: [own]", "b/m2", ""},
 		"other names, and wider":    {"", llm, "models: [qwen]" + invitesB, wildcard, "models: [own]", "b/m2", ""},
 		"beside a wider default":    {"", wildcard, invitesB[2:], llm, "models: [own]", "b/m2", ""},
-		"a default over the models": {"", wildcard, "models: [qwen]" + invitesB, llm, "", "", "would get requests for the models"},
+		"a default over the models": {"", wildcard, "models: [qwen]" + invitesB, llm, "", "", "would receive requests for the models"},
 		"equal on the listener":     {llm, wildcard, "models: [qwen]" + invitesB, llm, "", "b/m2", ""},
 		"the same on the listener":  {llm, wildcard, "models: [qwen]" + invitesB, "*.test", "models: [qwen], paths: [/v1]", "", `model "qwen"`},
 		"apart":                     {"", llm, "", "other.ai.test", "", "a/m1", ""},
@@ -149,7 +149,7 @@ func TestAnUpgradeChangesNoOwner(t *testing.T) {
 
 func TestARouteThatTakesRequestsShowsInTheStatus(t *testing.T) {
 	const (
-		foreign = "an HTTPRoute in another namespace has precedence"
+		foreign = "an HTTPRoute in another namespace takes precedence"
 		forQwen = "headers: [{name: x-gateway-model-name, value: qwen}]"
 		v1      = "path: {value: /v1}"
 	)

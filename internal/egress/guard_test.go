@@ -28,7 +28,7 @@ func TestGuard(t *testing.T) {
 		{all, "fd00:ec2::254 fd00:ec2::23%eth0 100.100.100.200 168.63.129.16", "metadata"},
 		{all, "0.0.0.0 0.1.2.3 :: ::127.0.0.1 2002:7f00:1:: 224.0.0.1 255.255.255.255", "reserved"},
 		{all, "10.1.0.7 ::ffff:10.1.0.7 2600::7", "this Pod"},
-		{all, "localhost", "refused"},
+		{all, "localhost", "not allowed"},
 	} {
 		for host := range strings.FieldsSeq(c.hosts) {
 			err := c.guard.control(net.JoinHostPort(host, "443"), own)

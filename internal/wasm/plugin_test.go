@@ -68,8 +68,8 @@ func TestCheck(t *testing.T) {
 		{renamed("proxy_close_stream", "proxy_get_property"), probeConfig, ErrModule, "does not match the ABI"},
 		{probe, settings.Plugin{}, ErrMemory, "starts with 65536 bytes"},
 		{probe, settings.Plugin{RootID: "other", MaxMemory: 1 << 20}, ErrStart, "root id: other"},
-		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was refused: plugins cannot use the network"},
-		{probe, settings.Plugin{RootID: "probe", Configuration: "metric", MaxMemory: 1 << 20}, ErrConfig, "proxy_increment_metric was refused: the body or metric"},
+		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was rejected: plugins cannot use the network"},
+		{probe, settings.Plugin{RootID: "probe", Configuration: "metric", MaxMemory: 1 << 20}, ErrConfig, "proxy_increment_metric was rejected: the body or metric"},
 		{wasmtest.Module(t, "deny-text"), settings.Plugin{MaxMemory: 1 << 20}, ErrConfig, "config is empty"},
 	} {
 		if err := Check(tc.module, tc.config); !errors.Is(err, tc.kind) || !strings.Contains(err.Error(), tc.text) {
@@ -191,7 +191,7 @@ func TestRefusedCallIsLoggedWithItsCause(t *testing.T) {
 	}
 	want := []string{
 		`"function"="proxy_http_call" "cause"="plugins cannot use the network"`,
-		`unreachable, after proxy_http_call was refused: plugins cannot use the network"`,
+		`unreachable, after proxy_http_call was rejected: plugins cannot use the network"`,
 		`unreachable"`,
 	}
 	if !slices.EqualFunc(lines, want, strings.Contains) {

@@ -54,7 +54,7 @@ func TestModelServing(t *testing.T) {
 				  next: waits for the Pods to become Ready; large models can take a long time to load
 				ServingGroup ms-0, ms-1: earlier revision
 				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
-				  next: waits for ServingGroup ms-2 to serve, because 2 of 3 must (maxUnavailable) | replaces the ServingGroup
+				  next: waits for ServingGroup ms-2 to serve, because 2 of 3 must be serving (maxUnavailable) | replaces the ServingGroup
 			`,
 		},
 		"a container will not be restarted": {
@@ -122,7 +122,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				ServingGroup ms-1: being deleted
 				  why: spec.replicas is 1
-				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most 8m (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
+				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most another 8m (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
 			`,
 		},
 		"a notice surges": {
@@ -136,9 +136,9 @@ func TestModelServing(t *testing.T) {
 			},
 			want: `
 				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
-				Node node-0: going away
+				Node node-0: about to be terminated
 				  why: the taint karpenter.sh/disrupted is a termination notice
-				  why: it has the Pods ms-0-a-0-0 and ms-1-a-0-0
+				  why: it hosts Pods ms-0-a-0-0 and ms-1-a-0-0
 				  advice: check that other nodes have capacity for the replacements: kubectl gangway gpus
 				ServingGroup ms-1: added as a replacement
 				  why: node node-0 has the taint karpenter.sh/disrupted, and the model sets maxSurge
@@ -245,7 +245,7 @@ func TestModelServing(t *testing.T) {
 				ServingGroup ms-0: serving, but not available, earlier revision
 				  why: Pod "ms-0-b-1-0": it is not scheduled yet (for 0s)
 				  next: | updates 1 PodGroup, because the current state differs from the spec, or was changed outside Gangway
-				  next: waits for a Ready replica of role b with the new template (roleCoordination.dependencies) | gives role replica a-0 and role replica a-1 the new template
+				  next: waits for a Ready replica of role b with the new template (roleCoordination.dependencies) | applies the new template to role replica a-0 and role replica a-1
 				  next: waits for the old replicas of role a to be replaced (roleCoordination.dependencies) | replaces role replica b-0, the last old replica of its role
 			`,
 		},
@@ -388,7 +388,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
 				ServingGroup ms-0: earlier revision
 				  why: it is at revision ms-HASH, but the desired revision is ms-HASH
-				  next: waits for ControllerRevision ms-HASH to be restored, or for a rollout that is allowed to replace the ServingGroup (partition, paused) | can create Pods in the ServingGroup again
+				  next: waits for the deleted ControllerRevision ms-HASH to be restored, or for a rollout that is allowed to replace the ServingGroup (partition, paused) | can create Pods in the ServingGroup again
 			`,
 		},
 		"no replica of Gangway runs": {
@@ -430,7 +430,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is not Ready: ServingGroup "ms-1" is being created
 				Gangway: the latest spec change has not been processed yet
 				  why: status.observedGeneration is 1, but metadata.generation is 2
-				  next: | processes it
+				  next: | processes the change
 				  advice: if this takes longer than a few seconds, check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
 				ServingGroup ms-1, ms-2, ms-3, ms-4, ms-5: not available
 				  why: some of its Pods do not exist yet
@@ -459,7 +459,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is not Ready: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
 				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
-				  advice: correct the field that the message names
+				  advice: correct the field shown in the message
 			`,
 		},
 		"Volcano is not installed, and the Gateway does not exist": {

@@ -82,7 +82,7 @@ func TestTheOnlyNodeOfAnUnprovenRevisionIsNamedAfterTheLogs(t *testing.T) {
 	ofPod, _ := explain.Pod(f.Snapshot, o, "ms-0-a-0-0")
 	for _, answer := range []explain.Answer{explain.ModelServing(f.Snapshot, o), ofPod} {
 		_, rest, _ := strings.Cut(format(answer), "read its logs")
-		for _, want := range []string{"Node gpu-1: failed starts", "has not served on any node", "kubectl cordon gpu-1, and then kubectl delete pod"} {
+		for _, want := range []string{"Node gpu-1: failed startups", "has not served on any node", "kubectl cordon gpu-1, and then kubectl delete pod"} {
 			if !strings.Contains(rest, want) {
 				t.Errorf("want %q after the advice to read the logs in:\n%s", want, format(answer))
 			}

@@ -141,7 +141,7 @@ func TestPod(t *testing.T) {
 				Pod "ms-2-a-0-0" no longer exists, and the spec does not require it
 				Pod ms-2-a-0-0: does not exist
 				  why: Gangway deleted it because the spec requires fewer replicas
-				  why: spec.replicas is 1, and ServingGroup ms-2
+				  why: spec.replicas is 1, which does not include ServingGroup ms-2
 			`,
 		},
 		"its ModelServing is being deleted": {
@@ -171,7 +171,7 @@ func TestPod(t *testing.T) {
 				  why: Pod "ms-0-a-0-0" is in phase Failed: Evicted: The node was low on resource: memory. (for 0s)
 				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
-				  advice: correct the field that the message names
+				  advice: correct the field shown in the message
 			`,
 		},
 		"it does not exist, and the spec is invalid": {
@@ -188,7 +188,7 @@ func TestPod(t *testing.T) {
 				  why: no Event shows what deleted it; it was probably something other than Gangway, such as kubectl or a node drain
 				ModelServing ms: invalid spec, so Gangway makes no changes
 				  why: spec.template.roles[a].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0
-				  advice: correct the field that the message names
+				  advice: correct the field shown in the message
 			`,
 		},
 		"it never existed": {

@@ -50,7 +50,7 @@ func TestRoom(t *testing.T) {
 				f.AddEvent(f.Pod("ms-0-a-0-0").Obj(), "Pod", "", "TriggeredScaleUp", "pod triggered scale-up: [{gpus 0->1 (max: 4)}]")
 				return "ms-0-a-0-0"
 			},
-			want: `waits for GPUs|the cluster has no nodes|the node autoscaler reports: pod triggered scale-up`,
+			want: `waiting for GPUs|the cluster has no nodes|the node autoscaler reports: pod triggered scale-up`,
 		},
 		"fewer replicas would not end a rollout whose new Pods are too large": {
 			ms: withoutGangs(role().Obj()).Replicas(2), nodes: 2,

@@ -345,7 +345,7 @@ func TestDecide(t *testing.T) {
 			Output{
 				Group:   true,
 				Records: records{record("", 1, now)},
-				Events:  []Event{{"RecoveryEscalated", "recreating ServingGroup ms-0: role replica a-0 is not Ready 30m0s after it was recreated", ""}},
+				Events:  []Event{{"RecoveryEscalated", "recreating ServingGroup ms-0: role replica a-0 is still not Ready 30m0s after it was recreated", ""}},
 			},
 		},
 		"before the deadline, nothing is recreated": {

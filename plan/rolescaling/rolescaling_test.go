@@ -124,9 +124,9 @@ func TestCompute(t *testing.T) {
 			},
 			want: []string{
 				`b initial=3 current=3 True Scaled: replicas of role "decode" in each ServingGroup: 3`,
-				`c current=0 False OtherAdapter: RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
+				`c current=0 False OtherAdapter: the older RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
 				`e current=2 True Scaled: replicas of role "prefill" in each ServingGroup: 2`,
-				`a current=0 False OtherAdapter: RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
+				`a current=0 False OtherAdapter: the older RoleScalingAdapter "b" already scales role "decode": delete one of the two`,
 			},
 		},
 	} {
@@ -180,10 +180,10 @@ func TestOnlyServingGroupsTakeReplicasFromOthers(t *testing.T) {
 		groups, serving, asked int32
 		want                   string
 	}{
-		"an added group loads":      {3, 2, 6, "3, and 2 when all 3 ServingGroups serve"},
+		"an added group loads":      {3, 2, 6, "3, and 2 when all 3 ServingGroups are serving"},
 		"it serves":                 {3, 3, 6, "2"},
-		"one of four added serves":  {6, 3, 6, "2, and 1 when all 6 ServingGroups serve"},
-		"the autoscaler wants less": {4, 2, 4, "2, and 1 when all 4 ServingGroups serve"},
+		"one of four added serves":  {6, 3, 6, "2, and 1 when all 6 ServingGroups are serving"},
+		"the autoscaler wants less": {4, 2, 4, "2, and 1 when all 4 ServingGroups are serving"},
 		"the autoscaler wants more": {3, 2, 12, "4"},
 		"a group has failed":        {2, 1, 6, "3"},
 		"a surge serves":            {2, 3, 6, "3"},

@@ -106,7 +106,7 @@ func TestMessages(t *testing.T) {
 func TestUnknownZoneLeavesOtherWindows(t *testing.T) {
 	all := windows{movedTo("Europe/Atlantis", berlin("a", "00:00", "24:00", 4)), berlin("b", "00:00", "24:00", 2)}
 	got, err := At(&gangwayv1alpha1.ModelAutoscalerSpec{Schedules: &all}, time.Now())
-	if got.Window != "b" || err == nil || err.Error() != `window "a": unknown time zone Europe/Atlantis` {
+	if got.Window != "b" || err == nil || err.Error() != `schedule "a": unknown time zone Europe/Atlantis` {
 		t.Errorf("got %+v and %v", got, err)
 	}
 }

@@ -22,7 +22,7 @@ var Faults = map[string]Fault{
 	"torch-old-driver": {
 		"Error", "(EngineCore pid=7) RuntimeError: The NVIDIA driver on your system is too old (found version 12040).\n" +
 			"(APIServer pid=1) RuntimeError: Engine core initialization failed. See root cause above.\n",
-		"too old for the image", "needs 580 or later",
+		"too old for the image", "requires 580 or later",
 	},
 	"torch-warning": {
 		"Error", "UserWarning: CUDA initialization: The NVIDIA driver on your system is too old (found version 12040).\nRuntimeError: No CUDA GPUs are available\n",

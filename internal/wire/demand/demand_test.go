@@ -135,11 +135,11 @@ func TestSum(t *testing.T) {
 		},
 		"a missing report takes nothing away": {
 			[]Plane{plane("a", "", a), plane("b", "", b), {Name: "c", Missing: "is gone"}},
-			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "data plane c is gone"},
+			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "proxy Pod c is gone"},
 		},
 		"nor does an old one": {
 			[]Plane{plane("a", "", a), plane("b", "is old", b)},
-			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "data plane b is old"},
+			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "proxy Pod b is old"},
 		},
 	} {
 		if diff := cmp.Diff(tc.want, Sum(tc.planes, "m")); diff != "" {

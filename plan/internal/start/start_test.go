@@ -30,7 +30,7 @@ func restarted(count int32, began, ended int) corev1.ContainerStatus {
 func placed(pods ...*state.Pod) Observed { return Observed{IsPlaced: true, Pods: pods} }
 
 func TestJudge(t *testing.T) {
-	const crashes, noRoom = `container "vllm" ended with exit code 2: wrong flag`, "the model is scaling up from zero, but there is no capacity for its first replica"
+	const crashes, noRoom = `container "vllm" terminated with exit code 2: wrong flag`, "the model is scaling up from zero, but there is no capacity for its first replica"
 	const notCreated = "its Pods cannot be created: no"
 	waiting := func(reason string) Observed {
 		return placed(podWith(0, corev1.ContainerStatus{Name: "vllm", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason}}}))
