@@ -46,7 +46,7 @@ func TestAnAbortedAnswerCountsAsFailed(t *testing.T) {
 			for range 10 {
 				if _, got := b.ask(t, "alice", c.path, c.body); got == c.answer {
 					aborted++
-					b.logged(t, http.StatusOK, "the engine has aborted the answer")
+					b.logged(t, http.StatusOK, "the engine aborted the response")
 				} else {
 					b.logged(t, http.StatusOK, "")
 				}
@@ -92,7 +92,7 @@ func TestAnAnswerThatItsClientAbortsBlamesNoServer(t *testing.T) {
 	t.Run("by its own ID, through another data plane", func(t *testing.T) {
 		b := newFleet(t, 2, func(w http.ResponseWriter, c fleetCall) { answerWith(http.StatusOK, abortedWhole)(w, c.Request) }, ejectsAtOnce)
 		b.ask(t, "alice", "", `{"model":"chat","rid":"mine"}`)
-		if line := b.logged(t, http.StatusOK, "the answer was aborted for a client"); line.InputTokens != 7 {
+		if line := b.logged(t, http.StatusOK, "the response was aborted on behalf of a client"); line.InputTokens != 7 {
 			t.Errorf("the client pays for %d tokens of its prompt, want 7", line.InputTokens)
 		}
 		b.expectFailures(t, "499", "1")
@@ -136,7 +136,7 @@ func TestAnAbortedPartFailsItsList(t *testing.T) {
 		answerWith(http.StatusOK, `{"choices":[{"index":0,"text":"a","finish_reason":"`+reason+`"}]}`)(w, c.Request)
 	}, func(s *ir.Snapshot) { queued(s) })
 	b.ask(t, "alice", "/v1/completions", `{"model":"chat","prompt":["first","second","third"]}`)
-	if line := b.logged(t, http.StatusOK, "the engine has aborted the answer"); line.Attempts != 3 {
+	if line := b.logged(t, http.StatusOK, "the engine aborted the response"); line.Attempts != 3 {
 		t.Errorf("the list has had %d parts, want 3", line.Attempts)
 	}
 }
@@ -152,6 +152,6 @@ func TestAnAbortOfDecodeCountsForItsRole(t *testing.T) {
 		return true
 	})
 	b.expectChat(t, http.StatusOK, streamedChat)
-	b.logged(t, http.StatusOK, "the engine has aborted the answer")
+	b.logged(t, http.StatusOK, "the engine aborted the response")
 	b.expectMetric(t, "gangway_proxy_role_request_duration_seconds", `_count{error_type="5xx",model="llm",role="decode",route="all"} 1`)
 }

@@ -111,7 +111,7 @@ func TestAHostWithManyModelsSaysThatAKeyHasExpired(t *testing.T) {
 			h.Policies[i].SetName(model)
 		}
 		h.Secrets[knowing].Data["bob"] = []byte(tokenpolicy.Key{Hash: tokenpolicy.Hash("sk-bob"), Expires: time.Unix(0, 0)}.Line())
-		const expired = `^401 .*"expired_api_key".*has expired at 1970-01-01T00:00:00Z`
+		const expired = `^401 .*"expired_api_key".*expired at 1970-01-01T00:00:00Z`
 		newBed(t, h.snapshot()).expectAnswers(t, map[string]string{chatOf("one"): expired, "GET /v1/models": expired}, asBob)
 	}
 }

@@ -273,7 +273,7 @@ func TestAStreamThatFailsCostsItsUsageOrElseItsOutput(t *testing.T) {
 		failed := eventOf(`{"type":"response.failed","response":{"error":{"code":"server_error"},"usage":` + usage + `}}`)
 		b := newObserved(t, addTokenPolicy(modelWith("", []ir.Endpoint{backend(t, streaming(delta, failed))}), keeping(t, flatPrices), "alice"))
 		b.begin(t, "80", strings.Replace(chatText(`{"stream":true}`, asAlice), "chat/completions", "responses", 1))
-		b.logged(t, http.StatusOK, "the stream has failed")
+		b.logged(t, http.StatusOK, "the stream failed")
 		if row := b.onlyRow(t); fmt.Sprint(row.Cost, row.Estimated.Cost) != want {
 			t.Errorf("with the usage %s: got %+v, want the cost and its estimated part %s", usage, row, want)
 		}

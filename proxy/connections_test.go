@@ -381,7 +381,7 @@ func TestMetricsAndAccessLogOfConnections(t *testing.T) {
 		t.Errorf("access log (-want +got):\n%s", diff)
 	}
 	if err := testutil.GatherAndCompare(registry, strings.NewReader(`
-# HELP gangway_proxy_active_connections Number of open connections without HTTP and of UDP sessions.
+# HELP gangway_proxy_active_connections Number of open non-HTTP connections and UDP sessions.
 # TYPE gangway_proxy_active_connections gauge
 gangway_proxy_active_connections 0
 # HELP gangway_proxy_connections_total `+connectionsHelp+`

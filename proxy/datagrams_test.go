@@ -175,7 +175,7 @@ func TestSessionsEndWithoutDatagrams(t *testing.T) {
 	_, first := ask(t, c)
 	gangwaytesting.Eventually(t, "the session has ended", func(context.Context) error {
 		return testutil.GatherAndCompare(registry, strings.NewReader(`
-# HELP gangway_proxy_active_connections Number of open connections without HTTP and of UDP sessions.
+# HELP gangway_proxy_active_connections Number of open non-HTTP connections and UDP sessions.
 # TYPE gangway_proxy_active_connections gauge
 gangway_proxy_active_connections 0
 `), "gangway_proxy_active_connections")

@@ -125,11 +125,11 @@ func TestFailuresUnderStatus200(t *testing.T) {
 		logged, kind string
 		output       int64
 	}{
-		"first":            {[]string{eventOf(engineError), doneEvent}, 500, engineError, 3, "the stream has failed with status 500 (InternalServerError)", "5xx", 0},
-		"after two tokens": {[]string{tokenEvent, tokenEvent, eventOf(engineError), doneEvent}, 200, "", 3, "the stream has failed with status 500", "5xx", 2},
+		"first":            {[]string{eventOf(engineError), doneEvent}, 500, engineError, 3, "the stream failed with status 500 (InternalServerError)", "5xx", 0},
+		"after two tokens": {[]string{tokenEvent, tokenEvent, eventOf(engineError), doneEvent}, 200, "", 3, "the stream failed with status 500", "5xx", 2},
 		"no event":         {nil, 502, request.ErrNoResponse.Message, 3, "127.0.0.1", "5xx", 0},
-		"a dead engine":    {[]string{tokenEvent, eventOf(deadEngine), doneEvent}, 200, "", 1, "the stream has failed with status 500", "5xx", 1},
-		"a bad request":    {[]string{eventOf(clientError), doneEvent}, 200, "", 9, "the stream has failed with status 400", "4xx", 0},
+		"a dead engine":    {[]string{tokenEvent, eventOf(deadEngine), doneEvent}, 200, "", 1, "the stream failed with status 500", "5xx", 1},
+		"a bad request":    {[]string{eventOf(clientError), doneEvent}, 200, "", 9, "the stream failed with status 400", "4xx", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			wouldMove := tc.status != http.StatusOK
@@ -284,7 +284,7 @@ func TestErrorEventsOfAnthropic(t *testing.T) {
 	text := eventOf(`{"type":"content_block_delta","index":0,"delta":{"type":"text_delta","text":"a"}}`)
 	b = newProviderBed(t, onlyProvider(t, streaming(eventOf(`{"type":"message_start"}`), text, overloaded), anthropicFormat))
 	b.expectChat(t, http.StatusOK, streamedChat)
-	b.logged(t, http.StatusOK, "the stream has failed with status 503 (overloaded_error)")
+	b.logged(t, http.StatusOK, "the stream failed with status 503 (overloaded_error)")
 }
 
 func TestAFullEngineKeepsItsConversations(t *testing.T) {
@@ -374,7 +374,7 @@ func TestTimeoutsForTokens(t *testing.T) {
 			if _, got := b.expectChat(t, http.StatusOK, streamedChat); !strings.HasPrefix(got, tokenEvent+`data: {"error":{"code":"betweenTokens_timeout"`) {
 				t.Errorf("got %q", got)
 			}
-			b.logged(t, http.StatusOK, "the stream has failed with status 504 (betweenTokens_timeout)")
+			b.logged(t, http.StatusOK, "the stream failed with status 504 (betweenTokens_timeout)")
 		}
 		b.expectEjected(t, 1)
 	})

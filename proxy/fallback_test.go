@@ -65,7 +65,7 @@ func TestTheFirstFailureStandsIfAFallbackCannotTakeARequest(t *testing.T) {
 		"no translation":         {[]http.HandlerFunc{echo}, `"n":2`, "provider0: the field n cannot be translated"},
 		"a refusal":              {[]http.HandlerFunc{(&strictProvider{refusal: newerClaude}).ServeHTTP}, `"stop":"\n"`, "provider0: status 400"},
 		"an unknown model":       {[]http.HandlerFunc{answerWith(404, "private")}, `"n":1`, "provider0: status 404"},
-		"a wrong credential":     {[]http.HandlerFunc{answerWith(401, "private")}, `"n":1`, "provider0: the provider refused the credential"},
+		"a wrong credential":     {[]http.HandlerFunc{answerWith(401, "private")}, `"n":1`, "provider0: the provider rejected the AIService's credential"},
 		"no retry would help":    {[]http.HandlerFunc{answerWith(429, "private", "X-Should-Retry", "false")}, `"n":1`, "provider0: status 429"},
 		"a refusal in a stream":  {[]http.HandlerFunc{answerWith(200, refusingEvent, "Content-Type", "text/event-stream")}, `"stream":true`, "provider0: status 400"},
 		"after another has none": {[]http.HandlerFunc{answerWith(500, "private"), answerWith(400, "private")}, `"n":1`, "provider0: status 500; provider1: status 400"},

@@ -108,7 +108,7 @@ func TestErrorsForGRPC(t *testing.T) {
 	}{
 		"no route":         {ir.Route{Match: ir.Match{Path: ir.Value{Kind: ir.Exact, Value: "/other"}}, Status: 200}, codes.Unimplemented, `no route matches the request for the host "llm.example.com"`},
 		"no server":        {ir.Route{Match: all, Backends: []ir.WeightedBackend{{Backend: "llm", Weight: 1}}}, codes.Unavailable, "the backend has no server that accepts connections"},
-		"no valid backend": {ir.Route{Match: all, Backends: []ir.WeightedBackend{{Weight: 1}}}, codes.Unknown, "the backend of the route does not exist"},
+		"no valid backend": {ir.Route{Match: all, Backends: []ir.WeightedBackend{{Weight: 1}}}, codes.Unknown, "the route's backend does not exist"},
 		"fixed response":   {ir.Route{Match: all, Status: http.StatusForbidden}, codes.PermissionDenied, ""},
 		"redirect":         {ir.Route{Match: all, Redirect: &ir.Redirect{Host: "other", Status: http.StatusFound}}, codes.Unknown, ""},
 	} {

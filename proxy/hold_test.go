@@ -47,7 +47,7 @@ func TestHeldRequestsAreAnswered(t *testing.T) {
 func TestHeldRequestsOutlastTheirListener(t *testing.T) {
 	awake := sleepingModel(time.Hour, backend(t, http.HandlerFunc(echo)))
 	for name, end := range map[string]func(*bed){
-		"the data plane stops": func(b *bed) {
+		"the proxy is shutting down": func(b *bed) {
 			go b.Close()
 			gangwaytesting.Eventually(t, "it stops", func(context.Context) error {
 				b.Proxy.mu.Lock()
@@ -104,8 +104,8 @@ func TestCopiesOfAHeldBodyCount(t *testing.T) {
 	b := newBed(t, s, func(o *Options) { o.BodyBufferBudget = maxBuffered })
 	// A stream gets a copy that asks for the usage.
 	for stream, want := range map[bool]string{
-		false: "the model is waking up, and is not ready yet; try again",
-		true:  "the model is waking up, and too many requests wait for it; try again",
+		false: "the model is scaling up from zero and is not ready yet; try again",
+		true:  "the model is scaling up from zero and too many requests are waiting for it; try again",
 	} {
 		b.awaitFreeBudget(t)
 		prompt := fmt.Sprintf(`{"stream":%t,"prompt":%q}`, stream, strings.Repeat("x", maxBuffered/3))
@@ -128,7 +128,7 @@ func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
 	s := sleepingModel(time.Millisecond, backend(t, http.HandlerFunc(echo)))
 	z := &s.Backends[0].ScaleToZero
 	z.Yield, z.HoldsRequests, z.WaitsForTurn = time.Second, true, true
-	if _, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "a busy model keeps the GPUs") {
+	if _, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "in use by a busy model") {
 		t.Errorf("got %s", got)
 	}
 }
@@ -144,7 +144,7 @@ func TestOnlyARequestThatGoesElsewhereLeavesAWish(t *testing.T) {
 		})
 	}
 	alone := newBed(t, s)
-	if _, got := alone.expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "has failed to start") {
+	if _, got := alone.expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "failed to start") {
 		t.Errorf("got %s", got)
 	}
 	awaitUse(alone, demand.Quiet)

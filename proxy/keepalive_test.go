@@ -217,7 +217,7 @@ func TestAResponseThatIsNoStreamAfterAKeepAlive(t *testing.T) {
 		"compressed":       {compressed, 400, "BadRequestError", "too long", ""},
 		"plain text":       {answerWith(503, "two\n\nlines\n"), 503, "", "two\n\nlines", ""},
 		"no text":          {answerWith(404, ""), 404, "", "Not Found", ""},
-		"a failed stream":  {streaming(eventOf(engineError)), 500, "InternalServerError", "it broke", "the stream has failed"},
+		"a failed stream":  {streaming(eventOf(engineError)), 500, "InternalServerError", "it broke", "the stream failed"},
 		"no response":      {closing, 502, "no_response", request.ErrNoResponse.Message, "127.0.0.1"},
 		"a whole answer":   {answerWith(200, `{"usage":{"prompt_tokens":10}}`), 502, "no_stream", errNoStream.Message, errNoStream.Message},
 		"a redirect":       {answerWith(307, "", "Location", "/"), 502, "no_stream", errNoStream.Message, errNoStream.Message},

@@ -20,7 +20,7 @@ func TestLargeHeadersAreRefusedLoggedAndCounted(t *testing.T) {
 	ofSize := func(size int) string {
 		return strings.Replace(getRoot, "/", "/"+strings.Repeat("a", size-len(getRoot)), 1)
 	}
-	const cause = "the headers of the request have more than 2000 bytes"
+	const cause = "the request headers are larger than 2000 bytes"
 	for _, size := range []int{2001, 100_000} {
 		c := b.begin(t, "80", ofSize(2000))
 		expectStatus(t, c, 200)
@@ -55,7 +55,7 @@ func TestLargeHeadersShareABudget(t *testing.T) {
 
 func TestLargeBodiesAreRefused(t *testing.T) {
 	bothVersions(t, func(t *testing.T, version func(*http.Protocols, bool)) {
-		const limit, cause = 100_000, "the body of the request has more than 100000 bytes"
+		const limit, cause = 100_000, "the request body is larger than 100000 bytes"
 		b := newObserved(t, snapshot(backend(t, http.HandlerFunc(echo))), func(o *Options) { o.MaxBodySize = limit })
 		client := b.client(t, version)
 		post(t, client, io.LimitReader(zeros{}, limit))

@@ -325,7 +325,7 @@ func TestAFallbackGetsAWholeListOrNothing(t *testing.T) {
 	if rest, err := io.ReadAll(events); err != nil || strings.Count(string(rest), "data:") != 1 || !strings.Contains(string(rest), `data: {"error":`) {
 		t.Errorf("the stream ends with %s and the error %v", rest, err)
 	}
-	b.logged(t, http.StatusOK, "the stream has failed with status 500")
+	b.logged(t, http.StatusOK, "the stream failed with status 500")
 }
 
 func TestARetryRepeatsOnlyItsPart(t *testing.T) {

@@ -77,7 +77,7 @@ func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 	}
 	gauge("gangway_proxy_active_requests", "Number of open requests.", l.requests.Load)
 	gauge("gangway_proxy_client_connections", "Number of open client connections.", func() int64 { return int64(l.conns.count()) })
-	gauge("gangway_proxy_client_connections_limit", "Limit on open client connections, and on open requests.", func() int64 { return int64(l.conns.limit) })
+	gauge("gangway_proxy_client_connections_limit", "Maximum number of open client connections. The same limit applies to open requests.", func() int64 { return int64(l.conns.limit) })
 	gauge("gangway_proxy_buffered_body_bytes", "Memory used by buffered request bodies.", l.bodies.Used)
 	gauge("gangway_proxy_buffered_body_bytes_limit", "Memory limit for buffered request bodies.", func() int64 { return l.bodies.Total })
 }

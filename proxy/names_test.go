@@ -141,7 +141,7 @@ func TestAnAliasIsAnsweredBeforeItsNameHasAServer(t *testing.T) {
 	b.expectServers(t, "chat", "old")
 	b.expectAnswers(t, map[string]string{
 		"GET /v1/realtime?model=chat":                   `^200 {"model":"chat"}`,
-		"POST /v1/chat/completions " + askFor("second"): "^503 .*none of its ready servers has this name",
+		"POST /v1/chat/completions " + askFor("second"): "^503 .*none of its ready servers serves this name",
 	})
 }
 

@@ -95,10 +95,10 @@ gangway_proxy_active_requests 0
 gangway_proxy_requests_total{code="2xx",route="ai/llm"} 3
 gangway_proxy_requests_total{code="4xx",route=""} 1
 gangway_proxy_requests_total{code="5xx",route="ai/old"} 1
-# HELP gangway_proxy_upstream_connection_failures_total Number of connections to servers of backends that could not be opened.
+# HELP gangway_proxy_upstream_connection_failures_total Number of failed attempts to connect to backend servers.
 # TYPE gangway_proxy_upstream_connection_failures_total counter
 gangway_proxy_upstream_connection_failures_total 1
-# HELP gangway_proxy_upstream_ejections_total Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row.
+# HELP gangway_proxy_upstream_ejections_total Number of times a server was temporarily ejected because it was unreachable or failed several consecutive requests.
 # TYPE gangway_proxy_upstream_ejections_total counter
 gangway_proxy_upstream_ejections_total 1
 `), "gangway_proxy_active_requests", "gangway_proxy_requests_total", "gangway_proxy_upstream_connection_failures_total", "gangway_proxy_upstream_ejections_total"); err != nil {

@@ -180,7 +180,7 @@ func TestSGLangGetsNoRequestForSeveralChoices(t *testing.T) {
 		`generate {"text":"a","sampling_params":{"n":2}}`, `generate {"text":["a"],"sampling_params":[{"n":2}]}`,
 		`generate {"text":"a","sampling_params":{"n":1,"\u006e":2}}`,
 	} {
-		b.expectAnswers(t, map[string]string{"POST /v1/" + request: "^400 .*n is above 1"}, "Content-Type: application/json")
+		b.expectAnswers(t, map[string]string{"POST /v1/" + request: "^400 .*n is greater than 1"}, "Content-Type: application/json")
 	}
 	b.take("")
 }
@@ -236,7 +236,7 @@ func TestAStreamOfSGLangEndsWithTheFailureOfPrefill(t *testing.T) {
 	if text, err := io.ReadAll(response.Body); err != nil || !strings.Contains(string(text), "prefill_failed") {
 		t.Errorf("the stream has %s: %v", text, err)
 	}
-	b.logged(t, http.StatusOK, "the stream has failed with status 500")
+	b.logged(t, http.StatusOK, "the stream failed with status 500")
 	b.expectEjected(t, 0) // Decode was silent for a reason.
 }
 

@@ -178,7 +178,7 @@ func TestAClientThatIsNoLongerAllowedLosesItsStoredResponses(t *testing.T) {
 	}
 	b.apply(t, allowing("alice"))
 	before := requestsOf(stores...)
-	b.responses(t, "", option.WithAPIKey("sk-bob")).wantRefused(id, http.StatusNotFound, "no model of this host has stored it")
+	b.responses(t, "", option.WithAPIKey("sk-bob")).wantRefused(id, http.StatusNotFound, "no model on this host stored it")
 	for _, model := range []string{"secret", "best", "public"} {
 		b.responses(t, model, option.WithAPIKey("sk-bob")).wantRefused(id, http.StatusNotFound, "not_found")
 	}

@@ -200,7 +200,7 @@ func TestClientsOfAnthropicGetErrorsInItsForm(t *testing.T) {
 		{answerWith(529, overloaded), aiservice.Anthropic, 529, "overloaded_error", "Overloaded"},
 		{answerWith(502, "<html>"), aiservice.Anthropic, 502, "api_error", "status 502"},
 		{answerWith(403, `{"error":{"message":"not sk-provider"}}`), aiservice.Anthropic, 403, "permission_error", "not REDACTED"},
-		{answerWith(401, overloaded), aiservice.Anthropic, 502, "api_error", "refused the credential"},
+		{answerWith(401, overloaded), aiservice.Anthropic, 502, "api_error", "rejected the AIService's credential"},
 		{echo, aiservice.OpenAI, 404, "not_found_error", "only POST /v1/chat/completions"},
 	} {
 		b := newProviderBed(t, onlyProvider(t, c.provider, withFormat(c.format)))

@@ -155,9 +155,9 @@ func TestProviderFailures(t *testing.T) {
 		"down":        {answerWith(500, "down"), retries, 500, 3, "down", ""},
 		"long wait":   {answerWith(429, "", "Retry-After", "60"), retries, 429, 1, "Retry-After:[60]", ""},
 		"certificate": {echo, func(c *aiservice.Config) { c.Authorities, c.Retries = nil, 2 }, 502, 1, "provider_failed", noValidResponse + ": tls"},
-		"address":     {echo, func(c *aiservice.Config) { c.URL = "https://llm.example.com/v1" }, 502, 1, "provider_address_refused", "the Gateway does not allow the address of the provider"},
+		"address":     {echo, func(c *aiservice.Config) { c.URL = "https://llm.example.com/v1" }, 502, 1, "provider_address_refused", "the Gateway does not allow the provider's address"},
 		"silence":     {neverAnswers, func(c *aiservice.Config) { c.Timeout = 50 * time.Millisecond }, 504, 1, "timeout", request.ErrTimeout.Message + ": spec.timeout"},
-		"format":      {answerWith(200, "private"), anthropicFormat, 502, 1, "provider_failed", noValidResponse + ": the answer"},
+		"format":      {answerWith(200, "private"), anthropicFormat, 502, 1, "provider_failed", noValidResponse + ": the provider's response"},
 		"overloaded":  {answerWith(529, `{"error":{"message":"Full"}}`), anthropicFormat, 503, 1, `"message":"Full"`, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -211,4 +211,4 @@ func refusedSchema(schema gjson.Result) string {
 	return ""
 }
 
-const noValidResponse = "the provider of the model gave no valid response"
+const noValidResponse = "the model's provider did not return a valid response"

@@ -274,7 +274,7 @@ func TestAQuarantineHoldsOnlyThatRequestOfThatClient(t *testing.T) {
 	b.ask(t, "alice", "", poison)
 	b.ask(t, "alice", "", poison)
 	b.logged(t, http.StatusBadGateway, "127.0.0.1")
-	b.logged(t, http.StatusUnprocessableEntity, "several servers of the model have died")
+	b.logged(t, http.StatusUnprocessableEntity, "several of the model's servers crashed")
 	b.refused(t, request.LimitQuarantine, 1)
 	if _, got := b.ask(t, "alice", "", streamedChat); got != answered {
 		t.Errorf("another request got %q", got)

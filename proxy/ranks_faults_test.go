@@ -134,7 +134,7 @@ func TestNoAnswerLooksCompleteWhenARankDies(t *testing.T) {
 				b.kill("a1")
 				status, text := read()
 				looksComplete := slices.ContainsFunc([]string{"[DONE]", "message_stop", "response.completed"}, func(end string) bool { return strings.Contains(text, end) })
-				if looksComplete || !strings.Contains(text, "the engine has stopped") || members == nil && status != http.StatusBadGateway {
+				if looksComplete || !strings.Contains(text, "the engine stopped") || members == nil && status != http.StatusBadGateway {
 					t.Errorf("got %d %s", status, text)
 				}
 				b.expectFailures(t, "5xx", "1")

@@ -96,7 +96,7 @@ func TestARefusedTokenGetsTheReasonInItsDialect(t *testing.T) {
 	expired := staffToken("ada", oidctest.Object{"exp": 1})
 	for header, want := range map[string]string{
 		"X-None: 1":                        "no token and no API key",
-		"Authorization: Bearer opaque":     "is no token in the form of a JWT",
+		"Authorization: Bearer opaque":     "is not a JWT",
 		"Authorization: Bearer " + expired: `the token has expired; get a new one`,
 		asUser("eve", "/sales"):            `"code":"invalid_token"`,
 	} {
@@ -177,10 +177,10 @@ func TestOnASharedHostThePolicyThatKnowsACredentialGivesTheReason(t *testing.T) 
 		}
 		b := newBed(t, s)
 		for credential, want := range map[string]string{
-			"sk-alice": "the API key has expired",
+			"sk-alice": "the API key expired",
 			staffToken("ada", oidctest.Object{"exp": 1}):                   "the token has expired",
-			staffToken("ada", oidctest.Object{"aud": "mail"}):              "the audience of the token",
-			staffToken("ada", oidctest.Object{"iss": "https://x.example"}): "the issuer of the token",
+			staffToken("ada", oidctest.Object{"aud": "mail"}):              "the token's audience",
+			staffToken("ada", oidctest.Object{"iss": "https://x.example"}): "the token's issuer",
 		} {
 			b.expectAnswers(t, map[string]string{chatOf("m0"): "^401 .*" + want, "GET /v1/models": "^401 .*" + want}, "Authorization: Bearer "+credential)
 		}

@@ -172,7 +172,7 @@ func TestTheQueueOfAModelThatGoesDownEmptiesIntoItsFallback(t *testing.T) {
 	}), func(o *Options) { o.Registry = registry })
 	b.bed.startChat(t, `{"model":"big","stream":true,"stall":true,"max_tokens":1}`)
 	b.expectAnswerer(t, "big", "200 small")
-	if line := b.logged(t, http.StatusOK, ""); !strings.Contains(line.Fallback, "frozen or failing") {
+	if line := b.logged(t, http.StatusOK, ""); !strings.Contains(line.Fallback, "unresponsive or failing") {
 		t.Errorf("the access log has %+v", line)
 	}
 }

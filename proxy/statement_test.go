@@ -63,7 +63,7 @@ func TestAClientReadsItsStatementWhenItsBudgetAndLimitAreSpent(t *testing.T) {
 	b.expectStatement(t, asAlice, "usage.requests,usage.models,budgets.#.usedUp", `0,[],[false,false]`) // This takes nothing of her limit.
 	b.expectAnswers(t, map[string]string{chatOf("cheap"): "^200 "}, asAlice)
 	b.expectStatement(t, asAlice, "client,usage.input,usage.cost,usage.models.#.model,usage.stored", `"alice",10,"0.01",["ai/a"],false`)
-	b.expectAnswers(t, map[string]string{chatOf("small"): "^429 ", getStatement: "has no store", getStatement + "?month=2026-01": "^400 .*current month"}, asAlice)
+	b.expectAnswers(t, map[string]string{chatOf("small"): "^429 ", getStatement: "does not use Valkey", getStatement + "?month=2026-01": "^400 .*current month"}, asAlice)
 	b.expectStatement(t, asAlice, "budgets.#.[models,cost,tokens,spent.cost,usedUp]", `[[["big","cheap","small"],"0.01","0.01",true],[["big"],50,"0",false]]`)
 	b.expectStatement(t, asBob, "usage.models.#.model,limits.#.[requestsPerMinute,tokensPerHour,shared]", `["ai/b"],[[7],[9000,true]]`)
 	if r, _ := do(t, b.client(t), "GET http://llm/v1/gangway/usage", "X-Api-Key: sk-bob"); r.Header.Get("Cache-Control") != "no-store" {
@@ -112,7 +112,7 @@ func TestAStatementIsTheSameWithoutTheModelsThatAreHiddenFromItsClient(t *testin
 
 func TestWhichHostsAnswerWithAStatement(t *testing.T) {
 	const (
-		stated   = `^200 {"client":"alice","usage":null.*usage is not counted`
+		stated   = `^200 {"client":"alice","usage":null.*usage is not tracked`
 		toWeb    = "backendRefs: [{name: web, port: 80}]"
 		toEngine = "backendRefs: [{name: engine, port: 80}]"
 		prefixed = "matches: [{path: {value: /team}}], filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: /}}}], "
@@ -204,6 +204,6 @@ func TestAStatementHasTheUsageOfAllDataPlanesAndOutlastsTheStore(t *testing.T) {
 
 	store.Kill()
 	b.expectStatement(t, asBob, "usage,budgets.0.spent.input", "null,10")
-	b.expectAnswers(t, map[string]string{getStatement: "^200 .*cannot be read now"}, asBob)
+	b.expectAnswers(t, map[string]string{getStatement: "^200 .*cannot be read right now"}, asBob)
 	store.Restart(t)
 }

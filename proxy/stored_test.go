@@ -151,7 +151,7 @@ func TestForgedAndForeignIDsReachNoServer(t *testing.T) {
 		alice := b.responses(t, "chat", asAlice)
 		id := alice.create("one", "").ID
 
-		b.responses(t, "chat", option.WithAPIKey("sk-bob")).wantRefused(id, http.StatusNotFound, "has not given this id to this API client")
+		b.responses(t, "chat", option.WithAPIKey("sk-bob")).wantRefused(id, http.StatusNotFound, "did not issue this ID to this API client")
 		b.responses(t, "chat").wantRefused(id, http.StatusUnauthorized, "API key")
 		for _, forged := range []string{id[:len(id)-1], id + "0", id[:7] + "0" + id[7:], strings.ToLower(id), "resp_gw", id + strings.Repeat("z", 20_000)} {
 			alice.wantRefused(forged, http.StatusNotFound, "was not found")
@@ -257,7 +257,7 @@ func TestServerOfAResponseAcceptsNoConnections(t *testing.T) {
 	id := newBed(t, s).responses(t, "chat").create("one", "").ID
 	own.Close()
 	s.Endpoints[0].Addresses = append(s.Endpoints[0].Addresses, backend(t, other))
-	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, "the server that stored the response accepts no connections")
+	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, "the server that stored the response is not accepting connections")
 	if requestsOf(other) != 0 {
 		t.Error("another server got a request")
 	}

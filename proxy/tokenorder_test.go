@@ -107,7 +107,7 @@ func TestTokensByClientAndModel(t *testing.T) {
 	stream := b.occupy(t, asBob)
 	b.apply(t, addTokenPolicy(countingSnapshot(t), limit, "alice"))
 	_ = stream.Close()
-	awaitMetric(t, "the stream has ended", b.metrics.models.Requests, 0)
+	awaitMetric(t, "the stream ended", b.metrics.models.Requests, 0)
 	text, err := testutil.CollectAndFormat(registry, expfmt.TypeTextPlain, name)
 	_, got, _ := strings.Cut(strings.ReplaceAll(string(text), name, ""), "counter\n")
 	const want = `{client="alice",model="llm",policy="ai/p0",type="cached"} 8

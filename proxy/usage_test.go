@@ -181,8 +181,8 @@ func TestABudgetIsForEachClientWhateverTheScope(t *testing.T) {
 	metrics.expectMetric(t, "gangway_proxy_budget_spent_ratio", `{client="alice",policy="ai/p0"} 0.5`)
 	b.expectChat(t, http.StatusOK, `{"max_tokens":2,"user":"b"}`, asAlice)
 	h, text := b.expectChat(t, http.StatusTooManyRequests, `{"user":"c"}`, asAlice)
-	want := `{"error":{"code":"insufficient_quota","message":"the budget of 0.0528 per month is spent; it resets on ` +
-		spending.Month.End(time.Now()).Format(time.DateOnly) + ` at 00:00 UTC, or ask for a higher one","type":"insufficient_quota"}}` + "\n"
+	want := `{"error":{"code":"insufficient_quota","message":"the budget of 0.0528 per month is spent; wait until it resets on ` +
+		spending.Month.End(time.Now()).Format(time.DateOnly) + ` at 00:00 UTC, or ask for a higher budget","type":"insufficient_quota"}}` + "\n"
 	if text != want || h.Get("X-Should-Retry") != "false" || h.Get("Retry-After") != "" {
 		t.Errorf("got %v %s", h, text)
 	}
@@ -270,7 +270,7 @@ func TestAReportSaysThatAFullStoreLacksUsage(t *testing.T) {
 	store.Do(t, "CONFIG", "SET", "maxmemory", "1")
 	b.expectChat(t, http.StatusOK, `{}`, asAlice)
 	gangwaytesting.Eventually(t, "the report says what it lacks", func(context.Context) error {
-		return gangwaytesting.Equal("1 [recent usage is missing, because its store does not take it: "+storefailure.Explain(storefailure.OutOfMemory)+"]", read())
+		return gangwaytesting.Equal("1 [recent usage is missing, because it cannot be written to Valkey: "+storefailure.Explain(storefailure.OutOfMemory)+"]", read())
 	})
 	store.Do(t, "CONFIG", "SET", "maxmemory", "0")
 	gangwaytesting.Eventually(t, "the report is complete", func(context.Context) error { return gangwaytesting.Equal("2 []", read()) })

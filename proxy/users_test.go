@@ -234,7 +234,7 @@ func TestAnInvalidNameGets400OnASharedHost(t *testing.T) {
 	h := smallAndBig(t).withTerms("llm", usersOfTeam, entryOfTeam(), "support=sk-support").withTerms("a", "allowedClients: [support]")
 	b := newBed(t, h.snapshotWith(countingEngines))
 	for want, headers := range map[string][]string{
-		"has 257 bytes, but at most 256": {asPage, forUser(strings.Repeat("x", 257))},
+		"is 257 bytes long, but at most 256": {asPage, forUser(strings.Repeat("x", 257))},
 		"use another name":               {asPage, forUser(spending.OtherUsers)},
 		"2 times; send it once":          {asPage, forUser("a"), forUser("b")},
 	} {

@@ -128,7 +128,7 @@ func TestPluginABI(t *testing.T) {
 		{do: "wrap-parts", path: "/events", want: "[data: 1\n"},
 		{path: "/size", body: strings.Repeat(long, 20), want: " 2000000 "},
 		{path: "/trailers", want: "text map[X-Sum:[1] X-Trailers:[1]]"},
-		{do: "pause", body: "abc", want: "503 [] a plugin of the route failed"},
+		{do: "pause", body: "abc", want: "503 [] a plugin on the route failed"},
 		{do: "invalid-reply", want: "503 []"},
 		{do: "trap", want: "503 []"},
 		{do: "metrics", want: "200 "},

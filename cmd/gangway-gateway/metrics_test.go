@@ -43,7 +43,7 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Metrics of the Gateway's control plane", registered, meanings)
+	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Control plane metrics", registered, meanings)
 	gangwaytesting.Golden(t, file, []byte(text))
 }
 

@@ -135,7 +135,7 @@ func TestDataPlaneIsServedUntilTheEnd(t *testing.T) {
 		t.Fatalf("the response has %d listeners, want 1 (%v)", len(response.GetResources()), err)
 	}
 
-	for node, want := range map[string]string{"/llm/pod": "are not fetched for Gateway", "/other/pod": "certificate does not have the URI"} {
+	for node, want := range map[string]string{"/llm/pod": "are not fetched for Gateway", "/other/pod": "certificate does not contain the URI"} {
 		_, err := jwks.Refresh(t.Context(), connection, jwks.Request{Node: namespace + node, KeySetID: "unknown"})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s asks for the keys of an issuer: got %v, want %s", node, err, want)
@@ -154,7 +154,7 @@ func TestDataPlaneIsServedUntilTheEnd(t *testing.T) {
 	if err := p.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := stream.Recv(); status.Code(err) != codes.Unavailable || !strings.Contains(err.Error(), "the control plane stops") {
+	if _, err := stream.Recv(); status.Code(err) != codes.Unavailable || !strings.Contains(err.Error(), "the control plane is shutting down") {
 		t.Errorf("the stream ended with %v", err)
 	}
 	log, err := p.wait(t)
@@ -178,7 +178,7 @@ func TestLateComponentIsNamed(t *testing.T) {
 	}
 	p := start(t, server.Environment.KubeConfig, namespace, "startupTimeout: 10s")
 	const missing = "missing: CA in Secret gangway-gateway-ca"
-	gangwaytesting.Eventually(t, "readyz names what is missing", func(ctx context.Context) error {
+	gangwaytesting.Eventually(t, "readyz lists what is missing", func(ctx context.Context) error {
 		if err := p.ready(ctx); err == nil || err.Error() != "503 Service Unavailable: "+missing+"\n" {
 			return fmt.Errorf("the response is %w", err)
 		}

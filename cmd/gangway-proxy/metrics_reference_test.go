@@ -109,7 +109,7 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Metrics of data planes", served, meanings)
+	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Proxy metrics", served, meanings)
 	gangwaytesting.Golden(t, file, []byte(text))
 }
 

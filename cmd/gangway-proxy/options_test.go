@@ -45,7 +45,7 @@ func TestInvalidFlags(t *testing.T) {
 		"--max-body-size=100m":             `--max-body-size: Invalid value: "100m": must be a number of bytes, or 0 for no limit; for example 100Mi`,
 		"--body-buffer-budget=0":           `--body-buffer-budget: Invalid value: "0": must be a positive number of bytes; for example 64Mi`,
 		"--client-timeout=0s":              `--client-timeout: Invalid value: "0s": must be positive; for example 1m`,
-		"--tracing-endpoint=http://c:4317": `--tracing-endpoint: Invalid value: "http://c:4317": has the port of OTLP over gRPC; use the scheme grpc or grpcs, or the port 4318`,
+		"--tracing-endpoint=http://c:4317": `--tracing-endpoint: Invalid value: "http://c:4317": uses the port for OTLP over gRPC; use the grpc or grpcs scheme, or port 4318`,
 		"--access-log=text":                `--access-log: Invalid value: "text": must be json or off`,
 	} {
 		code, _, stderr := runWith(t, append(valid, arg)...)

@@ -46,7 +46,7 @@ func TestModelWaitsForTheMemoryOfOthers(t *testing.T) {
 	first := in.createSized(t, "first", 25, 256<<10)
 	awaitReady(t, first, "ServingGroup")
 	second := in.createSized(t, "second", 25, 256<<10)
-	awaitReady(t, second, "hold 16 beside those of the other models")
+	awaitReady(t, second, "handle only 16 in addition to those of the other models")
 	must(t, server.Client.Delete(t.Context(), first))
 	awaitReady(t, second, "ServingGroup")
 }

@@ -230,7 +230,7 @@ func TestStartErrorIsOneLine(t *testing.T) {
 		},
 		"API server does not run": {
 			args: []string{"--kubeconfig=" + unreachable}, code: command.ExitFailed,
-			want: []string{"the API server at ", unused, "does not respond", "connection refused", "check that it runs"},
+			want: []string{"the API server at ", unused, "does not respond", "connection refused", "check that it is running"},
 		},
 	}
 	for name, tc := range tests {

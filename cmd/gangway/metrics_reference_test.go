@@ -52,8 +52,8 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 			t.Errorf("the libraries have no metric %s", name)
 		}
 	}
-	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Metrics of Gangway", metrics, own)
-	text = gangwaytesting.ReplaceMetricsTable(t, text, "## Metrics of the libraries", metrics, libraries)
+	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Manager metrics", metrics, own)
+	text = gangwaytesting.ReplaceMetricsTable(t, text, "## Library metrics", metrics, libraries)
 	gangwaytesting.Golden(t, file, []byte(text))
 }
 

@@ -46,7 +46,7 @@ func TestMissingRolesAreReported(t *testing.T) {
 	got := runWith(t, runManager, "--kubeconfig="+file, "--log-level=error",
 		"--webhook-bind-address="+gangwaytesting.FreeAddress(t), "--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
 	assertLine(t, got, command.ExitFailed, []string{
-		"does not permit to list modelservings.workload.serving.volcano.sh", "install Gangway again in the same way as before",
+		"denies permission to list modelservings.workload.serving.volcano.sh", "reinstall Gangway with the same method as before",
 	})
 }
 

@@ -89,7 +89,7 @@ func TestChangedWebhookConfigurationsAreReported(t *testing.T) {
 		"object selector":       {mutating, func() { mutating.Webhooks[0].ObjectSelector.MatchLabels = map[string]string{"team": "a"} }, "pod.gangway.dev: objectSelector is"},
 		"namespace selector":    {mutating, func() { mutating.Webhooks[0].NamespaceSelector.MatchExpressions[0].Values[0] = "default" }, "pod.gangway.dev: namespaceSelector is"},
 		"match conditions":      {validating, func() { validating.Webhooks[0].MatchConditions[0].Expression = "false" }, "modelserving.gangway.dev: matchConditions is"},
-		"another installation":  {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Namespace = "other" }, "it calls the Gangway in namespace other instead of " + namespace},
+		"another installation":  {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Namespace = "other" }, "it calls the Gangway installation in namespace other instead of " + namespace},
 		"other path in Service": {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Path = ptr.To("/") }, `the path in clientConfig is "/", want "/mutate--v1-pod"`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -149,7 +149,7 @@ func TestSecondInstallationDoesNotStart(t *testing.T) {
 	installConfigurations(t, "first")
 	got := runWith(t, runManager, "--kubeconfig="+kubeconfig(t), "--namespace=second", "--log-level=error",
 		"--webhook-bind-address="+gangwaytesting.FreeAddress(t), "--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
-	want := outcome{Code: command.ExitFailed, Stderr: fmt.Sprintf("error: webhook configuration %s belongs to the Gangway in namespace first, and a cluster can have only one: "+
+	want := outcome{Code: command.ExitFailed, Stderr: fmt.Sprintf("error: webhook configuration %s belongs to the Gangway installation in namespace first, and a cluster can have only one: "+
 		"delete this installation in namespace second, or delete the other one and apply the manifests of this one again\n", "gangway-validating")}
 	if got != want {
 		t.Errorf("outcome = %+v, want %+v", got, want)

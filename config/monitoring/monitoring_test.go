@@ -104,7 +104,7 @@ func testQueriesUseDocumentedMetrics(t *testing.T, c component) {
 	documented := map[string]bool{
 		"up": true, "apiserver_admission_webhook_rejection_count": true, "process_cpu_seconds_total": true, "process_resident_memory_bytes": true,
 	}
-	for _, heading := range []string{"## Metrics of Gangway", "## Metrics of the libraries", "## Metrics of the Gateway's control plane", "## Metrics of data planes"} {
+	for _, heading := range []string{"## Manager metrics", "## Library metrics", "## Control plane metrics", "## Proxy metrics"} {
 		for _, row := range gangwaytesting.MarkdownTable(t, "docs/metrics.md", heading) {
 			name := strings.Trim(row[0], "`")
 			documented[name] = true

@@ -155,7 +155,7 @@ func TestPlainTextIsOnlyForTheSameMachine(t *testing.T) {
 	f := newFixture(t)
 	c := connectFrom(t, net.IPv4(10, 0, 0, 1), 9, f.serveDelta)
 	c.requests <- &discoveryv3.DeltaDiscoveryRequest{Node: node, TypeUrl: clusters}
-	if err := <-c.ended; !strings.Contains(err.Error(), "has no TLS") {
+	if err := <-c.ended; !strings.Contains(err.Error(), "does not use TLS") {
 		t.Errorf("the stream ended with %v", err)
 	}
 }

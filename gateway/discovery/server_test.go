@@ -238,7 +238,7 @@ func TestAckTimeout(t *testing.T) {
 		time.Sleep(ackTimeout - time.Millisecond)
 		p.subscribe(listeners)
 		time.Sleep(time.Millisecond)
-		if got := p.end(); !strings.Contains(got, "no answer to "+clusters) {
+		if got := p.end(); !strings.Contains(got, "no response to "+clusters) {
 			t.Errorf("the stream ended with %q", got)
 		}
 		f.expectEnd(ackTimedOut)
@@ -266,7 +266,7 @@ func TestNewerStreamSupersedes(t *testing.T) {
 		older, newer := connect(), connect()
 		older.subscribe(clusters)
 		newer.subscribe(clusters)
-		if got := older.end(); !strings.Contains(got, node.Id+" has opened another stream") {
+		if got := older.end(); !strings.Contains(got, node.Id+" opened another stream") {
 			t.Errorf("the stream ended with %q", got)
 		}
 		f.expectEnd(superseded)

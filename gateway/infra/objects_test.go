@@ -93,17 +93,17 @@ func TestInvalidParametersAreNamed(t *testing.T) {
 	check(errs,
 		"data[allowedInGateways]: must be a list of "+join(gatewayKeys()),
 		"data[clusterRanges]: must be a list of address ranges, for example 10.0.0.0/8, 192.0.2.1/32",
-		"data[image]: must be the name of an image, for example registry.example/gangway",
+		"data[image]: must be an image name, for example registry.example/gangway",
 		"data[proxy]: must be gangway or envoy",
 		"data[replica]: is not a parameter; use "+join(classKeys()),
 		"data[replicas]: must be a number from 1 to 1000",
-		"data[resources]: must be resources of a container in YAML, for example {requests",
+		"data[resources]: must be container resources in YAML, for example {requests",
 		"data[serviceType]: must be ClusterIP, NodePort or LoadBalancer",
 	)
 	_, errs = ParseParameters(map[string]string{"proxy": "envoy"}, defaults)
-	check(errs, "data[image]: another proxy needs another image, for example envoyproxy/envoy")
+	check(errs, "data[image]: a different proxy requires a different image, for example envoyproxy/envoy")
 	_, errs = ParseGatewayParameters(map[string]string{"image": "mine", "replicas": "3"}, defaults)
-	check(errs, `data[image]: the GatewayClass does not allow it; its parameter allowedInGateways has "`+join(defaults.OfGateways)+`"`)
+	check(errs, `data[image]: the GatewayClass does not allow it; its parameter allowedInGateways is "`+join(defaults.OfGateways)+`"`)
 }
 
 func TestGatewayParameters(t *testing.T) {

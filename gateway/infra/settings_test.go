@@ -48,13 +48,13 @@ func TestInvalidValues(t *testing.T) {
 		{"maxBodySize", "1e999999999", "number of bytes"},
 		{"maxConnections", "0", "from 1 to"},
 		{"clientTimeout", "0", "positive"},
-		{"tracingEndpoint", "https://user:secret@collector", `"***@collector": must have no user`},
-		{"tracingEndpoint", "https://collector?key=secret", `"https://collector?***": must have no user, query`},
+		{"tracingEndpoint", "https://user:secret@collector", `"***@collector": must not contain a user`},
+		{"tracingEndpoint", "https://collector?key=secret", `"https://collector?***": must not contain a user, query`},
 		{"tracingSampleRatio", "10%", "from 0 to 1"},
 		{"externalTrafficPolicy", "local", "Cluster or Local"},
-		{"imagePullSecrets", "other/registry", "names of Secrets"},
+		{"imagePullSecrets", "other/registry", "Secret names"},
 		{"priorityClassName", "Very High", "PriorityClass"},
-		{"nodeSelector", "pool=edge", "labels of nodes"},
+		{"nodeSelector", "pool=edge", "node labels"},
 		{"nodeSelector", "pool: a b", `"a b"`},
 		{"tolerations", "[{key: a, efect: NoSchedule}]", "efect"},
 		{"tolerations", "[{key: a, effect: Never}]", "tolerations[0].effect"},
@@ -97,7 +97,7 @@ func TestEnvoyIgnoresNoParameter(t *testing.T) {
 	class := map[string]string{keyOfGateways: "proxy image maxBodySize", "maxBodySize": "1Mi", "drainTimeout": "5m"}
 	gateway := map[string]string{"proxy": "envoy", "image": "envoy"}
 	_, errs := ParseGatewayParameters(gateway, mustParse(t, class, nil))
-	checkRefused(t, errs, "maxBodySize", "is not supported with the proxy envoy")
+	checkRefused(t, errs, "maxBodySize", "is not supported when proxy is envoy")
 
 	gateway["maxBodySize"] = ""
 	pod := dataPlane{gateway: &gatewayv1.Gateway{}, parameters: mustParse(t, class, gateway)}.pod()
@@ -166,7 +166,7 @@ func TestStalledUpdateIsReported(t *testing.T) {
 	f.create(f.gateway())
 	for want, condition := range map[string]appsv1.DeploymentCondition{
 		"cannot create Pods: no PriorityClass": {Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Message: "no PriorityClass"},
-		"do not become ready":                  {Type: appsv1.DeploymentProgressing, Status: corev1.ConditionFalse},
+		"are not becoming ready":                  {Type: appsv1.DeploymentProgressing, Status: corev1.ConditionFalse},
 	} {
 		d := f.running()
 		d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation, Replicas: 2, Conditions: []appsv1.DeploymentCondition{condition}}

@@ -19,7 +19,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 			Name: prefix + "queue_depth", Help: "Number of proxy Pods queued for a Lease update.",
 		}),
 		pending: factory.NewGauge(prometheus.GaugeOpts{
-			Name: prefix + "pending", Help: "Number of proxy Pods whose state is not written yet, including those that the queue cannot hold.",
+			Name: prefix + "pending", Help: "Number of proxy Pods with a pending Lease update, either in the queue or waiting to enter it.",
 		}),
 		enqueued: factory.NewCounter(prometheus.CounterOpts{
 			Name: prefix + "enqueued_total", Help: "Number of times a proxy Pod was queued for a Lease update.",

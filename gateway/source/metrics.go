@@ -36,7 +36,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 			Name: "gangway_gateway_objects", Help: "Number of objects in the last translation, by kind.",
 		}, []string{"kind"}),
 		published: counter("published_snapshots_total", "Number of Gateway configurations published to proxy Pods."),
-		failures:  counter("build_failures_total", "Number of configurations that failed to build, which indicates a bug. Proxy Pods keep the previous configuration."),
+		failures:  counter("build_failures_total", "Number of configurations that failed to build. Any failure indicates a bug. Proxy Pods keep the previous configuration."),
 		limited:   counter("limited_routes_total", "Number of HTTPRoutes rejected because of a limit."),
 		faulty:    counter("invalid_routes_total", "Number of routes that return status 500 because proxy Pods would reject them."),
 	}

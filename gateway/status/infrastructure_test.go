@@ -19,13 +19,13 @@ func TestRequestedAddresses(t *testing.T) {
 		t.Helper()
 		b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, "Programmed", want)
 	}
-	expect("False AddressNotUsable: Service llm-gangway does not have these addresses of spec.addresses: 192.0.2.1, 192.0.2.2.")
+	expect("False AddressNotUsable: Service llm-gangway does not have these addresses from spec.addresses: 192.0.2.1, 192.0.2.2.")
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-gangway"}}
 	b.change(service, func() {
 		service.Spec.Type = corev1.ServiceTypeLoadBalancer
 		service.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.2"}}
 	})
-	expect("False AddressNotUsable: Service llm-gangway does not have these addresses of spec.addresses: 192.0.2.1.")
+	expect("False AddressNotUsable: Service llm-gangway does not have these addresses from spec.addresses: 192.0.2.1.")
 	b.change(g, func() { g.Spec.Addresses = g.Spec.Addresses[1:] })
 	b.publish()
 	expect("True Programmed")
@@ -40,7 +40,7 @@ func TestDataPlanesThatCannotBeUpdated(t *testing.T) {
 	}
 	report, version := b.dataPlane(), b.publish()
 	b.writer.SetInfrastructure(g, "no quota", false)
-	expect("Programmed", "False Pending: The data planes could not be updated: no quota")
+	expect("Programmed", "False Pending: The proxy Pods could not be updated: no quota")
 	expect("Accepted", "True Accepted")
 	b.writer.SetInfrastructure(g, "", false)
 	report(version, "")
@@ -64,5 +64,5 @@ func TestDataPlanesThatCannotBeUpdated(t *testing.T) {
 	expect("Programmed", "True")
 	b.writer.SetInfrastructure(g, "replicas: Invalid value", true)
 	expect("Accepted", "False InvalidParameters: replicas: Invalid value")
-	expect("Programmed", "True Programmed: The data planes have the configuration, but could not be updated: replicas: Invalid value")
+	expect("Programmed", "True Programmed: The proxy Pods are configured, but could not be updated: replicas: Invalid value")
 }

@@ -50,7 +50,7 @@ func TestNewLeaderKeepsTheLagWhileTheDataPlaneGetsRequests(t *testing.T) {
 		return b.client.Get(ctx, client.ObjectKey{Namespace: b.ns, Name: "pod-0"}, &coordinationv1.Lease{})
 	})
 	b.publish()
-	b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, conditions.DataPlanesBehind, "are not in force there: pod-0")
+	b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, conditions.DataPlanesBehind, "are not in effect on them: pod-0")
 	if c := meta.FindStatusCondition(g.Status.Conditions, conditions.DataPlanesBehind); !c.LastTransitionTime.Equal(&since) {
 		t.Errorf("the condition was gone until %s", c.LastTransitionTime)
 	}

@@ -52,20 +52,20 @@ func TestPolicyNamesADataPlaneThatSendsNoKeepAlives(t *testing.T) {
 			return gangwaytesting.Equal("The BackendLBPolicy is accepted"+note, message)
 		})
 	}
-	expect("gangway", false, ". spec.keepAlive has no effect in the data plane pod-0, which is older than 0.5.0; upgrade it")
+	expect("gangway", false, ". spec.keepAlive has no effect in proxy Pod pod-0, which is older than 0.5.0; upgrade it")
 	expect("envoy", false, ". "+conditions.NoKeepAliveOnEnvoyNote)
 	expect("gangway", true, "")
 }
 
 func TestPrivatePolicyNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
 	t.Parallel()
-	testNoteOnOlderDataPlane(t, "allowedClients: [a]", "", ". spec.allowedClients closes its routes with status 503 in the data plane pod-0, which is older than 0.6.0; upgrade it")
+	testNoteOnOlderDataPlane(t, "allowedClients: [a]", "", ". spec.allowedClients makes its routes return status 503 in proxy Pod pod-0, which is older than 0.6.0; upgrade it")
 }
 
 func TestUserBudgetNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
 	t.Parallel()
-	testNoteOnOlderDataPlane(t, "userBudget: {tokens: 1}", ". Each data plane counts usage from its start; set the Gateway's parameter rateLimitStore to keep it",
-		". userBudget closes its routes with status 503 in the data plane pod-0, which is older than 0.7.0; upgrade it")
+	testNoteOnOlderDataPlane(t, "userBudget: {tokens: 1}", ". Each proxy Pod counts usage only since it started; set the Gateway's parameter rateLimitStore to persist usage",
+		". userBudget makes its routes return status 503 in proxy Pod pod-0, which is older than 0.7.0; upgrade it")
 }
 
 // testNoteOnOlderDataPlane checks the status of a policy with a field. always is what the status says in any case, and note is
@@ -127,7 +127,7 @@ func TestRouteOfAModelNamesADataPlaneThatIgnoresItsWeight(t *testing.T) {
 			return gangwaytesting.Equal("The HTTPRoute is accepted"+note, message)
 		})
 	}
-	expect("gangway", false, ". gatewayRef.weight and gatewayRef.fallback have no effect in the data plane pod-0, which is older than 0.6.0; upgrade it")
+	expect("gangway", false, ". gatewayRef.weight and gatewayRef.fallback have no effect in proxy Pod pod-0, which is older than 0.6.0; upgrade it")
 	expect("envoy", false, ". "+conditions.NoModelChoiceOnEnvoyNote)
 	expect("gangway", true, "")
 }

@@ -16,7 +16,7 @@ func TestTheConditionSlotsSaysWhereTheNumberComesFrom(t *testing.T) {
 		size demand.Size
 		want string
 	}{
-		{demand.Size{}, "Unknown: Service chat: no server has shown its size yet"},
+		{demand.Size{}, "Unknown: Service chat: no server has reported its concurrency limit yet"},
 		{demand.Size{Slots: 20, Origin: demand.VLLMFlag, IsMean: true}, "True: Service chat: a server runs 20 requests on average, from --max-num-seqs"},
 		{demand.Guess, "False: Service chat: each server runs 256 requests, a guess, because neither a flag nor the engine states a size. " +
 			"Set spec.queue.requestsPerServer"},

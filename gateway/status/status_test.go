@@ -57,7 +57,7 @@ func TestGatewayClassStatus(t *testing.T) {
 	}
 	setVersion("v1.0.0")
 	defer setVersion(consts.BundleVersion)
-	expect("SupportedVersion", `False UnsupportedVersion: CRD tcproutes.gateway.networking.k8s.io is of version "v1.0.0" of the Gateway API`)
+	expect("SupportedVersion", `False UnsupportedVersion: CRD tcproutes.gateway.networking.k8s.io is from Gateway API version "v1.0.0"`)
 }
 
 func TestGatewayStatus(t *testing.T) {
@@ -72,7 +72,7 @@ func TestGatewayStatus(t *testing.T) {
 	expect("Programmed", "False AddressNotAssigned")
 
 	report := b.dataPlane()
-	expect("Programmed", "False Pending: No data plane has connected")
+	expect("Programmed", "False Pending: No proxy Pod has connected")
 	report(first, "")
 	expect("Programmed", "True Programmed")
 	if len(g.Status.Addresses) != 1 || g.Status.Addresses[0].Value == "" {
@@ -88,7 +88,7 @@ func TestGatewayStatus(t *testing.T) {
 
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-gangway"}}
 	b.change(service, func() { service.Spec.Type = corev1.ServiceTypeLoadBalancer })
-	expect("Programmed", "False AddressNotAssigned: Service llm-gangway has the type LoadBalancer, but no load balancer has assigned an address")
+	expect("Programmed", "False AddressNotAssigned: Service llm-gangway is of type LoadBalancer, but no load balancer has assigned an address")
 	b.change(service, func() {
 		service.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}, {Hostname: "llm.example.com"}}
 	})
@@ -106,9 +106,9 @@ func TestGatewayStatus(t *testing.T) {
 
 	b.change(g, func() { g.Spec.Listeners[0].Port = 8080 })
 	second := b.publish()
-	expect("Programmed", "False Pending: No data plane has accepted generation 2 yet")
+	expect("Programmed", "False Pending: No proxy Pod has accepted generation 2 yet")
 	report(first, "port 8080 is in use")
-	expect("Programmed", "False Invalid: Data plane "+b.ns+"/llm/pod-0 reports an error of Listener: port 8080 is in use")
+	expect("Programmed", "False Invalid: Proxy Pod "+b.ns+"/llm/pod-0 reports an error for Listener: port 8080 is in use")
 	b.expect(g, listener, "Programmed", "False Invalid")
 	report(second, "")
 	expect("Programmed", "True Programmed")
@@ -142,7 +142,7 @@ func TestListenerSetStatus(t *testing.T) {
 	ofSet := func() []metav1.Condition { return set.Status.Conditions }
 	ofListener := func() []metav1.Condition { return set.Status.Listeners[0].Conditions }
 	b.expect(set, ofSet, "Accepted", "True Accepted")
-	b.expect(set, ofSet, "Programmed", "False Pending: No data plane has accepted generation 1 yet")
+	b.expect(set, ofSet, "Programmed", "False Pending: No proxy Pod has accepted generation 1 yet")
 	b.expect(set, ofListener, "Programmed", "False Pending")
 	report(version, "")
 	b.expect(set, ofSet, "Programmed", "True Programmed")
@@ -179,7 +179,7 @@ func TestListenerWithLateCertificate(t *testing.T) {
 		Data: map[string][]byte{corev1.TLSCertKey: certificate, corev1.TLSPrivateKeyKey: key},
 	})
 	version := b.publish()
-	b.expect(g, https, "Programmed", "False Pending: No data plane has accepted the listener yet")
+	b.expect(g, https, "Programmed", "False Pending: No proxy Pod has accepted the listener yet")
 	report(version, "")
 	b.expect(g, https, "Programmed", "True Programmed")
 }

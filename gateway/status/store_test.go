@@ -63,7 +63,7 @@ func (b storeBed) conditions() []metav1.Condition {
 func (b storeBed) expectFailure(want string) {
 	b.Helper()
 	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, want)
-	b.expect(b.policy, b.conditions, "Accepted", "True Accepted: The TokenPolicy is accepted. Limits hold for each data plane, because")
+	b.expect(b.policy, b.conditions, "Accepted", "True Accepted: The TokenPolicy is accepted. Limits apply to each proxy Pod separately, because")
 }
 
 func (b storeBed) expectNoFailure(note string) {
@@ -89,11 +89,11 @@ func TestPolicyShowsAStoreThatRefusesOrCanLoseUsage(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.publishWithStore("")
-	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True NoStore: The Gateway has no rateLimitStore, so each data plane grants each client the whole budget")
+	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True NoStore: The Gateway has no rateLimitStore, so each proxy Pod grants each client the full budget")
 
 	b.publishWithStore("redis://valkey")
-	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, "add "+storefailure.UsageAccess+" to the access list")
-	b.expect(b.policy, b.conditions, "Accepted", "Usage waits in memory")
+	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, "add "+storefailure.UsageAccess+" to the user's ACL")
+	b.expect(b.policy, b.conditions, "Accepted", "Usage is buffered in memory")
 	b.expect(b.policy, b.conditions, "Accepted", conditions.SharedLimitsNote)
 
 	b.reportUsage(storefailure.Usage{Volatile: true})
@@ -113,7 +113,7 @@ func TestPolicyShowsAStoreThatFailsUntilItIsBack(t *testing.T) {
 	t.Parallel()
 	b := newStoreBed(t)
 	b.report("1", storefailure.AccessDenied)
-	b.expectFailure("True AccessDenied: The data plane pod-0 cannot use the Gateway's rateLimitStore: the server denies access; check username")
+	b.expectFailure("True AccessDenied: Proxy Pod pod-0 cannot use the Gateway's rateLimitStore: the server denies access; check username")
 
 	written := b.policy.ResourceVersion
 	b.report("2", storefailure.AccessDenied)

@@ -65,7 +65,7 @@ func TestEnvoyGetsNoExpressionThatWouldBlockAllRoutes(t *testing.T) {
 func TestEnvoyGetsOnlyTheUnicodeClassesOfRE2(t *testing.T) {
 	r := largeCluster(1, 1)
 	r.HTTPRoutes[0].Spec.Rules[0].Matches[0].Path = &gatewayv1.HTTPPathMatch{Type: new(gatewayv1.PathMatchRegularExpression), Value: new(`/\p{ASCII}+`)}
-	checkOnlyWithEnvoy(t, r, `Envoy does not know the class \p{ASCII}`)
+	checkOnlyWithEnvoy(t, r, `Envoy does not support the class \p{ASCII}`)
 }
 
 func TestServiceAndMethodAreCheckedAsOneExpression(t *testing.T) {
@@ -80,7 +80,7 @@ func TestServiceAndMethodAreCheckedAsOneExpression(t *testing.T) {
 	}
 	checkOnlyWithEnvoy(t, matching(`\pL{1,50}`, `\pL{1,50}`), "too large for Envoy")
 	result := New(Options{ControllerName: controllerName}).Translate(matching(`\Qcom.example`, "Get"))
-	if status := fmt.Sprint(result.Routes); !strings.Contains(status, "is not a regular expression") || len(servedRoutes(result)) > 0 {
+	if status := fmt.Sprint(result.Routes); !strings.Contains(status, "is not a valid RE2 regular expression") || len(servedRoutes(result)) > 0 {
 		t.Errorf("%d rules are served, and the status is %s", len(servedRoutes(result)), status)
 	}
 }

@@ -57,7 +57,7 @@ func TestAPriceThatMatchesNoModelIsReported(t *testing.T) {
 	const (
 		gateway, serving = "Gateway, name: gateway", "{group: workload.serving.volcano.sh, kind: ModelServing, name: qwen}"
 		provider, small  = "{group: gangway.dev, kind: AIService, name: claude}", "{group: aiinfra.example.com, kind: VLLMService, name: small}"
-		exact            = ", but a price needs the exact name of the object; "
+		exact            = ", but a price requires the exact name of the object; "
 	)
 	vllm := clustertest.Manifest("aiinfra.example.com/v1alpha1", "VLLMService", "small", "spec: {image: vllm, modelPath: /m, modelName: tiny, port: 8000}")
 	objects := []string{
@@ -71,22 +71,22 @@ func TestAPriceThatMatchesNoModelIsReported(t *testing.T) {
 	translator := New(Options{ControllerName: controllerName})
 	for _, test := range []struct{ target, prices, want string }{
 		{gateway, "qwen demo/qwen claude demo/claude AIService/demo/claude team/small plain", ""},
-		{gateway, "served", `NoSuchModel: spec.prices[0].model: "served" is a name for ModelServing demo/qwen` + exact + `write "qwen"`},
+		{gateway, "served", `NoSuchModel: spec.prices[0].model: "served" refers to ModelServing demo/qwen` + exact + `write "qwen"`},
 		{gateway, "Qwen/Qwen3-8B", `write "qwen"`},
 		{gateway, "ALIAS", `write "qwen"`},
 		{gateway, "sql", `write "qwen"`},
-		{gateway, "qwen sql", "remove this entry, since the price of an object holds for all its names"},
+		{gateway, "qwen sql", "remove this entry, because an object's price applies to all of its names"},
 		{gateway, "haiku", "AIService demo/claude" + exact + `write "claude"`},
 		{gateway, "smart", `write "claude"`},
 		{gateway, "hosted", `write "claude"`},
 		{gateway, "auto", `write an entry for each of "claude" and "qwen"`},
 		{gateway, "ours", `write "team/small"`},
-		{gateway, "Claude", `in its case or its namespace; write "claude"`},
-		{gateway, "default/qwen", `differs from ModelServing demo/qwen in its case or its namespace; write "qwen"`},
+		{gateway, "Claude", `in letter case or namespace; write "claude"`},
+		{gateway, "default/qwen", `differs from ModelServing demo/qwen in letter case or namespace; write "qwen"`},
 		{gateway, "cluade", `such as "claude"`},
 		{"HTTPRoute, name: small", "tiny", `write "small"`},
-		{"HTTPRoute, name: small", "small qwen", `the policy applies to no model with the name "qwen"; remove the price, or create the model`},
-		{"HTTPRoute, name: small", "small ours", `the policy applies to no model with the name "ours"; remove the price, or create the model`},
+		{"HTTPRoute, name: small", "small qwen", `the policy does not apply to any model named "qwen"; remove the price, or create the model`},
+		{"HTTPRoute, name: small", "small ours", `the policy does not apply to any model named "ours"; remove the price, or create the model`},
 		{"HTTPRoute, name: missing", "qwen", ""},
 	} {
 		prices := "prices: [{input: '1', model: " + strings.ReplaceAll(test.prices, " ", "}, {input: '1', model: ") + "}]"
@@ -117,17 +117,17 @@ func TestClientsAndKeysAreComparedWithThePoliciesAbove(t *testing.T) {
 		"unlisted clients":      {gateway: anyone, route: "allowedClients: ['https://a.example#ada', 'https://a.example?sub=1']", want: fine},
 		"a bare unlisted value": {gateway: anyone, route: "allowedClients: [ada]", want: "ISSUER#VALUE"},
 		"no allowUnlisted":      {gateway: signIn, route: "allowedClients: ['https://a.example#ada']", want: "UnknownClient"},
-		"no keys at all":        {route: "clients: [{name: alice, priority: 1}]", want: "no policy asks for a key or a token"},
+		"no keys at all":        {route: "clients: [{name: alice, priority: 1}]", want: "no policy requires an API key or a token"},
 		"a missing Secret":      {gateway: "apiKeys: {secret: gone}", route: "clients: [{name: alice, priority: 1}]", want: fine},
 		"only tokens work now":  {gateway: "apiKeys: {secret: gone}, " + signIn, route: "clients: [{name: alice, priority: 1}]", want: fine},
 		"two listeners":         {listenerA: keys, listenerB: otherKeys, route: "allowedClients: [alice, bob]", want: fine},
 		"the nearest keys":      {gateway: keys, listenerA: "apiKeys: {secret: copy}", listenerB: "apiKeys: {secret: copy}", route: "allowedClients: [alice]", want: "demo/copy has no entry"},
 		"another namespace": {
 			gateway: keys + ", " + signIn, route: "allowedClients: [/staff]", isOfTeam: true,
-			want: `[0]: TokenPolicy demo/gateway finds the clients, and has none with the name "/staff"; correct the name, or ask the owner`,
+			want: `[0]: TokenPolicy demo/gateway identifies the clients, and it has no client named "/staff"; correct the name, or ask the owner`,
 		},
 
-		"other keys":            {gateway: keys, route: otherKeys, want: refused + "spec.apiKeys: no key or token of this policy also passes TokenPolicy demo/gateway"},
+		"other keys":            {gateway: keys, route: otherKeys, want: refused + "spec.apiKeys: no key or token that this policy accepts also passes TokenPolicy demo/gateway"},
 		"other keys and a typo": {gateway: keys, route: otherKeys + ", allowedClients: [eve]", want: "correct the name. spec.apiKeys: no key"},
 		"other keys on one way": {listenerB: keys, route: otherKeys, want: refused},
 		"a key in both Secrets": {gateway: keys, route: "apiKeys: {secret: copy}", want: fine},

@@ -39,7 +39,7 @@ func TestChangesOfRoutesAndPoliciesGiveTheSameResultAsNewTranslation(t *testing.
 			if want, all := New(options).work(w.Resources); !reflect.DeepEqual(want, got) || computed >= all {
 				t.Fatalf("seed %d, step %d, %s: a full translation, or (-new +changed):\n%s", seed, step, change, cmp.Diff(want, got))
 			}
-			if status := fmt.Sprint(got.Routes); strings.Contains(status, string(ReasonHostnameConflict)) || strings.Contains(status, "older ones get connections") {
+			if status := fmt.Sprint(got.Routes); strings.Contains(status, string(ReasonHostnameConflict)) || strings.Contains(status, "older routes receive the connections") {
 				conflicts++
 			}
 		}

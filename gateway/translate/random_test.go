@@ -70,7 +70,7 @@ func TestChangesGiveTheSameResultAsNewTranslation(t *testing.T) {
 			for _, parents := range got.Routes {
 				for _, p := range parents {
 					reasons[p.Conditions[0].Reason]++
-					if strings.Contains(p.Conditions[0].Message, "older ones get connections") {
+					if strings.Contains(p.Conditions[0].Message, "older routes receive the connections") {
 						shared++
 					}
 				}

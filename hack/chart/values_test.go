@@ -175,15 +175,15 @@ func TestWrongValuesAreRefused(t *testing.T) {
 	tests := map[string]struct{ values, want string }{
 		"unknown value":               {"replica: 3", "additional properties 'replica' not allowed"},
 		"port of the metrics":         {"webhooks: {port: 8080}", "serves the metrics or the probes"},
-		"port of the kubelet":         {"webhooks: {port: 10250, hostNetwork: true}", "which the kubelet has"},
+		"port of the kubelet":         {"webhooks: {port: 10250, hostNetwork: true}", "which the kubelet uses"},
 		"unknown value of image":      {"image: {name: x}", "at '/image': additional properties 'name' not allowed"},
 		"value removed with null":     {"logLevel: null", "missing property 'logLevel'"},
 		"image without repository":    {"image: {repository: null}", "at '/image': missing property 'repository'"},
 		"unknown parameter":           {"gateway: {enabled: true, parameters: {replica: 3}}", "gateway.parameters.replica: is not a parameter; use affinity, allowedInGateways,"},
-		"store without Gateway":       {"gateway: {store: {enabled: true}}", "set gateway.enabled=true too"},
-		"two stores":                  {"gateway: {enabled: true, store: {enabled: true}, parameters: {rateLimitStore: 'redis://a'}}", "names another store"},
-		"store with Envoy":            {"gateway: {enabled: true, store: {enabled: true}, parameters: {proxy: envoy}}", "the proxy envoy uses no store"},
-		"password in the proxy's URL": {withProxy("url: 'http://a:hunter2@p'"), "gateway.httpProxy.url: must have no user and no password"},
+		"store without Gateway":       {"gateway: {store: {enabled: true}}", "also set gateway.enabled=true"},
+		"two stores":                  {"gateway: {enabled: true, store: {enabled: true}, parameters: {rateLimitStore: 'redis://a'}}", "points to a different server"},
+		"store with Envoy":            {"gateway: {enabled: true, store: {enabled: true}, parameters: {proxy: envoy}}", "the envoy proxy does not use Valkey"},
+		"password in the proxy's URL": {withProxy("url: 'http://a:hunter2@p'"), "gateway.httpProxy.url: must not contain a user or password"},
 		"proxy without a scheme":      {withProxy("url: 'p:3128'"), "gateway.httpProxy.url: must be http:// or https://"},
 		"proxy with a wrong port":     {withProxy("url: 'http://p:65536'"), "a port from 1 to 65535"},
 		"password as a value":         {withProxy("password: hunter2"), "additional properties 'password' not allowed"},
@@ -201,8 +201,8 @@ func TestWrongValuesAreRefused(t *testing.T) {
 		"repository with tag":         {"image: {repository: 'gangway:v1'}", "at '/image/repository'"},
 		"digest without algorithm":    {"image: {digest: 4f0c}", "at '/image/digest'"},
 		"argument without dashes":     {"extraArgs: [log-format=console]", "at '/extraArgs/0'"},
-		"budget without evictions":    {"podDisruptionBudget: {minAvailable: 2}", "podDisruptionBudget.minAvailable: 2 of 2 replicas permits no eviction"},
-		"percentage of all Pods":      {"podDisruptionBudget: {minAvailable: 51%}", "podDisruptionBudget.minAvailable: 51% of 2 replicas permits no eviction"},
+		"budget without evictions":    {"podDisruptionBudget: {minAvailable: 2}", "podDisruptionBudget.minAvailable: 2 of 2 replicas does not allow any eviction"},
+		"percentage of all Pods":      {"podDisruptionBudget: {minAvailable: 51%}", "podDisruptionBudget.minAvailable: 51% of 2 replicas does not allow any eviction"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

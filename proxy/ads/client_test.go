@@ -221,7 +221,7 @@ func TestTheLastGoodConfigurationRemainsInForce(t *testing.T) {
 	}
 	for name, r := range map[string]*discoveryv3.DeltaDiscoveryResponse{
 		"was not requested": {TypeUrl: "type.googleapis.com/other", Nonce: "1"},
-		"must have that of": {TypeUrl: types[0], Nonce: "2", Resources: []*discoveryv3.Resource{{Name: "a"}}},
+		"must match the response type": {TypeUrl: types[0], Nonce: "2", Resources: []*discoveryv3.Resource{{Name: "a"}}},
 	} {
 		if refused := s.respond(r); !strings.Contains(refused, name) {
 			t.Errorf("refused: %q, want %q", refused, name)

@@ -77,10 +77,10 @@ func TestCertificatesAreReadForEachConnection(t *testing.T) {
 		}, "127.0.0.1", "ca.crt has no certificate in PEM format"},
 		"another Gateway": {func(t *testing.T, directory string) {
 			write(t, directory, ca, ca, apitypes.NamespacedName{Namespace: "ai", Name: "other"})
-		}, "127.0.0.1", "the client's certificate does not have the URI spiffe://gangway/ns/ai/gateway/llm"},
+		}, "127.0.0.1", "the client's certificate does not contain the URI spiffe://gangway/ns/ai/gateway/llm"},
 		"client certificate of another CA": {
 			func(t *testing.T, directory string) { write(t, directory, ca, otherCA, gateway) },
-			"127.0.0.1", "does not accept the certificate of the data plane: remote error: tls:",
+			"127.0.0.1", "rejected the proxy's certificate: remote error: tls:",
 		},
 		"control plane of another CA": {
 			func(t *testing.T, directory string) { write(t, directory, otherCA, ca, gateway) },

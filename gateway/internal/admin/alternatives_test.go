@@ -21,7 +21,7 @@ func TestExplainSharesAndFallbacks(t *testing.T) {
 }
 
 func TestShadowsAndUnknownFallbacksAreProblemsOfRoutes(t *testing.T) {
-	want := map[string]string{"demo/canary": `gatewayRef.fallback is "foreign", but no model`, "demo/written": `the route of the model "stable" has precedence`}
+	want := map[string]string{"demo/canary": `gatewayRef.fallback is "foreign", but no model`, "demo/written": `the route of the model "stable" takes precedence`}
 	got := get[adminapi.Route](t, newServer(t, Options{}, alternativesFile), "/v1/routes?problems=true").Items
 	if len(got) != len(want) {
 		t.Fatalf("the routes with problems are %v", got)

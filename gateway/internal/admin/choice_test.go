@@ -58,12 +58,12 @@ func TestExplainNamesTheRuleThatChoosesTheServer(t *testing.T) {
 		envoy         bool
 		request, want string
 	}{
-		{nil, false, "completions", "PrefixAware: the soonest first token"},
+		{nil, false, "completions", "PrefixAware: the server with the lowest expected time to first token"},
 		{nil, false, "embeddings", "PrefixAware: the least busy server, because the operation has no prompt"},
-		{nil, false, "responses/resp_1/cancel", ": the server that has stored the response"},
+		{nil, false, "responses/resp_1/cancel", ": the server that stored the response"},
 		{nil, true, "completions", "LeastRequest: the server with the fewest"},
-		{&balancing.Settings{Type: balancing.RoundRobin}, false, "completions", "RoundRobin: each server in turn"},
-		{&balancing.Settings{Session: balancing.Session{Name: "X-S"}}, false, "completions", "PrefixAware: the server of the session in X-S, or else the soonest"},
+		{&balancing.Settings{Type: balancing.RoundRobin}, false, "completions", "RoundRobin: round robin across the servers"},
+		{&balancing.Settings{Session: balancing.Session{Name: "X-S"}}, false, "completions", "PrefixAware: the server of the session in X-S, otherwise the server with the lowest expected time"},
 		{&balancing.Settings{Type: balancing.ConsistentHash}, false, "completions", "ConsistentHash: the same server for the same client address"},
 		{byHeader, false, "completions&header=X-User:a", "ConsistentHash: the same server for the same header x-user"},
 		{byHeader, false, "completions", "ConsistentHash: the server with the fewest open requests, because the request has no header x-user"},
@@ -89,7 +89,7 @@ func TestExplainAsksTheDataPlanesThatHaveConnected(t *testing.T) {
 	must(t, gangwaytesting.Equal([]adminapi.Backlogs{{Pod: "connected", Servers: want}}, explainQwen(t, s, "completions").DataPlanes))
 
 	plane.Close()
-	if b := explainQwen(t, s, "completions"); b.Choice == "" || !strings.Contains(b.DataPlanes[0].Problem, "data plane connected is missing") {
+	if b := explainQwen(t, s, "completions"); b.Choice == "" || !strings.Contains(b.DataPlanes[0].Problem, "proxy Pod connected is unavailable") {
 		t.Errorf("without an answer of the data plane: %+v", b)
 	}
 }

@@ -56,13 +56,13 @@ func TestExplainPrefillAndDecode(t *testing.T) {
 		changes       []string
 		request, want string
 	}{
-		{nil, "POST&url=llm/v1/completions", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill, then decode of its group; decode alone for a prompt of less than 1024 bytes"},
-		{nil, "POST&url=llm/tokenize", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode alone, because the operation does not generate"},
-		{nil, "POST&url=llm/generate", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode alone, because the engine has no hand-over for the operation"},
-		{noPrefill, "POST&url=llm/v1/messages", "0 [] [10.0.0.2:8000] [no prefill server is ready] decode alone"},
-		{[]string{"vLLM", "SGLang"}, "POST&url=llm/v1/responses", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill and decode of one group at once"},
-		{append(noPrefill, "vLLM", "SGLang"), "POST&url=llm/v1/completions", "503 [] [10.0.0.2:8000] [no prefill server is ready] decode cannot serve alone with SGLang"},
-		{[]string{`serving: "true"`, "other: label"}, "POST&url=llm/v1/completions", "0 [] [] [] the request wakes the model, and waits for it"},
+		{nil, "POST&url=llm/v1/completions", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill, then decode in the same group; decode only for prompts shorter than 1024 bytes"},
+		{nil, "POST&url=llm/tokenize", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode only, because the operation does not generate tokens"},
+		{nil, "POST&url=llm/generate", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode only, because the engine does not support KV cache transfer for the operation"},
+		{noPrefill, "POST&url=llm/v1/messages", "0 [] [10.0.0.2:8000] [no prefill server is ready] decode only"},
+		{[]string{"vLLM", "SGLang"}, "POST&url=llm/v1/responses", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill and decode concurrently, in the same group"},
+		{append(noPrefill, "vLLM", "SGLang"), "POST&url=llm/v1/completions", "503 [] [10.0.0.2:8000] [no prefill server is ready] with SGLang, decode cannot serve requests without prefill"},
+		{[]string{`serving: "true"`, "other: label"}, "POST&url=llm/v1/completions", "0 [] [] [] the request is buffered while the model scales up from zero"},
 	} {
 		file := filepath.Join(t.TempDir(), "objects.yaml")
 		must(t, os.WriteFile(file, []byte(strings.NewReplacer(tc.changes...).Replace(string(text))), 0o600))
@@ -80,11 +80,11 @@ func TestExplainPreflights(t *testing.T) {
 	for _, tc := range []struct{ url, origin, headers, want string }{
 		{"llm/v1/completions", "mine", "authorization", byModel},
 		{"llm/v1/realtime?model=unknown", "mine", "", byModel},
-		{"llm/closed", "mine", "", byModel + " this preflight request, and the data plane answers it"},
-		{"llm/v1/completions", "mine", "", byModel + " this preflight request, but no credentials; the data plane asks the engines of all"},
-		{"llm/v1/completions", "both", "", "200 the CORS filter of demo/with-cookies allows this preflight request, and the data plane answers it"},
+		{"llm/closed", "mine", "", byModel + " this preflight request, and the proxy responds to it"},
+		{"llm/v1/completions", "mine", "", byModel + " this preflight request, but without credentials; the proxy queries the engines of all"},
+		{"llm/v1/completions", "both", "", "200 the CORS filter of demo/with-cookies allows this preflight request, and the proxy responds to it"},
 		{"llm/v1/completions", "mine", "x-other", byEngine},
-		{"llm/v1/completions", "other", "", byEngine + " this preflight request; the data plane asks the engines of all"},
+		{"llm/v1/completions", "other", "", byEngine + " this preflight request; the proxy queries the engines of all"},
 		{"llm/default", "default", "", "200 the CORS filter of demo/default allows"},
 		{"llm/default", "mine", "", "200 the CORS filter of demo/default does not allow"},
 		{"llm/closed", "other", "", "404 no route"},
@@ -106,7 +106,7 @@ func TestExplainClosedPaths(t *testing.T) {
 		t.Errorf("no route reports its annotation: %s", routes)
 	}
 	(*s.gateways.Load())()[0].envoy = true
-	if e := get[adminapi.Explanation](t, s, "/v1/explain?url=own/qwen/slots").Items[0]; e.Status != 0 || !strings.Contains(e.Result, "Envoy does not close") {
+	if e := get[adminapi.Explanation](t, s, "/v1/explain?url=own/qwen/slots").Items[0]; e.Status != 0 || !strings.Contains(e.Result, "Envoy does not block") {
 		t.Errorf("with Envoy: %d %s", e.Status, e.Result)
 	}
 }
@@ -206,7 +206,7 @@ func TestExplainSaysForWhomAPrivateRouteExists(t *testing.T) {
 	s := newServer(t, Options{}, file)
 	for model, isPrivate := range map[string]bool{"llama": true, "qwen": false} {
 		result := get[adminapi.Explanation](t, s, "/v1/explain?url=llm/v1/completions&model="+model).Items[0].Result
-		if strings.HasSuffix(result, "not in the allowedClients of TokenPolicy demo/broken get status 404") != isPrivate {
+		if strings.HasSuffix(result, "not in the allowedClients of TokenPolicy demo/broken receive status 404") != isPrivate {
 			t.Errorf("%s: %s", model, result)
 		}
 	}

@@ -30,7 +30,7 @@ func TestTheLoadOfRanksAndDataPlanesAddsUp(t *testing.T) {
 	must(t, gangwaytesting.Equal(want, read()))
 
 	plane.Close()
-	if problems := read().Problems; len(problems) != 2 || !strings.Contains(problems[0], "data plane first is missing") {
+	if problems := read().Problems; len(problems) != 2 || !strings.Contains(problems[0], "proxy Pod first is unavailable") {
 		t.Errorf("without answers, the problems are %q", problems)
 	}
 }

@@ -109,7 +109,7 @@ func describeServers(e *adminapi.Explanation) string {
 	if b.Choice != "" {
 		text += ", has a choice"
 	}
-	if strings.Contains(b.Note, "wakes") {
+	if strings.Contains(b.Note, "scales up from zero") {
 		text += ", waits"
 	}
 	if e.Status != 0 {

@@ -46,7 +46,7 @@ func TestTopAddsUpTheRanksOfAllDataPlanes(t *testing.T) {
 
 	plane.Close()
 	must(t, gangwaytesting.Equal(adminapi.Traffic{}, top(nil)))
-	if problems := top(&balancing.Settings{Ranks: fourRanks}).Problems; len(problems) != 2 || !strings.Contains(problems[0], "data plane first are missing") {
+	if problems := top(&balancing.Settings{Ranks: fourRanks}).Problems; len(problems) != 2 || !strings.Contains(problems[0], "proxy Pod first are unavailable") {
 		t.Errorf("without answers, the problems are %q", problems)
 	}
 }

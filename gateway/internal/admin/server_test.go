@@ -59,10 +59,10 @@ func TestProblemsOfPolicies(t *testing.T) {
 		got = append(got, p.Gateway+" "+p.Name+" "+problem)
 	}
 	must(t, gangwaytesting.Equal([]string{
-		"demo/llm demo/path spec.endpoint: the path [hidden] must be the base of the API; remove /chat/completions",
+		"demo/llm demo/path spec.endpoint: the path [hidden] must be the API's base path; remove /chat/completions",
 		"demo/llm demo/half spec.targetRefs[1]: HTTPRoute demo/deleted",
 		"demo/llm demo/typo spec.targetRefs[0]: Gateway demo/lm",
-		"demo/llm demo/logs the plugin does not start: proxy_on_context_create: it aborted, after logging [hidden]",
+		"demo/llm demo/logs the plugin failed to start: proxy_on_context_create: it aborted, after logging [hidden]",
 	}, got))
 }
 
@@ -86,19 +86,19 @@ func TestMistakes(t *testing.T) {
 	for target, want := range map[string]string{
 		"route":                       `404 there is no path "/v1/route"; use one of /v1/backends`,
 		"routes?limit=1001":           `400 limit is "1001"; use a number from 1 to 1000`,
-		"routes?continue=abcd":        `400 continue is "abcd"; use the field continue`,
+		"routes?continue=abcd":        `400 continue is "abcd"; use the continue field`,
 		"routes?hots=a":               `400 /v1/routes has no parameter "hots"; use gateway`,
 		"routes?name=%zz":             "400 the query is not valid",
-		"routes?gateway=lm":           `404 Gangway has no Gateway "lm"; it has demo/llm, demo/second`,
+		"routes?gateway=lm":           `404 Gangway has no Gateway "lm"; its Gateways are demo/llm, demo/second`,
 		"explain?url=/v1":             `400 the URL is "/v1"; use http[s]://`,
 		"explain?url=ftp://a":         `400 the URL is "ftp://a"`,
 		"explain?url=a:70000":         `400 the port is "70000"`,
 		"explain?url=a&method=G+T":    `400 the method is "G T"`,
 		"explain?url=a&header=s3cr3t": "400 header number 1 is not valid; use the form NAME: VALUE",
-		"usage?gateway=llm":           `400 gateway is "llm"; name one Gateway as NAMESPACE/NAME`,
+		"usage?gateway=llm":           `400 gateway is "llm"; specify one Gateway as NAMESPACE/NAME`,
 		"usage?gateway=demo/llm":      `400 the period from "" to "" is invalid`,
-		"usage?gateway=demo/llm&by=a": `400 usage cannot be summed up by "a"`,
-		"top?window=1h":               `400 window is "1h"; use a time from 100ms to 30s`,
+		"usage?gateway=demo/llm&by=a": `400 usage cannot be grouped by "a"`,
+		"top?window=1h":               `400 window is "1h"; use a duration from 100ms to 30s`,
 	} {
 		w, body := call(s, "/v1/"+target), adminapi.Error{}
 		must(t, json.Unmarshal(w.Body.Bytes(), &body))

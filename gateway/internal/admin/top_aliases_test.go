@@ -86,7 +86,7 @@ func TestTopHasTheModelsThatShareAnAlias(t *testing.T) {
 
 func TestTopNamesTheModelsForAnUnknownName(t *testing.T) {
 	w := call(serverWithAliases(t), "/v1/top?model=down&namespace=other")
-	want := fmt.Sprintf("%q", `Gangway's Gateways have no model or alias "down" for namespace "other"; they have other/guest, other/x, other/z`)
+	want := fmt.Sprintf("%q", `Gangway's Gateways have no model or alias "down" for namespace "other"; they serve other/guest, other/x, other/z`)
 	if w.Code != http.StatusNotFound || !strings.Contains(w.Body.String(), want) {
 		t.Errorf("status %d: %s", w.Code, w.Body)
 	}

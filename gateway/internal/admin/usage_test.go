@@ -67,12 +67,12 @@ func TestUsageOfSeveralDataPlanes(t *testing.T) {
 	}
 	own, stored := answer(false, "0.1", 2), answer(true, "7", 3)
 	down := func(w http.ResponseWriter, _ *http.Request) {
-		http.Error(w, "the store cannot be read", http.StatusServiceUnavailable)
+		http.Error(w, "usage cannot be read from Valkey", http.StatusServiceUnavailable)
 	}
 	endless := func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, strings.Repeat(" ", maxOwnCounts+1))
 	}
-	const tooOld = "the counts of data plane plane-0 are missing: it runs a release before 0.5.0, which counts no usage; upgrade its image"
+	const tooOld = "the usage from proxy Pod plane-0 is unavailable: it runs a release before 0.5.0, which does not track usage; upgrade its image"
 	for name, test := range map[string]struct {
 		planes []http.HandlerFunc
 		want   string
@@ -83,9 +83,9 @@ func TestUsageOfSeveralDataPlanes(t *testing.T) {
 		"an upgrade with a store":        {[]http.HandlerFunc{http.NotFound, stored}, "1 requests for 7, stored true, since day 3 []"},
 		"an upgrade without a store":     {[]http.HandlerFunc{http.NotFound, own}, "1 requests for 0.1, stored false, since day 2 [" + tooOld + "]"},
 		"only an earlier release":        {[]http.HandlerFunc{http.NotFound}, "503 " + tooOld},
-		"a store that is down":           {[]http.HandlerFunc{own, down}, "503 the store cannot be read"},
-		"more than a control plane adds": {[]http.HandlerFunc{endless}, "422 read the counts of data plane plane-0: all counts have more than 32 MiB"},
-		"no data plane":                  {nil, "503 no data plane runs"},
+		"a store that is down":           {[]http.HandlerFunc{own, down}, "503 usage cannot be read from Valkey"},
+		"more than a control plane adds": {[]http.HandlerFunc{endless}, "422 read the usage from proxy Pod plane-0: the usage data is larger than 32 MiB"},
+		"no data plane":                  {nil, "503 usage is read through proxy Pods, and none is running"},
 	} {
 		var body struct {
 			adminapi.Usage
@@ -120,7 +120,7 @@ func TestUsersWhileDataPlanesAreUpgraded(t *testing.T) {
 	for want, planes := range map[string][]http.HandlerFunc{
 		`^{"rows":.{"client":"research","user":"alice","requests":1}.}$`:                          {earlierStored, answer(true, "alice")},
 		`^{"error":".*plane-0.*before 0.7.0`:                                                      {earlierStored},
-		`"research","requests":1,.*"alice","requests":2,.*plane-0 are in the rows without a user`: {earlier, answer(false, "alice"), answer(false, "alice")},
+		`"research","requests":1,.*"alice","requests":2,.*plane-0 appear in the rows without a user`: {earlier, answer(false, "alice"), answer(false, "alice")},
 	} {
 		got := call(serverWithPlanes(t, planes...), usageOfDecember+",user").Body.String()
 		if !regexp.MustCompile(want).MatchString(got) {

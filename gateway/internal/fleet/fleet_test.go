@@ -259,7 +259,7 @@ func TestMissingReportsAreNamed(t *testing.T) {
 		"lost replica":    {func(b *bed) { b.write("b", "lost", busy) }, "ai/b is not connected", 1},
 		"too large":       {func(b *bed) { b.write("b", "replica", `{"reportsLoad":true,"loadTooLarge":true}`) }, "too large for its Lease", 1},
 		"invalid Lease":   {func(b *bed) { b.write("b", "replica", "?") }, "ai/b is not connected", 1},
-		"new leader":      {func(b *bed) { b.Lead() }, "to the new leader", 6},
+		"new leader":      {func(b *bed) { b.Lead() }, "to the new control plane leader", 6},
 		"leader for long": {func(b *bed) { b.Lead(); time.Sleep(ReconnectTime) }, "", 6},
 		"lost node": {func(b *bed) {
 			b.change("b", func(pod *corev1.Pod) { pod.Status.Conditions = nil })
@@ -310,7 +310,7 @@ func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
 		b.expect("renewed", time.Now(), b.servers().Time)
 
 		b.write("b", "", `{"reportsLoad":true}`)
-		gone := &servers.Report{Missing: "data plane ai/b is not connected to the control plane", MissingSince: time.Now()}
+		gone := &servers.Report{Missing: "proxy Pod ai/b is not connected to the control plane", MissingSince: time.Now()}
 		b.expect("disconnected", gone, b.servers())
 		time.Sleep(time.Minute)
 		b.expect("still disconnected", gone, b.servers())

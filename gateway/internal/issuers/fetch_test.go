@@ -53,7 +53,7 @@ func TestFetch(t *testing.T) {
 		"a misspelled jwksURL":        {server: keys, keysURL: issuer + "typo", want: "status 404; check jwksURL"},
 		"the metadata as the jwksURL": {server: keys, keysURL: issuer + discoveryPath[1:], want: "correct jwksURL"},
 
-		"a private address":          {server: keys, address: "10.2.0.2", want: "10.2.0.2 is private; add it to the parameter allowedPrivateRanges"},
+		"a private address":          {server: keys, address: "10.2.0.2", want: "10.2.0.2 is private; add it to the allowedPrivateRanges parameter"},
 		"loopback":                   {server: keys, address: "127.0.0.1", want: "is a loopback address"},
 		"private keys":               {server: keysAt("https://database.example.com/keys"), want: "10.2.0.1 is private"},
 		"keys in the cluster":        {server: keysAt("https://service.example.com/keys"), want: "belongs to the cluster"},
@@ -62,14 +62,14 @@ func TestFetch(t *testing.T) {
 		"keys in a file":             {server: keysAt("file:///keys"), want: "a URL without HTTPS"},
 		"a private redirect":         {server: redirect("https://database.example.com/keys"), want: "10.2.0.1 is private"},
 		"a redirect without TLS":     {server: redirect("http://keys.example.com/keys"), want: "a URL without HTTPS"},
-		"a loop":                     {server: redirect(issuer), want: "more than 5 redirects"},
+		"a loop":                     {server: redirect(issuer), want: "redirects more than 5 times"},
 		"an unknown name":            {server: keysAt("https://typo.example.com/keys"), want: "the name typo.example.com cannot be resolved"},
-		"an unknown authority":       {server: keys, untrusted: true, want: "name its authority in caConfigMap"},
-		"a page for people":          {server: text("<html>"), want: "is no document of OpenID Connect"},
-		"a large document":           {server: text(strings.Repeat(" ", maxDocument+1)), want: "more than 1 MiB"},
-		"a document without keys":    {server: keysAt(issuer), want: "no key for signatures"},
-		"an error":                   {server: http.NotFoundHandler(), want: "responds with status 404"},
-		"the name for all tenants":   {server: text(`{"issuer":"https://login.example.com/{tenantid}","jwks_uri":"a"}`), want: `calls itself "https://login.example.com/{tenantid}"`},
+		"an unknown authority":       {server: keys, untrusted: true, want: "add its CA to caConfigMap"},
+		"a page for people":          {server: text("<html>"), want: "is not an OIDC discovery document"},
+		"a large document":           {server: text(strings.Repeat(" ", maxDocument+1)), want: "larger than 1 MiB"},
+		"a document without keys":    {server: keysAt(issuer), want: "no signing key"},
+		"an error":                   {server: http.NotFoundHandler(), want: "responded with status 404"},
+		"the name for all tenants":   {server: text(`{"issuer":"https://login.example.com/{tenantid}","jwks_uri":"a"}`), want: `identifies itself as "https://login.example.com/{tenantid}"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.address == "" {
@@ -103,7 +103,7 @@ func TestFetch(t *testing.T) {
 	t.Run("the end of the time", func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 0)
 		defer cancel()
-		if _, err := f.fetch(ctx, &Wanted{Issuer: policies.Issuer{URL: issuer}}); err == nil || !strings.Contains(err.Error(), "does not respond in time") {
+		if _, err := f.fetch(ctx, &Wanted{Issuer: policies.Issuer{URL: issuer}}); err == nil || !strings.Contains(err.Error(), "did not respond in time") {
 			t.Errorf("got %v", err)
 		}
 	})

@@ -159,7 +159,7 @@ func TestSignInProviderAndPluginBehindSquid(t *testing.T) {
 			d.expect("stranger", refused, "")
 
 			c.setProvider(c.squid.HTTPS("forbidden.outside.test"))
-			c.awaitAnswer(d, "hello", "502 ", refusedByProxy, "refuses the request (status 403)")
+			c.awaitAnswer(d, "hello", "502 ", refusedByProxy, "rejected the request (status 403)")
 			c.awaitFile(d.log, "(status 403)", "forbidden.outside.test")
 			c.setProvider(c.squid.HTTP("api.outside.test"))
 			c.awaitAnswer(d, "hello", "200 ", `"over HTTP/1.1"`, "[DONE]")
@@ -190,9 +190,9 @@ func TestFailuresOfSquidAreExplainedAndEnd(t *testing.T) {
 		breakIt func()
 		want    string
 	}{
-		{func() { c.setPassword("outdated") }, "refuses the user or the password (status 407)"},
+		{func() { c.setPassword("outdated") }, "rejected the username or password (status 407)"},
 		{func() { c.setPassword("") }, "provide the Secret " + c.namespace + "/proxy"},
-		{func() { c.setAuthority(other.Certificate.Raw) }, "is of an unknown authority"},
+		{func() { c.setAuthority(other.Certificate.Raw) }, "is signed by an unknown CA"},
 		{func() { c.squid.Stop(); c.setPassword("any") }, "the HTTP proxy cannot be reached"},
 	} {
 		plugin := fmt.Sprint("new-", i)
@@ -225,14 +225,14 @@ func TestTheSavedConfigurationLacksThePassword(t *testing.T) {
 	c.awaitAnswer(d, "hello", "200 ")
 	d.stop()
 	r.stop()
-	c.awaitAnswer(r.startDataPlane(d.file), "hello", "502 ", "does not save the password")
+	c.awaitAnswer(r.startDataPlane(d.file), "hello", "502 ", "password is not kept across restarts")
 }
 
 func TestANamespaceWithoutThePasswordHasSignInAndPlugins(t *testing.T) {
 	c := newCompany(t, true, "another")
 	r := c.startReplica()
 	d := r.startDataPlane("")
-	const wayOut = "add the namespace to the chart's value gateway.httpProxy.namespaces"
+	const wayOut = "add the namespace to the chart value gateway.httpProxy.namespaces"
 	c.awaitAnswer(d, "hello", "502 ", refusedByProxy, wayOut)
 	c.awaitAnswer(d, "my github_pat_1", "400 ")
 	c.awaitPolicy(r, "AIService", "outside", wayOut)

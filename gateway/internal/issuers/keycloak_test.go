@@ -131,9 +131,9 @@ func TestKeycloak(t *testing.T) {
 	before := k.signIn("staff", "cli", "ada")
 	d.expect(before, admitted, "")
 	d.expect(k.signIn("staff", "cli", "bob"), admitted, "")
-	d.expect(k.signIn("staff", "cli", "eve"), refused, "belongs to no client")
-	d.expect(k.signIn("staff", "admin-cli", "ada"), refused, "the audience of the token")
-	d.expect(k.signIn("master", "admin-cli", "admin"), refused, "the issuer of the token")
+	d.expect(k.signIn("staff", "cli", "eve"), refused, "does not belong to any client")
+	d.expect(k.signIn("staff", "admin-cli", "ada"), refused, "the token's audience")
+	d.expect(k.signIn("master", "admin-cli", "admin"), refused, "the token's issuer")
 	d.awaitLogged("apiClient", "research", "interns")
 	d.awaitLogged("user", issuer+"#ada", issuer+"#bob")
 
@@ -152,7 +152,7 @@ func TestKeycloak(t *testing.T) {
 		d.expect(after, admitted, "")
 		return gangwaytesting.Equal(true, b.records()[0].Data["problem"] != "")
 	})
-	r.awaitStatus("IssuerUnavailable", "connection refused", "the last keys stay in use")
+	r.awaitStatus("IssuerUnavailable", "connection refused", "the previous keys remain in use")
 	d.expect(unused, admitted, "")
 	b.startReplica().startDataPlane("").expect(before, admitted, "")
 }

@@ -53,9 +53,9 @@ func TestTokensOfServiceAccounts(t *testing.T) {
 	r.awaitStatus("ResolvedRefs")
 	d := r.startDataPlane("")
 
-	d.expect(tokenOf("other", "llm"), refused, "belongs to no client")
-	d.expect(tokenOf("batch", "wiki"), refused, "the audience of the token")
-	d.expect(tokenOf("batch"), refused, "the audience of the token")
+	d.expect(tokenOf("other", "llm"), refused, "does not belong to any client")
+	d.expect(tokenOf("batch", "wiki"), refused, "the token's audience")
+	d.expect(tokenOf("batch"), refused, "the token's audience")
 	d.expect(tokenOf("batch", "llm"), admitted, "")
 	d.awaitLogged("apiClient", "batch")
 }
@@ -143,7 +143,7 @@ func TestTheLastKeysOutlastTheIssuerAndAllPrograms(t *testing.T) {
 
 	issuer.Publish()
 	d.expect(tokenWith(second), refused, "unknown key")
-	leader.awaitStatus("IssuerUnavailable", "spec.jwt[0]", "status 503", "the last keys stay in use")
+	leader.awaitStatus("IssuerUnavailable", "spec.jwt[0]", "status 503", "the previous keys remain in use")
 	d.expect(tokenWith(first), admitted, "")
 
 	d.stop()
@@ -158,7 +158,7 @@ func TestTheLeaderFollowsAnIssuer(t *testing.T) {
 	issuer, tokenWith := b.startIssuer()
 	issuer.Publish()
 	r := b.startReplica()
-	r.awaitStatus("IssuerUnavailable", "tokens get status 401")
+	r.awaitStatus("IssuerUnavailable", "tokens are rejected with status 401")
 	issuer.Publish(first.Public(), second.Public())
 	r.awaitStatus("ResolvedRefs")
 	d := r.startDataPlane("")
@@ -213,7 +213,7 @@ func TestTheAdviceOfTheStatusLeadsToAnIssuerInTheCluster(t *testing.T) {
 	d.expect(token, admitted, "")
 
 	b.applyService(namespace, "0.1.2.3")
-	r.awaitStatus("IssuerUnavailable", "a reserved address", "the last keys stay in use")
+	r.awaitStatus("IssuerUnavailable", "a reserved address", "the previous keys remain in use")
 	grant("AIService")
 	d.await(token, refused, "the keys of the token's issuer are not known")
 }
@@ -252,11 +252,11 @@ func TestTheAdviceLeadsToTheAccessTokensOfADFS(t *testing.T) {
 	d := r.startDataPlane("")
 	d.await(token, refused, "must list with a jwksURL")
 	apply("")
-	r.awaitStatus("IssuerUnavailable", "no such document, set jwksURL")
+	r.awaitStatus("IssuerUnavailable", "no discovery document, set jwksURL")
 	apply("caConfigMap: ca")
 	r.awaitStatus("IssuerUnavailable", "needs https", "set jwksURL")
 	apply("jwksURL: " + issuer.URL + "/adfs/discovery/keys")
-	r.awaitStatus("IssuerUnavailable", "name its authority in caConfigMap")
+	r.awaitStatus("IssuerUnavailable", "add its CA to caConfigMap")
 	apply("caConfigMap: ca, jwksURL: " + issuer.URL + "/adfs/discovery/keys")
 	d.await(token, admitted, "")
 
@@ -268,7 +268,7 @@ func TestTheAdviceLeadsToTheAccessTokensOfADFS(t *testing.T) {
 	issuers.Place(t, "10.2.0.8:8080", pod.Listener.Addr().String())
 	b.applyService(b.namespace, "10.2.0.8")
 	apply("jwksURL: https://keys.example.com/keys, service: {name: login, port: 80, scheme: http}")
-	d.await(token, refused, "the signature of the token")
+	d.await(token, refused, "the token's signature")
 	d.expect(second.Sign(nil, claims), admitted, "")
 }
 
@@ -282,5 +282,5 @@ func TestTheAdviceLeadsToTheAccessTokensOfCognito(t *testing.T) {
 
 	b.applyPolicy("jwt: [{issuer: %q, audiences: [llm], audienceClaim: client_id, caConfigMap: ca, allowUnlisted: true}]", issuer.URL)
 	d.await(token, admitted, "")
-	d.expect(idTokenWith(first), refused, "the audience of the token")
+	d.expect(idTokenWith(first), refused, "the token's audience")
 }

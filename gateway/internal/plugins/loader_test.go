@@ -78,13 +78,13 @@ func TestSources(t *testing.T) {
 		{source{ConfigMap: &configMap{Key: "gzip"}}, ""},
 		{source{ConfigMap: &configMap{Key: "base64"}}, ""},
 		{source{ConfigMap: &configMap{Key: "html"}}, "spec.wasm.configMap: the module cannot be used"},
-		{source{ConfigMap: &configMap{Key: "cut"}}, "damaged"},
-		{source{ConfigMap: &configMap{Key: "large"}}, "more than 32 MiB"},
+		{source{ConfigMap: &configMap{Key: "cut"}}, "corrupt"},
+		{source{ConfigMap: &configMap{Key: "large"}}, "larger than 32 MiB"},
 		{source{ConfigMap: &configMap{}}, `has the keys ["cut" "gzip"`},
 		{source{URL: url + "/moved", SHA256: sum}, ""},
-		{source{URL: url + "/module", SHA256: "00"}, "spec.wasm.sha256 is 00, but the file of spec.wasm.url has " + strings.ToLower(sum)},
+		{source{URL: url + "/module", SHA256: "00"}, "spec.wasm.sha256 is 00, but the checksum of the file from spec.wasm.url is " + strings.ToLower(sum)},
 		{source{URL: url + "/insecure", SHA256: sum}, "spec.wasm.url: it leads to a URL without HTTPS"},
-		{source{URL: url + "/large", SHA256: sum}, "more than 32 MiB"},
+		{source{URL: url + "/large", SHA256: sum}, "larger than 32 MiB"},
 		{source{URL: url + "/missing", SHA256: sum}, "status 404"},
 	} {
 		r := request(tc.source)

@@ -132,7 +132,7 @@ func TestModulesWithoutRoomTakeNoMemory(t *testing.T) {
 		results := settle(t, l, changes, requests, requests)
 		for _, r := range requests {
 			got, wantsRoom := results[r.name()], slices.ContainsFunc(want, r.same)
-			if (len(got.Module) > size) != wantsRoom || strings.Contains(got.Message, "no room") == wantsRoom {
+			if (len(got.Module) > size) != wantsRoom || strings.Contains(got.Message, "not enough space") == wantsRoom {
 				t.Errorf("%s: %d bytes and %q; want room: %t", r.name(), len(got.Module), got.Message, wantsRoom)
 			}
 		}

@@ -53,7 +53,7 @@ func TestGrowsBesideACanaryThatDoesNotFit(t *testing.T) {
 
 			b.addUnscheduledPod("added", inGroup("qwen-2", "old"))
 			b.load(70, 0, "")
-			b.expect("a", 30, tc.replicas, `Pod "added" has no node`)
+			b.expect("a", 30, tc.replicas, `Pod "added" is not scheduled`)
 		})
 	}
 }

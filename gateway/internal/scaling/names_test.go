@@ -62,7 +62,7 @@ func (b *bed) loadByName(first, second int) {
 }
 
 func TestKeepsAReplicaForEachName(t *testing.T) {
-	const keeps = `NamesDiffer: keeps %d replicas, so that each revision has one, because only one knows "first" and "second"`
+	const keeps = `NamesDiffer: keeping %d replicas so that each revision has one, because only one revision serves "first" and "second"`
 	for name, tc := range map[string]struct {
 		division        string
 		earlier, update int
@@ -81,7 +81,7 @@ func TestKeepsAReplicaForEachName(t *testing.T) {
 		"both exist beyond maxReplicas": {"growth: Update, partition: 90%, minReplicas: 4", 3, 1, 4, fmt.Sprintf(keeps, 4)},
 		"maxReplicas is too low": {
 			"growth: Update, partition: 90%, minReplicas: 10", 2, 0, 1,
-			`NameWithoutReplica: cannot keep a replica of each revision, although only one knows "first" and "second": raise maxReplicas to 10, or lower the partition`,
+			`NameWithoutReplica: cannot keep a replica of each revision, although only one revision serves "first" and "second": raise maxReplicas to 10, or lower the partition`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -117,7 +117,7 @@ func TestARenameWithASurgeAddsNoReplica(t *testing.T) {
 }
 
 func TestAddsOnlyReplicasThatGetLoad(t *testing.T) {
-	const starves = "NamesDiffer: the requests for %q need more replicas, but the next one would get a revision that does not know the name: %s"
+	const starves = "NamesDiffer: requests for %q need more replicas, but the next replica would run a revision that does not serve that name: %s"
 	for name, tc := range map[string]struct {
 		division, status string
 		first, second    int
@@ -132,7 +132,7 @@ func TestAddsOnlyReplicasThatGetLoad(t *testing.T) {
 		"the new name in a pause":      {paused, "{}", 0, 80, 4, fmt.Sprintf(starves, "second", "resume the rollout")},
 		"the old name under way":       {underWay, "{}", 80, 0, 4, fmt.Sprintf(starves, "first", "raise the partition")},
 		"the old name while unproven":  {unproven, "{}", 60, 0, 7, "ReplicasLoading"},
-		"the new name while unproven":  {unproven, "{}", 0, 80, 4, fmt.Sprintf(starves, "second", "the new revision has to serve")},
+		"the new name while unproven":  {unproven, "{}", 0, 80, 4, fmt.Sprintf(starves, "second", "the new revision must serve")},
 		"names that both sides know":   {number, "{nameSplit: {earlier: [a], update: [b]}}", 70, 0, 7, "ReplicasLoading"},
 		"a manager that tells no name": {number, "{nameSplit: null}", 70, 0, 7, "ReplicasLoading"},
 	} {
@@ -163,7 +163,7 @@ func TestAScaleDownLeavesEachNameItsReplicas(t *testing.T) {
 			b := renameBed(t, tc.division, tc.earlier, tc.update)
 			b.autoscale("a", modelServing)
 			b.loadByName(tc.first, tc.second)
-			b.expect("a", 200, tc.replicas, fmt.Sprintf("NamesDiffer: keeps the replicas, because fewer could leave too few for the requests for %q", tc.kept))
+			b.expect("a", 200, tc.replicas, fmt.Sprintf("NamesDiffer: not scaling down, because that could leave too few replicas for %q", tc.kept))
 		})
 	}
 }
@@ -174,11 +174,11 @@ func TestThePartitionOfARoleAppliesInEachGroup(t *testing.T) {
 	b.setDecode(twoStay, 2, 0)
 	b.autoscale("d", adapter("decode"))
 	b.expect("d", 10, 5, "ReplicasLoading") // Each of the two groups gets 3.
-	b.expectEvents(`only one revision knows "first" and "second"`)
+	b.expectEvents(`only one revision serves "first" and "second"`)
 	b.setDecode(twoStay, 4, 2)
-	b.expect("d", 200, 5, "NamesDiffer: keeps 5 replicas")
+	b.expect("d", 200, 5, "NamesDiffer: keeping 5 replicas")
 	b.loadByName(80, 0)
-	b.expect("d", 60, 5, `NamesDiffer: the requests for "first" need more`)
+	b.expect("d", 60, 5, `NamesDiffer: requests for "first" need more`)
 	b.loadByName(0, 40)
 	b.expect("d", 60, 7, "ReplicasLoading")
 }
@@ -188,7 +188,7 @@ func TestNoFloorWhereEachReplicaHasBothRevisions(t *testing.T) {
 		b := renameBed(t, proportional, 2, 2)
 		b.autoscale("a", modelServing)
 		b.loadByName(0, 8) // Half of a group knows the name.
-		b.expect("a", 200, 2, "NamesDiffer: keeps the replicas")
+		b.expect("a", 200, 2, "NamesDiffer: not scaling down")
 		b.loadByName(1, 1)
 		b.expect("a", 200, 1, "Scaled")
 	})
@@ -197,7 +197,7 @@ func TestNoFloorWhereEachReplicaHasBothRevisions(t *testing.T) {
 		b.setDecode(proportional, 6, 2)
 		b.autoscale("d", adapter("decode"))
 		b.loadByName(0, 18)
-		b.expect("d", 200, 8, "NamesDiffer: keeps the replicas")
+		b.expect("d", 200, 8, "NamesDiffer: not scaling down")
 		b.loadByName(1, 1)
 		b.expect("d", 300, 1, "Scaled")
 	})

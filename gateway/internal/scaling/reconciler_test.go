@@ -173,9 +173,9 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 	b.autoscale("a", modelServing)
 	b.load(30, 5, "")
 	b.expect("a", 10, 4, "ReplicasLoading: 1 of 4")
-	b.expectEvents(`Normal ScaledUp changed the replicas of ModelServing "qwen" from 1 to 4, with 30 open and 5 waiting`)
+	b.expectEvents(`Normal ScaledUp scaled ModelServing "qwen" from 1 to 4 replicas, with 30 open and 5 waiting`)
 	b.patch(modelServing, "status: {servingReplicas: 4}")
-	b.expect("a", 10, 4, "Scaled: the replicas are enough for 40 requests")
+	b.expect("a", 10, 4, "Scaled: the replicas can handle 40 requests")
 	steady := b.get("a")
 	if s := steady.Status; s.Requests != 35 || s.DesiredReplicas != 4 || s.ServingReplicas != 4 || s.LastScaleTime == nil || testutil.ToFloat64(b.metrics.desired) != 4 {
 		t.Errorf("status %+v", s)
@@ -189,14 +189,14 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 	}
 
 	b.load(90, 0, "")
-	b.expect("a", 10, 4, "Scaled: more than 40 requests have piled up")
+	b.expect("a", 10, 4, "Scaled: the backlog exceeds 40 requests")
 
 	b.load(0, 0, "")
 	b.expect("a", 50, 4, "ScaleDownDelayed")
 	b.elect()
 	b.expect("a", 70, 4, "ScaleDownDelayed")
-	b.load(0, 0, "data plane x is not connected")
-	b.expect("a", 120, 4, "ReportsMissing: removes no replicas, because requests may not be counted: data plane x")
+	b.load(0, 0, "proxy Pod x is not connected")
+	b.expect("a", 120, 4, "ReportsMissing: not scaling down, because the request count may be incomplete: proxy Pod x")
 	b.load(0, 0, "")
 	b.patch(modelServing, condition("Asleep", "True", "Idle"))
 	b.patch(modelServing, "status: {servingReplicas: 0}")
@@ -235,7 +235,7 @@ func TestEventsExplainRequestsThatWereTurnedAwayAndTheEndOfABurst(t *testing.T) 
 	b.expect("a", 20, 4, "ReplicasLoading")
 	b.load(5, 0, "")
 	b.expect("a", 20, 1, "Scaled")
-	b.expectEvents("30 more would be open if none were turned away", "the burst has ended")
+	b.expectEvents("30 more would be open if none had been rejected", "the burst ended")
 }
 
 func TestRolesFollowTheirOwnLoad(t *testing.T) {
@@ -253,7 +253,7 @@ func TestRolesFollowTheirOwnLoad(t *testing.T) {
 	b.expect("d", 10, 4, "ReplicasLoading")
 	b.patch(adapter("decode"), condition("Ready", "False", "UpdateRejected"))
 	b.load(70, 0, "")
-	b.expect("d", 10, 4, `UpdateRejected: RoleScalingAdapter "decode" says: because`)
+	b.expect("d", 10, 4, `UpdateRejected: RoleScalingAdapter "decode" reports: because`)
 
 	// The role has more replicas than its adapter, so it is a removal that was refused.
 	b.patch(modelServing, readyReplicas("decode", 6))
@@ -307,7 +307,7 @@ func TestAddsNothingWhileAPodHasNoNode(t *testing.T) {
 	b.patch("{apiVersion: v1, kind: Pod, name: p}", condition("PodScheduled", "False", "Unschedulable"))
 	b.autoscale("a", modelServing)
 	b.load(70, 0, "")
-	b.expect("a", 30, 3, `Unschedulable: adds no replicas until there is room for those that it has asked for: Pod "p" has no node: because`)
+	b.expect("a", 30, 3, `Unschedulable: not scaling up until there is capacity for the replicas already requested: Pod "p" is not scheduled: because`)
 	b.expectEvents("Warning Unschedulable")
 	b.must(gangwaytesting.Equal(1.0, testutil.ToFloat64(b.metrics.unschedulable)))
 
@@ -354,7 +354,7 @@ func TestReportsARejectedNumber(t *testing.T) {
 	b.limit(1, "a policy says "+strings.Repeat("no", 20000))
 	b.autoscale("a", modelServing)
 	b.load(30, 0, "")
-	b.expect("a", 20, 1, "UpdateRejected: cannot change the replicas from 1 to 3: ")
+	b.expect("a", 20, 1, "UpdateRejected: cannot scale from 1 to 3 replicas: ")
 	b.expect("a", 0, 1, "a policy says no")
 	b.expectEvents("Warning UpdateRejected")
 }
@@ -364,6 +364,6 @@ func TestGrowsAsFarAsALimitAllows(t *testing.T) {
 	b.limit(3, "too many")
 	b.autoscale("a", modelServing)
 	b.load(80, 0, "")
-	b.expect("a", 30, 3, "UpdateRejected: cannot change the replicas from 3 to 8")
+	b.expect("a", 30, 3, "UpdateRejected: cannot scale from 3 to 8")
 	b.expectEvents("from 1 to 2", "from 2 to 3", "Warning UpdateRejected")
 }

@@ -49,13 +49,13 @@ func TestReplicasFollowWindowsAcrossChangesOfTheClock(t *testing.T) {
 				}
 			}
 			approach(at.night, "", 1)
-			b.expect("a", 10, 4, `Scaled: the window "night" keeps at least 4 replicas until Sun`)
-			b.expectEvents(`; the window "night" keeps`)
+			b.expect("a", 10, 4, `Scaled: schedule "night" keeps at least 4 replicas until Sun`)
+			b.expectEvents(`; schedule "night" keeps`)
 			approach(at.batch, "night", 4)
-			b.expect("a", 10, 6, `the window "batch"`)
+			b.expect("a", 10, 6, `schedule "batch"`)
 			approach(at.batchEnds, "batch", 6)
 			b.expect("a", 60, 6, "ScaleDownDelayed")
-			b.expect("a", 10, 4, `the window "night"`)
+			b.expect("a", 10, 4, `schedule "night"`)
 			approach(at.nightEnds, "night", 4)
 			b.expect("a", 60, 4, "ScaleDownDelayed")
 			b.expect("a", 10, 2, "ScaleDownDelayed")
@@ -69,7 +69,7 @@ func TestNewLeaderFollowsAWindowWithoutReports(t *testing.T) {
 	b.autoscale("a", adapter("decode"))
 	b.patch(autoscaler("a"), nights)
 	b.patch(autoscaler("a"), "spec: {targetRequests: null}")
-	b.load(0, 0, "data plane x is not connected")
+	b.load(0, 0, "proxy Pod x is not connected")
 	b.jumpTo("2026-01-03T21:00:00+01:00")
 	b.expect("a", 10, 1, "ReportsMissing")
 	b.jumpTo("2026-01-04T01:00:00+01:00")
@@ -102,7 +102,7 @@ func TestEndOfAWindowTellsOfAPausedCanary(t *testing.T) {
 	b.patch(modelServing, "status: {servingReplicas: 4, currentRevision: qwen-old, updateRevision: qwen-new}")
 	b.jumpTo("2026-01-04T05:58:00+01:00")
 	b.expect("a", 110, 4, "Scaled")
-	b.expect("a", 160, 1, "enough for 1 request, at 1 each")
-	const warning = "a removed canary does not return: to keep one, raise minReplicas, or use a partition"
+	b.expect("a", 160, 1, "can handle 1 request, at 1 per replica")
+	const warning = "a removed canary is not recreated: to keep one, raise minReplicas, or use a partition"
 	b.expectEvents(warning, warning)
 }

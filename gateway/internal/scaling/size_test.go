@@ -25,7 +25,7 @@ func TestTheDefaultTargetFollowsTheSizeOfAReplica(t *testing.T) {
 	b := newBed(t)
 	b.create(autoscaler("a"), "spec: {maxReplicas: 8, scaleTargetRef: "+modelServing+"}")
 	b.loadOnSize(24, 0, demand.Size{})
-	b.expect("a", 10, 1, "SizeUnknown: keeps the replicas until")
+	b.expect("a", 10, 1, "SizeUnknown: not scaling until")
 	b.expectEvents()
 
 	b.loadOnSize(24, 0, demand.Size{Slots: 32, Origin: demand.VLLMFlag})
@@ -102,7 +102,7 @@ func TestTheStatusNeverSaysThatFewerWouldDoWhileRequestsWait(t *testing.T) {
 	b.patch(modelServing, "spec: {replicas: 2}")
 	b.patch(modelServing, "status: {servingReplicas: 2}")
 	four := demand.Size{Slots: 4, Origin: demand.LlamaCppFlag}
-	const tooHigh = "RequestsWait: requests wait, because the target of 200 is more than the 4 slots of a replica, from --parallel"
+	const tooHigh = "RequestsWait: requests are queued because the target of 200 is more than the 4 slots of a replica, from --parallel"
 
 	b.loadOnSize(8, 60, four)
 	b.expect("a", 10, 2, tooHigh)
@@ -110,7 +110,7 @@ func TestTheStatusNeverSaysThatFewerWouldDoWhileRequestsWait(t *testing.T) {
 	b.loadOnSize(68, 0, four) // Without a queue, they wait in the engines.
 	b.expect("a", 10, 2, tooHigh)
 	b.loadOnSize(8, 60, demand.Size{})
-	b.expect("a", 10, 2, "RequestsWait: requests wait, although")
+	b.expect("a", 10, 2, "RequestsWait: requests are queued although")
 	b.loadOnSize(2, 0, four)
-	b.expect("a", 10, 2, "fewer replicas would do")
+	b.expect("a", 10, 2, "fewer replicas would be enough")
 }

@@ -76,9 +76,9 @@ func TestTurnsGoInTheOrderOfWaiting(t *testing.T) {
 func TestWhoKeepsItsGPUs(t *testing.T) {
 	for why, keep := range map[string]func(holder, waiter *simulated){
 		"a busy model: ms/holder":                 func(holder, _ *simulated) { holder.isAlwaysBusy = true },
-		"kept by a busy model":                    func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
-		"a model of a higher priority: ms/holder": func(holder, _ *simulated) { holder.Priority = 1 },
-		"as during a rollout: ms/holder":          func(holder, _ *simulated) { holder.CannotSleep = true },
+		"in use by a busy model":                    func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
+		"a model with a higher priority: ms/holder": func(holder, _ *simulated) { holder.Priority = 1 },
+		"for example during a rollout: ms/holder":          func(holder, _ *simulated) { holder.CannotSleep = true },
 		whyMissing:                                func(holder, _ *simulated) { holder.AreMissing = true },
 		"an earlier release":                      func(_, waiter *simulated) { waiter.AreMissing = true },
 	} {
@@ -151,7 +151,7 @@ func TestLargeModelBesideSmallOnes(t *testing.T) {
 		j.request(small)
 		j.run(5)
 		j.expect(idle, busy)
-		j.expectWhy(small, "come first")
+		j.expectWhy(small, "go first")
 		busy.isAlwaysBusy = staysBusy
 		for len(large.held) > 0 && len(small.held) > 0 && j.now.Sub(large.held[0]) < time.Minute {
 			j.run(1)
@@ -242,7 +242,7 @@ func TestRolloutWithoutASurgeKeepsItsGPUs(t *testing.T) {
 		}
 		for range 2 {
 			j.runLeader()
-			j.expectWhy(waiter, "as during a rollout: ms/rolling")
+			j.expectWhy(waiter, "for example during a rollout: ms/rolling")
 			j.replicas = j.staying(rolling)
 			j.schedule()
 		}
@@ -287,7 +287,7 @@ func TestTheModelThatAnswersInItsPlaceKeepsItsGPUs(t *testing.T) {
 			j.request(waiter)
 			j.run(20)
 			if test.waits {
-				j.expectWhy(waiter, "answers in its place: ms/holder")
+				j.expectWhy(waiter, "is serving its requests instead: ms/holder")
 			} else {
 				j.expect(waiter)
 			}

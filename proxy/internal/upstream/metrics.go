@@ -53,7 +53,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		registry.MustRegister(checkCollector{m}, cacheCollector{m}, outageCollector{m})
 	}
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that fail their health check, or have not responded since being ejected.",
+		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that are failing their health check or have not served a request since they were ejected.",
 	}, func() (n float64) {
 		for _, c := range *m.clusters.Load() {
 			n += float64(c.health.Ejected())
@@ -110,7 +110,7 @@ func (m *Metrics) LosePeers() {
 }
 
 var checkResults = prometheus.NewDesc("gangway_proxy_upstream_generate_check",
-	"1 for each server with healthCheck.generate, by result: working, busy, refused, unavailable, silent or hung. The code label is a failed check's status.",
+	"1 for each server with healthCheck.generate, by result: working, busy, refused, unavailable, silent or hung. If the check did not pass, the code label contains the response status.",
 	[]string{"backend", "server", "result", "code"}, nil)
 
 // checkCollector reads the present servers, so a server that is gone leaves no series.

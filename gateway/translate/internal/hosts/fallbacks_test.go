@@ -9,8 +9,8 @@ import (
 func TestFallbackResolved(t *testing.T) {
 	const (
 		found    = "True FallbackFound"
-		unknown  = `False FallbackNotFound: gatewayRef.fallback is "b", but no model or HTTPRoute of this namespace has exactly that name on this host; use`
-		unusable = `HTTPRoute "b", which has that name, forwards none`
+		unknown  = `False FallbackNotFound: gatewayRef.fallback is "b", but no model or HTTPRoute in this namespace has exactly that name on this host; use`
+		unusable = `HTTPRoute "b", which serves that name, does not forward any`
 	)
 	for name, c := range map[string]struct {
 		fallback string

@@ -8,9 +8,9 @@ import (
 
 func TestAUsersRouteIsToldThatAModelGetsItsRequests(t *testing.T) {
 	const (
-		forName = `True ModelRoute: the route of the model "a" has precedence over spec.rules[0], and gets the requests for "a" on llm.ai.test; to split`
-		forHost = "gets the requests on llm.ai.test"
-		foreign = "the route of a model in another namespace has precedence over spec.rules[0], and gets its requests; use"
+		forName = `True ModelRoute: the route of the model "a" takes precedence over spec.rules[0] and receives the requests for "a" on llm.ai.test; to split`
+		forHost = "receives the requests on llm.ai.test"
+		foreign = "the route of a model in another namespace takes precedence over spec.rules[0] and receives its requests; use"
 	)
 	named := sample{names: "a chat"}
 	for name, c := range map[string]struct {

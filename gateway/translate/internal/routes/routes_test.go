@@ -91,7 +91,7 @@ func TestOnlyRoutesOfOurGatewaysAreRead(t *testing.T) {
 	if r := get("foreign"); r != nil {
 		t.Errorf("the route of another Gateway is %+v", r)
 	}
-	if r := get("large"); r.TooLarge != "spec.rules[0] has 2 backendRefs, the limit is 1" || r.Rules != nil {
+	if r := get("large"); r.TooLarge != "spec.rules[0] has 2 backendRefs, but the limit is 1" || r.Rules != nil {
 		t.Errorf("the route beyond a limit is %+v", r)
 	}
 }

@@ -183,7 +183,7 @@ func TestOnlyTheNamedClaimHasTheAudience(t *testing.T) {
 }
 
 func TestTheClientOfAToken(t *testing.T) {
-	const noClient, noClaim, tooLong = "belongs to no client", `has no claim "groups"`, "has left the claim"
+	const noClient, noClaim, tooLong = "does not belong to any client", `has no claim "groups"`, "omitted the claim"
 	for name, tc := range map[string]struct {
 		claim  string
 		claims object

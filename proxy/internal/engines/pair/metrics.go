@@ -38,7 +38,7 @@ func NewMetrics(factory promauto.Factory) *Metrics {
 		}, []string{"model", "route", "outcome"}),
 		stranded: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_stranded_hand_overs_total",
-			Help: "Number of KV cache transfers that were unreadable or never claimed or freed by a decode server. They can occupy the prefill server until its timeout.",
+			Help: "Number of KV cache transfers that were unreadable, or that a decode server neither claimed nor freed. These transfers can occupy the prefill server until they time out.",
 		}, []string{"model", "route"}),
 	}
 }

@@ -17,7 +17,7 @@ func TestSchemasKeepToWhatAnthropicEnforces(t *testing.T) {
 		`{"type":"object","oneOf":[{"properties":{}},{"const":1}]}`:             `{"anyOf":[{"properties":{},"additionalProperties":false},{"const":1}],"description":"{\"type\":\"object\"}"}`,
 		`{"properties":{},"anyOf":[{"required":[]}]}`:                           `{"properties":{},"additionalProperties":false,"description":"{\"anyOf\":[{\"required\":[]}]}"}`,
 
-		`{"properties":{"a":{"type":"object","additionalProperties":{"type":"string"}}}}`: "properties.a is an object with any keys",
+		`{"properties":{"a":{"type":"object","additionalProperties":{"type":"string"}}}}`: "properties.a is an object with arbitrary keys",
 		`{"properties":{"a":true}}`:                                      "properties.a is true; it must be a JSON schema",
 		strings.Repeat(`{"items":`, 40) + "{}" + strings.Repeat("}", 40): "is nested more than 32 schemas deep",
 	} {

@@ -65,7 +65,7 @@ func New(registry prometheus.Registerer) *Metrics {
 			[]float64{0.01, 0.02, 0.04, 0.06, 0.08, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 30, 60, 300}),
 		PerToken: histogram("gen_ai_server_time_per_output_token_seconds", "Mean time per token after the first token of a completed stream.",
 			[]float64{0.001, 0.005, 0.01, 0.015, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2.5}),
-		Duration: histogram("gen_ai_server_request_duration_seconds", "Duration of a request to a model, from its headers until the response ends, "+
+		Duration: histogram("gen_ai_server_request_duration_seconds", "Time from receiving the headers of a model request until the response ends, "+
 			"by error: none, 429, 499 (client disconnected), 4xx, 5xx or incomplete.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
 		QueueWait: histogram("gangway_proxy_queue_wait_seconds", "Time that a request waited for a slot or a cold start, by priority.",
 			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),

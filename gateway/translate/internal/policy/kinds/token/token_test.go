@@ -109,9 +109,9 @@ func TestEarlierReleasesCannotReadAPrivatePolicy(t *testing.T) {
 
 func TestAnAuthorityNeedsTLS(t *testing.T) {
 	for issuer, want := range map[string]string{
-		"issuer: 'http://a.example'":                                                  "issuer has http",
-		"issuer: 'http://a.example', jwksURL: 'http://a.example/keys'":                "jwksURL has http",
-		"issuer: 'https://a.example', service: {name: login, port: 80, scheme: http}": "service.scheme has http",
+		"issuer: 'http://a.example'":                                                  "issuer uses http",
+		"issuer: 'http://a.example', jwksURL: 'http://a.example/keys'":                "jwksURL uses http",
+		"issuer: 'https://a.example', service: {name: login, port: 80, scheme: http}": "service.scheme uses http",
 	} {
 		c := cluster.New()
 		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", "jwt: [{audiences: [llm], caConfigMap: ca, "+issuer+"}]"),

@@ -53,10 +53,10 @@ func TestSettingsForUsersThatHaveNoEffect(t *testing.T) {
 		{withKeys + withHeader, "user=alice", "key create research --for-users"},
 		{withKeys, "for-users", "give the client a userHeader"},
 		{withIssuer + withHeader, "", "without apiKeys"},
-		{withKeys + "userBudget: {tokens: 1}", "ends=9f3a", "spec.userBudget limits nobody"},
+		{withKeys + "userBudget: {tokens: 1}", "ends=9f3a", "spec.userBudget has no effect"},
 		{withKeys + "userBudget: {tokens: 1}", "user=alice", ""},
 		{withKeys + withIssuer + "userBudget: {tokens: 1}", "", ""},
-		{withKeys + ownBudget, "", "spec.clients[0].userBudget limits nobody"},
+		{withKeys + ownBudget, "", "spec.clients[0].userBudget has no effect"},
 		{withKeys + ownBudget, "user=alice", ""},
 		{ownBudget, "", ""},
 	} {
