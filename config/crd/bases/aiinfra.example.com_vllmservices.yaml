@@ -54,7 +54,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          VLLMService serves one model with vLLM: a Deployment, a Service and, with a gatewayRef, an HTTPRoute.
+          VLLMService serves one model with vLLM. Gangway creates a Deployment, a Service and, if you set gatewayRef, an
+          HTTPRoute.
           Since: Gangway 0.1.0.
         properties:
           apiVersion:
@@ -73,7 +74,7 @@ spec:
             description: Spec is the desired state.
             properties:
               affinity:
-                description: Affinity of the Pods.
+                description: Affinity sets the Pods' scheduling constraints.
                 properties:
                   nodeAffinity:
                     description: Describes node affinity scheduling rules for the
@@ -1074,10 +1075,10 @@ spec:
                     type: object
                 type: object
               command:
-                description: 'Command replaces the entrypoint of the image. It must
-                  start vLLM''s server with the arguments that Gangway appends: the
-                  model, the flags of the other fields, and extraArgs. Since: Gangway
-                  0.4.0. Example: ["vllm","serve"]'
+                description: 'Command replaces the image''s entrypoint. It must start
+                  the vLLM server with the arguments that Gangway appends: the model,
+                  flags from other fields, and extraArgs. Since: Gangway 0.4.0. Example:
+                  ["vllm","serve"]'
                 example:
                 - vllm
                 - serve
@@ -1087,40 +1088,41 @@ spec:
                 x-kubernetes-list-type: atomic
               engineArgs:
                 default: {}
-                description: EngineArgs are the arguments of the vLLM engine.
+                description: EngineArgs configures the vLLM engine.
                 properties:
                   dtype:
                     default: auto
-                    description: 'Dtype of weights and activations (--dtype). Default:
-                      auto.'
+                    description: 'Dtype is the data type for weights and activations
+                      (--dtype). Default: auto.'
                     type: string
                   gpuMemoryUtilization:
                     description: 'GPUMemoryUtilization is the fraction of GPU memory
-                      to use: above 0, at most 1 (--gpu-memory-utilization). Example:
-                      "0.9"'
+                      to use (--gpu-memory-utilization). It must be greater than 0
+                      and at most 1. Example: "0.9"'
                     example: "0.9"
                     type: string
                   maxModelLen:
                     default: 4096
-                    description: 'MaxModelLen is the context length in tokens (--max-model-len).
-                      vLLM does not start if the model has less; see omit. Default:
-                      4096. Limits: 1 or more.'
+                    description: 'MaxModelLen is the context window in tokens (--max-model-len).
+                      vLLM fails to start if the model supports fewer tokens. To use
+                      the model''s maximum, list this field in omit. Default: 4096.
+                      Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   maxNumSeqs:
                     default: 8
-                    description: 'MaxNumSeqs is the number of sequences in one batch
-                      (--max-num-seqs). Default: 8. Limits: 1 or more.'
+                    description: 'MaxNumSeqs is the maximum number of sequences per
+                      batch (--max-num-seqs). Default: 8. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   omit:
-                    description: 'Omit lists those of dtype, maxModelLen and maxNumSeqs
+                    description: 'Omit lists the fields (dtype, maxModelLen or maxNumSeqs)
                       whose defaults Gangway does not pass. vLLM then takes the value
-                      from extraArgs, from the file of --config, or from the model.
-                      The object still shows the default. Since: Gangway 0.3.0. Limits:
-                      up to 3 items. Example: ["maxModelLen","maxNumSeqs"]'
+                      from extraArgs, the --config file or the model. The object still
+                      shows the default. Since: Gangway 0.3.0. Limits: up to 3 items.
+                      Example: ["maxModelLen","maxNumSeqs"]'
                     example:
                     - maxModelLen
                     - maxNumSeqs
@@ -1142,19 +1144,20 @@ spec:
                     minimum: 1
                     type: integer
                   quantization:
-                    description: 'Quantization is the quantization method of the weights
-                      (--quantization). Example: fp8'
+                    description: 'Quantization is the weight quantization method (--quantization).
+                      Example: fp8'
                     example: fp8
                     type: string
                   tensorParallelSize:
-                    description: 'TensorParallelSize is the number of GPUs that share
-                      each layer (--tensor-parallel-size). Limits: 1 or more.'
+                    description: 'TensorParallelSize is the number of GPUs that each
+                      layer is split across (--tensor-parallel-size). Limits: 1 or
+                      more.'
                     format: int32
                     minimum: 1
                     type: integer
                 type: object
               env:
-                description: Env of the vLLM container.
+                description: Env sets environment variables in the vLLM container.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -1310,7 +1313,8 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               envFrom:
-                description: EnvFrom of the vLLM container.
+                description: EnvFrom lists sources of environment variables for the
+                  vLLM container.
                 items:
                   description: EnvFromSource represents the source of a set of ConfigMaps
                     or Secrets
@@ -1354,8 +1358,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               extraArgs:
-                description: 'ExtraArgs are appended unchanged to the arguments of
-                  vLLM. Example: ["--enable-prefix-caching"]'
+                description: 'ExtraArgs are appended to the vLLM arguments unchanged.
+                  Example: ["--enable-prefix-caching"]'
                 example:
                 - --enable-prefix-caching
                 items:
@@ -1363,15 +1367,16 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               gatewayRef:
-                description: GatewayRef attaches the service to a listener of an existing
-                  Gateway. Without it, no HTTPRoute is created.
+                description: GatewayRef attaches the VLLMService to a listener of
+                  an existing Gateway. If unset, Gangway does not create an HTTPRoute.
                 properties:
                   aliases:
-                    description: 'Aliases are further names of the first entry of
-                      models, which its servers need not know: Gangway''s own Gateway
-                      rewrites "model" in requests and responses. They follow the
-                      rules of models, and count towards its limit of 64. Since: Gangway
-                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
+                    description: 'Aliases are additional names for the first entry
+                      in models. Gangway''s own Gateway rewrites "model" in requests
+                      and responses, so the engine does not need to accept aliases.
+                      Aliases follow the same rules as models and count toward the
+                      limit of 64. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
+                      ["chat"]'
                     example:
                     - chat
                     items:
@@ -1381,10 +1386,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
-                    description: 'AllowedNamespaces are the other namespaces whose
-                      objects may share the host, or "*" for all. Only the list of
-                      the first object of the namespace that owns the host counts.
-                      Since: Gangway 0.2.0. Limits: up to 64 items. Example: ["team-b"]'
+                    description: 'AllowedNamespaces lists the other namespaces that
+                      can share the host. Use "*" to allow all. Gangway reads this
+                      field only from the first object in the namespace that owns
+                      the host. Since: Gangway 0.2.0. Limits: up to 64 items. Example:
+                      ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -1394,18 +1400,17 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   cors:
-                    description: 'CORS lets web pages of other origins call the model.
-                      It needs the CRDs of Gateway API 1.5 or later. Since: Gangway
+                    description: 'CORS lets web pages from other origins call the
+                      model. It requires Gateway API 1.5 or later CRDs. Since: Gangway
                       0.3.0.'
                     properties:
                       allowCredentials:
-                        description: AllowCredentials lets pages send cookies. An
-                          API key does not need it.
+                        description: AllowCredentials lets web pages send cookies.
+                          API keys work without it.
                         type: boolean
                       allowHeaders:
-                        description: 'AllowHeaders are the headers that pages can
-                          send. Default: all, because SDKs send many of their own.
-                          Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
+                        description: 'AllowHeaders lists the allowed request headers.
+                          Default: all. Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
                         example:
                         - Authorization
                         - Content-Type
@@ -1416,8 +1421,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       allowMethods:
-                        description: 'AllowMethods are the methods that pages can
-                          use. Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
+                        description: 'AllowMethods lists the allowed HTTP methods.
+                          Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
                         example:
                         - GET
                         - POST
@@ -1428,9 +1433,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       allowOrigins:
-                        description: 'AllowOrigins are the origins of the pages, or
-                          "*" for all. A host may start with "*.". Required. Limits:
-                          up to 64 items. Example: ["https://chat.example.com"]'
+                        description: 'AllowOrigins lists the allowed origins. Use
+                          "*" to allow all. A host can start with "*.". Required.
+                          Limits: up to 64 items. Example: ["https://chat.example.com"]'
                         example:
                         - https://chat.example.com
                         items:
@@ -1440,10 +1445,10 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       exposeHeaders:
-                        description: 'ExposeHeaders are the headers of a response
-                          that pages can read. Default: all; with allowCredentials,
-                          X-Request-Id and those of rate limits. Limits: up to 64
-                          items. Example: ["Retry-After"]'
+                        description: 'ExposeHeaders lists the response headers that
+                          web pages can read. Default: all, or only X-Request-Id and
+                          the rate limit headers with allowCredentials. Limits: up
+                          to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -1453,66 +1458,65 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       maxAge:
-                        description: 'MaxAge is the number of seconds for which a
-                          browser can keep the answer to a preflight. Default: 5.
-                          Example: 600'
+                        description: 'MaxAge is how long a browser can cache a preflight
+                          response, in seconds. Default: 5. Example: 600'
                         example: 600
                         format: int32
                         type: integer
                     type: object
                   drainSeconds:
                     description: 'DrainSeconds is how long a terminating Pod keeps
-                      serving before vLLM gets SIGTERM. A change replaces the Pods.
-                      Since: Gangway 0.2.0. Default: 5 with a shutdown timeout, otherwise
-                      30. Example: 60'
+                      serving before vLLM receives SIGTERM. Changing the value replaces
+                      the Pods. Since: Gangway 0.2.0. Default: 5 with a shutdown timeout,
+                      otherwise 30. Example: 60'
                     example: 60
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is another name on the same host, which
-                      answers when this model has no server, fails before its first
-                      output, or has no room in its queue in time. The name must belong
-                      to a model or an HTTPRoute in this namespace. It needs Gangway''s
-                      own data plane. Since: Gangway 0.6.0. Limits: up to 256 characters.
-                      Example: small'
+                    description: 'Fallback is the model that serves a request if this
+                      model has no server, fails before producing output, or cannot
+                      admit the request from its queue in time. Specify a name that
+                      a model or HTTPRoute in this namespace serves on the same host.
+                      This field requires Gangway''s own data plane. Since: Gangway
+                      0.6.0. Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
-                    description: 'HoldRolloutOn says for which errors a new version
-                      is reported as failing, if old Pods then answer the same requests.
-                      The Deployment rolls on nevertheless. ServerErrors are 500,
-                      502 and an error event before the first token. AllErrors adds
-                      400, 404 and 422, and sends such a request once more, to an
-                      old Pod. Never counts none. It needs Gangway''s own data plane.
-                      Since: Gangway 0.7.0. Default: ServerErrors.'
+                    description: 'HoldRolloutOn selects which errors cause a new revision
+                      to be reported as failing. The Deployment''s rollout continues
+                      regardless. An error counts only if an old Pod then serves the
+                      same request. ServerErrors covers 500, 502 and error events
+                      before the first token. AllErrors adds 400, 404 and 422, and
+                      retries those requests once on an old Pod. Never disables the
+                      check. This field requires Gangway''s own data plane. Since:
+                      Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
                     - Never
                     type: string
                   host:
-                    description: 'Host is the host name under which the model is served.
-                      It may start with "*.". Required. Limits: up to 253 characters.
-                      Example: llm.example.com'
+                    description: 'Host is the model''s hostname. It can start with
+                      "*.". Required. Limits: up to 253 characters. Example: llm.example.com'
                     example: llm.example.com
                     maxLength: 253
                     type: string
                   maxDrainSeconds:
-                    description: 'MaxDrainSeconds is how long a terminating Pod keeps
-                      serving at most while vLLM has open requests. It includes drainSeconds,
-                      and needs python3 in the image. A change replaces the Pods.
-                      0 turns the wait off. Since: Gangway 0.4.0. Default: 600 behind
-                      Gangway''s own Gateway unless drainSeconds is 0, otherwise 0.
-                      Example: 1800'
+                    description: 'MaxDrainSeconds is the maximum time, including drainSeconds,
+                      that a terminating Pod keeps serving open requests. The image
+                      must include python3. Changing the value replaces the Pods.
+                      Use 0 to disable the wait. Since: Gangway 0.4.0. Default: 600
+                      behind Gangway''s own Gateway unless drainSeconds is 0, otherwise
+                      0. Example: 1800'
                     example: 1800
                     format: int32
                     type: integer
                   models:
-                    description: 'Models are the values of "model" in the requests
-                      that this object gets. Its servers must accept these names.
-                      Objects with different models can share a host. One without
-                      models gets all other requests of the host. Since: Gangway 0.2.0.
+                    description: 'Models lists the "model" values that route a request
+                      to this object. The engine must accept these names. Objects
+                      with different models can share a host. An object without models
+                      receives the host''s remaining requests. Since: Gangway 0.2.0.
                       Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
@@ -1535,13 +1539,13 @@ spec:
                     maxLength: 63
                     type: string
                   paths:
-                    description: 'Paths are the prefixes that are forwarded. All other
-                      paths are closed. Gangway''s own Gateway opens a path of the
-                      engine''s operator, such as /metrics or /v1/load_lora_adapter,
-                      only if it is listed itself, or if "/" is. An HTTPRoute has
-                      room for 128 paths, divided by the number of models and aliases.
-                      Since: Gangway 0.3.0. Default: all paths; on Gangway''s own
-                      Gateway, all but those of the operator. Example: ["/v1"]'
+                    description: 'Paths lists the path prefixes to forward. All other
+                      paths are blocked. Gangway''s own Gateway exposes an operator
+                      path, such as /metrics or /v1/load_lora_adapter, only if you
+                      list that path or "/". The number of paths multiplied by the
+                      number of models and aliases must not exceed 128. Since: Gangway
+                      0.3.0. Default: all paths, except operator paths on Gangway''s
+                      own Gateway. Example: ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -1549,39 +1553,40 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   scaleToZero:
-                    description: 'ScaleToZero deletes all Pods of an idle model, and
-                      creates them again for the next request. It needs Gangway''s
-                      own Gateway. spec.replicas does not change. Since: Gangway 0.2.0.'
+                    description: 'ScaleToZero deletes an idle model''s Pods and recreates
+                      them on the next request, without changing spec.replicas. It
+                      requires Gangway''s own Gateway. Since: Gangway 0.2.0.'
                     properties:
                       holdSeconds:
-                        description: 'HoldSeconds is how long a request waits for
-                          the model to wake. Then it gets 503, and the model goes
-                          on loading. Default: 300. Limits: 1 to 3600.'
+                        description: 'HoldSeconds is how long a request is buffered
+                          during a cold start. The request then receives a 503 response,
+                          but the model continues loading. Default: 300. Limits: 1
+                          to 3600.'
                         format: int32
                         maximum: 3600
                         minimum: 1
                         type: integer
                       idleSeconds:
-                        description: 'IdleSeconds is the time without open requests
-                          after which all Pods are deleted. Default: 900. Limits:
-                          1 or more.'
+                        description: 'IdleSeconds is how long the model must be idle
+                          before Gangway deletes its Pods. Default: 900. Limits: 1
+                          or more.'
                         format: int32
                         minimum: 1
                         type: integer
                       maxHeldRequests:
                         description: 'MaxHeldRequests is the number of requests that
-                          can wait in each data plane. Further ones get 503. Default:
-                          1000. Limits: 1 to 10000.'
+                          each proxy Pod can buffer. Additional requests receive a
+                          503 response. Default: 1000. Limits: 1 to 10000.'
                         format: int32
                         maximum: 10000
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds lets models take turns on GPUs:
-                          after this time without open requests, the model falls asleep
-                          early if that makes room for another model with this field,
-                          for which requests wait. It must not exceed idleSeconds.
-                          Since: Gangway 0.6.0. Limits: 1 or more.'
+                        description: 'YieldSeconds enables model swapping. After being
+                          idle this long, the model yields its GPUs if another model
+                          with this field needs them for waiting requests. The value
+                          must not exceed idleSeconds. Since: Gangway 0.6.0. Limits:
+                          1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
@@ -1593,43 +1598,44 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts become those of the HTTPRoute. Since: Gangway
-                      0.2.0. Default: those of the Gateway. Gangway''s has none; Envoy
-                      Gateway ends a response after 15 seconds.'
+                    description: 'Timeouts sets the HTTPRoute''s timeouts. Since:
+                      Gangway 0.2.0. Default: the Gateway''s timeouts (none on Gangway''s
+                      own Gateway, 15 seconds on Envoy Gateway).'
                     properties:
                       backendRequest:
-                        description: 'BackendRequest is the time for one attempt.
-                          It must not be longer than request. Limits: up to 32 characters.
+                        description: 'BackendRequest is the timeout for one attempt.
+                          It must not exceed request. Limits: up to 32 characters.
                           Example: 5m'
                         example: 5m
                         maxLength: 32
                         type: string
                       request:
-                        description: 'Request is the time for the request of a client,
-                          with all attempts. Limits: up to 32 characters. Example:
+                        description: 'Request is the timeout for a client request,
+                          including all retries. Limits: up to 32 characters. Example:
                           10m'
                         example: 10m
                         maxLength: 32
                         type: string
                     type: object
                   transferParams:
-                    description: 'TransferParams says what happens to the members
-                      of a request that make an engine connect to another one, such
-                      as kv_transfer_params and bootstrap_host. Remove them unless
-                      the client is a router. It needs Gangway''s own Gateway. Since:
-                      Gangway 0.3.0. Default: Forward. Example: Remove'
+                    description: 'TransferParams controls request fields that make
+                      an engine connect to another engine, such as kv_transfer_params
+                      and bootstrap_host. Use Remove unless the client is a router.
+                      This field requires Gangway''s own Gateway. Since: Gangway 0.3.0.
+                      Default: Forward. Example: Remove'
                     enum:
                     - Forward
                     - Remove
                     example: Remove
                     type: string
                   weight:
-                    description: 'Weight is the model''s share of the requests for
-                      its aliases. Models of one namespace share an alias if they
-                      all list it and all have a weight. A conversation stays with
-                      one model. With 0, the model gets requests only while no other
-                      model has a server. It needs Gangway''s own data plane. Since:
-                      Gangway 0.6.0. Limits: 0 to 1000000. Example: 90'
+                    description: 'Weight is the model''s traffic weight for its aliases.
+                      Models in one namespace split an alias''s traffic if they all
+                      list the alias and set a weight. A conversation stays with one
+                      model. A model with weight 0 receives requests only if no other
+                      model has a server. This field requires Gangway''s own data
+                      plane. Since: Gangway 0.6.0. Limits: 0 to 1000000. Example:
+                      90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -1640,13 +1646,14 @@ spec:
                 description: HostIPC shares the node's IPC namespace with the Pods.
                 type: boolean
               image:
-                description: 'Image of vLLM''s OpenAI-compatible server. Limits: 1
-                  or more characters. Example: vllm/vllm-openai:v0.36.0'
+                description: 'Image is the container image of vLLM''s OpenAI-compatible
+                  server. Limits: 1 or more characters. Example: vllm/vllm-openai:v0.36.0'
                 example: vllm/vllm-openai:v0.36.0
                 minLength: 1
                 type: string
               imagePullSecrets:
-                description: ImagePullSecrets of the Pods.
+                description: ImagePullSecrets lists the Secrets for pulling the Pods'
+                  images.
                 items:
                   description: |-
                     LocalObjectReference contains enough information to let you locate the
@@ -1664,8 +1671,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               initContainers:
-                description: 'InitContainers of the Pods. They can mount the claim
-                  of storage as the volume "model". Since: Gangway 0.2.0.'
+                description: 'InitContainers run before vLLM starts. They can mount
+                  the storage claim as the "model" volume. Since: Gangway 0.2.0.'
                 items:
                   properties:
                     args:
@@ -2412,27 +2419,27 @@ spec:
               labels:
                 additionalProperties:
                   type: string
-                description: 'Labels are added to all objects that Gangway creates
-                  for the VLLMService, and to the Pods. Example: {"team":"chat"}'
+                description: 'Labels are added to the Pods and all other objects that
+                  Gangway creates for the VLLMService. Example: {"team":"chat"}'
                 example:
                   team: chat
                 type: object
               livenessProbe:
                 description: LivenessProbe is disabled by default. It starts after
-                  the startup probe has succeeded.
+                  the startup probe succeeds.
                 properties:
                   enabled:
                     description: Enabled enables or disables the probe.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      after which the probe has failed. Limits: 1 or more.'
+                      before the probe is considered failed. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   initialDelaySeconds:
-                    description: 'InitialDelaySeconds before the first probe. Limits:
-                      0 or more.'
+                    description: 'InitialDelaySeconds is the delay before the first
+                      probe. Limits: 0 or more.'
                     format: int32
                     minimum: 0
                     type: integer
@@ -2440,12 +2447,14 @@ spec:
                     description: 'Path of the probe. Default: /health.'
                     type: string
                   periodSeconds:
-                    description: 'PeriodSeconds between probes. Limits: 1 or more.'
+                    description: 'PeriodSeconds is the time between probes. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   timeoutSeconds:
-                    description: 'TimeoutSeconds of one probe. Limits: 1 or more.'
+                    description: 'TimeoutSeconds is the timeout for each probe. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -2457,23 +2466,22 @@ spec:
                 minLength: 1
                 type: string
               modelPath:
-                description: 'ModelPath is the directory of the model in a volume
-                  or in the image, or the ID of a model on a hub. Limits: 1 or more
-                  characters. Example: /data/models/Qwen2.5-1.5B-Instruct'
+                description: 'ModelPath is the model''s directory in a volume or the
+                  image, or a model ID on a model hub. Limits: 1 or more characters.
+                  Example: /data/models/Qwen2.5-1.5B-Instruct'
                 example: /data/models/Qwen2.5-1.5B-Instruct
                 minLength: 1
                 type: string
               monitoring:
-                description: Monitoring configures a ServiceMonitor. It requires the
-                  Prometheus operator.
+                description: Monitoring configures a ServiceMonitor, which requires
+                  the Prometheus Operator.
                 properties:
                   enabled:
                     description: Enabled creates the ServiceMonitor.
                     type: boolean
                   interval:
                     default: 30s
-                    description: 'Interval between scrapes, as in a ServiceMonitor.
-                      Default: 30s.'
+                    description: 'Interval is the time between scrapes. Default: 30s.'
                     type: string
                   labels:
                     additionalProperties:
@@ -2491,20 +2499,21 @@ spec:
               nodeSelector:
                 additionalProperties:
                   type: string
-                description: 'NodeSelector of the Pods. Example: {"nvidia.com/gpu.product":"NVIDIA-L4"}'
+                description: 'NodeSelector restricts the Pods to nodes with these
+                  labels. Example: {"nvidia.com/gpu.product":"NVIDIA-L4"}'
                 example:
                   nvidia.com/gpu.product: NVIDIA-L4
                 type: object
               podAnnotations:
                 additionalProperties:
                   type: string
-                description: 'PodAnnotations are added to the Pods. A change replaces
-                  the Pods. Since: Gangway 0.2.0. Example: {"prometheus.io/scrape":"true"}'
+                description: 'PodAnnotations are added to the Pods. Changing them
+                  replaces the Pods. Since: Gangway 0.2.0. Example: {"prometheus.io/scrape":"true"}'
                 example:
                   prometheus.io/scrape: "true"
                 type: object
               podSecurityContext:
-                description: 'PodSecurityContext is the securityContext of the Pods,
+                description: 'PodSecurityContext is the Pod-level security context,
                   for settings such as fsGroup. Since: Gangway 0.4.0.'
                 properties:
                   appArmorProfile:
@@ -2714,31 +2723,32 @@ spec:
                 type: object
               port:
                 default: 8000
-                description: 'Port is the port of vLLM and of the Service. Default:
+                description: 'Port is the port that vLLM and the Service use. Default:
                   8000. Limits: 1 to 65535.'
                 format: int32
                 maximum: 65535
                 minimum: 1
                 type: integer
               priorityClassName:
-                description: 'PriorityClassName of the Pods. Example: production-models'
+                description: 'PriorityClassName is the PriorityClass for the Pods.
+                  Example: production-models'
                 example: production-models
                 type: string
               readinessProbe:
-                description: 'ReadinessProbe is enabled by default: GET /health.'
+                description: ReadinessProbe is enabled by default and checks /health.
                 properties:
                   enabled:
                     description: Enabled enables or disables the probe.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      after which the probe has failed. Limits: 1 or more.'
+                      before the probe is considered failed. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   initialDelaySeconds:
-                    description: 'InitialDelaySeconds before the first probe. Limits:
-                      0 or more.'
+                    description: 'InitialDelaySeconds is the delay before the first
+                      probe. Limits: 0 or more.'
                     format: int32
                     minimum: 0
                     type: integer
@@ -2746,12 +2756,14 @@ spec:
                     description: 'Path of the probe. Default: /health.'
                     type: string
                   periodSeconds:
-                    description: 'PeriodSeconds between probes. Limits: 1 or more.'
+                    description: 'PeriodSeconds is the time between probes. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   timeoutSeconds:
-                    description: 'TimeoutSeconds of one probe. Limits: 1 or more.'
+                    description: 'TimeoutSeconds is the timeout for each probe. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -2764,8 +2776,9 @@ spec:
                 minimum: 0
                 type: integer
               resourceClaims:
-                description: 'ResourceClaims of the Pods, for dynamic resource allocation.
-                  resources.claims gives them to vLLM. Since: Gangway 0.2.0.'
+                description: 'ResourceClaims lists the Pods'' claims for dynamic resource
+                  allocation. To give vLLM access, also list them in resources.claims.
+                  Since: Gangway 0.2.0.'
                 items:
                   description: |-
                     PodResourceClaim references exactly one ResourceClaim, either directly
@@ -2811,7 +2824,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               resources:
-                description: Resources of the vLLM container.
+                description: Resources sets the vLLM container's requests and limits.
                 properties:
                   claims:
                     description: |-
@@ -2865,16 +2878,17 @@ spec:
                     type: object
                 type: object
               runtimeClassName:
-                description: 'RuntimeClassName of the Pods. Example: nvidia'
+                description: 'RuntimeClassName is the RuntimeClass for the Pods. Example:
+                  nvidia'
                 example: nvidia
                 type: string
               schedulerName:
-                description: 'SchedulerName of the Pods. Default: the cluster''s default
-                  scheduler. Example: volcano'
+                description: 'SchedulerName selects the scheduler for the Pods. Default:
+                  the cluster''s default scheduler. Example: volcano'
                 example: volcano
                 type: string
               securityContext:
-                description: SecurityContext of the vLLM container.
+                description: SecurityContext is the vLLM container's security context.
                 properties:
                   allowPrivilegeEscalation:
                     description: 'AllowPrivilegeEscalation controls whether a process
@@ -3052,7 +3066,8 @@ spec:
                     type: object
                 type: object
               serviceAccountName:
-                description: 'ServiceAccountName of the Pods. Example: model-reader'
+                description: 'ServiceAccountName is the ServiceAccount that the Pods
+                  run as. Example: model-reader'
                 example: model-reader
                 type: string
               shmSize:
@@ -3060,35 +3075,35 @@ spec:
                 - type: integer
                 - type: string
                 description: 'ShmSize limits the memory-backed /dev/shm. Default:
-                  the memory limit of the Pod. Example: 8Gi'
+                  the Pod''s memory limit. Example: 8Gi'
                 example: 8Gi
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                 x-kubernetes-int-or-string: true
               shutdownTimeoutSeconds:
                 description: 'ShutdownTimeoutSeconds is how long vLLM waits for open
                   requests when its Pod terminates (--shutdown-timeout, vLLM 0.18
-                  and later). The grace period of the Pods covers it. 0 omits the
-                  flag. Since: Gangway 0.2.0. Default: 120 if the image tag shows
-                  vLLM 0.18 or later. Example: 300'
+                  or later). The Pod''s grace period includes this time. Use 0 to
+                  omit the flag. Since: Gangway 0.2.0. Default: 120 if the image tag
+                  indicates vLLM 0.18 or later. Example: 300'
                 example: 300
                 format: int32
                 type: integer
               startupProbe:
-                description: 'StartupProbe is enabled by default: GET /health, for
-                  up to 30 minutes.'
+                description: StartupProbe is enabled by default and checks /health
+                  for up to 30 minutes.
                 properties:
                   enabled:
                     description: Enabled enables or disables the probe.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      after which the probe has failed. Limits: 1 or more.'
+                      before the probe is considered failed. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   initialDelaySeconds:
-                    description: 'InitialDelaySeconds before the first probe. Limits:
-                      0 or more.'
+                    description: 'InitialDelaySeconds is the delay before the first
+                      probe. Limits: 0 or more.'
                     format: int32
                     minimum: 0
                     type: integer
@@ -3096,23 +3111,25 @@ spec:
                     description: 'Path of the probe. Default: /health.'
                     type: string
                   periodSeconds:
-                    description: 'PeriodSeconds between probes. Limits: 1 or more.'
+                    description: 'PeriodSeconds is the time between probes. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   timeoutSeconds:
-                    description: 'TimeoutSeconds of one probe. Limits: 1 or more.'
+                    description: 'TimeoutSeconds is the timeout for each probe. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                 type: object
               storage:
-                description: Storage is the volume that contains the model. A model
-                  of a hub needs none.
+                description: Storage mounts the volume that contains the model. Omit
+                  it if you use a model ID.
                 properties:
                   mountPath:
-                    description: 'MountPath is the path at which the claim is mounted.
-                      Limits: 1 or more characters. Example: /data/models'
+                    description: 'MountPath is where the claim is mounted. Limits:
+                      1 or more characters. Example: /data/models'
                     example: /data/models
                     minLength: 1
                     type: string
@@ -3128,8 +3145,8 @@ spec:
                     description: 'ReadOnly mounts the claim read-only. Default: true.'
                     type: boolean
                   subPath:
-                    description: 'SubPath is the directory within the claim that is
-                      mounted. Example: qwen'
+                    description: 'SubPath is the directory within the claim to mount.
+                      Example: qwen'
                     example: qwen
                     type: string
                 required:
@@ -3137,9 +3154,9 @@ spec:
                 - pvcName
                 type: object
               strategy:
-                description: 'Strategy of the Deployment. Default: RollingUpdate with
-                  maxSurge 0 and maxUnavailable 1, because a surge Pod does not fit
-                  on a GPU node that is in full use.'
+                description: 'Strategy is the Deployment''s update strategy. Default:
+                  RollingUpdate with maxSurge 0 and maxUnavailable 1, because a full
+                  GPU node cannot fit a surge Pod.'
                 properties:
                   rollingUpdate:
                     description: Rolling update config params. Present only if DeploymentStrategyType
@@ -3185,7 +3202,7 @@ spec:
                     type: string
                 type: object
               tolerations:
-                description: Tolerations of the Pods.
+                description: Tolerations are added to the Pods.
                 items:
                   description: |-
                     The pod this Toleration is attached to tolerates any taint that matches
@@ -3228,9 +3245,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               topologySpreadConstraints:
-                description: 'TopologySpreadConstraints of the Pods. A constraint
-                  without a labelSelector counts the Pods of this VLLMService. Since:
-                  Gangway 0.4.0.'
+                description: 'TopologySpreadConstraints controls how the Pods are
+                  spread across the cluster. A constraint without a labelSelector
+                  applies to this VLLMService''s Pods. Since: Gangway 0.4.0.'
                 items:
                   description: TopologySpreadConstraint specifies how to spread matching
                     pods among the given topology.
@@ -3352,7 +3369,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               volumeMounts:
-                description: 'VolumeMounts of the vLLM container. Since: Gangway 0.2.0.'
+                description: 'VolumeMounts are added to the vLLM container. Since:
+                  Gangway 0.2.0.'
                 items:
                   description: VolumeMount describes a mounting of a Volume within
                     a container.
@@ -3418,8 +3436,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               volumes:
-                description: 'Volumes of the Pods. One with the name vllm-cache replaces
-                  the emptyDir that models are downloaded to. Since: Gangway 0.2.0.'
+                description: 'Volumes are added to the Pods. A volume named vllm-cache
+                  replaces the emptyDir that stores downloaded models. Since: Gangway
+                  0.2.0.'
                 items:
                   properties:
                     awsElasticBlockStore:
@@ -4267,25 +4286,25 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               weights:
-                description: 'Weights are downloaded from Hugging Face at one commit,
-                  to a claim, to each node or to each Pod. vLLM serves them in place
-                  of modelPath. Since: Gangway 0.4.0.'
+                description: 'Weights downloads the model from the Hugging Face Hub
+                  and pins it to one commit. vLLM serves these files instead of modelPath.
+                  Since: Gangway 0.4.0.'
                 properties:
                   additional:
-                    description: 'Additional repositories, such as a draft model or
-                      an adapter, are downloaded to the same place. The engine finds
-                      them offline, by their names on the hub. weights.include does
-                      not apply to them. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                    description: 'Additional lists other repositories to download
+                      to the same location, such as a draft model or an adapter. The
+                      engine finds them offline by repository name. weights.include
+                      does not apply to them. Since: Gangway 0.7.0. Limits: up to
+                      32 items.'
                     items:
-                      description: AdditionalWeights names a further repository that
-                        the engine needs.
+                      description: AdditionalWeights specifies another repository
+                        that the engine needs.
                       properties:
                         include:
-                          description: 'Include has patterns for the files to download,
-                            such as only the tokenizer of a large model. Default:
-                            one format of the weights, and the files that go with
-                            it. Since: Gangway 0.7.0. Limits: up to 32 items. Example:
-                            ["*.json","*.safetensors"]'
+                          description: 'Include lists patterns for the files to download,
+                            such as only a large model''s tokenizer. Since: Gangway
+                            0.7.0. Default: the weights in one format, plus their
+                            supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -4296,17 +4315,16 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         model:
-                          description: 'Model is the name of the repository. Since:
-                            Gangway 0.7.0. Limits: up to 255 characters. Example:
-                            RedHatAI/Qwen3-8B-speculator.eagle3'
+                          description: 'Model is the repository name. Since: Gangway
+                            0.7.0. Limits: up to 255 characters. Example: RedHatAI/Qwen3-8B-speculator.eagle3'
                           example: RedHatAI/Qwen3-8B-speculator.eagle3
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, a tag or a commit. It
-                            is resolved once, and status.weights has the commit. Since:
-                            Gangway 0.7.0. Default: main. Limits: up to 255 characters.
-                            Example: main'
+                          description: 'Revision is a branch, tag or commit. Gangway
+                            resolves it once and records the commit in status.weights.
+                            Since: Gangway 0.7.0. Default: main. Limits: up to 255
+                            characters. Example: main'
                           example: main
                           maxLength: 255
                           type: string
@@ -4318,33 +4336,34 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Models can share one. Without it and
-                      hostPath, each Pod downloads the files for itself. Since: Gangway
-                      0.4.0. Limits: 1 to 253 characters. Example: models'
+                      that all Pods can mount. Several models can share a claim. Without
+                      claimName or hostPath, each Pod downloads its own copy. Since:
+                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
                     type: string
                   hostPath:
-                    description: 'HostPath is a folder of the nodes, in place of a
-                      claim. Each node downloads the files once, to a folder in it
-                      that has the name of the namespace. Since: Gangway 0.5.0. Limits:
-                      1 to 1024 characters. Example: /var/lib/models'
+                    description: 'HostPath is a node directory to use instead of a
+                      claim. Each node downloads the files once, into a subdirectory
+                      named after the namespace. Since: Gangway 0.5.0. Limits: 1 to
+                      1024 characters. Example: /var/lib/models'
                     example: /var/lib/models
                     maxLength: 1024
                     minLength: 1
                     type: string
                   image:
-                    description: 'Image of the download. It needs python3 and huggingface_hub.
-                      Default: the image of the engine. Since: Gangway 0.4.0. Limits:
-                      up to 1024 characters. Example: vllm/vllm-openai:v0.36.0'
+                    description: 'Image is the container image that runs the download.
+                      It must include python3 and huggingface_hub. Since: Gangway
+                      0.4.0. Default: the engine''s image. Limits: up to 1024 characters.
+                      Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
                   include:
-                    description: 'Include has patterns for the files to download.
-                      Default: one format of the weights, and the files that go with
-                      it. Since: Gangway 0.4.0. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
+                    description: 'Include lists patterns for the files to download.
+                      Since: Gangway 0.4.0. Default: the weights in one format, plus
+                      their supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
                     example:
                     - '*.json'
                     - '*.safetensors'
@@ -4355,8 +4374,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   jobPod:
-                    description: 'JobPod is merged into the Pod of the Job that downloads.
-                      Since: Gangway 0.5.0.'
+                    description: 'JobPod customizes the download Job''s Pod. Since:
+                      Gangway 0.5.0.'
                     properties:
                       annotations:
                         additionalProperties:
@@ -4368,8 +4387,8 @@ spec:
                         type: object
                       initContainers:
                         description: 'InitContainers run before the download. They
-                          can mount the claim as the volume "gangway-weights", and
-                          the engine''s volumes. Since: Gangway 0.5.0.'
+                          can mount the engine''s volumes, and the claim as the "gangway-weights"
+                          volume. Since: Gangway 0.5.0.'
                         items:
                           properties:
                             args:
@@ -5130,9 +5149,9 @@ spec:
                           pool: downloads
                         type: object
                       resources:
-                        description: 'Resources of the download. A resource that is
-                          named here gets neither a default request nor a default
-                          limit. Since: Gangway 0.5.0.'
+                        description: 'Resources sets the download container''s requests
+                          and limits. Gangway does not apply its default request or
+                          limit to resources that you list. Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -5188,8 +5207,8 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: 'Tolerations replace those of the engine, and
-                          those for its GPUs. Since: Gangway 0.5.0.'
+                        description: 'Tolerations replace the engine''s tolerations,
+                          including GPU tolerations. Since: Gangway 0.5.0.'
                         items:
                           description: |-
                             The pod this Toleration is attached to tolerates any taint that matches
@@ -5234,24 +5253,25 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   model:
-                    description: 'Model is the name of the repository. A ModelServing
-                      requires it. In a VLLMService, the default is modelPath. Since:
+                    description: 'Model is the repository name. It is required in
+                      a ModelServing and defaults to modelPath in a VLLMService. Since:
                       Gangway 0.4.0. Limits: up to 255 characters. Example: Qwen/Qwen3-8B'
                     example: Qwen/Qwen3-8B
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, a tag or a commit. It is resolved
-                      once, and status.weights has the commit. Default: main. Since:
-                      Gangway 0.4.0. Limits: up to 255 characters. Example: main'
+                    description: 'Revision is a branch, tag or commit. Gangway resolves
+                      it once and records the commit in status.weights. Since: Gangway
+                      0.4.0. Default: main. Limits: up to 255 characters. Example:
+                      main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
-                    description: 'SecretName is the name of a Secret with the key
-                      HF_TOKEN, and HF_ENDPOINT for a mirror. Only the download gets
-                      it. Since: Gangway 0.4.0. Limits: up to 253 characters. Example:
-                      hugging-face'
+                    description: 'SecretName is the name of a Secret that contains
+                      HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses
+                      this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
+                      Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -5265,15 +5285,15 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state. The default shows tools such
-              as Flux that a new object is not processed yet.
+            description: Status is the observed state.
             properties:
               address:
-                description: Address is the URL of the model, once its route is accepted.
+                description: Address is the model's URL. It is set once the route
+                  is accepted.
                 type: string
               conditions:
-                description: 'Conditions: Ready, Available, DeploymentReady, StorageReady,
-                  RouteReady, MonitoringReady, WeightsReady.'
+                description: Conditions contains the Ready, Available, DeploymentReady,
+                  StorageReady, RouteReady, MonitoringReady and WeightsReady conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5340,24 +5360,24 @@ spec:
                   exists.
                 type: string
               gatewayRefName:
-                description: GatewayRefName is the name of the Gateway that the gatewayRef
-                  refers to.
+                description: GatewayRefName is the name of the referenced Gateway.
                 type: string
               gatewayRefNamespace:
-                description: GatewayRefNamespace is the namespace of that Gateway.
+                description: GatewayRefNamespace is the namespace of the referenced
+                  Gateway.
                 type: string
               host:
-                description: 'Host is what the object holds on the host of its gatewayRef.
+                description: 'Host records this object''s claim on gatewayRef.host.
                   Since: Gangway 0.3.0.'
                 properties:
                   admitted:
-                    description: 'Admitted is true if the object may use the host.
+                    description: 'Admitted is true if the object can use the host.
                       Since: Gangway 0.3.0.'
                     type: boolean
                   admittedBy:
-                    description: 'AdmittedBy has the UIDs of the objects that have
-                      let it in, and can withdraw that. It is empty in the namespace
-                      that came to the host first. Since: Gangway 0.3.0.'
+                    description: 'AdmittedBy lists the UIDs of the objects that granted
+                      access and can revoke it. It is empty in the namespace that
+                      owns the host. Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -5367,20 +5387,22 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   claim:
-                    description: 'Claim identifies the host that this record and the
-                      condition HostClaimed are about, as NAMESPACE/GATEWAY/LISTENER/HOST.
+                    description: 'Claim identifies the host that this status and the
+                      HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
-                    description: 'Models are the models and aliases that it serves,
-                      or "*" for the default of the host. Since: Gangway 0.3.0.'
+                    description: 'Models lists the models and aliases that the object
+                      serves. The value "*" means that the object is the default for
+                      the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby are those that it takes over when another
-                      object of its namespace gives them up. Since: Gangway 0.3.0.'
+                    description: 'Standby lists the names that the object takes over
+                      if another object in its namespace releases them. Since: Gangway
+                      0.3.0.'
                     items:
                       type: string
                     type: array
@@ -5390,55 +5412,55 @@ spec:
                 description: HTTPRouteName is the name of the HTTPRoute, once it exists.
                 type: string
               judgedRevisions:
-                description: 'JudgedRevisions has the new version of a rollout, and
-                  the versions that have failed requests and still matter. Since:
-                  Gangway 0.7.0.'
+                description: 'JudgedRevisions lists the revisions whose responses
+                  the Gateway checks: the one being rolled out, and failed revisions
+                  that are still relevant. Since: Gangway 0.7.0.'
                 items:
-                  description: JudgedRevision is a new version of a model whose answers
-                    the Gateway compares with the answers of the old Pods.
+                  description: JudgedRevision is a new revision whose responses the
+                    Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure ends the comparison. From then on, the
-                        Pods get a request only if no other Pod can take it. Since:
-                        Gangway 0.7.0.'
+                      description: 'Failure is set if the revision fails the comparison.
+                        The revision''s Pods then receive requests only if no other
+                        Pod can serve them. Since: Gangway 0.7.0.'
                       properties:
                         clients:
-                          description: 'Clients are some of the clients that sent
-                            them. Since: Gangway 0.7.0.'
+                          description: 'Clients lists some of the affected clients.
+                            Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         contradictions:
-                          description: 'Contradictions is how many of these requests
-                            failed at a new Pod, and were then answered by an old
-                            Pod. Since: Gangway 0.7.0.'
+                          description: 'Contradictions is the number of requests that
+                            failed on a new Pod but succeeded on an old Pod. Since:
+                            Gangway 0.7.0.'
                           format: int32
                           type: integer
                         requestIDs:
-                          description: 'RequestIDs identify some of them in the access
-                            log. Since: Gangway 0.7.0.'
+                          description: 'RequestIDs identifies some failed requests
+                            in the access log. Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         requests:
                           description: 'Requests is the number of requests that new
-                            Pods had got in the ten minutes before. Since: Gangway
+                            Pods received in the preceding 10 minutes. Since: Gangway
                             0.7.0.'
                           format: int32
                           type: integer
                         statuses:
-                          description: 'Statuses are the HTTP statuses with which
-                            they failed. Since: Gangway 0.7.0.'
+                          description: 'Statuses lists the HTTP status codes of the
+                            failed requests. Since: Gangway 0.7.0.'
                           items:
                             format: int32
                             type: integer
                           type: array
                           x-kubernetes-list-type: atomic
                         time:
-                          description: 'Time is when the evidence was enough. Since:
-                            Gangway 0.7.0.'
+                          description: 'Time is when Gangway marked the revision as
+                            failing. Since: Gangway 0.7.0.'
                           format: date-time
                           type: string
                       required:
@@ -5447,16 +5469,15 @@ spec:
                       - time
                       type: object
                     holdRolloutOn:
-                      description: 'HoldRolloutOn says which errors count: ServerErrors
+                      description: 'HoldRolloutOn specifies which errors count: ServerErrors
                         or AllErrors. Since: Gangway 0.7.0.'
                       type: string
                     podSelector:
-                      description: 'PodSelector is the label selector for the Pods
-                        of the new version, among the Pods of the model. Since: Gangway
-                        0.7.0.'
+                      description: 'PodSelector selects the model''s Pods that run
+                        the new revision. Since: Gangway 0.7.0.'
                       type: string
                     revision:
-                      description: 'Revision identifies the new version. Since: Gangway
+                      description: 'Revision identifies the new revision. Since: Gangway
                         0.7.0.'
                       type: string
                     since:
@@ -5474,32 +5495,32 @@ spec:
                 x-kubernetes-list-type: atomic
               labelSelector:
                 description: LabelSelector selects the Pods. The scale subresource
-                  reports it.
+                  reports this selector.
                 type: string
               message:
                 description: Message is the message of the Ready condition.
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
-                  this status is based on.
+                  Gangway has processed.
                 format: int64
                 type: integer
               phase:
                 description: Phase is Pending, Running or Failed.
                 type: string
               podDefaults:
-                description: 'PodDefaults records which of Gangway''s defaults the
-                  Pod template has. Those of a later release apply when a change of
-                  the spec replaces the Pods. Since: Gangway 0.2.0.'
+                description: 'PodDefaults records which version of Gangway''s defaults
+                  the Pod template uses. Newer defaults take effect when a spec change
+                  next replaces the Pods. Since: Gangway 0.2.0.'
                 properties:
                   templateHash:
-                    description: 'TemplateHash is set while later defaults wait for
-                      a change of the Pod template with this hash. Since: Gangway
-                      0.2.0.'
+                    description: 'TemplateHash is set while newer defaults are pending.
+                      They take effect when the Pod template''s hash changes. Since:
+                      Gangway 0.2.0.'
                     type: string
                   version:
-                    description: 'Version of the defaults. Those of Gangway 0.1.0
-                      have version 0. Since: Gangway 0.2.0.'
+                    description: 'Version of the defaults. Gangway 0.1.0 uses version
+                      0. Since: Gangway 0.2.0.'
                     format: int32
                     type: integer
                 type: object
@@ -5519,45 +5540,46 @@ spec:
                 description: ServiceName is the name of the Service, once it exists.
                 type: string
               turn:
-                description: 'Turn is set only while a model with yieldSeconds is
-                  awake. Since: Gangway 0.7.0.'
+                description: 'Turn is the model swapping state. It is set only while
+                  a model with yieldSeconds is running. Since: Gangway 0.7.0.'
                 properties:
                   placedReplicas:
-                    description: PlacedReplicas is the highest number of a VLLMService's
-                      replicas that have had nodes at the same time.
+                    description: PlacedReplicas is the peak number of VLLMService
+                      replicas that were scheduled simultaneously.
                     format: int32
                     type: integer
                   start:
-                    description: Start is set while no replica serves.
+                    description: Start is set while no replica is serving.
                     properties:
                       failure:
-                        description: Failure is the cause, once a second attempt has
-                          failed or the deadline has passed.
+                        description: Failure reports the cause after a second failed
+                          attempt or a missed deadline.
                         type: string
                       firstFailureTime:
                         description: FirstFailureTime is when the first attempt failed.
                         format: date-time
                         type: string
                       freesRoom:
-                        description: FreesRoom is true while Pods of the model terminate
-                          on their nodes.
+                        description: FreesRoom is true while the model's Pods are
+                          terminating and releasing capacity.
                         type: boolean
                       loadingSince:
-                        description: LoadingSince is when a replica got its nodes.
-                          The deadline for progress starts here.
+                        description: LoadingSince is when a replica was scheduled.
+                          The progress deadline counts from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
-                        description: RoomFreedTime is when the last of these Pods
-                          was gone.
+                        description: RoomFreedTime is when the last terminating Pod
+                          was removed.
                         format: date-time
                         type: string
                       templateHash:
-                        description: TemplateHash changes when the Pods are edited.
+                        description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last woke, served, or
-                          had its Pods edited. Earlier attempts do not count.
+                        description: Time is when the model last scaled up from zero,
+                          served, or changed its Pod template. Earlier attempts do
+                          not count.
                         format: date-time
                         type: string
                     required:
@@ -5565,49 +5587,49 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is how many Pods a VLLMService asks
-                      for even while another model takes its turn.
+                    description: UrgentReplicas is the number of Pods that a VLLMService
+                      requests even while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
                     description: Withheld lists the ServingGroups and role replicas
-                      that get no Pods while another model takes its turn.
+                      whose Pods are not created while another model is swapped in.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
               weights:
-                description: 'Weights has the download of spec.weights first, and
-                  then up to 10 earlier ones, for rollbacks. Since: Gangway 0.4.0.'
+                description: 'Weights lists the current download, followed by up to
+                  10 earlier downloads for rollbacks. Since: Gangway 0.4.0.'
                 items:
                   description: WeightsStatus records one download.
                   properties:
                     additional:
-                      description: 'Additional has the repositories of weights.additional,
-                        in the order of their names. Since: Gangway 0.7.0.'
+                      description: 'Additional lists the repositories from weights.additional,
+                        sorted by name. Since: Gangway 0.7.0.'
                       items:
-                        description: AdditionalWeightsStatus records a further repository
-                          of a download.
+                        description: AdditionalWeightsStatus records an additional
+                          repository in a download.
                         properties:
                           commit:
-                            description: 'Commit is what the revision was resolved
+                            description: 'Commit is the commit that the revision resolved
                               to. Since: Gangway 0.7.0.'
                             type: string
                           include:
-                            description: 'Include has the patterns that the spec named.
+                            description: 'Include lists the requested file patterns.
                               Since: Gangway 0.7.0.'
                             items:
                               type: string
                             type: array
                             x-kubernetes-list-type: atomic
                           model:
-                            description: 'Model is the name of the repository. Since:
-                              Gangway 0.7.0.'
+                            description: 'Model is the repository name. Since: Gangway
+                              0.7.0.'
                             type: string
                           revision:
-                            description: 'Revision is the branch, tag or commit that
-                              the spec named. Since: Gangway 0.7.0.'
+                            description: 'Revision is the requested branch, tag or
+                              commit. Since: Gangway 0.7.0.'
                             type: string
                         required:
                         - model
@@ -5616,60 +5638,57 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     bytes:
-                      description: 'Bytes is the size of the files that a Pod or a
-                        node downloads. Since: Gangway 0.5.0.'
+                      description: 'Bytes is the download size for each Pod or node.
+                        Since: Gangway 0.5.0.'
                       format: int64
                       type: integer
                     check:
-                      description: 'Check is the value of the model''s annotation
-                        gangway.dev/check-weights for which the files were last checked.
-                        Since: Gangway 0.5.0.'
+                      description: 'Check is the value of the gangway.dev/check-weights
+                        annotation when the files were last checked. Since: Gangway
+                        0.5.0.'
                       type: string
                     claimName:
-                      description: 'ClaimName is the claim that has the files. It
-                        is empty if the nodes or the Pods have them. Since: Gangway
-                        0.4.0.'
+                      description: 'ClaimName is the claim that stores the files,
+                        if any. Since: Gangway 0.4.0.'
                       type: string
                     commit:
-                      description: 'Commit is what the revision was resolved to. It
-                        is set once Pods can get it: with a claim, when all files
-                        are on it. Since: Gangway 0.4.0.'
+                      description: 'Commit is the commit that the revision resolved
+                        to. It is set once Pods can use the commit. With a claim,
+                        that is when the download completes. Since: Gangway 0.4.0.'
                       type: string
                     engineFormat:
                       description: 'EngineFormat is the format that the engine''s
-                        flags asked for: Auto, HuggingFace or Mistral. Since: Gangway
+                        flags request: Auto, HuggingFace or Mistral. Since: Gangway
                         0.5.0.'
                       type: string
                     failures:
-                      description: 'Failures is the number of Jobs in a row that have
-                        failed. The delay before the next one grows with it. Since:
-                        Gangway 0.4.0.'
+                      description: 'Failures is the number of consecutive failed Jobs.
+                        Each failure increases the retry delay. Since: Gangway 0.4.0.'
                       format: int32
                       type: integer
                     format:
-                      description: 'Format is Mistral if the files are Mistral''s
-                        copy of weights that the repository has in two formats. Since:
+                      description: 'Format is Mistral if the repository offers two
+                        formats and Gangway downloaded the Mistral format. Since:
                         Gangway 0.5.0.'
                       type: string
                     hostPath:
-                      description: 'HostPath is the folder of the nodes that has the
+                      description: 'HostPath is the node directory that stores the
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the one that the spec named for the download
-                        in Pods. With a claim, they need none. Since: Gangway 0.5.0.'
+                      description: 'Image is the requested download image for Pods
+                        when there is no claim. Since: Gangway 0.5.0.'
                       type: string
                     include:
-                      description: 'Include has the patterns that the spec named.
-                        Since: Gangway 0.4.0.'
+                      description: 'Include lists the requested file patterns. Since:
+                        Gangway 0.4.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     jobRemoved:
-                      description: 'JobRemoved is true if Gangway has deleted the
-                        finished Job, because that was in the way. Since: Gangway
-                        0.5.0.'
+                      description: 'JobRemoved is true if Gangway had to delete the
+                        finished Job. Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -5677,29 +5696,27 @@ spec:
                       format: date-time
                       type: string
                     model:
-                      description: 'Model is the name of the repository. Since: Gangway
-                        0.4.0.'
+                      description: 'Model is the repository name. Since: Gangway 0.4.0.'
                       type: string
                     nodes:
-                      description: 'Nodes are known to have the files under hostPath,
-                        the latest first. New Pods of a ModelServing prefer them.
-                        Since: Gangway 0.5.0.'
+                      description: 'Nodes lists the nodes known to store the files
+                        in hostPath, most recent first. New ModelServing Pods prefer
+                        these nodes. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pendingCommit:
-                      description: 'PendingCommit becomes the commit when the nodes
-                        on which the model runs have its files under hostPath. Since:
-                        Gangway 0.5.0.'
+                      description: 'PendingCommit becomes the commit once the model''s
+                        nodes have downloaded it to hostPath. Since: Gangway 0.5.0.'
                       type: string
                     revision:
-                      description: 'Revision is the branch, tag or commit that the
-                        spec named. Since: Gangway 0.4.0.'
+                      description: 'Revision is the requested branch, tag or commit.
+                        Since: Gangway 0.4.0.'
                       type: string
                     secretName:
-                      description: 'SecretName is the Secret with which Pods download
-                        the files. With a claim, they need none. Since: Gangway 0.5.0.'
+                      description: 'SecretName is the Secret that Pods use to download
+                        the files when there is no claim. Since: Gangway 0.5.0.'
                       type: string
                   required:
                   - claimName

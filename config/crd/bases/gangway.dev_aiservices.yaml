@@ -44,8 +44,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          AIService is a model outside the cluster. HTTPRoutes of Gangway's own Gateway use it as a backend, and clients call
-          it with OpenAI's API, or with Anthropic's if it has that format.
+          AIService represents a model outside the cluster. HTTPRoutes on Gangway's own Gateway can use it as a backend. Clients
+          call it with the OpenAI API or, if the format is anthropic, the Anthropic API.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -64,13 +64,13 @@ spec:
             description: Spec is the desired state.
             properties:
               auth:
-                description: Auth is the credential for the provider. Those of clients
-                  are never sent.
+                description: Auth is the credential for the provider. Client credentials
+                  are never forwarded.
                 properties:
                   header:
-                    description: 'Header gets the credential. Custom requires it,
-                      and ApiKey has X-Api-Key without it. Limits: up to 256 characters.
-                      Example: api-key'
+                    description: 'Header is the header that carries the credential.
+                      It is required for Custom and defaults to X-Api-Key for ApiKey.
+                      Limits: up to 256 characters. Example: api-key'
                     example: api-key
                     maxLength: 256
                     type: string
@@ -80,26 +80,26 @@ spec:
                       rule: self.matches('^[A-Za-z0-9_.-]+$') && !self.matches('^(?i)(host|connection|upgrade|te|trailer|transfer-encoding|content-.*)$')
                   key:
                     default: apiKey
-                    description: 'Key is that of the credential in the Secret. White
-                      space around the credential is ignored. Default: apiKey. Limits:
-                      1 to 253 characters.'
+                    description: 'Key is the Secret key that contains the credential.
+                      Leading and trailing whitespace is ignored. Default: apiKey.
+                      Limits: 1 to 253 characters.'
                     maxLength: 253
                     minLength: 1
                     type: string
                   secret:
-                    description: 'Secret names a Secret in the same namespace. It
-                      needs the label gangway.dev/ai-service, with the host of the
-                      endpoint or with "true". Limits: 1 to 253 characters. Example:
+                    description: 'Secret is the name of a Secret in the same namespace.
+                      The Secret''s gangway.dev/ai-service label must be set to the
+                      endpoint''s host or "true". Limits: 1 to 253 characters. Example:
                       anthropic'
                     example: anthropic
                     maxLength: 253
                     minLength: 1
                     type: string
                   type:
-                    description: Type is Bearer for a token or Basic for USER:PASSWORD,
-                      both in the header Authorization. ApiKey and Custom send the
-                      credential as it is. Without a type, the format anthropic has
-                      ApiKey, and the others Bearer.
+                    description: 'Type is the authentication scheme. Bearer sends
+                      a token and Basic sends USER:PASSWORD, both in the Authorization
+                      header. ApiKey and Custom send the credential unchanged. Default:
+                      ApiKey for the anthropic format, otherwise Bearer.'
                     enum:
                     - Bearer
                     - Basic
@@ -111,7 +111,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .header
-                  message: 'is required with the type Custom: name the header'
+                  message: 'is required with the type Custom: specify the header'
                   rule: has(self.header) || !has(self.type) || self.type != 'Custom'
                 - fieldPath: .header
                   message: 'needs the type ApiKey or Custom: set the type, or remove
@@ -119,25 +119,24 @@ spec:
                   rule: '!has(self.header) || has(self.type) && self.type in [''ApiKey'',
                     ''Custom'']'
               caConfigMap:
-                description: 'CAConfigMap names a ConfigMap in the same namespace
-                  whose key ca.crt has the certificate authorities of the endpoint.
-                  Without it, the public ones are trusted. Limits: 1 to 253 characters.
-                  Example: company-ca'
+                description: 'CAConfigMap is the name of a ConfigMap in the same namespace
+                  whose ca.crt key contains the endpoint''s CA certificates. If unset,
+                  public CAs are trusted. Limits: 1 to 253 characters. Example: company-ca'
                 example: company-ca
                 maxLength: 253
                 minLength: 1
                 type: string
               defaultMaxTokens:
-                description: 'DefaultMaxTokens limits the answer to a request that
-                  has no limit, which the format anthropic requires. Without it, the
-                  limit is 4096. Limits: 1 or more.'
+                description: 'DefaultMaxTokens is the output token limit for requests
+                  that do not set one. The anthropic format requires such a limit.
+                  Default: 4096. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
               endpoint:
-                description: 'Endpoint is the base URL of the API, as in the provider''s
-                  own client. Without a path, it has the path /v1. Limits: up to 2048
-                  characters. Example: https://api.anthropic.com'
+                description: 'Endpoint is the API''s base URL, as used by the provider''s
+                  SDK. The path defaults to /v1. Limits: up to 2048 characters. Example:
+                  https://api.anthropic.com'
                 example: https://api.anthropic.com
                 maxLength: 2048
                 type: string
@@ -146,15 +145,15 @@ spec:
                     fragment, such as https://api.openai.com/v1
                   rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
               fallback:
-                description: Fallback makes the AIService the reserve of each rule
-                  that has it as a backend, whatever its weight. It gets a request
-                  only if the selected backend has no server, fails, or responds with
-                  status 429 or 5xx.
+                description: Fallback makes the AIService the fallback for every rule
+                  that references it, regardless of its weight. It receives a request
+                  only if the selected backend has no server, fails, or returns 429
+                  or 5xx.
                 type: boolean
               format:
-                description: Format is the API of the provider. Without it, the providers
-                  anthropic and ollama have their own, the host api.openai.com has
-                  openai, and all others openai-compat.
+                description: Format is the provider's API format. If unset, the anthropic
+                  and ollama providers use their own formats, api.openai.com uses
+                  openai, and all others use openai-compat.
                 enum:
                 - openai
                 - openai-compat
@@ -162,8 +161,8 @@ spec:
                 - anthropic
                 type: string
               model:
-                description: 'Model is the provider''s name of the model. It replaces
-                  the name in each request. Limits: 1 to 253 characters. Example:
+                description: 'Model is the provider''s name for the model. It replaces
+                  the model name in each request. Limits: 1 to 253 characters. Example:
                   claude-haiku-4-5'
                 example: claude-haiku-4-5
                 maxLength: 253
@@ -174,18 +173,18 @@ spec:
                     characters'
                   rule: '!self.matches(''[[:cntrl:]]'')'
               parameters:
-                description: 'Parameters changes the JSON of each request. Since:
+                description: 'Parameters modifies the JSON body of each request. Since:
                   Gangway 0.3.0.'
                 properties:
                   drop:
-                    description: 'Drop has members that the provider does not get.
+                    description: 'Drop lists the fields to remove from each request.
                       Limits: up to 64 items. Example: ["temperature","top_p"]'
                     example:
                     - temperature
                     - top_p
                     items:
-                      description: AIServiceParameterName names a member of a request.
-                        Dots lead into objects, as in thinking.type.
+                      description: AIServiceParameterName identifies a request field.
+                        Use dots for nested fields, as in thinking.type.
                       maxLength: 128
                       type: string
                       x-kubernetes-validations:
@@ -199,16 +198,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   set:
-                    description: 'Set has members that the provider gets with each
-                      request that runs the model, whatever the client has sent. Limits:
-                      up to 64 items.'
+                    description: 'Set lists the fields to set in each inference request,
+                      overriding the client''s values. Limits: up to 64 items.'
                     items:
-                      description: AIServiceParameter is a member of a request with
-                        its value.
+                      description: AIServiceParameter is a request field and its value.
                       properties:
                         name:
-                          description: 'Name is that of the member in the API of the
-                            provider. Limits: up to 128 characters. Example: reasoning_effort'
+                          description: 'Name is the field name in the provider''s
+                            API. Limits: up to 128 characters. Example: reasoning_effort'
                           example: reasoning_effort
                           maxLength: 128
                           type: string
@@ -221,8 +218,8 @@ spec:
                               the model'
                             rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
                         value:
-                          description: 'Value replaces the whole member. It can have
-                            any type. Example: low'
+                          description: 'Value replaces the entire field. It can be
+                            of any type. Example: low'
                           example: low
                           x-kubernetes-preserve-unknown-fields: true
                       required:
@@ -236,29 +233,30 @@ spec:
                     x-kubernetes-list-type: map
                 type: object
               promptCache:
-                description: 'PromptCache makes Anthropic keep prompts in its cache
-                  for this time, unless a request has its own cache_control. Writing
-                  to the cache costs more than other input, and reading from it much
-                  less. It is only for the format anthropic. Since: Gangway 0.3.0.'
+                description: 'PromptCache is how long Anthropic caches prompts, unless
+                  a request sets its own cache_control. Cache writes cost more than
+                  regular input, and cache reads cost much less. This field applies
+                  only to the anthropic format. Since: Gangway 0.3.0.'
                 enum:
                 - 5m
                 - 1h
                 type: string
               provider:
-                description: 'Provider names who runs the model. Limits: up to 63
-                  characters. Example: anthropic'
+                description: 'Provider identifies who hosts the model. Limits: up
+                  to 63 characters. Example: anthropic'
                 example: anthropic
                 maxLength: 63
                 type: string
               retry:
-                description: Retry repeats a request after an error of the connection,
-                  the timeout, or status 408, 429 or 5xx.
+                description: Retry configures retries after a connection error, a
+                  timeout, or a 408, 429 or 5xx response.
                 properties:
                   backoff:
                     default: 500ms
-                    description: 'Backoff is the time before the first retry. It doubles
-                      up to 30 s. A longer Retry-After of the provider replaces it;
-                      with more than 30 s, the client gets that response. Default:
+                    description: 'Backoff is the delay before the first retry. It
+                      doubles with each retry, up to 30 seconds. A longer Retry-After
+                      from the provider takes precedence. If Retry-After exceeds 30
+                      seconds, the client receives the provider''s response. Default:
                       500ms. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
@@ -277,9 +275,9 @@ spec:
                 type: object
               timeout:
                 default: 10m
-                description: 'Timeout is how long the provider may be silent: before
-                  its response, and between the parts of it. 0s is no limit. Default:
-                  10m. Limits: up to 28 characters.'
+                description: 'Timeout is how long to wait for the provider''s response,
+                  and for each subsequent chunk. Use 0s for no limit. Default: 10m.
+                  Limits: up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
@@ -299,8 +297,8 @@ spec:
               rule: '!has(self.defaultMaxTokens) || (has(self.format) ? self.format
                 == ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
           status:
-            description: Status has the conditions Accepted and ResolvedRefs for each
-              Gateway whose routes use the AIService.
+            description: Status reports the Accepted and ResolvedRefs conditions for
+              each Gateway whose routes use the AIService.
             properties:
               ancestors:
                 description: |-

@@ -50,7 +50,7 @@ spec:
       name: Revision
       priority: 1
       type: string
-    - description: ServingGroups that can answer requests
+    - description: ServingGroups that can serve requests
       jsonPath: .status.servingReplicas
       name: Serving
       priority: 1
@@ -59,7 +59,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ModelServing serves one large model with groups of Pods. The Pods of a group are scheduled all or nothing.
+          ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled.
           Since: Gangway 0.1.0.
         properties:
           apiVersion:
@@ -79,14 +79,15 @@ spec:
             properties:
               gatewayRef:
                 description: GatewayRef attaches the ModelServing to a listener of
-                  an existing Gateway. Without it, no HTTPRoute is created.
+                  an existing Gateway. If unset, Gangway does not create an HTTPRoute.
                 properties:
                   aliases:
-                    description: 'Aliases are further names of the first entry of
-                      models, which its servers need not know: Gangway''s own Gateway
-                      rewrites "model" in requests and responses. They follow the
-                      rules of models, and count towards its limit of 64. Since: Gangway
-                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
+                    description: 'Aliases are additional names for the first entry
+                      in models. Gangway''s own Gateway rewrites "model" in requests
+                      and responses, so the engine does not need to accept aliases.
+                      Aliases follow the same rules as models and count toward the
+                      limit of 64. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
+                      ["chat"]'
                     example:
                     - chat
                     items:
@@ -96,10 +97,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
-                    description: 'AllowedNamespaces are the other namespaces whose
-                      objects may share the host, or "*" for all. Only the list of
-                      the first object of the namespace that owns the host counts.
-                      Since: Gangway 0.2.0. Limits: up to 64 items. Example: ["team-b"]'
+                    description: 'AllowedNamespaces lists the other namespaces that
+                      can share the host. Use "*" to allow all. Gangway reads this
+                      field only from the first object in the namespace that owns
+                      the host. Since: Gangway 0.2.0. Limits: up to 64 items. Example:
+                      ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -109,18 +111,17 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   cors:
-                    description: 'CORS lets web pages of other origins call the model.
-                      It needs the CRDs of Gateway API 1.5 or later. Since: Gangway
+                    description: 'CORS lets web pages from other origins call the
+                      model. It requires Gateway API 1.5 or later CRDs. Since: Gangway
                       0.3.0.'
                     properties:
                       allowCredentials:
-                        description: AllowCredentials lets pages send cookies. An
-                          API key does not need it.
+                        description: AllowCredentials lets web pages send cookies.
+                          API keys work without it.
                         type: boolean
                       allowHeaders:
-                        description: 'AllowHeaders are the headers that pages can
-                          send. Default: all, because SDKs send many of their own.
-                          Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
+                        description: 'AllowHeaders lists the allowed request headers.
+                          Default: all. Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
                         example:
                         - Authorization
                         - Content-Type
@@ -131,8 +132,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       allowMethods:
-                        description: 'AllowMethods are the methods that pages can
-                          use. Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
+                        description: 'AllowMethods lists the allowed HTTP methods.
+                          Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
                         example:
                         - GET
                         - POST
@@ -143,9 +144,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       allowOrigins:
-                        description: 'AllowOrigins are the origins of the pages, or
-                          "*" for all. A host may start with "*.". Required. Limits:
-                          up to 64 items. Example: ["https://chat.example.com"]'
+                        description: 'AllowOrigins lists the allowed origins. Use
+                          "*" to allow all. A host can start with "*.". Required.
+                          Limits: up to 64 items. Example: ["https://chat.example.com"]'
                         example:
                         - https://chat.example.com
                         items:
@@ -155,10 +156,10 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       exposeHeaders:
-                        description: 'ExposeHeaders are the headers of a response
-                          that pages can read. Default: all; with allowCredentials,
-                          X-Request-Id and those of rate limits. Limits: up to 64
-                          items. Example: ["Retry-After"]'
+                        description: 'ExposeHeaders lists the response headers that
+                          web pages can read. Default: all, or only X-Request-Id and
+                          the rate limit headers with allowCredentials. Limits: up
+                          to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -168,9 +169,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       maxAge:
-                        description: 'MaxAge is the number of seconds for which a
-                          browser can keep the answer to a preflight. Default: 5.
-                          Example: 600'
+                        description: 'MaxAge is how long a browser can cache a preflight
+                          response, in seconds. Default: 5. Example: 600'
                         example: 600
                         format: int32
                         type: integer
@@ -178,55 +178,57 @@ spec:
                   drainSeconds:
                     description: 'DrainSeconds is how long an entry Pod keeps running
                       after its last new request, so that open requests can finish.
-                      New Pods get it as a preStop hook, unless their server has one.
-                      A change restarts nothing. 0 turns it off. Since: Gangway 0.2.0.
-                      Default: 30. Example: 120'
+                      Gangway adds this delay to new Pods as a preStop hook, unless
+                      the engine''s container already has one. Changing the value
+                      does not restart Pods. Use 0 to disable the delay. Since: Gangway
+                      0.2.0. Default: 30. Example: 120'
                     example: 120
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is another name on the same host, which
-                      answers when this model has no server, fails before its first
-                      output, or has no room in its queue in time. The name must belong
-                      to a model or an HTTPRoute in this namespace. It needs Gangway''s
-                      own data plane. Since: Gangway 0.6.0. Limits: up to 256 characters.
-                      Example: small'
+                    description: 'Fallback is the model that serves a request if this
+                      model has no server, fails before producing output, or cannot
+                      admit the request from its queue in time. Specify a name that
+                      a model or HTTPRoute in this namespace serves on the same host.
+                      This field requires Gangway''s own data plane. Since: Gangway
+                      0.6.0. Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
-                    description: 'HoldRolloutOn says which errors of a new version
-                      stop its rollout, if old Pods then answer the same requests.
-                      ServerErrors are 500, 502 and an error event before the first
-                      token. AllErrors adds 400, 404 and 422, and sends such a request
-                      once more, to an old Pod. Never counts none. It needs Gangway''s
-                      own data plane. Since: Gangway 0.7.0. Default: ServerErrors.'
+                    description: 'HoldRolloutOn selects which errors from a new revision
+                      hold its rollout. An error counts only if an old Pod then serves
+                      the same request. ServerErrors covers 500, 502 and error events
+                      before the first token. AllErrors adds 400, 404 and 422, and
+                      retries those requests once on an old Pod. Never disables the
+                      check. This field requires Gangway''s own data plane. Since:
+                      Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
                     - Never
                     type: string
                   host:
-                    description: 'Host is the host name under which the model is served.
-                      It may start with "*.". Required. Limits: up to 253 characters.
-                      Example: llm.example.com'
+                    description: 'Host is the model''s hostname. It can start with
+                      "*.". Required. Limits: up to 253 characters. Example: llm.example.com'
                     example: llm.example.com
                     maxLength: 253
                     type: string
                   maxDrainSeconds:
-                    description: 'MaxDrainSeconds is how long a planned deletion or
-                      in-place update waits at most while Gangway''s own Gateway reports
-                      open requests. If they end, drainSeconds follows. A change restarts
-                      nothing. 0 turns the wait off. Since: Gangway 0.3.0. Default:
-                      600, or 0 if drainSeconds is 0. Example: 1800'
+                    description: 'MaxDrainSeconds is the maximum time that a planned
+                      deletion or in-place update waits for open requests on Gangway''s
+                      own Gateway. If the requests finish in time, the drainSeconds
+                      delay follows. Changing the value does not restart Pods. Use
+                      0 to disable the wait. Since: Gangway 0.3.0. Default: 600, or
+                      0 if drainSeconds is 0. Example: 1800'
                     example: 1800
                     format: int32
                     type: integer
                   models:
-                    description: 'Models are the values of "model" in the requests
-                      that this object gets. Its servers must accept these names.
-                      Objects with different models can share a host. One without
-                      models gets all other requests of the host. Since: Gangway 0.2.0.
+                    description: 'Models lists the "model" values that route a request
+                      to this object. The engine must accept these names. Objects
+                      with different models can share a host. An object without models
+                      receives the host''s remaining requests. Since: Gangway 0.2.0.
                       Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
@@ -249,13 +251,13 @@ spec:
                     maxLength: 63
                     type: string
                   paths:
-                    description: 'Paths are the prefixes that are forwarded. All other
-                      paths are closed. Gangway''s own Gateway opens a path of the
-                      engine''s operator, such as /metrics or /v1/load_lora_adapter,
-                      only if it is listed itself, or if "/" is. An HTTPRoute has
-                      room for 128 paths, divided by the number of models and aliases.
-                      Since: Gangway 0.3.0. Default: all paths; on Gangway''s own
-                      Gateway, all but those of the operator. Example: ["/v1"]'
+                    description: 'Paths lists the path prefixes to forward. All other
+                      paths are blocked. Gangway''s own Gateway exposes an operator
+                      path, such as /metrics or /v1/load_lora_adapter, only if you
+                      list that path or "/". The number of paths multiplied by the
+                      number of models and aliases must not exceed 128. Since: Gangway
+                      0.3.0. Default: all paths, except operator paths on Gangway''s
+                      own Gateway. Example: ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -271,10 +273,10 @@ spec:
                     minimum: 1
                     type: integer
                   prefillDecode:
-                    description: 'PrefillDecode sends each request to a prefill and
-                      a decode replica of one ServingGroup. It needs Gangway''s own
-                      Gateway: others send requests to the decode role alone. Since:
-                      Gangway 0.3.0.'
+                    description: 'PrefillDecode sends each request to a prefill replica
+                      and a decode replica in the same ServingGroup. It requires Gangway''s
+                      own Gateway. Other Gateways send requests only to the decode
+                      role. Since: Gangway 0.3.0.'
                     properties:
                       decodeRole:
                         description: 'DecodeRole generates the response. Default:
@@ -283,24 +285,25 @@ spec:
                         maxLength: 12
                         type: string
                       minPromptBytes:
-                        description: 'MinPromptBytes sends shorter prompts to the
-                          decode role alone. Only for vLLM. Default: 0. Limits: 0
-                          or more. Example: 1024'
+                        description: 'MinPromptBytes is the size below which a prompt
+                          skips the prefill role. Only vLLM supports it. Default:
+                          0. Limits: 0 or more. Example: 1024'
                         example: 1024
                         format: int32
                         minimum: 0
                         type: integer
                       prefillRole:
-                        description: 'PrefillRole computes the prompt. It is called
-                          on the port of the decode role if its entry template has
-                          that port or none, and otherwise on its first one. Default:
-                          prefill. Limits: up to 12 characters. Example: prefill'
+                        description: 'PrefillRole processes the prompt. The Gateway
+                          calls it on the decode role''s port, unless its entry template
+                          lists only other ports. In that case, the Gateway uses the
+                          first listed port. Default: prefill. Limits: up to 12 characters.
+                          Example: prefill'
                         example: prefill
                         maxLength: 12
                         type: string
                       protocol:
-                        description: 'Protocol is that of the engine: vLLM or SGLang.
-                          Required. Example: vLLM'
+                        description: 'Protocol is the transfer protocol, which must
+                          match the engine. Required. Example: vLLM'
                         enum:
                         - vLLM
                         - SGLang
@@ -308,46 +311,47 @@ spec:
                         type: string
                     type: object
                   role:
-                    description: 'Role whose entry Pods receive the traffic. Default:
-                      the first role; with prefillDecode, the decode role. Limits:
-                      up to 12 characters. Example: prefill'
+                    description: 'Role is the role whose entry Pods receive traffic.
+                      Default: the first role, or the decode role with prefillDecode.
+                      Limits: up to 12 characters. Example: prefill'
                     example: prefill
                     maxLength: 12
                     type: string
                   scaleToZero:
-                    description: 'ScaleToZero deletes all Pods of an idle model, and
-                      creates them again for the next request. It needs Gangway''s
-                      own Gateway. spec.replicas does not change. Since: Gangway 0.2.0.'
+                    description: 'ScaleToZero deletes an idle model''s Pods and recreates
+                      them on the next request, without changing spec.replicas. It
+                      requires Gangway''s own Gateway. Since: Gangway 0.2.0.'
                     properties:
                       holdSeconds:
-                        description: 'HoldSeconds is how long a request waits for
-                          the model to wake. Then it gets 503, and the model goes
-                          on loading. Default: 300. Limits: 1 to 3600.'
+                        description: 'HoldSeconds is how long a request is buffered
+                          during a cold start. The request then receives a 503 response,
+                          but the model continues loading. Default: 300. Limits: 1
+                          to 3600.'
                         format: int32
                         maximum: 3600
                         minimum: 1
                         type: integer
                       idleSeconds:
-                        description: 'IdleSeconds is the time without open requests
-                          after which all Pods are deleted. Default: 900. Limits:
-                          1 or more.'
+                        description: 'IdleSeconds is how long the model must be idle
+                          before Gangway deletes its Pods. Default: 900. Limits: 1
+                          or more.'
                         format: int32
                         minimum: 1
                         type: integer
                       maxHeldRequests:
                         description: 'MaxHeldRequests is the number of requests that
-                          can wait in each data plane. Further ones get 503. Default:
-                          1000. Limits: 1 to 10000.'
+                          each proxy Pod can buffer. Additional requests receive a
+                          503 response. Default: 1000. Limits: 1 to 10000.'
                         format: int32
                         maximum: 10000
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds lets models take turns on GPUs:
-                          after this time without open requests, the model falls asleep
-                          early if that makes room for another model with this field,
-                          for which requests wait. It must not exceed idleSeconds.
-                          Since: Gangway 0.6.0. Limits: 1 or more.'
+                        description: 'YieldSeconds enables model swapping. After being
+                          idle this long, the model yields its GPUs if another model
+                          with this field needs them for waiting requests. The value
+                          must not exceed idleSeconds. Since: Gangway 0.6.0. Limits:
+                          1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
@@ -359,43 +363,44 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts become those of the HTTPRoute. Since: Gangway
-                      0.2.0. Default: those of the Gateway. Gangway''s has none; Envoy
-                      Gateway ends a response after 15 seconds.'
+                    description: 'Timeouts sets the HTTPRoute''s timeouts. Since:
+                      Gangway 0.2.0. Default: the Gateway''s timeouts (none on Gangway''s
+                      own Gateway, 15 seconds on Envoy Gateway).'
                     properties:
                       backendRequest:
-                        description: 'BackendRequest is the time for one attempt.
-                          It must not be longer than request. Limits: up to 32 characters.
+                        description: 'BackendRequest is the timeout for one attempt.
+                          It must not exceed request. Limits: up to 32 characters.
                           Example: 5m'
                         example: 5m
                         maxLength: 32
                         type: string
                       request:
-                        description: 'Request is the time for the request of a client,
-                          with all attempts. Limits: up to 32 characters. Example:
+                        description: 'Request is the timeout for a client request,
+                          including all retries. Limits: up to 32 characters. Example:
                           10m'
                         example: 10m
                         maxLength: 32
                         type: string
                     type: object
                   transferParams:
-                    description: 'TransferParams says what happens to the members
-                      of a request that make an engine connect to another one, such
-                      as kv_transfer_params and bootstrap_host. Remove them unless
-                      the client is a router. It needs Gangway''s own Gateway. Since:
-                      Gangway 0.3.0. Default: Forward. Example: Remove'
+                    description: 'TransferParams controls request fields that make
+                      an engine connect to another engine, such as kv_transfer_params
+                      and bootstrap_host. Use Remove unless the client is a router.
+                      This field requires Gangway''s own Gateway. Since: Gangway 0.3.0.
+                      Default: Forward. Example: Remove'
                     enum:
                     - Forward
                     - Remove
                     example: Remove
                     type: string
                   weight:
-                    description: 'Weight is the model''s share of the requests for
-                      its aliases. Models of one namespace share an alias if they
-                      all list it and all have a weight. A conversation stays with
-                      one model. With 0, the model gets requests only while no other
-                      model has a server. It needs Gangway''s own data plane. Since:
-                      Gangway 0.6.0. Limits: 0 to 1000000. Example: 90'
+                    description: 'Weight is the model''s traffic weight for its aliases.
+                      Models in one namespace split an alias''s traffic if they all
+                      list the alias and set a weight. A conversation stays with one
+                      model. A model with weight 0 receives requests only if no other
+                      model has a server. This field requires Gangway''s own data
+                      plane. Since: Gangway 0.6.0. Limits: 0 to 1000000. Example:
+                      90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -404,39 +409,40 @@ spec:
                 type: object
               minReadySeconds:
                 description: 'MinReadySeconds is how long a ServingGroup or role replica
-                  must have served before rollouts and evictions count on it, before
-                  it proves its revision, and before scaling down prefers it. It gets
-                  requests at once. Use it for a load balancer that takes time to
-                  add a Pod, or for versions that may fail under their first requests.
-                  Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
+                  must serve before rollouts, evictions and scale-down treat it as
+                  stable. Until then, a new revision remains unproven, although the
+                  replica already receives requests. Use this field if your load balancer
+                  registers Pods slowly, or if new versions might fail on their first
+                  requests. Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
                 example: 60
                 format: int32
                 minimum: 0
                 type: integer
               plugins:
-                description: 'Plugins change the Pods, in this order. A change of
+                description: 'Plugins modify the Pods in the order listed. Changing
                   them starts a rollout. Limits: up to 32 items.'
                 items:
-                  description: PluginSpec selects a built-in change of the Pods.
+                  description: PluginSpec selects a built-in plugin that modifies
+                    Pods.
                   properties:
                     config:
-                      description: 'Config is the configuration of the plugin. demo-pod-tweaks
-                        has runtimeClassName, annotations and env. Example: {"runtimeClassName":"nvidia"}'
+                      description: 'Config configures the plugin. The demo-pod-tweaks
+                        plugin accepts runtimeClassName, annotations and env. Example:
+                        {"runtimeClassName":"nvidia"}'
                       example:
                         runtimeClassName: nvidia
                       x-kubernetes-preserve-unknown-fields: true
                     name:
-                      description: 'Name of the plugin: vllm, sglang, headless-service,
-                        lws-standard-labels or demo-pod-tweaks. Others are ignored.
-                        Example: headless-service'
+                      description: 'Name is vllm, sglang, headless-service, lws-standard-labels
+                        or demo-pod-tweaks. Gangway ignores other names. Example:
+                        headless-service'
                       example: headless-service
                       type: string
                     scope:
-                      description: Scope limits the plugin to some roles and Pods.
+                      description: Scope limits the plugin to specific roles and Pods.
                       properties:
                         roles:
-                          description: 'Roles are the names of the roles. Default:
-                            all roles.'
+                          description: 'Roles lists the role names. Default: all roles.'
                           items:
                             type: string
                           type: array
@@ -455,10 +461,10 @@ spec:
                 type: array
               recoveryPolicy:
                 default: RoleRecreate
-                description: 'RecoveryPolicy defines what is recreated when a Pod
-                  fails: its role replica (entry and workers), its ServingGroup, or
-                  with None only Pods that were deleted or are in phase Failed. Default:
-                  RoleRecreate.'
+                description: 'RecoveryPolicy determines whether Gangway recreates
+                  the role replica or the entire ServingGroup when a Pod fails. With
+                  None, Gangway recreates only Pods that were deleted or are in the
+                  Failed phase. Default: RoleRecreate.'
                 enum:
                 - ServingGroupRecreate
                 - RoleRecreate
@@ -473,23 +479,23 @@ spec:
                 type: integer
               revisionHistoryLimit:
                 default: 10
-                description: 'RevisionHistoryLimit is the number of ControllerRevisions
-                  that are kept in addition to those in use. Default: 10. Limits:
-                  0 or more.'
+                description: 'RevisionHistoryLimit is the number of unused ControllerRevisions
+                  to keep. Default: 10. Limits: 0 or more.'
                 format: int32
                 minimum: 0
                 type: integer
               rolloutStrategy:
-                description: RolloutStrategy defines how a change of the template
-                  is rolled out to the Pods.
+                description: RolloutStrategy controls how template changes are rolled
+                  out.
                 properties:
                   evictionStrategy:
-                    description: 'EvictionStrategy makes evictions, as of a node drain,
-                      wait while they would go below a minimum. With protectionLevel
-                      ServingGroup, the default, minAvailable ServingGroups keep serving.
-                      With Role, roleMinAvailable maps a role to the Ready replicas
-                      that each ServingGroup keeps. A minimum is a number or a percentage,
-                      rounded up. Example: {"minAvailable":2}'
+                    description: 'EvictionStrategy delays evictions, such as those
+                      from a node drain, to maintain a minimum availability. With
+                      protectionLevel ServingGroup (the default), minAvailable is
+                      the number of ServingGroups that must keep serving. With protectionLevel
+                      Role, roleMinAvailable sets the minimum number of Ready replicas
+                      per role in each ServingGroup. Both fields also accept percentages,
+                      which round up. Example: {"minAvailable":2}'
                     example:
                       minAvailable: 2
                     x-kubernetes-preserve-unknown-fields: true
@@ -498,33 +504,34 @@ spec:
                       and recovery continue.
                     type: boolean
                   progressDeadlineSeconds:
-                    description: 'ProgressDeadlineSeconds is the time that Pods have
-                      to become Ready in an in-place update, before the recovery policy
+                    description: 'ProgressDeadlineSeconds is how long Pods have to
+                      become Ready during an in-place update before the recovery policy
                       applies. Default: 1800. Example: 600'
                     example: 600
                     format: int32
                     type: integer
                   roleCoordination:
-                    description: 'RoleCoordination keeps roles in step during a RoleRollingUpdate.
-                      It applies to those in its list roles, or to all. maxSkew is
-                      the percentage by which one may be ahead of the slowest. Each
-                      of its dependencies has a role and the list dependsOn of the
-                      roles that it calls: these get a new replica first, and lose
-                      their last old one last. Example: {"maxSkew":"25%"}'
+                    description: 'RoleCoordination synchronizes roles during a RoleRollingUpdate.
+                      It applies to all roles unless you list specific ones in roles.
+                      maxSkew is the percentage by which a role can be ahead of the
+                      slowest role. Each entry in dependencies specifies a role and,
+                      in dependsOn, the roles that it calls. A called role gets a
+                      new replica before its callers do, and keeps an old replica
+                      until its callers have none. Example: {"maxSkew":"25%"}'
                     example:
                       maxSkew: 25%
                     x-kubernetes-preserve-unknown-fields: true
                   rollingUpdateConfiguration:
                     description: RollingUpdateConfiguration limits a rollout. With
-                      RoleRollingUpdate, only its maxUnavailable applies.
+                      RoleRollingUpdate, only its maxUnavailable field applies.
                     properties:
                       maxSurge:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: 'MaxSurge is the number or percentage of ServingGroups
-                          that the rollout may create above replicas. Percentages
-                          are rounded up. Default: 0. Example: 1'
+                        description: 'MaxSurge is the number or percentage of extra
+                          ServingGroups that the rollout can create. Percentages round
+                          up. Default: 0. Example: 1'
                         example: 1
                         x-kubernetes-int-or-string: true
                       maxUnavailable:
@@ -533,19 +540,20 @@ spec:
                         - type: string
                         default: 1
                         description: 'MaxUnavailable is the number or percentage of
-                          ServingGroups that may stop serving during the rollout.
-                          Percentages are rounded down, but not below 1 unless maxSurge
-                          is above 0. Default: 1. Example: 25%'
+                          ServingGroups that can stop serving during the rollout.
+                          Percentages round down, to a minimum of 1 if maxSurge is
+                          0. Default: 1. Example: 25%'
                         example: 25%
                         x-kubernetes-int-or-string: true
                       partition:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: 'Partition limits the rollout. ServingGroups
-                          with an ordinal below a number are not updated. A percentage,
-                          rounded up, is the share of the ServingGroups that keeps
-                          the current revision. Default: 0. Example: 50%'
+                        description: 'Partition excludes ServingGroups from the rollout.
+                          If you specify a number, ServingGroups with a lower ordinal
+                          are not updated. If you specify a percentage, that fraction
+                          of the ServingGroups (rounded up) keeps the current revision.
+                          Default: 0. Example: 50%'
                         example: 50%
                         x-kubernetes-int-or-string: true
                     type: object
@@ -558,10 +566,10 @@ spec:
                     - RoleRollingUpdate
                     type: string
                   updateMethod:
-                    description: 'UpdateMethod InPlace keeps the Pods and restarts
-                      their containers if only images change. After other changes,
-                      and with Recreate, Pods are deleted and created again. Default:
-                      Recreate.'
+                    description: 'UpdateMethod determines how Pods are updated. If
+                      only images change, InPlace keeps the Pods and restarts their
+                      containers. In all other cases, Gangway deletes and recreates
+                      the Pods. Default: Recreate.'
                     enum:
                     - Recreate
                     - InPlace
@@ -569,10 +577,10 @@ spec:
                 type: object
               schedulerName:
                 default: volcano
-                description: 'SchedulerName is the scheduler of all Pods. With "volcano",
-                  each ServingGroup is a gang. So it is with "default-scheduler" and
-                  a gangPolicy, if the cluster serves the PodGroups of Kubernetes.
-                  Default: volcano.'
+                description: 'SchedulerName selects the scheduler for all Pods. With
+                  "volcano", each ServingGroup is gang scheduled. Gang scheduling
+                  also works with "default-scheduler" if you set gangPolicy and the
+                  cluster serves the Kubernetes PodGroup API. Default: volcano.'
                 type: string
               template:
                 description: Template describes one ServingGroup.
@@ -585,44 +593,44 @@ spec:
                         additionalProperties:
                           format: int32
                           type: integer
-                        description: 'MinRoleReplicas maps a role to the number of
-                          its replicas that the gang requires. Roles that are not
-                          in the map are not required. Without the map, all replicas
-                          of all roles are required. Example: {"decode":2,"prefill":2}'
+                        description: 'MinRoleReplicas maps each role to the number
+                          of replicas that the gang requires. Unlisted roles are not
+                          required. If unset, the gang requires all replicas of all
+                          roles. Example: {"decode":2,"prefill":2}'
                         example:
                           decode: 2
                           prefill: 2
                         type: object
                     type: object
                   leaveFailingNodes:
-                    description: 'LeaveFailingNodes moves a replica whose engine has
-                      failed to start three times on a node, if its revision has served
-                      before. Since: Gangway 0.7.0. Default: true, except with recoveryPolicy
-                      None.'
+                    description: 'LeaveFailingNodes moves a replica to another node
+                      after three failed engine startups, provided that its revision
+                      has served before. Since: Gangway 0.7.0. Default: true, except
+                      with recoveryPolicy None.'
                     type: boolean
                   networkTopology:
-                    description: NetworkTopology constrains how far apart in the network
-                      Volcano places the Pods.
+                    description: NetworkTopology limits how far apart in the network
+                      Volcano can place the Pods.
                     properties:
                       groupPolicy:
                         description: GroupPolicy applies to all Pods of a ServingGroup.
                         properties:
                           highestTierAllowed:
-                            description: 'HighestTierAllowed is the highest tier of
-                              HyperNodes that the Pods may span. Limits: 0 or more.'
+                            description: 'HighestTierAllowed is the highest HyperNode
+                              tier that the Pods can span. Limits: 0 or more.'
                             minimum: 0
                             type: integer
                           highestTierName:
-                            description: 'HighestTierName is the name of the highest
-                              tier that the Pods may span, instead of highestTierAllowed.
-                              Limits: up to 253 characters. Example: rack'
+                            description: 'HighestTierName specifies the highest tier
+                              by name, as an alternative to highestTierAllowed. Limits:
+                              up to 253 characters. Example: rack'
                             example: rack
                             maxLength: 253
                             type: string
                           mode:
                             default: hard
-                            description: 'Mode is hard (the constraint is required)
-                              or soft (it is preferred). Default: hard.'
+                            description: 'Mode determines whether the constraint is
+                              required (hard) or preferred (soft). Default: hard.'
                             enum:
                             - hard
                             - soft
@@ -636,21 +644,21 @@ spec:
                         description: RolePolicy applies to the Pods of each role replica.
                         properties:
                           highestTierAllowed:
-                            description: 'HighestTierAllowed is the highest tier of
-                              HyperNodes that the Pods may span. Limits: 0 or more.'
+                            description: 'HighestTierAllowed is the highest HyperNode
+                              tier that the Pods can span. Limits: 0 or more.'
                             minimum: 0
                             type: integer
                           highestTierName:
-                            description: 'HighestTierName is the name of the highest
-                              tier that the Pods may span, instead of highestTierAllowed.
-                              Limits: up to 253 characters. Example: rack'
+                            description: 'HighestTierName specifies the highest tier
+                              by name, as an alternative to highestTierAllowed. Limits:
+                              up to 253 characters. Example: rack'
                             example: rack
                             maxLength: 253
                             type: string
                           mode:
                             default: hard
-                            description: 'Mode is hard (the constraint is required)
-                              or soft (it is preferred). Default: hard.'
+                            description: 'Mode determines whether the constraint is
+                              required (hard) or preferred (soft). Default: hard.'
                             enum:
                             - hard
                             - soft
@@ -663,21 +671,20 @@ spec:
                     type: object
                   progressDeadlineSeconds:
                     default: 1800
-                    description: 'ProgressDeadlineSeconds is the time that a role
-                      replica has to become Ready after it was recreated, before its
-                      ServingGroup is recreated. It is also the time without progress
-                      after which a rollout is reported as stalled. Default: 1800.
-                      Limits: 1 or more.'
+                    description: 'ProgressDeadlineSeconds is how long a recreated
+                      role replica has to become Ready before Gangway recreates its
+                      ServingGroup. A rollout that makes no progress for this long
+                      is reported as stalled. Default: 1800. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   restartGracePeriodSeconds:
                     default: 0
-                    description: 'RestartGracePeriodSeconds is the time that a Pod
-                      has to become Ready again after a container restarted, before
-                      the recovery policy applies. 0 applies the policy immediately,
-                      and -1 never. Pods that were deleted or are in phase Failed
-                      have no grace period. Default: 0. Limits: -1 or more.'
+                    description: 'RestartGracePeriodSeconds is how long a Pod has
+                      to become Ready after a container restart before the recovery
+                      policy applies. Use 0 to apply the policy immediately, or -1
+                      to never apply it. Deleted and failed Pods have no grace period.
+                      Default: 0. Limits: -1 or more.'
                     format: int64
                     minimum: -1
                     type: integer
@@ -685,8 +692,8 @@ spec:
                     description: 'Roles are the parts of a ServingGroup, for example
                       prefill and decode. Limits: 1 to 32 items.'
                     items:
-                      description: Role is one part of a ServingGroup. Each of its
-                        replicas is an entry Pod and its workers.
+                      description: Role is one part of a ServingGroup. Each role replica
+                        consists of an entry Pod and its worker Pods.
                       properties:
                         entryTemplate:
                           description: EntryTemplate describes the entry Pod of each
@@ -714,9 +721,9 @@ spec:
                                   type: object
                               type: object
                             spec:
-                              description: Spec is the Pod's specification. Only a
-                                workerTemplate of a role without workers may omit
-                                it.
+                              description: Spec is the Pod specification. You can
+                                omit it only in the workerTemplate of a role without
+                                workers.
                               properties:
                                 activeDeadlineSeconds:
                                   format: int64
@@ -4622,9 +4629,9 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'MaxSurge is the number or percentage of replicas
-                            that a RoleRollingUpdate may add to this role in each
-                            ServingGroup. Percentages are rounded up. Default: 0.
+                          description: 'MaxSurge is the number or percentage of extra
+                            replicas that a RoleRollingUpdate can add to this role
+                            in each ServingGroup. Percentages round up. Default: 0.
                             Example: 1'
                           example: 1
                           x-kubernetes-int-or-string: true
@@ -4633,16 +4640,16 @@ spec:
                           - type: integer
                           - type: string
                           description: 'MaxUnavailable is the number or percentage
-                            of this role''s replicas that may be unavailable during
-                            a RoleRollingUpdate. Percentages are rounded down, but
-                            not below 1 unless maxSurge is above 0. Default: 1. Example:
-                            50%'
+                            of this role''s replicas that can be unavailable during
+                            a RoleRollingUpdate. Percentages round down, to a minimum
+                            of 1 if maxSurge is 0. Default: 1. Example: 50%'
                           example: 50%
                           x-kubernetes-int-or-string: true
                         name:
-                          description: 'Name is unique among the roles. It has only
-                            lowercase letters, digits and "-", and a letter before
-                            the first "-". Limits: 1 to 12 characters. Example: prefill'
+                          description: 'Name must be unique among the roles. It can
+                            contain lowercase letters, digits and "-". A letter must
+                            precede the first "-". Limits: 1 to 12 characters. Example:
+                            prefill'
                           example: prefill
                           maxLength: 12
                           minLength: 1
@@ -4652,10 +4659,11 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'Partition limits a RoleRollingUpdate. Replicas
-                            with an ordinal below a number are not updated. A percentage,
-                            rounded up, is the share of the replicas that keeps the
-                            current template. Default: 0. Example: 2'
+                          description: 'Partition excludes replicas from a RoleRollingUpdate.
+                            If you specify a number, replicas with a lower ordinal
+                            are not updated. If you specify a percentage, that fraction
+                            of the replicas (rounded up) keeps the current template.
+                            Default: 0. Example: 2'
                           example: 2
                           x-kubernetes-int-or-string: true
                         replicas:
@@ -4668,14 +4676,14 @@ spec:
                         workerReplicas:
                           default: 0
                           description: 'WorkerReplicas is the number of worker Pods
-                            of each role replica. Default: 0. Limits: 0 or more.'
+                            per role replica. Default: 0. Limits: 0 or more.'
                           format: int32
                           minimum: 0
                           type: integer
                         workerTemplate:
-                          description: WorkerTemplate describes the worker Pods. Required
-                            when workerReplicas is above 0, unless the plugin vllm
-                            or sglang derives it from entryTemplate.
+                          description: WorkerTemplate describes the worker Pods. It
+                            is required if workerReplicas is greater than 0, unless
+                            the vllm or sglang plugin derives it from entryTemplate.
                           properties:
                             metadata:
                               description: Metadata contains labels and annotations
@@ -4699,9 +4707,9 @@ spec:
                                   type: object
                               type: object
                             spec:
-                              description: Spec is the Pod's specification. Only a
-                                workerTemplate of a role without workers may omit
-                                it.
+                              description: Spec is the Pod specification. You can
+                                omit it only in the workerTemplate of a role without
+                                workers.
                               properties:
                                 activeDeadlineSeconds:
                                   format: int64
@@ -8615,25 +8623,25 @@ spec:
                 - roles
                 type: object
               weights:
-                description: 'Weights are downloaded from Hugging Face at one commit,
-                  to a claim, to each node or to each Pod. Containers find them in
-                  the folder $(MODEL_PATH). Since: Gangway 0.4.0.'
+                description: 'Weights downloads the model from the Hugging Face Hub
+                  and pins it to one commit. Containers find the files in the $(MODEL_PATH)
+                  directory. Since: Gangway 0.4.0.'
                 properties:
                   additional:
-                    description: 'Additional repositories, such as a draft model or
-                      an adapter, are downloaded to the same place. The engine finds
-                      them offline, by their names on the hub. weights.include does
-                      not apply to them. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                    description: 'Additional lists other repositories to download
+                      to the same location, such as a draft model or an adapter. The
+                      engine finds them offline by repository name. weights.include
+                      does not apply to them. Since: Gangway 0.7.0. Limits: up to
+                      32 items.'
                     items:
-                      description: AdditionalWeights names a further repository that
-                        the engine needs.
+                      description: AdditionalWeights specifies another repository
+                        that the engine needs.
                       properties:
                         include:
-                          description: 'Include has patterns for the files to download,
-                            such as only the tokenizer of a large model. Default:
-                            one format of the weights, and the files that go with
-                            it. Since: Gangway 0.7.0. Limits: up to 32 items. Example:
-                            ["*.json","*.safetensors"]'
+                          description: 'Include lists patterns for the files to download,
+                            such as only a large model''s tokenizer. Since: Gangway
+                            0.7.0. Default: the weights in one format, plus their
+                            supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -8644,17 +8652,16 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         model:
-                          description: 'Model is the name of the repository. Since:
-                            Gangway 0.7.0. Limits: up to 255 characters. Example:
-                            RedHatAI/Qwen3-8B-speculator.eagle3'
+                          description: 'Model is the repository name. Since: Gangway
+                            0.7.0. Limits: up to 255 characters. Example: RedHatAI/Qwen3-8B-speculator.eagle3'
                           example: RedHatAI/Qwen3-8B-speculator.eagle3
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, a tag or a commit. It
-                            is resolved once, and status.weights has the commit. Since:
-                            Gangway 0.7.0. Default: main. Limits: up to 255 characters.
-                            Example: main'
+                          description: 'Revision is a branch, tag or commit. Gangway
+                            resolves it once and records the commit in status.weights.
+                            Since: Gangway 0.7.0. Default: main. Limits: up to 255
+                            characters. Example: main'
                           example: main
                           maxLength: 255
                           type: string
@@ -8666,33 +8673,34 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Models can share one. Without it and
-                      hostPath, each Pod downloads the files for itself. Since: Gangway
-                      0.4.0. Limits: 1 to 253 characters. Example: models'
+                      that all Pods can mount. Several models can share a claim. Without
+                      claimName or hostPath, each Pod downloads its own copy. Since:
+                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
                     type: string
                   hostPath:
-                    description: 'HostPath is a folder of the nodes, in place of a
-                      claim. Each node downloads the files once, to a folder in it
-                      that has the name of the namespace. Since: Gangway 0.5.0. Limits:
-                      1 to 1024 characters. Example: /var/lib/models'
+                    description: 'HostPath is a node directory to use instead of a
+                      claim. Each node downloads the files once, into a subdirectory
+                      named after the namespace. Since: Gangway 0.5.0. Limits: 1 to
+                      1024 characters. Example: /var/lib/models'
                     example: /var/lib/models
                     maxLength: 1024
                     minLength: 1
                     type: string
                   image:
-                    description: 'Image of the download. It needs python3 and huggingface_hub.
-                      Default: the image of the engine. Since: Gangway 0.4.0. Limits:
-                      up to 1024 characters. Example: vllm/vllm-openai:v0.36.0'
+                    description: 'Image is the container image that runs the download.
+                      It must include python3 and huggingface_hub. Since: Gangway
+                      0.4.0. Default: the engine''s image. Limits: up to 1024 characters.
+                      Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
                   include:
-                    description: 'Include has patterns for the files to download.
-                      Default: one format of the weights, and the files that go with
-                      it. Since: Gangway 0.4.0. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
+                    description: 'Include lists patterns for the files to download.
+                      Since: Gangway 0.4.0. Default: the weights in one format, plus
+                      their supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
                     example:
                     - '*.json'
                     - '*.safetensors'
@@ -8703,8 +8711,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   jobPod:
-                    description: 'JobPod is merged into the Pod of the Job that downloads.
-                      Since: Gangway 0.5.0.'
+                    description: 'JobPod customizes the download Job''s Pod. Since:
+                      Gangway 0.5.0.'
                     properties:
                       annotations:
                         additionalProperties:
@@ -8716,8 +8724,8 @@ spec:
                         type: object
                       initContainers:
                         description: 'InitContainers run before the download. They
-                          can mount the claim as the volume "gangway-weights", and
-                          the engine''s volumes. Since: Gangway 0.5.0.'
+                          can mount the engine''s volumes, and the claim as the "gangway-weights"
+                          volume. Since: Gangway 0.5.0.'
                         items:
                           properties:
                             args:
@@ -9478,9 +9486,9 @@ spec:
                           pool: downloads
                         type: object
                       resources:
-                        description: 'Resources of the download. A resource that is
-                          named here gets neither a default request nor a default
-                          limit. Since: Gangway 0.5.0.'
+                        description: 'Resources sets the download container''s requests
+                          and limits. Gangway does not apply its default request or
+                          limit to resources that you list. Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -9536,8 +9544,8 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: 'Tolerations replace those of the engine, and
-                          those for its GPUs. Since: Gangway 0.5.0.'
+                        description: 'Tolerations replace the engine''s tolerations,
+                          including GPU tolerations. Since: Gangway 0.5.0.'
                         items:
                           description: |-
                             The pod this Toleration is attached to tolerates any taint that matches
@@ -9582,24 +9590,25 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   model:
-                    description: 'Model is the name of the repository. A ModelServing
-                      requires it. In a VLLMService, the default is modelPath. Since:
+                    description: 'Model is the repository name. It is required in
+                      a ModelServing and defaults to modelPath in a VLLMService. Since:
                       Gangway 0.4.0. Limits: up to 255 characters. Example: Qwen/Qwen3-8B'
                     example: Qwen/Qwen3-8B
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, a tag or a commit. It is resolved
-                      once, and status.weights has the commit. Default: main. Since:
-                      Gangway 0.4.0. Limits: up to 255 characters. Example: main'
+                    description: 'Revision is a branch, tag or commit. Gangway resolves
+                      it once and records the commit in status.weights. Since: Gangway
+                      0.4.0. Default: main. Limits: up to 255 characters. Example:
+                      main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
-                    description: 'SecretName is the name of a Secret with the key
-                      HF_TOKEN, and HF_ENDPOINT for a mirror. Only the download gets
-                      it. Since: Gangway 0.4.0. Limits: up to 253 characters. Example:
-                      hugging-face'
+                    description: 'SecretName is the name of a Secret that contains
+                      HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses
+                      this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
+                      Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -9610,28 +9619,28 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state. The default shows tools such
-              as Flux that a new object is not processed yet.
+            description: Status is the observed state.
             properties:
               address:
-                description: Address is the URL of the model, once its route is accepted.
+                description: Address is the model's URL. It is set once the route
+                  is accepted.
                 type: string
               availableReplicas:
-                description: AvailableReplicas is the number of ServingGroups all
-                  of whose Pods exist and are Ready.
+                description: AvailableReplicas is the number of ServingGroups in which
+                  all Pods exist and are Ready.
                 format: int32
                 type: integer
               avoidedNodes:
-                description: 'AvoidedNodes lists the nodes that role replicas have
-                  left in the last 24 hours. New Pods prefer other nodes. Since: Gangway
-                  0.7.0.'
+                description: 'AvoidedNodes lists the nodes that role replicas were
+                  moved off in the last 24 hours. New Pods prefer other nodes. Since:
+                  Gangway 0.7.0.'
                 items:
-                  description: MoveStatus records that a role replica was recreated
-                    in order to leave a node.
+                  description: MoveStatus records that Gangway moved a role replica
+                    off a node.
                   properties:
                     node:
-                      description: 'Node is the name of the node on which the replica
-                        failed to start. Since: Gangway 0.7.0.'
+                      description: 'Node is the node where the replica failed to start.
+                        Since: Gangway 0.7.0.'
                       type: string
                     time:
                       description: 'Time is when the move began. Since: Gangway 0.7.0.'
@@ -9644,14 +9653,14 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               collisionCount:
-                description: CollisionCount is part of the revision hash. It is increased
-                  when two revisions have the same hash.
+                description: CollisionCount counts revision hash collisions. Gangway
+                  includes it in the hash.
                 format: int32
                 type: integer
               conditions:
-                description: 'Conditions: Ready, Available, Progressing, UpdateInProgress,
-                  GangSchedulingReady, RouteReady, CoordinatedRoleRolloutBlocked,
-                  WeightsReady.'
+                description: Conditions contains the Ready, Available, Progressing,
+                  UpdateInProgress, GangSchedulingReady, RouteReady, CoordinatedRoleRolloutBlocked
+                  and WeightsReady conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -9720,33 +9729,31 @@ spec:
                 type: integer
               currentRevision:
                 description: CurrentRevision is the name of the ControllerRevision
-                  of the ServingGroups that are not updated yet. With --status-revision=hash,
-                  it is the hash in that name.
+                  of the ServingGroups that are not yet updated. With --status-revision=hash,
+                  this field contains only the hash.
                 type: string
               drains:
-                description: 'Drains lists the nodes from which Pods are being evicted,
-                  so that a repeated eviction spares their replacements. Since: Gangway
-                  0.2.0.'
+                description: 'Drains lists the nodes that are being drained. Since:
+                  Gangway 0.2.0.'
                 items:
-                  description: DrainStatus records which Pods a node had when it was
-                    drained.
+                  description: DrainStatus records the Pods that were on a node when
+                    it was drained.
                   properties:
                     admitted:
-                      description: 'Admitted are the evictions that Gangway has admitted
-                        and that the API server may still carry out. It does that
-                        by name, so the replacement of such a Pod is not created yet.
-                        Since: Gangway 0.4.0.'
+                      description: 'Admitted lists the evictions that the API server
+                        might still carry out. Gangway delays the replacement of these
+                        Pods. Since: Gangway 0.4.0.'
                       items:
-                        description: AdmittedEviction records an eviction that may
-                          be on its way through the API server.
+                        description: AdmittedEviction records an eviction that the
+                          API server might still be processing.
                         properties:
                           pod:
                             description: Pod is the name of the Pod.
                             type: string
                           time:
                             description: Time is when the eviction was last admitted.
-                              The record ends when the Pod shows the eviction, or
-                              after 12 seconds.
+                              The record expires when the Pod is evicted, or after
+                              12 seconds.
                             format: date-time
                             type: string
                         required:
@@ -9765,15 +9772,15 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     refused:
-                      description: 'Refused are those whose eviction was refused for
-                        the minimum of the evictionStrategy. Since: Gangway 0.3.0.'
+                      description: 'Refused lists the Pods whose eviction was rejected
+                        to maintain the evictionStrategy minimum. Since: Gangway 0.3.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is that of a recent request to evict one of
-                        them. The record expires 2 minutes later.
+                      description: Time is when an eviction was recently requested.
+                        The record expires 2 minutes later.
                       format: date-time
                       type: string
                   required:
@@ -9784,9 +9791,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               evictions:
-                description: 'Evictions lists the evictions that Gangway has admitted
-                  and whose Pods still exist. Rollouts and other evictions do not
-                  count on these Pods. Since: Gangway 0.2.0.'
+                description: 'Evictions lists the admitted evictions whose Pods still
+                  exist. Rollouts and other evictions treat these Pods as unavailable.
+                  Since: Gangway 0.2.0.'
                 items:
                   description: EvictionStatus records an eviction that Gangway has
                     admitted.
@@ -9796,8 +9803,7 @@ spec:
                       type: string
                     time:
                       description: Time is when the eviction was admitted. The record
-                        expires after 2 minutes, because the API server may have refused
-                        the eviction for another reason.
+                        expires after 2 minutes.
                       format: date-time
                       type: string
                     uid:
@@ -9812,27 +9818,27 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               failedStarts:
-                description: 'FailedStarts lists the role replicas whose engines have
-                  failed to start, if template.leaveFailingNodes applies. Since: Gangway
-                  0.7.0.'
+                description: 'FailedStarts lists the role replicas whose engines failed
+                  to start. It is set only if template.leaveFailingNodes applies.
+                  Since: Gangway 0.7.0.'
                 items:
-                  description: FailedStartsStatus records the failed starts and the
-                    moves of a role replica, until it serves or gets another revision.
+                  description: FailedStartsStatus tracks a role replica's failed startups
+                    and moves until it serves or its revision changes.
                   properties:
                     group:
                       description: 'Group is the name of the ServingGroup. Since:
                         Gangway 0.7.0.'
                       type: string
                     moves:
-                      description: 'Moves lists the replica''s moves, the oldest first.
+                      description: 'Moves lists the replica''s moves, oldest first.
                         Since: Gangway 0.7.0.'
                       items:
-                        description: MoveStatus records that a role replica was recreated
-                          in order to leave a node.
+                        description: MoveStatus records that Gangway moved a role
+                          replica off a node.
                         properties:
                           node:
-                            description: 'Node is the name of the node on which the
-                              replica failed to start. Since: Gangway 0.7.0.'
+                            description: 'Node is the node where the replica failed
+                              to start. Since: Gangway 0.7.0.'
                             type: string
                           time:
                             description: 'Time is when the move began. Since: Gangway
@@ -9846,22 +9852,21 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     nodes:
-                      description: 'Nodes counts the failed starts since the last
-                        move. The node on which the replica failed first comes first.
-                        Since: Gangway 0.7.0.'
+                      description: 'Nodes counts the failed startups per node since
+                        the last move, in order of first failure. Since: Gangway 0.7.0.'
                       items:
-                        description: NodeFailuresStatus counts the failed starts of
-                          a role replica on one node.
+                        description: NodeFailuresStatus counts a role replica's failed
+                          startups on one node.
                         properties:
                           count:
-                            description: 'Count is the number of failed starts. It
-                              stops at 3. Since: Gangway 0.7.0.'
+                            description: 'Count is the number of failed startups,
+                              up to 3. Since: Gangway 0.7.0.'
                             format: int32
                             type: integer
                           countedUntil:
-                            description: 'CountedUntil is the end of the last start
-                              that Count has considered, by the clock of the node.
-                              Since: Gangway 0.7.0.'
+                            description: 'CountedUntil is when the last counted startup
+                              ended, according to the node''s clock. Since: Gangway
+                              0.7.0.'
                             format: date-time
                             type: string
                           node:
@@ -9876,17 +9881,18 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     revision:
-                      description: 'Revision is the name of the replica''s ControllerRevision.
+                      description: 'Revision is the replica''s ControllerRevision.
                         Since: Gangway 0.7.0.'
                       type: string
                     roleID:
-                      description: 'RoleID is the role replica, for example "prefill-0".
+                      description: 'RoleID identifies the role replica, such as "prefill-0".
                         Since: Gangway 0.7.0.'
                       type: string
                     state:
-                      description: 'State is Moving, or says why a replica stays after
-                        three failed starts: AnotherReplicaMoves, NoOtherNode, MovingHasNotHelped
-                        or RevisionUnproven. Since: Gangway 0.7.0.'
+                      description: 'State is Moving, or the reason that a replica
+                        was not moved after three failed startups: AnotherReplicaMoves,
+                        NoOtherNode, MovingHasNotHelped or RevisionUnproven. Since:
+                        Gangway 0.7.0.'
                       type: string
                   required:
                   - group
@@ -9896,26 +9902,25 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               fallbackRevision:
-                description: 'FallbackRevision is set while the update revision is
-                  unproven. It is the name of the ControllerRevision on which the
-                  rest of the model recovers and scales in the meantime. Since: Gangway
-                  0.2.0.'
+                description: 'FallbackRevision is the name of the ControllerRevision
+                  that Gangway uses for recovery and scaling until a ServingGroup
+                  has served on the update revision. Since: Gangway 0.2.0.'
                 type: string
               groups:
-                description: 'Groups lists the ServingGroups that are being replaced,
-                  or whose added role replicas are not scheduled yet. Since: Gangway
+                description: 'Groups lists the ServingGroups that are being replaced
+                  or have new role replicas that are not yet scheduled. Since: Gangway
                   0.2.0.'
                 items:
-                  description: GroupStatus records what must outlast the Pods of a
-                    ServingGroup.
+                  description: GroupStatus records ServingGroup state that must outlive
+                    the group's Pods.
                   properties:
                     minRoleReplicas:
                       additionalProperties:
                         format: int32
                         type: integer
-                      description: MinRoleReplicas maps a role to the number of its
-                        replicas that the gang requires, while that is less than the
-                        spec says because added replicas are not scheduled yet.
+                      description: MinRoleReplicas is the number of replicas per role
+                        that the gang requires. It is set while new, unscheduled replicas
+                        keep this number below the spec.
                       type: object
                     name:
                       description: Name of the ServingGroup.
@@ -9925,16 +9930,16 @@ spec:
                         ServingGroup or some of its role replicas.
                       properties:
                         revision:
-                          description: Revision is the name of the ControllerRevision
-                            of the new Pods.
+                          description: Revision is the ControllerRevision of the new
+                            Pods.
                           type: string
                         scheduledReplicas:
                           additionalProperties:
                             format: int32
                             type: integer
-                          description: ScheduledReplicas maps a role to the number
-                            of its replicas that had nodes before. This capacity is
-                            reserved for the new Pods.
+                          description: ScheduledReplicas is the number of replicas
+                            per role that were scheduled before this step. Their capacity
+                            is reserved for the new Pods.
                           type: object
                         time:
                           description: Time is when the step started.
@@ -9948,8 +9953,8 @@ spec:
                       additionalProperties:
                         format: int32
                         type: integer
-                      description: 'SurgeReplicas maps a role to the number of replicas
-                        that a rollout has added to it. Since: Gangway 0.2.0.'
+                      description: 'SurgeReplicas is the number of replicas that a
+                        rollout added to each role. Since: Gangway 0.2.0.'
                       type: object
                   required:
                   - name
@@ -9957,17 +9962,17 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               host:
-                description: 'Host is what the object holds on the host of its gatewayRef.
+                description: 'Host records this object''s claim on gatewayRef.host.
                   Since: Gangway 0.3.0.'
                 properties:
                   admitted:
-                    description: 'Admitted is true if the object may use the host.
+                    description: 'Admitted is true if the object can use the host.
                       Since: Gangway 0.3.0.'
                     type: boolean
                   admittedBy:
-                    description: 'AdmittedBy has the UIDs of the objects that have
-                      let it in, and can withdraw that. It is empty in the namespace
-                      that came to the host first. Since: Gangway 0.3.0.'
+                    description: 'AdmittedBy lists the UIDs of the objects that granted
+                      access and can revoke it. It is empty in the namespace that
+                      owns the host. Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -9977,20 +9982,22 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   claim:
-                    description: 'Claim identifies the host that this record and the
-                      condition HostClaimed are about, as NAMESPACE/GATEWAY/LISTENER/HOST.
+                    description: 'Claim identifies the host that this status and the
+                      HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
-                    description: 'Models are the models and aliases that it serves,
-                      or "*" for the default of the host. Since: Gangway 0.3.0.'
+                    description: 'Models lists the models and aliases that the object
+                      serves. The value "*" means that the object is the default for
+                      the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby are those that it takes over when another
-                      object of its namespace gives them up. Since: Gangway 0.3.0.'
+                    description: 'Standby lists the names that the object takes over
+                      if another object in its namespace releases them. Since: Gangway
+                      0.3.0.'
                     items:
                       type: string
                     type: array
@@ -9998,34 +10005,34 @@ spec:
                 type: object
               inPlaceUpdates:
                 description: 'InPlaceUpdates lists the role replicas whose images
-                  are being changed. They get no requests and do not count as Ready.
-                  Since: Gangway 0.2.0.'
+                  are being updated. These replicas do not receive requests or count
+                  as Ready. Since: Gangway 0.2.0.'
                 items:
-                  description: InPlaceUpdateStatus records a step of a rollout that
-                    keeps the Pods. It is written before the first one is changed.
+                  description: InPlaceUpdateStatus records one step of an in-place
+                    update.
                   properties:
                     group:
                       description: Group is the name of the ServingGroup.
                       type: string
                     revision:
-                      description: Revision is the name of the ControllerRevision
-                        with the new images.
+                      description: Revision is the ControllerRevision with the new
+                        images.
                       type: string
                     roleIDs:
-                      description: RoleIDs are the role replicas that are not Ready
-                        with the new images yet.
+                      description: RoleIDs lists the role replicas that are not yet
+                        Ready with the new images.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is when the step started or, if it has waited
-                        for open requests, when those ended.
+                      description: Time is when the step started, after any wait for
+                        open requests.
                       format: date-time
                       type: string
                     timedOut:
                       description: TimedOut is true once rolloutStrategy.progressDeadlineSeconds
-                        have passed.
+                        has elapsed.
                       type: boolean
                   required:
                   - group
@@ -10036,55 +10043,55 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               judgedRevisions:
-                description: 'JudgedRevisions has the new version of a rollout, and
-                  the versions that have failed requests and still matter. Since:
-                  Gangway 0.7.0.'
+                description: 'JudgedRevisions lists the revisions whose responses
+                  the Gateway checks: the one being rolled out, and failed revisions
+                  that are still relevant. Since: Gangway 0.7.0.'
                 items:
-                  description: JudgedRevision is a new version of a model whose answers
-                    the Gateway compares with the answers of the old Pods.
+                  description: JudgedRevision is a new revision whose responses the
+                    Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure ends the comparison. From then on, the
-                        Pods get a request only if no other Pod can take it. Since:
-                        Gangway 0.7.0.'
+                      description: 'Failure is set if the revision fails the comparison.
+                        The revision''s Pods then receive requests only if no other
+                        Pod can serve them. Since: Gangway 0.7.0.'
                       properties:
                         clients:
-                          description: 'Clients are some of the clients that sent
-                            them. Since: Gangway 0.7.0.'
+                          description: 'Clients lists some of the affected clients.
+                            Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         contradictions:
-                          description: 'Contradictions is how many of these requests
-                            failed at a new Pod, and were then answered by an old
-                            Pod. Since: Gangway 0.7.0.'
+                          description: 'Contradictions is the number of requests that
+                            failed on a new Pod but succeeded on an old Pod. Since:
+                            Gangway 0.7.0.'
                           format: int32
                           type: integer
                         requestIDs:
-                          description: 'RequestIDs identify some of them in the access
-                            log. Since: Gangway 0.7.0.'
+                          description: 'RequestIDs identifies some failed requests
+                            in the access log. Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         requests:
                           description: 'Requests is the number of requests that new
-                            Pods had got in the ten minutes before. Since: Gangway
+                            Pods received in the preceding 10 minutes. Since: Gangway
                             0.7.0.'
                           format: int32
                           type: integer
                         statuses:
-                          description: 'Statuses are the HTTP statuses with which
-                            they failed. Since: Gangway 0.7.0.'
+                          description: 'Statuses lists the HTTP status codes of the
+                            failed requests. Since: Gangway 0.7.0.'
                           items:
                             format: int32
                             type: integer
                           type: array
                           x-kubernetes-list-type: atomic
                         time:
-                          description: 'Time is when the evidence was enough. Since:
-                            Gangway 0.7.0.'
+                          description: 'Time is when Gangway marked the revision as
+                            failing. Since: Gangway 0.7.0.'
                           format: date-time
                           type: string
                       required:
@@ -10093,16 +10100,15 @@ spec:
                       - time
                       type: object
                     holdRolloutOn:
-                      description: 'HoldRolloutOn says which errors count: ServerErrors
+                      description: 'HoldRolloutOn specifies which errors count: ServerErrors
                         or AllErrors. Since: Gangway 0.7.0.'
                       type: string
                     podSelector:
-                      description: 'PodSelector is the label selector for the Pods
-                        of the new version, among the Pods of the model. Since: Gangway
-                        0.7.0.'
+                      description: 'PodSelector selects the model''s Pods that run
+                        the new revision. Since: Gangway 0.7.0.'
                       type: string
                     revision:
-                      description: 'Revision identifies the new version. Since: Gangway
+                      description: 'Revision identifies the new revision. Since: Gangway
                         0.7.0.'
                       type: string
                     since:
@@ -10119,61 +10125,61 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               labelSelector:
-                description: LabelSelector selects one Pod of each ServingGroup. The
-                  scale subresource reports it.
+                description: LabelSelector selects one Pod per ServingGroup. The scale
+                  subresource reports this selector.
                 type: string
               lastServedRevision:
-                description: 'LastServedRevision is the name of the ControllerRevision
-                  on which a ServingGroup last served for minReadySeconds. It becomes
-                  the fallback if the template changes while no ServingGroup serves.
-                  With RoleRollingUpdate, each role has its own. Since: Gangway 0.4.0.'
+                description: 'LastServedRevision is the most recent ControllerRevision
+                  on which a ServingGroup served for minReadySeconds. It becomes the
+                  fallback revision if the template changes while no ServingGroup
+                  is serving. RoleRollingUpdate tracks it per role. Since: Gangway
+                  0.4.0.'
                 type: string
               nameSplit:
-                description: 'NameSplit is set while the revisions that have or should
-                  have replicas differ in the names that they know. A ModelAutoscaler
-                  then keeps a replica for each name. Since: Gangway 0.6.0.'
+                description: 'NameSplit is set while the revisions in use serve different
+                  model names. A ModelAutoscaler then keeps a replica for each name.
+                  Since: Gangway 0.6.0.'
                 properties:
                   divisions:
-                    description: 'Divisions has an entry for the ServingGroups, and
-                      one for each role that the rollout changes. Since: Gangway 0.7.0.'
+                    description: 'Divisions contains one entry for the ServingGroups
+                      and one for each role that the rollout changes. Since: Gangway
+                      0.7.0.'
                     items:
-                      description: DivisionStatus tells an autoscaler how a rollout
-                        divides replicas between the earlier revisions and the update
-                        revision.
+                      description: DivisionStatus describes, for autoscalers, how
+                        a rollout divides replicas between revisions.
                       properties:
                         earlier:
-                          description: 'Earlier is the number of replicas that have
-                            or get an earlier revision. Since: Gangway 0.7.0.'
+                          description: 'Earlier is the number of replicas assigned
+                            to earlier revisions. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                         growth:
-                          description: 'Growth says which revision added replicas
-                            get. Update: the update revision, beyond the partition.
-                            Paused, Unproven: an earlier revision. Proportional: both,
-                            in the ratio of earlier to update. It is empty if that
-                            is unknown. Since: Gangway 0.7.0.'
+                          description: 'Growth determines which revision new replicas
+                            use. With Update, replicas beyond the partition use the
+                            update revision. With Paused or Unproven, they use an
+                            earlier revision. Proportional keeps the current ratio.
+                            An empty value means unknown. Since: Gangway 0.7.0.'
                           type: string
                         minReplicas:
-                          description: 'MinReplicas is the lowest number of replicas
-                            at which each name has one. Since: Gangway 0.7.0.'
+                          description: 'MinReplicas is the number of replicas needed
+                            to serve every name. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                         partition:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'Partition is how many replicas keep or get
-                            an earlier revision when their number changes. Since:
-                            Gangway 0.7.0.'
+                          description: 'Partition is the number of replicas that use
+                            an earlier revision after scaling. Since: Gangway 0.7.0.'
                           x-kubernetes-int-or-string: true
                         role:
-                          description: 'Role is empty for the ServingGroups. For a
-                            role, minReplicas and partition apply in each ServingGroup.
+                          description: 'Role is empty in the entry for the ServingGroups.
+                            For a role, minReplicas and partition apply per ServingGroup.
                             Since: Gangway 0.7.0.'
                           type: string
                         update:
-                          description: 'Update is the number of replicas that have
-                            or get the update revision. Since: Gangway 0.7.0.'
+                          description: 'Update is the number of replicas assigned
+                            to the update revision. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                       required:
@@ -10183,15 +10189,15 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   earlier:
-                    description: Earlier lists the names that only the Pods of earlier
-                      revisions know.
+                    description: Earlier lists the names that only earlier revisions
+                      serve.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   update:
-                    description: Update lists the names that the update revision knows,
-                      and an earlier one lacks.
+                    description: Update lists the names that the update revision serves
+                      but an earlier revision does not.
                     items:
                       type: string
                     type: array
@@ -10199,25 +10205,24 @@ spec:
                 type: object
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
-                  this status is based on.
+                  Gangway has processed.
                 format: int64
                 type: integer
               openRequests:
-                description: 'OpenRequests lists the entry Pods that get no more requests,
-                  and for whose open ones a deletion or an in-place update waits.
-                  Since: Gangway 0.3.0.'
+                description: 'OpenRequests lists the draining entry Pods whose open
+                  requests are delaying a deletion or an in-place update. Since: Gangway
+                  0.3.0.'
                 items:
-                  description: OpenRequestsStatus is what Gangway's own Gateway has
-                    last reported of an entry Pod that is being drained.
+                  description: OpenRequestsStatus is the latest report from Gangway's
+                    own Gateway about a draining entry Pod.
                   properties:
                     count:
                       description: Count is the number of open requests and unread
-                        hand-overs.
+                        KV cache transfers.
                       format: int32
                       type: integer
                     deadline:
-                      description: Deadline is when gatewayRef.maxDrainSeconds ends
-                        the wait.
+                      description: Deadline is when gatewayRef.maxDrainSeconds expires.
                       format: date-time
                       type: string
                     group:
@@ -10236,24 +10241,24 @@ spec:
                 x-kubernetes-list-type: atomic
               ordinalPartitions:
                 description: 'OrdinalPartitions lists the percentage partitions that
-                  still protect the lowest ordinals, as in Gangway 0.2.0, so that
-                  the upgrade replaces no Pod. An entry ends when its partition or
-                  its template changes. Since: Gangway 0.4.0.'
+                  still protect the lowest ordinals, as in Gangway 0.2.0. Gangway
+                  removes an entry when its partition or template changes. Since:
+                  Gangway 0.4.0.'
                 items:
                   description: OrdinalPartitionStatus records a percentage partition
-                    that keeps the meaning that it had in Gangway 0.2.0.
+                    that behaves as in Gangway 0.2.0.
                   properties:
                     partition:
                       description: Partition is the percentage at the time of the
                         upgrade.
                       type: string
                     role:
-                      description: 'Role is the role that has the partition. Empty:
-                        it is the partition of the ServingGroups.'
+                      description: Role is the role that the partition applies to.
+                        It is empty if the partition applies to ServingGroups.
                       type: string
                     templateHash:
-                      description: TemplateHash is the hash of the update revision,
-                        or of the role's template in it, at that time.
+                      description: TemplateHash identifies the update revision, or
+                        the role's template, at the time of the upgrade.
                       type: string
                   required:
                   - partition
@@ -10263,59 +10268,58 @@ spec:
                 x-kubernetes-list-type: atomic
               pluginsRecorded:
                 description: 'PluginsRecorded is true once the ControllerRevisions
-                  record spec.plugins. Until then, those of Kthena and of earlier
-                  versions count as having the plugins of the spec, so that no Pod
-                  restarts. Since: Gangway 0.2.0.'
+                  include spec.plugins. Since: Gangway 0.2.0.'
                 type: boolean
               recoveries:
                 description: Recoveries lists the ServingGroups and role replicas
-                  that were recreated after a failure and are in back-off or not available
-                  again yet.
+                  that were recreated after a failure and are still in backoff or
+                  unavailable.
                 items:
-                  description: 'RecoveryStatus records the recoveries of one unit:
-                    a ServingGroup or a role replica.'
+                  description: RecoveryStatus records the recoveries of one ServingGroup
+                    or role replica.
                   properties:
                     count:
-                      description: Count is the number of recoveries since the unit
-                        was last Ready for 10 minutes.
+                      description: Count is the number of recoveries since the replica
+                        last stayed Ready for 10 minutes.
                       format: int32
                       type: integer
                     group:
                       description: Group is the name of the ServingGroup.
                       type: string
                     hungPod:
-                      description: 'HungPod is the name of the Pod whose engine hung,
-                        if that caused the last recovery. Since: Gangway 0.4.0.'
+                      description: 'HungPod is the Pod whose unresponsive engine caused
+                        the last recovery, if any. Since: Gangway 0.4.0.'
                       type: string
                     lastExit:
-                      description: 'LastExit is the exit code and the last error line
-                        of the container that caused the last recovery, if it left
-                        one. After a hang, it names the Pod. Since: Gangway 0.3.0.'
+                      description: 'LastExit contains the exit code and last error
+                        line, if any, of the container that caused the last recovery.
+                        If the engine hung, this field identifies the Pod. Since:
+                        Gangway 0.3.0.'
                       type: string
                     lastRecoveryTime:
-                      description: 'LastRecoveryTime is when the unit was last recreated.
-                        The back-off of the next recovery starts here: 10 s, doubled
-                        for each recovery after the second, at most 5 min.'
+                      description: LastRecoveryTime is when the replica was last recreated
+                        and its backoff began. The backoff is 10 seconds and doubles
+                        with each recovery after the second, up to 5 minutes.
                       format: date-time
                       type: string
                     lost:
-                      description: Lost is true while the unit waits for its next
-                        recovery because another client deleted one of its Pods.
+                      description: Lost is true while the replica awaits recovery
+                        because another client deleted one of its Pods.
                       type: boolean
                     progressingSince:
                       description: ProgressingSince is when the role replica was first
-                        recreated since all of its Pods were last Ready. progressDeadlineSeconds
-                        starts here.
+                        recreated after it was last fully Ready. progressDeadlineSeconds
+                        counts from this time.
                       format: date-time
                       type: string
                     revision:
-                      description: Revision is the name of the ControllerRevision
-                        of the unit. A unit that the rollout's partition protects
-                        is recreated from it.
+                      description: Revision is the replica's ControllerRevision. If
+                        the partition protects the replica, Gangway recreates it from
+                        this revision.
                       type: string
                     roleID:
-                      description: 'RoleID is the role replica, for example "prefill-0".
-                        Empty: the ServingGroup.'
+                      description: RoleID identifies the role replica, such as "prefill-0".
+                        It is empty for an entire ServingGroup.
                       type: string
                   required:
                   - count
@@ -10326,12 +10330,9 @@ spec:
                 x-kubernetes-list-type: atomic
               removals:
                 description: Removals lists the deletions that Gangway has started
-                  and that are not complete. They distinguish its own deletions from
-                  those of other clients.
+                  but not finished.
                 items:
-                  description: |-
-                    RemovalStatus records a deletion by Gangway. It is written before the first Pod is deleted, and
-                    removed when the last Pod no longer exists.
+                  description: RemovalStatus records a deletion in progress.
                   properties:
                     createdUntil:
                       description: CreatedUntil is the creationTimestamp of the newest
@@ -10342,16 +10343,16 @@ spec:
                       description: Group is the name of the ServingGroup.
                       type: string
                     pod:
-                      description: 'Pod is the name of the Pod. Empty: all Pods of
-                        the unit.'
+                      description: Pod is the Pod to delete. If empty, all Pods of
+                        the replica are deleted.
                       type: string
                     reason:
-                      description: 'Reason is why the Pods are deleted, for example
-                        Rollout, ScaleDown or Recovery. Since: Gangway 0.2.0.'
+                      description: 'Reason explains the deletion, for example Rollout,
+                        ScaleDown or Recovery. Since: Gangway 0.2.0.'
                       type: string
                     roleID:
-                      description: 'RoleID is the role replica. Empty: the ServingGroup
-                        with its PodGroup.'
+                      description: RoleID identifies the role replica. If empty, the
+                        entire ServingGroup and its PodGroup are deleted.
                       type: string
                   required:
                   - createdUntil
@@ -10364,45 +10365,44 @@ spec:
                 format: int32
                 type: integer
               roles:
-                description: Roles is the state of each role, summed over all ServingGroups.
+                description: Roles reports the state of each role across all ServingGroups.
                 items:
-                  description: RoleStatus is the state of one role, summed over all
-                    ServingGroups. It counts role replicas.
+                  description: RoleStatus counts the replicas of one role across all
+                    ServingGroups.
                   properties:
                     currentRevision:
-                      description: 'CurrentRevision is set with RoleRollingUpdate.
-                        It is the name of the ControllerRevision with the template
-                        that a pause or the partition gives to added replicas. Since:
+                      description: 'CurrentRevision is the name of the ControllerRevision
+                        that new replicas use if the rollout is paused or the partition
+                        protects them. It is set only with RoleRollingUpdate. Since:
                         Gangway 0.3.0.'
                       type: string
                     fallbackRevision:
-                      description: 'FallbackRevision is the name of the ControllerRevision
-                        with a template that works, while the new one is unproven.
-                        With ServingGroupRollingUpdate, it is set only while the role
-                        is scaled to zero. Since: Gangway 0.3.0.'
+                      description: 'FallbackRevision is a working ControllerRevision
+                        that Gangway uses until the new template has served. With
+                        ServingGroupRollingUpdate, it is set only while the role is
+                        scaled to zero. Since: Gangway 0.3.0.'
                       type: string
                     lastServedRevision:
-                      description: 'LastServedRevision is set with RoleRollingUpdate.
-                        It is the name of the ControllerRevision with the template
-                        on which a replica was last Ready for minReadySeconds. Since:
-                        Gangway 0.4.0.'
+                      description: 'LastServedRevision is the most recent ControllerRevision
+                        on which a replica stayed Ready for minReadySeconds. It is
+                        set only with RoleRollingUpdate. Since: Gangway 0.4.0.'
                       type: string
                     name:
                       description: Name of the role.
                       type: string
                     readyReplicas:
-                      description: ReadyReplicas is the number of role replicas all
-                        of whose Pods exist and are Ready.
+                      description: ReadyReplicas is the number of role replicas whose
+                        Pods all exist and are Ready.
                       format: int32
                       type: integer
                     replicas:
-                      description: Replicas is the number of role replicas all of
-                        whose Pods exist.
+                      description: Replicas is the number of role replicas whose Pods
+                        all exist.
                       format: int32
                       type: integer
                     updatedReplicas:
                       description: UpdatedReplicas is the number of role replicas
-                        that were created from the current template.
+                        that use the current template.
                       format: int32
                       type: integer
                   required:
@@ -10416,40 +10416,42 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               rolloutResumeTime:
-                description: 'RolloutResumeTime is when the rollout in progress went
-                  on after a pause, after zero replicas, or with another template.
-                  The time before it does not count toward progressDeadlineSeconds.
-                  Since: Gangway 0.4.0.'
+                description: 'RolloutResumeTime is when the current rollout resumed
+                  after a pause, a scale to zero or a template change. Time that elapsed
+                  before then does not count toward progressDeadlineSeconds. Since:
+                  Gangway 0.4.0.'
                 format: date-time
                 type: string
               servingReplicas:
                 description: 'ServingReplicas is the number of ServingGroups that
-                  can answer requests: for each role that they need, they have a replica
-                  whose entry and workers are Ready. Since: Gangway 0.2.0.'
+                  can serve requests. A group can serve if every required role has
+                  a replica whose Pods are all Ready. Since: Gangway 0.2.0.'
                 format: int32
                 type: integer
               standIns:
                 description: 'StandIns lists the ServingGroups and role replicas that
-                  replace one of another ordinal, because its node was drained or
-                  going away, or its Pod could not stop. Since: Gangway 0.3.0.'
+                  replace a replica with a different ordinal. Gangway creates these
+                  replacements when a node is drained or disrupted, or a Pod cannot
+                  terminate. Since: Gangway 0.3.0.'
                 items:
-                  description: StandInStatus records a ServingGroup or role replica
-                    that has the position of another ordinal.
+                  description: StandInStatus records a replacement ServingGroup or
+                    role replica.
                   properties:
                     group:
                       description: Group is the name of the ServingGroup.
                       type: string
                     node:
-                      description: Node is the node that the replaced replica loses.
-                        It is empty once the stand-in has taken over.
+                      description: Node is the node that the original replica is leaving.
+                        It is empty once the replacement has taken over.
                       type: string
                     position:
                       description: Position is the ordinal that partitions and scaling
-                        take it to have.
+                        use for this replica.
                       format: int32
                       type: integer
                     roleID:
-                      description: 'RoleID is the role replica. Empty: the ServingGroup.'
+                      description: RoleID identifies the role replica. It is empty
+                        for an entire ServingGroup.
                       type: string
                   required:
                   - group
@@ -10459,49 +10461,50 @@ spec:
                 x-kubernetes-list-type: atomic
               surgeReplicas:
                 description: SurgeReplicas is the number of ServingGroups that a rollout
-                  has added above spec.replicas.
+                  added beyond spec.replicas.
                 format: int32
                 type: integer
               turn:
-                description: 'Turn is set only while a model with yieldSeconds is
-                  awake. Since: Gangway 0.7.0.'
+                description: 'Turn is the model swapping state. It is set only while
+                  a model with yieldSeconds is running. Since: Gangway 0.7.0.'
                 properties:
                   placedReplicas:
-                    description: PlacedReplicas is the highest number of a VLLMService's
-                      replicas that have had nodes at the same time.
+                    description: PlacedReplicas is the peak number of VLLMService
+                      replicas that were scheduled simultaneously.
                     format: int32
                     type: integer
                   start:
-                    description: Start is set while no replica serves.
+                    description: Start is set while no replica is serving.
                     properties:
                       failure:
-                        description: Failure is the cause, once a second attempt has
-                          failed or the deadline has passed.
+                        description: Failure reports the cause after a second failed
+                          attempt or a missed deadline.
                         type: string
                       firstFailureTime:
                         description: FirstFailureTime is when the first attempt failed.
                         format: date-time
                         type: string
                       freesRoom:
-                        description: FreesRoom is true while Pods of the model terminate
-                          on their nodes.
+                        description: FreesRoom is true while the model's Pods are
+                          terminating and releasing capacity.
                         type: boolean
                       loadingSince:
-                        description: LoadingSince is when a replica got its nodes.
-                          The deadline for progress starts here.
+                        description: LoadingSince is when a replica was scheduled.
+                          The progress deadline counts from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
-                        description: RoomFreedTime is when the last of these Pods
-                          was gone.
+                        description: RoomFreedTime is when the last terminating Pod
+                          was removed.
                         format: date-time
                         type: string
                       templateHash:
-                        description: TemplateHash changes when the Pods are edited.
+                        description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last woke, served, or
-                          had its Pods edited. Earlier attempts do not count.
+                        description: Time is when the model last scaled up from zero,
+                          served, or changed its Pod template. Earlier attempts do
+                          not count.
                         format: date-time
                         type: string
                     required:
@@ -10509,30 +10512,31 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is how many Pods a VLLMService asks
-                      for even while another model takes its turn.
+                    description: UrgentReplicas is the number of Pods that a VLLMService
+                      requests even while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
                     description: Withheld lists the ServingGroups and role replicas
-                      that get no Pods while another model takes its turn.
+                      whose Pods are not created while another model is swapped in.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
               undrainablePods:
-                description: 'UndrainablePods lists the Pods that keep getting requests,
-                  because a policy refuses the removal of their label. Their deletion
-                  does not wait for open requests. Since: Gangway 0.4.0.'
+                description: 'UndrainablePods lists the Pods that still receive requests
+                  because a policy prevents Gangway from removing their label. Gangway
+                  deletes these Pods without waiting for open requests. Since: Gangway
+                  0.4.0.'
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               updateRevision:
                 description: UpdateRevision is the name of the ControllerRevision
-                  of the current spec. With --status-revision=hash, it is the hash
-                  in that name.
+                  of the current spec. With --status-revision=hash, this field contains
+                  only the hash.
                 type: string
               updatedReplicas:
                 description: UpdatedReplicas is the number of ServingGroups at the
@@ -10540,36 +10544,36 @@ spec:
                 format: int32
                 type: integer
               weights:
-                description: 'Weights has the download of spec.weights first, and
-                  then up to 10 earlier ones, for rollbacks. Since: Gangway 0.4.0.'
+                description: 'Weights lists the current download, followed by up to
+                  10 earlier downloads for rollbacks. Since: Gangway 0.4.0.'
                 items:
                   description: WeightsStatus records one download.
                   properties:
                     additional:
-                      description: 'Additional has the repositories of weights.additional,
-                        in the order of their names. Since: Gangway 0.7.0.'
+                      description: 'Additional lists the repositories from weights.additional,
+                        sorted by name. Since: Gangway 0.7.0.'
                       items:
-                        description: AdditionalWeightsStatus records a further repository
-                          of a download.
+                        description: AdditionalWeightsStatus records an additional
+                          repository in a download.
                         properties:
                           commit:
-                            description: 'Commit is what the revision was resolved
+                            description: 'Commit is the commit that the revision resolved
                               to. Since: Gangway 0.7.0.'
                             type: string
                           include:
-                            description: 'Include has the patterns that the spec named.
+                            description: 'Include lists the requested file patterns.
                               Since: Gangway 0.7.0.'
                             items:
                               type: string
                             type: array
                             x-kubernetes-list-type: atomic
                           model:
-                            description: 'Model is the name of the repository. Since:
-                              Gangway 0.7.0.'
+                            description: 'Model is the repository name. Since: Gangway
+                              0.7.0.'
                             type: string
                           revision:
-                            description: 'Revision is the branch, tag or commit that
-                              the spec named. Since: Gangway 0.7.0.'
+                            description: 'Revision is the requested branch, tag or
+                              commit. Since: Gangway 0.7.0.'
                             type: string
                         required:
                         - model
@@ -10578,60 +10582,57 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     bytes:
-                      description: 'Bytes is the size of the files that a Pod or a
-                        node downloads. Since: Gangway 0.5.0.'
+                      description: 'Bytes is the download size for each Pod or node.
+                        Since: Gangway 0.5.0.'
                       format: int64
                       type: integer
                     check:
-                      description: 'Check is the value of the model''s annotation
-                        gangway.dev/check-weights for which the files were last checked.
-                        Since: Gangway 0.5.0.'
+                      description: 'Check is the value of the gangway.dev/check-weights
+                        annotation when the files were last checked. Since: Gangway
+                        0.5.0.'
                       type: string
                     claimName:
-                      description: 'ClaimName is the claim that has the files. It
-                        is empty if the nodes or the Pods have them. Since: Gangway
-                        0.4.0.'
+                      description: 'ClaimName is the claim that stores the files,
+                        if any. Since: Gangway 0.4.0.'
                       type: string
                     commit:
-                      description: 'Commit is what the revision was resolved to. It
-                        is set once Pods can get it: with a claim, when all files
-                        are on it. Since: Gangway 0.4.0.'
+                      description: 'Commit is the commit that the revision resolved
+                        to. It is set once Pods can use the commit. With a claim,
+                        that is when the download completes. Since: Gangway 0.4.0.'
                       type: string
                     engineFormat:
                       description: 'EngineFormat is the format that the engine''s
-                        flags asked for: Auto, HuggingFace or Mistral. Since: Gangway
+                        flags request: Auto, HuggingFace or Mistral. Since: Gangway
                         0.5.0.'
                       type: string
                     failures:
-                      description: 'Failures is the number of Jobs in a row that have
-                        failed. The delay before the next one grows with it. Since:
-                        Gangway 0.4.0.'
+                      description: 'Failures is the number of consecutive failed Jobs.
+                        Each failure increases the retry delay. Since: Gangway 0.4.0.'
                       format: int32
                       type: integer
                     format:
-                      description: 'Format is Mistral if the files are Mistral''s
-                        copy of weights that the repository has in two formats. Since:
+                      description: 'Format is Mistral if the repository offers two
+                        formats and Gangway downloaded the Mistral format. Since:
                         Gangway 0.5.0.'
                       type: string
                     hostPath:
-                      description: 'HostPath is the folder of the nodes that has the
+                      description: 'HostPath is the node directory that stores the
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the one that the spec named for the download
-                        in Pods. With a claim, they need none. Since: Gangway 0.5.0.'
+                      description: 'Image is the requested download image for Pods
+                        when there is no claim. Since: Gangway 0.5.0.'
                       type: string
                     include:
-                      description: 'Include has the patterns that the spec named.
-                        Since: Gangway 0.4.0.'
+                      description: 'Include lists the requested file patterns. Since:
+                        Gangway 0.4.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     jobRemoved:
-                      description: 'JobRemoved is true if Gangway has deleted the
-                        finished Job, because that was in the way. Since: Gangway
-                        0.5.0.'
+                      description: 'JobRemoved is true if Gangway had to delete the
+                        finished Job. Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -10639,29 +10640,27 @@ spec:
                       format: date-time
                       type: string
                     model:
-                      description: 'Model is the name of the repository. Since: Gangway
-                        0.4.0.'
+                      description: 'Model is the repository name. Since: Gangway 0.4.0.'
                       type: string
                     nodes:
-                      description: 'Nodes are known to have the files under hostPath,
-                        the latest first. New Pods of a ModelServing prefer them.
-                        Since: Gangway 0.5.0.'
+                      description: 'Nodes lists the nodes known to store the files
+                        in hostPath, most recent first. New ModelServing Pods prefer
+                        these nodes. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pendingCommit:
-                      description: 'PendingCommit becomes the commit when the nodes
-                        on which the model runs have its files under hostPath. Since:
-                        Gangway 0.5.0.'
+                      description: 'PendingCommit becomes the commit once the model''s
+                        nodes have downloaded it to hostPath. Since: Gangway 0.5.0.'
                       type: string
                     revision:
-                      description: 'Revision is the branch, tag or commit that the
-                        spec named. Since: Gangway 0.4.0.'
+                      description: 'Revision is the requested branch, tag or commit.
+                        Since: Gangway 0.4.0.'
                       type: string
                     secretName:
-                      description: 'SecretName is the Secret with which Pods download
-                        the files. With a claim, they need none. Since: Gangway 0.5.0.'
+                      description: 'SecretName is the Secret that Pods use to download
+                        the files when there is no claim. Since: Gangway 0.5.0.'
                       type: string
                   required:
                   - claimName

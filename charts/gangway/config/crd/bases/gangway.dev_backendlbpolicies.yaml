@@ -42,7 +42,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          BackendLBPolicy says how Gangway's own Gateway selects the servers of a backend, and when it avoids one.
+          BackendLBPolicy configures load balancing and health checks for a backend of Gangway's own Gateway.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -61,12 +61,12 @@ spec:
             description: Spec is the desired state.
             properties:
               circuitBreaker:
-                description: CircuitBreaker limits the open requests.
+                description: CircuitBreaker limits the number of open requests.
                 properties:
                   maxInflightRequests:
-                    description: 'MaxInflightRequests is for all servers of a port
-                      together, in each data plane. Further requests get status 503.
-                      Limits: 1 or more.'
+                    description: 'MaxInflightRequests is the limit per proxy Pod,
+                      across all servers of a port. Additional requests receive a
+                      503 response. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -74,8 +74,7 @@ spec:
                 - maxInflightRequests
                 type: object
               connection:
-                description: Connection has the time limits of connections to the
-                  servers.
+                description: Connection configures connection timeouts.
                 properties:
                   connectTimeout:
                     description: 'ConnectTimeout limits the time to open a connection.
@@ -87,10 +86,10 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
                   idleTimeout:
-                    description: 'IdleTimeout closes HTTP connections without requests.
-                      It should be shorter than that of the servers. Default: the
-                      parameter upstreamIdleTimeout of the Gateway. Limits: up to
-                      28 characters.'
+                    description: 'IdleTimeout is how long an idle HTTP connection
+                      stays open. Keep it shorter than the servers'' idle timeout.
+                      Default: the Gateway''s upstreamIdleTimeout parameter. Limits:
+                      up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -99,35 +98,36 @@ spec:
                         > duration('0s')
                 type: object
               healthCheck:
-                description: HealthCheck makes each data plane send HTTP requests
-                  to each server.
+                description: HealthCheck makes each proxy Pod check each server over
+                  HTTP.
                 properties:
                   apiKeySecret:
-                    description: 'APIKeySecret is for engines with an API key of their
-                      own. It names a Secret in the same namespace with the key apiKey
-                      and the label gangway.dev/health-check=true. Since: Gangway
-                      0.3.0. Limits: up to 253 characters. Example: qwen-key'
+                    description: 'APIKeySecret is the name of a Secret in the same
+                      namespace that stores the engine''s own API key under apiKey.
+                      The Secret must have the gangway.dev/health-check=true label.
+                      Since: Gangway 0.3.0. Limits: up to 253 characters. Example:
+                      qwen-key'
                     example: qwen-key
                     maxLength: 253
                     type: string
                   generate:
-                    description: 'Generate asks an engine that has produced nothing
-                      for an interval for one token. A server is avoided after two
-                      such checks have failed, and until it produces something. Since:
-                      Gangway 0.3.0.'
+                    description: 'Generate requests one token from an engine that
+                      produced no output during the last interval. After two failed
+                      checks, the Gateway avoids the server until it produces output.
+                      Since: Gangway 0.3.0.'
                     type: boolean
                   healthyThreshold:
                     default: 1
-                    description: 'HealthyThreshold is the number of passed checks
-                      of the path in a row after which it is used again. Default:
+                    description: 'HealthyThreshold is the number of consecutive successful
+                      path checks before the Gateway uses the server again. Default:
                       1. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   interval:
                     default: 10s
-                    description: 'Interval is the time between two checks of a server.
-                      Default: 10s. Limits: up to 28 characters.'
+                    description: 'Interval is the time between checks. Default: 10s.
+                      Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -138,16 +138,17 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
                   model:
-                    description: 'Model is the name in that request. Without it, the
-                      first one in the server''s /v1/models is used. Since: Gangway
-                      0.3.0. Limits: up to 256 characters. Example: qwen'
+                    description: 'Model is the model name for the generate check.
+                      If unset, Gangway uses the first model in the server''s /v1/models.
+                      Since: Gangway 0.3.0. Limits: up to 256 characters. Example:
+                      qwen'
                     example: qwen
                     maxLength: 256
                     type: string
                   path:
-                    description: 'Path is that of a GET that passes with a status
-                      of 2xx. It can have a query. Limits: up to 1024 characters.
-                      Example: /health'
+                    description: 'Path is the path to check with a GET request, optionally
+                      with a query string. Any 2xx response passes. Limits: up to
+                      1024 characters. Example: /health'
                     example: /health
                     maxLength: 1024
                     type: string
@@ -156,11 +157,12 @@ spec:
                         with %'
                       rule: self.matches('^/([-A-Za-z0-9/._~!$&()*+,;=:@?]|%[0-9a-fA-F]{2})*$')
                   replaceAfter:
-                    description: 'ReplaceAfter is the time after which a server is
-                      replaced that accepts connections and fails the check of generate
-                      for all data planes. It applies to a ModelServing or VLLMService
-                      with a gatewayRef. Without it, none is replaced. Since: Gangway
-                      0.3.0. Limits: up to 28 characters. Example: 5m'
+                    description: 'ReplaceAfter is how long Gangway waits before replacing
+                      a hung server. A server is hung if it accepts connections but
+                      fails the generate check from every proxy Pod. This field applies
+                      to a ModelServing or VLLMService with a gatewayRef. If unset,
+                      servers are not replaced. Since: Gangway 0.3.0. Limits: up to
+                      28 characters. Example: 5m'
                     example: 5m
                     maxLength: 28
                     type: string
@@ -170,8 +172,8 @@ spec:
                         > duration('0s')
                   timeout:
                     default: 5s
-                    description: 'Timeout is the time after which a check has failed.
-                      Default: 5s. Limits: up to 28 characters.'
+                    description: 'Timeout is how long a check can take. Default: 5s.
+                      Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -180,8 +182,8 @@ spec:
                         > duration('0s')
                   unhealthyThreshold:
                     default: 3
-                    description: 'UnhealthyThreshold is the number of failed checks
-                      of the path in a row after which a server is avoided. Default:
+                    description: 'UnhealthyThreshold is the number of consecutive
+                      failed path checks before the Gateway avoids a server. Default:
                       3. Limits: 1 or more.'
                     format: int32
                     minimum: 1
@@ -197,18 +199,18 @@ spec:
                   rule: has(self.generate) && self.generate || !has(self.replaceAfter)
                     && !has(self.model) && !has(self.apiKeySecret)
               keepAlive:
-                description: 'KeepAlive sends an event without content to a client
-                  whose stream is silent, so that no load balancer ends the connection
-                  while the request waits. The first one commits the status 200, so
-                  a later refusal arrives as an error event. A request without a stream
-                  gets none. Since: Gangway 0.5.0.'
+                description: 'KeepAlive sends empty events on idle streams, so that
+                  load balancers do not close the connection. The first event commits
+                  the response to status 200, so a later rejection arrives as an error
+                  event. Non-streaming requests do not receive keep-alives. Since:
+                  Gangway 0.5.0.'
                 properties:
                   interval:
                     default: 30s
-                    description: 'Interval is the silence after which a keep-alive
-                      is sent. Choose at most half of the shortest idle timeout between
-                      the clients and the Gateway. Default: 30s. Limits: up to 28
-                      characters.'
+                    description: 'Interval is how long a stream can be idle before
+                      a keep-alive is sent. Use at most half the shortest idle timeout
+                      between clients and the Gateway. Default: 30s. Limits: up to
+                      28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -221,23 +223,23 @@ spec:
                         > duration('0s')
                 type: object
               loadBalancing:
-                description: LoadBalancing selects the server of a request.
+                description: LoadBalancing selects a server for each request.
                 properties:
                   consistentHash:
-                    description: ConsistentHash says what requests for the same server
-                      have in common.
+                    description: ConsistentHash sends requests with the same key to
+                      the same server.
                     properties:
                       headerName:
-                        description: 'HeaderName is the header with the key. Requests
-                          without it are spread over all servers. Limits: up to 256
-                          characters. Example: X-User'
+                        description: 'HeaderName is the header that contains the key.
+                          Requests without this header are spread across all servers.
+                          Limits: up to 256 characters. Example: X-User'
                         example: X-User
                         maxLength: 256
                         pattern: ^[-A-Za-z0-9_.]+$
                         type: string
                       keyType:
-                        description: KeyType is the address of the client, a header,
-                          or the host of the request.
+                        description: 'KeyType selects the key: the client''s IP address,
+                          a header or the request''s hostname.'
                         enum:
                         - SourceIP
                         - Header
@@ -252,12 +254,12 @@ spec:
                         set both or neither'
                       rule: has(self.headerName) == (self.keyType == 'Header')
                   slowStart:
-                    description: SlowStart gives new servers fewer requests at first.
+                    description: SlowStart gradually increases traffic to new servers.
                     properties:
                       window:
-                        description: 'Window is the time in which the weight of a
-                          new server grows from a tenth to that of the others. Limits:
-                          up to 28 characters. Example: 2m'
+                        description: 'Window is how long a new server''s weight takes
+                          to grow from 10% to 100%. Limits: up to 28 characters. Example:
+                          2m'
                         example: 2m
                         maxLength: 28
                         type: string
@@ -270,7 +272,7 @@ spec:
                     - window
                     type: object
                   type:
-                    description: Type is the algorithm. Without it, the backend keeps
+                    description: Type is the algorithm. If unset, the backend uses
                       its default.
                     enum:
                     - RoundRobin
@@ -287,17 +289,16 @@ spec:
                   rule: has(self.consistentHash) == (has(self.type) && self.type ==
                     'ConsistentHash')
                 - fieldPath: .slowStart
-                  message: 'would move keys between servers: remove it, or use another
-                    type than ConsistentHash'
+                  message: 'would move keys between servers: remove it, or use a type
+                    other than ConsistentHash'
                   rule: '!has(self.slowStart) || !has(self.consistentHash)'
               outlierDetection:
-                description: OutlierDetection tunes when a server that fails requests
-                  is ejected.
+                description: OutlierDetection controls when a failing server is ejected.
                 properties:
                   baseEjectionTime:
                     default: 2s
-                    description: 'BaseEjectionTime is the length of the first ejection.
-                      Further ones are longer, up to 15 times this time. Default:
+                    description: 'BaseEjectionTime is the duration of the first ejection.
+                      Later ejections last longer, up to 15 times this value. Default:
                       2s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
@@ -307,17 +308,18 @@ spec:
                         > duration('0s')
                   consecutive5xx:
                     default: 3
-                    description: 'Consecutive5xx is the number of failed requests
-                      in a row that ejects a server. Default: 3. Limits: 1 or more.'
+                    description: 'Consecutive5xx is the number of consecutive failed
+                      requests before a server is ejected. Default: 3. Limits: 1 or
+                      more.'
                     format: int32
                     minimum: 1
                     type: integer
                   interval:
                     default: 6s
-                    description: 'Interval is the time between two probes to an ejected
-                      server while the first has no result. For Envoy, it is how often
-                      ejected servers are reviewed. Default: 6s. Limits: up to 28
-                      characters.'
+                    description: 'Interval is how long to wait for a probe of an ejected
+                      server before sending another. With Envoy, it sets how often
+                      ejected servers are reevaluated. Default: 6s. Limits: up to
+                      28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -326,37 +328,38 @@ spec:
                         > duration('0s')
                   maxEjectionPercent:
                     default: 50
-                    description: 'MaxEjectionPercent limits the share of the servers
-                      that are ejected. 0 ejects none for failed requests. Default:
-                      50. Limits: 0 to 100.'
+                    description: 'MaxEjectionPercent is the maximum percentage of
+                      servers that can be ejected. Use 0 to disable ejection for failed
+                      requests. Default: 50. Limits: 0 to 100.'
                     format: int32
                     maximum: 100
                     minimum: 0
                     type: integer
                 type: object
               queue:
-                description: 'Queue lets requests wait in the data plane while the
-                  servers are full, where they are ordered by priority and client.
-                  Without it, they wait in the engine in the order of arrival. Since:
-                  Gangway 0.3.0.'
+                description: 'Queue makes requests wait in the data plane while the
+                  servers are at capacity, ordered by priority and client. If unset,
+                  requests wait in the engine in order of arrival. Since: Gangway
+                  0.3.0.'
                 properties:
                   maxWaiting:
                     default: 2000
-                    description: 'MaxWaiting is the number of requests that can wait
-                      in each data plane. Past it, the client with the most waiting
-                      requests in the lowest priority gets status 429 for its newest
-                      one. Default: 2000. Limits: 1 or more.'
+                    description: 'MaxWaiting is the number of requests that each proxy
+                      Pod can queue. When the queue is full, the proxy Pod finds the
+                      client with the most queued requests at the lowest priority.
+                      That client''s newest request receives a 429 response. Default:
+                      2000. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   requestsPerServer:
-                    description: 'RequestsPerServer gives each server a fixed number
-                      of slots, which the data planes divide. Without it, a server
-                      has as many as its engine runs at once: --max-num-seqs, --max-running-requests
-                      or --parallel of its container, or else what the engine reports
-                      or is known to use, and fewer when its cache is full. The condition
-                      gangway.dev/Slots then has the number. Limits: 1 to 100000.
-                      Example: 32'
+                    description: 'RequestsPerServer sets a fixed number of slots per
+                      server, shared among the proxy Pods. If unset, Gangway uses
+                      the container''s --max-num-seqs, --max-running-requests or --parallel
+                      flag. Without a flag, Gangway uses the engine''s reported or
+                      known concurrency. Automatic sizing reduces the slots when the
+                      KV cache is full, and reports the number in the gangway.dev/Slots
+                      condition. Limits: 1 to 100000. Example: 32'
                     example: 32
                     format: int32
                     maximum: 100000
@@ -364,18 +367,17 @@ spec:
                     type: integer
                   reservedForPriority:
                     description: 'ReservedForPriority is the lowest priority that
-                      can use the reserved slots. Clients have the priority 0 unless
-                      a TokenPolicy gives them another. Default: 1. Limits: -1000
-                      to 1000.'
+                      can use the reserved slots. Clients have priority 0 unless a
+                      TokenPolicy sets another. Default: 1. Limits: -1000 to 1000.'
                     format: int32
                     maximum: 1000
                     minimum: -1000
                     type: integer
                   reservedPercent:
-                    description: 'ReservedPercent is the share of the slots that requests
-                      below reservedForPriority cannot use, even while they are free.
-                      At least one slot is always outside the reserve. Limits: 0 to
-                      99. Example: 25'
+                    description: 'ReservedPercent is the percentage of slots that
+                      requests with a priority below reservedForPriority cannot use,
+                      even when the slots are free. At least one slot always remains
+                      unreserved. Limits: 0 to 99. Example: 25'
                     example: 25
                     format: int32
                     maximum: 99
@@ -383,8 +385,8 @@ spec:
                     type: integer
                   timeout:
                     default: 5m
-                    description: 'Timeout is the time after which a request that still
-                      waits gets status 429. Default: 5m. Limits: up to 28 characters.'
+                    description: 'Timeout is how long a request can be queued before
+                      it receives a 429 response. Default: 5m. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -394,12 +396,13 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .reservedForPriority
-                  message: 'needs reservedPercent: set that, or remove this field'
+                  message: 'needs reservedPercent: set it, or remove this field'
                   rule: '!has(self.reservedForPriority) || has(self.reservedPercent)
                     && self.reservedPercent > 0'
               sessionPersistence:
-                description: SessionPersistence sends the requests of a session to
-                  one server, as the field of a route's rule does. That one has precedence.
+                description: SessionPersistence sends all requests in a session to
+                  the same server. The sessionPersistence field of a route rule takes
+                  precedence.
                 properties:
                   absoluteTimeout:
                     description: |-
@@ -465,9 +468,9 @@ spec:
                 - message: cookieConfig can only be set with type Cookie
                   rule: '!has(self.cookieConfig) || self.type == ''Cookie'''
               targetRefs:
-                description: 'TargetRefs are Services, ServiceImports, ModelServings
-                  or VLLMServices in the same namespace. A sectionName selects a port
-                  of a Service. Limits: 1 to 16 items.'
+                description: 'TargetRefs lists Services, ServiceImports, ModelServings
+                  or VLLMServices in the same namespace. Use sectionName to select
+                  a Service port. Limits: 1 to 16 items.'
                 items:
                   description: |-
                     LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
@@ -531,12 +534,12 @@ spec:
                     it'
                   rule: self.all(t, t.kind == 'Service' || !has(t.sectionName))
               timeouts:
-                description: 'Timeouts limit how long a stream of a model waits for
-                  its server. Since: Gangway 0.3.0.'
+                description: 'Timeouts limits how long a stream waits for tokens.
+                  Since: Gangway 0.3.0.'
                 properties:
                   betweenTokens:
-                    description: 'BetweenTokens is the time without a further token
-                      after which a stream ends with an error event. Limits: up to
+                    description: 'BetweenTokens limits the time between tokens. A
+                      stream that times out ends with an error event. Limits: up to
                       28 characters. Example: 30s'
                     example: 30s
                     maxLength: 28
@@ -546,10 +549,10 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
                   firstToken:
-                    description: 'FirstToken is the time after which a request without
-                      a token goes to another server, or else gets status 504. It
-                      includes the wait in the queue of the engine. Limits: up to
-                      28 characters. Example: 60s'
+                    description: 'FirstToken limits the time to first token (TTFT),
+                      including time in the engine''s queue. A request that times
+                      out is retried on another server or receives a 504 response.
+                      Limits: up to 28 characters. Example: 60s'
                     example: 60s
                     maxLength: 28
                     type: string
@@ -562,8 +565,8 @@ spec:
             - targetRefs
             type: object
           status:
-            description: Status has the conditions Accepted and ResolvedRefs for each
-              Gateway whose routes use a target.
+            description: Status reports the Accepted and ResolvedRefs conditions for
+              each Gateway whose routes use a target.
             properties:
               ancestors:
                 description: |-

@@ -66,7 +66,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ModelAutoscaler sets the replicas of a model, or of one of its roles, by the requests that Gangway's own Gateway counts.
+          ModelAutoscaler scales a model or one of its roles based on the requests that Gangway's own Gateway counts.
           Since: Gangway 0.3.0.
         properties:
           apiVersion:
@@ -85,7 +85,7 @@ spec:
             description: Spec is the desired state.
             properties:
               maxReplicas:
-                description: 'MaxReplicas is the highest number of replicas. Limits:
+                description: 'MaxReplicas is the maximum number of replicas. Limits:
                   1 or more. Example: 8'
                 example: 8
                 format: int32
@@ -93,22 +93,21 @@ spec:
                 type: integer
               minReplicas:
                 default: 1
-                description: 'MinReplicas is the lowest number of replicas, at least
-                  1. To stop an idle model, set its gatewayRef.scaleToZero. Default:
-                  1.'
+                description: 'MinReplicas is the minimum number of replicas and must
+                  be at least 1. To scale an idle model to zero, set its gatewayRef.scaleToZero.
+                  Default: 1.'
                 format: int32
                 type: integer
                 x-kubernetes-validations:
-                - message: 'must be at least 1: to stop an idle model, set gatewayRef.scaleToZero
-                    of the model'
+                - message: 'must be at least 1: to scale an idle model to zero, set
+                    gatewayRef.scaleToZero on the model'
                   rule: self >= 1
               scaleDownDelay:
                 default: 5m
-                description: 'ScaleDownDelay is how long the load must stay lower
-                  before replicas are removed. Within this time, at most half of them
-                  are removed. Replicas that are still loading when the burst that
-                  they were added for has ended are removed sooner. Default: 5m. Limits:
-                  up to 28 characters.'
+                description: 'ScaleDownDelay is how long the load must stay low before
+                  the autoscaler removes replicas. At most half of the replicas are
+                  removed per period. Replicas that are still loading when their traffic
+                  burst ends are removed sooner. Default: 5m. Limits: up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
@@ -119,15 +118,15 @@ spec:
                 description: ScaleTargetRef is the object to scale. It cannot be changed.
                 properties:
                   apiVersion:
-                    description: 'APIVersion is that of the kind. Limits: up to 253
-                      characters. Example: workload.serving.volcano.sh/v1alpha1'
+                    description: 'APIVersion of the target. Limits: up to 253 characters.
+                      Example: workload.serving.volcano.sh/v1alpha1'
                     example: workload.serving.volcano.sh/v1alpha1
                     maxLength: 253
                     type: string
                   kind:
-                    description: 'Kind says what a replica is: a ServingGroup of a
-                      ModelServing, a Pod of a VLLMService, or a replica of the role
-                      of a RoleScalingAdapter. Example: ModelServing'
+                    description: 'Kind determines what is scaled: a ModelServing''s
+                      ServingGroups, a VLLMService''s Pods or a RoleScalingAdapter''s
+                      role replicas. Example: ModelServing'
                     enum:
                     - ModelServing
                     - VLLMService
@@ -135,8 +134,8 @@ spec:
                     example: ModelServing
                     type: string
                   name:
-                    description: 'Name is the name of the object. Limits: up to 253
-                      characters. Example: qwen'
+                    description: 'Name of the target. Limits: up to 253 characters.
+                      Example: qwen'
                     example: qwen
                     maxLength: 253
                     type: string
@@ -162,16 +161,17 @@ spec:
                   message: must be gangway.dev/v1alpha1 for a RoleScalingAdapter
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               schedules:
-                description: 'Schedules are windows of time, such as working hours,
-                  that raise minReplicas. Of several open windows, the highest number
-                  counts. A window also wakes a sleeping model, and keeps it awake.
-                  Since: Gangway 0.7.0. Limits: up to 32 items.'
+                description: 'Schedules raise minReplicas at certain times, such as
+                  working hours. If schedules overlap, the highest value applies.
+                  An active schedule also scales a model up from zero and keeps it
+                  running. Since: Gangway 0.7.0. Limits: up to 32 items.'
                 items:
-                  description: 'ScheduleWindow is a time of the week in which a model
-                    is awake and has a minimum of replicas. Since: Gangway 0.7.0.'
+                  description: |-
+                    ScheduleWindow is a weekly schedule that keeps a minimum number of replicas running.
+                    Since: Gangway 0.7.0.
                   properties:
                     days:
-                      description: 'Days are the days on which the window begins:
+                      description: 'Days lists the days on which the schedule starts:
                         Mon, Tue, Wed, Thu, Fri, Sat or Sun. Since: Gangway 0.7.0.
                         Default: every day. Limits: up to 7 items. Example: ["Mon","Tue","Wed","Thu","Fri"]'
                       example:
@@ -197,9 +197,9 @@ spec:
                           or leave the field out for every day'
                         rule: size(self) > 0
                     from:
-                      description: 'From is the time of day at which the window begins,
-                        as HH:MM. The replicas begin to load then. Since: Gangway
-                        0.7.0. Limits: up to 64 characters. Example: 07:30'
+                      description: 'From is the start time, as HH:MM. Replicas begin
+                        loading at this time. Since: Gangway 0.7.0. Limits: up to
+                        64 characters. Example: 07:30'
                       example: "07:30"
                       maxLength: 64
                       type: string
@@ -209,45 +209,47 @@ spec:
                           as "07:30"''.format([self])'
                         rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     minReplicas:
-                      description: 'MinReplicas is the lowest number of replicas during
-                        the window, up to maxReplicas. It never lowers the autoscaler''s
-                        own minReplicas. Since: Gangway 0.7.0. Example: 4'
+                      description: 'MinReplicas is the minimum number of replicas
+                        while the schedule is active. It cannot exceed maxReplicas,
+                        and it never lowers spec.minReplicas. Since: Gangway 0.7.0.
+                        Example: 4'
                       example: 4
                       format: int32
                       type: integer
                       x-kubernetes-validations:
-                      - message: 'must be at least 1: to let the model sleep outside
-                          its windows, set gatewayRef.scaleToZero of the model'
+                      - message: 'must be at least 1: to scale to zero outside the
+                          schedules, set gatewayRef.scaleToZero on the model'
                         rule: self >= 1
                     name:
-                      description: 'Name identifies the window in the status and in
-                        Events. Since: Gangway 0.7.0. Limits: 1 to 63 characters.
+                      description: 'Name identifies the schedule in the status and
+                        in Events. Since: Gangway 0.7.0. Limits: 1 to 63 characters.
                         Example: office'
                       example: office
                       maxLength: 63
                       minLength: 1
                       type: string
                     timeZone:
-                      description: 'TimeZone is UTC, or a name of the IANA time zone
-                        database in the form Area/City. The window follows the changes
-                        of that zone''s clock. Since: Gangway 0.7.0. Limits: up to
-                        64 characters. Example: Europe/Berlin'
+                      description: 'TimeZone is UTC or an IANA time zone name in the
+                        form Area/City. The schedule follows daylight saving time
+                        changes. Since: Gangway 0.7.0. Limits: up to 64 characters.
+                        Example: Europe/Berlin'
                       example: Europe/Berlin
                       maxLength: 64
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be UTC or an IANA time zone: write Area/City
-                          with its capitals, such as Europe/Berlin or America/New_York'
+                      - message: 'must be UTC or an IANA time zone: use Area/City
+                          with the correct capitalization, such as Europe/Berlin or
+                          America/New_York'
                         messageExpression: '''"%s" must be UTC or an IANA time zone:
-                          write Area/City with its capitals, such as Europe/Berlin
+                          use Area/City with the correct capitalization, such as Europe/Berlin
                           or America/New_York''.format([self])'
                         rule: self.matches('^(UTC|[A-Z][A-Za-z]+(/[A-Z][-+_A-Za-z0-9]*)+)$')
                           && timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0
                     to:
-                      description: 'To is the time of day at which the window ends,
-                        as HH:MM. If to is not later than from, the window ends on
-                        the next day. A whole day is from 00:00 to 24:00. Since: Gangway
-                        0.7.0. Limits: up to 64 characters. Example: 19:00'
+                      description: 'To is the end time, as HH:MM. If it is not after
+                        the start time, the schedule ends the next day. For a full
+                        day, use 00:00 to 24:00. Since: Gangway 0.7.0. Limits: up
+                        to 64 characters. Example: 19:00'
                       example: "19:00"
                       maxLength: 64
                       type: string
@@ -269,12 +271,12 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               targetRequests:
-                description: 'TargetRequests is the number of open and waiting sequences
-                  for each replica of the target. Most requests are one sequence;
-                  one with a list of prompts, or with n above 1, counts once for each
-                  answer. Without it, the target is three quarters of what a replica
-                  runs at once, which leaves a reserve for the time in which a new
-                  one loads. Limits: 1 or more. Example: 24'
+                description: 'TargetRequests is the desired number of open and waiting
+                  sequences per replica. Most requests count as one sequence. A request
+                  with several prompts, or with n greater than 1, counts once per
+                  completion. If unset, the target is 75% of a replica''s capacity,
+                  which leaves headroom while new replicas load. Limits: 1 or more.
+                  Example: 24'
                 example: 24
                 format: int32
                 minimum: 1
@@ -290,8 +292,8 @@ spec:
               rule: self.maxReplicas >= self.minReplicas
             - fieldPath: .schedules
               messageExpression: 'self.schedules.map(w, w.minReplicas > self.maxReplicas,
-                ''the window "%s" has minReplicas %d, which is more than maxReplicas,
-                which is %d: raise maxReplicas or lower minReplicas of the window''.format([w.name,
+                ''schedule "%s" has minReplicas %d, which is more than maxReplicas
+                (%d): raise maxReplicas or lower minReplicas in the schedule''.format([w.name,
                 w.minReplicas, self.maxReplicas]))[0]'
               rule: '!has(self.schedules) || self.schedules.all(w, w.minReplicas <=
                 self.maxReplicas)'
@@ -305,11 +307,11 @@ spec:
                 status: Unknown
                 type: Ready
               observedGeneration: -1
-            description: Status is the observed state. The default shows that the
-              control plane of the Gateway has not seen the object yet.
+            description: Status is the observed state. The default status means that
+              the control plane has not processed the object yet.
             properties:
               conditions:
-                description: 'Conditions: Ready.'
+                description: Conditions contains the Ready condition.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -373,64 +375,62 @@ spec:
                 x-kubernetes-list-type: map
               desiredReplicas:
                 description: DesiredReplicas is the number of replicas that the autoscaler
-                  asks for. It is not set while the autoscaler does nothing.
+                  requests. It is unset while the autoscaler is inactive.
                 format: int32
                 type: integer
               lastScaleTime:
-                description: LastScaleTime is when the autoscaler last changed the
-                  replicas.
+                description: LastScaleTime is when the autoscaler last scaled the
+                  target.
                 format: date-time
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
-                  this status is based on.
+                  Gangway has processed.
                 format: int64
                 type: integer
               requests:
-                description: Requests is the number of open and waiting requests when
-                  the status last changed. It is also written when it has been wrong
-                  by a factor of two for some time.
+                description: Requests is the number of open and waiting requests at
+                  the last status update. Gangway also updates the status if this
+                  number remains inaccurate by a factor of two.
                 format: int32
                 type: integer
               schedule:
-                description: 'Schedule says which window of spec.schedules holds.
-                  It is not set while the autoscaler does nothing. Since: Gangway
-                  0.7.0.'
+                description: 'Schedule reports the active schedule. It is unset while
+                  the autoscaler is inactive. Since: Gangway 0.7.0.'
                 properties:
                   message:
-                    description: 'Message says in words which window holds and until
-                      when, and names the next window. Since: Gangway 0.7.0.'
+                    description: 'Message describes the active schedule, its end time
+                      and the next schedule. Since: Gangway 0.7.0.'
                     type: string
                   minReplicas:
-                    description: 'MinReplicas is the minReplicas of that window. Since:
-                      Gangway 0.7.0.'
+                    description: 'MinReplicas is the active schedule''s minReplicas.
+                      Since: Gangway 0.7.0.'
                     format: int32
                     type: integer
                   nextChange:
-                    description: 'NextChange is when the window that holds next changes,
-                      in RFC 3339 with the offset of the window that begins or ends
-                      then. It is not set if one window always holds. Since: Gangway
-                      0.7.0.'
+                    description: 'NextChange is when the active schedule next changes,
+                      in RFC 3339 format with the UTC offset of the schedule that
+                      starts or ends. It is unset if one schedule is always active.
+                      Since: Gangway 0.7.0.'
                     type: string
                   window:
-                    description: 'Window is the name of the open window with the highest
-                      minReplicas. It is not set between windows. Since: Gangway 0.7.0.'
+                    description: 'Window is the name of the active schedule with the
+                      highest minReplicas, if any. Since: Gangway 0.7.0.'
                     type: string
                 type: object
               servingReplicas:
-                description: ServingReplicas is the number of replicas that can answer
+                description: ServingReplicas is the number of replicas that can serve
                   requests.
                 format: int32
                 type: integer
               targetRequests:
-                description: 'TargetRequests is the number of sequences for each replica
-                  that the autoscaler works with: that of the spec, or its default.
-                  It is not set until the size of a replica is known. Since: Gangway
-                  0.4.0.'
+                description: 'TargetRequests is the effective target, in sequences
+                  per replica. It is unset until a replica''s capacity is known. Since:
+                  Gangway 0.4.0.'
                 format: int32
                 type: integer
               targetRequestsSource:
-                description: 'TargetRequestsSource says in words where that number
+                description: 'TargetRequestsSource describes where targetRequests
                   comes from. Since: Gangway 0.4.0.'
                 type: string
             type: object

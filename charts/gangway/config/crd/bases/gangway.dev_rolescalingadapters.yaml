@@ -79,11 +79,10 @@ spec:
                 - message: 'cannot be changed: create another RoleScalingAdapter'
                   rule: self == oldSelf
               replicas:
-                description: 'Replicas is the desired number of role replicas in all
-                  ServingGroups together. All ServingGroups have the same number,
-                  so Gangway rounds it up to a multiple of the number of ServingGroups.
-                  If it is not set, Gangway sets it to the current number. Limits:
-                  0 or more.'
+                description: 'Replicas is the desired total number of role replicas
+                  across all ServingGroups. Gangway rounds it up so that every ServingGroup
+                  has the same number. If unset, Gangway sets it to the current number.
+                  Limits: 0 or more.'
                 format: int32
                 minimum: 0
                 type: integer
@@ -104,11 +103,10 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state. The default shows tools such
-              as Flux that a new object is not processed yet.
+            description: Status is the observed state.
             properties:
               conditions:
-                description: 'Conditions: Ready.'
+                description: Conditions contains the Ready condition.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -172,17 +170,17 @@ spec:
                 x-kubernetes-list-type: map
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
-                  this status is based on.
+                  Gangway has processed.
                 format: int64
                 type: integer
               replicas:
-                description: Replicas is the number of role replicas in all ServingGroups
-                  all of whose Pods exist.
+                description: Replicas is the number of role replicas whose Pods all
+                  exist, across all ServingGroups.
                 format: int32
                 type: integer
               selector:
                 description: Selector selects the entry Pod of each role replica in
-                  all ServingGroups. The scale subresource reports it.
+                  all ServingGroups. The scale subresource reports this selector.
                 type: string
             type: object
         required:

@@ -48,7 +48,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TokenPolicy requires API keys or a sign-in on Gangway's own Gateway, limits its clients, and records their usage.
+          TokenPolicy authenticates clients with API keys or single sign-on (SSO), enforces limits, and records usage on
+          Gangway's own Gateway.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -67,12 +68,12 @@ spec:
             description: Spec is the desired state.
             properties:
               allowedClients:
-                description: 'AllowedClients makes the targets private. Other clients
-                  get status 404, and /v1/models does not list the models for them.
-                  The names are clients of this policy if it has apiKeys or jwt, and
-                  otherwise of the nearest policy above it that has. Without such
-                  a policy, the targets are closed. Since: Gangway 0.6.0. Limits:
-                  up to 1000 items. Example: ["support"]'
+                description: 'AllowedClients restricts the targets to the listed clients.
+                  Other clients receive a 404 response and do not see the models in
+                  /v1/models. The names refer to clients of the nearest policy with
+                  apiKeys or jwt, starting with this one. If no such policy exists,
+                  all requests are rejected. Since: Gangway 0.6.0. Limits: up to 1000
+                  items. Example: ["support"]'
                 example:
                 - support
                 items:
@@ -83,17 +84,17 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
                 x-kubernetes-validations:
-                - message: 'must not be empty, since nobody could use the targets:
-                    name a client, or remove this field to allow all'
+                - message: 'must not be empty, because no client could use the targets:
+                    list a client, or remove this field to allow all'
                   rule: size(self) > 0
               apiKeys:
-                description: APIKeys are those that clients can use. Requests without
-                  one of them get status 401.
+                description: APIKeys enables API key authentication. Requests without
+                  a valid key receive a 401 response.
                 properties:
                   secret:
-                    description: 'Secret names a Secret in the same namespace. Each
-                      entry has the name of a client, and its keys, one on each line.
-                      kubectl gangway key writes only their hashes there. Limits:
+                    description: 'Secret is the name of a Secret in the same namespace.
+                      Each entry maps a client name to its API keys, one per line.
+                      The kubectl gangway key command stores only hashes. Limits:
                       1 to 253 characters. Example: api-keys'
                     example: api-keys
                     maxLength: 253
@@ -103,18 +104,18 @@ spec:
                 - secret
                 type: object
               budget:
-                description: 'Budget is what each client can use in a day or a month,
-                  whatever the scope. Since: Gangway 0.5.0.'
+                description: 'Budget limits each client''s daily or monthly usage,
+                  regardless of scope. Since: Gangway 0.5.0.'
                 properties:
                   cost:
-                    description: 'Cost limits what the requests cost by the prices.
-                      Limits: up to 32 characters. Example: "500"'
+                    description: 'Cost limits the total cost, based on prices. Limits:
+                      up to 32 characters. Example: "500"'
                     example: "500"
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'must be more than 0: raise it, or take the client''s
-                        keys and claimValues away'
+                    - message: 'must be more than 0: raise it, or remove the client''s
+                        keys and claimValues'
                       rule: '!self.matches(''^[0.]+$'')'
                     - message: 'must be a decimal number in quotes, with up to 9 digits
                         before the point and 6 after it: write it like "0.20", without
@@ -122,23 +123,23 @@ spec:
                       rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                   onLimit:
                     default: reject
-                    description: 'OnLimit says what happens to a request past the
-                      budget: it is refused, or it is only reported. Default: reject.'
+                    description: 'OnLimit determines whether a request that exceeds
+                      the budget is rejected or only reported. Default: reject.'
                     enum:
                     - reject
                     - warn
                     type: string
                   per:
                     default: Month
-                    description: 'Per is the period after which the budget begins
-                      anew. Default: Month.'
+                    description: 'Per is the period after which the budget resets.
+                      Default: Month.'
                     enum:
                     - Day
                     - Month
                     type: string
                   tokens:
                     description: 'Tokens limits the sum of input and output tokens.
-                      With cost, the budget ends with the first of the two. Limits:
+                      If you also set cost, the first limit reached applies. Limits:
                       1 or more.'
                     format: int64
                     minimum: 1
@@ -148,35 +149,35 @@ spec:
                 - message: 'has no effect: set cost or tokens'
                   rule: has(self.cost) || has(self.tokens)
               burst:
-                description: 'Burst is a factor from 0.01 to 60 for the limits per
-                  minute. With 1.5, a client that was idle can use the allowance of
-                  a minute and a half at once. Default: 1.'
+                description: 'Burst is a multiplier from 0.01 to 60 for the per-minute
+                  limits. For example, 1.5 lets a previously idle client immediately
+                  use 90 seconds'' worth of its limit. Default: 1.'
                 type: number
                 x-kubernetes-validations:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number
                     of tokens
                   rule: self >= 0.01 && self <= 60.0
               clients:
-                description: 'Clients have other limits, models or another priority
-                  than the rest, or sign in with a token. Since: Gangway 0.3.0. Limits:
+                description: 'Clients overrides limits, models or priority for specific
+                  clients, and maps tokens to clients. Since: Gangway 0.3.0. Limits:
                   1 to 1000 items.'
                 items:
-                  description: TokenPolicyClient replaces settings of its policy for
+                  description: TokenPolicyClient overrides the policy's settings for
                     one client.
                   properties:
                     budget:
-                      description: 'Budget replaces that of the policy as a whole.
-                        Since: Gangway 0.5.0.'
+                      description: 'Budget replaces the policy''s entire budget. Since:
+                        Gangway 0.5.0.'
                       properties:
                         cost:
-                          description: 'Cost limits what the requests cost by the
-                            prices. Limits: up to 32 characters. Example: "500"'
+                          description: 'Cost limits the total cost, based on prices.
+                            Limits: up to 32 characters. Example: "500"'
                           example: "500"
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: 'must be more than 0: raise it, or take the client''s
-                              keys and claimValues away'
+                          - message: 'must be more than 0: raise it, or remove the
+                              client''s keys and claimValues'
                             rule: '!self.matches(''^[0.]+$'')'
                           - message: 'must be a decimal number in quotes, with up
                               to 9 digits before the point and 6 after it: write it
@@ -184,8 +185,8 @@ spec:
                             rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                         onLimit:
                           default: reject
-                          description: 'OnLimit says what happens to a request past
-                            the budget: it is refused, or it is only reported. Default:
+                          description: 'OnLimit determines whether a request that
+                            exceeds the budget is rejected or only reported. Default:
                             reject.'
                           enum:
                           - reject
@@ -193,16 +194,16 @@ spec:
                           type: string
                         per:
                           default: Month
-                          description: 'Per is the period after which the budget begins
-                            anew. Default: Month.'
+                          description: 'Per is the period after which the budget resets.
+                            Default: Month.'
                           enum:
                           - Day
                           - Month
                           type: string
                         tokens:
                           description: 'Tokens limits the sum of input and output
-                            tokens. With cost, the budget ends with the first of the
-                            two. Limits: 1 or more.'
+                            tokens. If you also set cost, the first limit reached
+                            applies. Limits: 1 or more.'
                           format: int64
                           minimum: 1
                           type: integer
@@ -211,11 +212,11 @@ spec:
                       - message: 'has no effect: set cost or tokens'
                         rule: has(self.cost) || has(self.tokens)
                     claimValues:
-                      description: 'ClaimValues makes a token this client''s if its
-                        clientClaim has one of these values. Of several such clients,
-                        it is the first. A value for an issuer with a name is written
-                        as NAME:VALUE, and counts for no other issuer. Since: Gangway
-                        0.5.0. Limits: 1 to 256 items. Example: ["/staff/research"]'
+                      description: 'ClaimValues assigns a token to this client if
+                        its clientClaim contains one of these values. If several clients
+                        match, the first is used. For a named issuer, write NAME:VALUE,
+                        which matches only that issuer''s tokens. Since: Gangway 0.5.0.
+                        Limits: 1 to 256 items. Example: ["/staff/research"]'
                       example:
                       - /staff/research
                       items:
@@ -227,16 +228,16 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     maxOpenRequests:
-                      description: 'MaxOpenRequests replaces that of the policy. Limits:
-                        1 or more.'
+                      description: 'MaxOpenRequests overrides the policy''s value.
+                        Limits: 1 or more.'
                       format: int32
                       minimum: 1
                       type: integer
                     models:
-                      description: 'Models are the only names that the client can
-                        ask for. Other names get status 404, and /v1/models does not
-                        list them. Each alias and adapter is a name of its own. Since:
-                        Gangway 0.5.0. Limits: 1 to 256 items. Example: ["small"]'
+                      description: 'Models restricts the client to these model names.
+                        Other names return 404 and are hidden from /v1/models. List
+                        each alias and adapter separately. Since: Gangway 0.5.0. Limits:
+                        1 to 256 items. Example: ["small"]'
                       example:
                       - small
                       items:
@@ -248,53 +249,54 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     name:
-                      description: 'Name is that of an entry in the Secret of apiKeys,
-                        or any name with claimValues. Without apiKeys and jwt, it
-                        is that of a client of the nearest policy above this one.
-                        Limits: up to 253 characters. Example: batch'
+                      description: 'Name must match an entry in the apiKeys Secret,
+                        unless you set claimValues. In a policy without apiKeys or
+                        jwt, it refers to a client of the nearest parent policy. Limits:
+                        up to 253 characters. Example: batch'
                       example: batch
                       maxLength: 253
                       pattern: ^[-._a-zA-Z0-9]+$
                       type: string
                     priority:
-                      description: 'Priority replaces that of the policy. Limits:
+                      description: 'Priority overrides the policy''s value. Limits:
                         -1000 to 1000.'
                       format: int32
                       maximum: 1000
                       minimum: -1000
                       type: integer
                     requestsPerMinute:
-                      description: 'RequestsPerMinute replaces that of the policy,
-                        unless the scope is model. Since: Gangway 0.4.0. Limits: 1
-                        or more.'
+                      description: 'RequestsPerMinute overrides the policy''s value,
+                        unless scope is model. Since: Gangway 0.4.0. Limits: 1 or
+                        more.'
                       format: int64
                       minimum: 1
                       type: integer
                     tokensPerHour:
-                      description: 'TokensPerHour replaces that of the policy, unless
-                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      description: 'TokensPerHour overrides the policy''s value, unless
+                        scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
                       format: int64
                       minimum: 1
                       type: integer
                     tokensPerMinute:
-                      description: 'TokensPerMinute replaces that of the policy, unless
-                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      description: 'TokensPerMinute overrides the policy''s value,
+                        unless scope is model. Since: Gangway 0.4.0. Limits: 1 or
+                        more.'
                       format: int64
                       minimum: 1
                       type: integer
                     userBudget:
-                      description: 'UserBudget replaces the policy''s userBudget as
-                        a whole. Since: Gangway 0.7.0.'
+                      description: 'UserBudget replaces the policy''s entire userBudget.
+                        Since: Gangway 0.7.0.'
                       properties:
                         cost:
-                          description: 'Cost limits what the requests cost by the
-                            prices. Limits: up to 32 characters. Example: "500"'
+                          description: 'Cost limits the total cost, based on prices.
+                            Limits: up to 32 characters. Example: "500"'
                           example: "500"
                           maxLength: 32
                           type: string
                           x-kubernetes-validations:
-                          - message: 'must be more than 0: raise it, or take the client''s
-                              keys and claimValues away'
+                          - message: 'must be more than 0: raise it, or remove the
+                              client''s keys and claimValues'
                             rule: '!self.matches(''^[0.]+$'')'
                           - message: 'must be a decimal number in quotes, with up
                               to 9 digits before the point and 6 after it: write it
@@ -302,8 +304,8 @@ spec:
                             rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                         onLimit:
                           default: reject
-                          description: 'OnLimit says what happens to a request past
-                            the budget: it is refused, or it is only reported. Default:
+                          description: 'OnLimit determines whether a request that
+                            exceeds the budget is rejected or only reported. Default:
                             reject.'
                           enum:
                           - reject
@@ -311,16 +313,16 @@ spec:
                           type: string
                         per:
                           default: Month
-                          description: 'Per is the period after which the budget begins
-                            anew. Default: Month.'
+                          description: 'Per is the period after which the budget resets.
+                            Default: Month.'
                           enum:
                           - Day
                           - Month
                           type: string
                         tokens:
                           description: 'Tokens limits the sum of input and output
-                            tokens. With cost, the budget ends with the first of the
-                            two. Limits: 1 or more.'
+                            tokens. If you also set cost, the first limit reached
+                            applies. Limits: 1 or more.'
                           format: int64
                           minimum: 1
                           type: integer
@@ -329,11 +331,12 @@ spec:
                       - message: 'has no effect: set cost or tokens'
                         rule: has(self.cost) || has(self.tokens)
                     userHeader:
-                      description: 'UserHeader is the header in which an application,
-                        such as a chat page, names the user of each request. It counts
-                        only with a key of this policy that was created with --for-users,
-                        and it does not reach the engine. Since: Gangway 0.7.0. Limits:
-                        up to 128 characters. Example: X-OpenWebUI-User-Email'
+                      description: 'UserHeader is the header that an application,
+                        such as a chat UI, uses to identify each request''s user.
+                        It applies only to this policy''s API keys that were created
+                        with --for-users. The header is not forwarded to the engine.
+                        Since: Gangway 0.7.0. Limits: up to 128 characters. Example:
+                        X-OpenWebUI-User-Email'
                       example: X-OpenWebUI-User-Email
                       maxLength: 128
                       type: string
@@ -342,12 +345,12 @@ spec:
                           digits and -, such as X-OpenWebUI-User-Email
                         rule: self.matches('^[-A-Za-z0-9]+$')
                       - message: must not be a header with credentials, which would
-                          be stored and logged as names; use a header that has only
-                          the user, such as X-OpenWebUI-User-Email
+                          be stored and logged as names; use a header that contains
+                          only the user, such as X-OpenWebUI-User-Email
                         rule: '!self.matches(''^(?i)(authorization|(x-)?api-key|cookie|proxy-.*|sec-websocket-.*)$'')'
                       - message: must not be a header that HTTP, the Gateway or the
                           engine needs, since it is removed from requests; use a header
-                          that has only the user, such as X-OpenWebUI-User-Email
+                          that contains only the user, such as X-OpenWebUI-User-Email
                         rule: '!self.matches(''^(?i)(host|connection|keep-alive|upgrade|expect|te|trailer|transfer-encoding|accept(-encoding)?|(content|grpc|anthropic|x-gateway)-.*|x-forwarded-(for|host|proto)|x-request-id|trace(parent|state))$'')'
                   required:
                   - name
@@ -367,32 +370,33 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               jwt:
-                description: 'JWT lists the OpenID Connect issuers whose bearer tokens
-                  are accepted, beside API keys. Requests with neither get status
-                  401. Since: Gangway 0.5.0. Limits: 1 to 8 items.'
+                description: 'JWT lists the OpenID Connect (OIDC) issuers whose bearer
+                  tokens are accepted. Requests without a valid token or API key receive
+                  a 401 response. Since: Gangway 0.5.0. Limits: 1 to 8 items.'
                 items:
-                  description: TokenPolicyIssuer is an OpenID Connect issuer, such
-                    as a company's sign-in, or the cluster for its service accounts.
+                  description: TokenPolicyIssuer is an OIDC issuer, such as your SSO
+                    provider or the cluster's service account issuer.
                   properties:
                     allowUnlisted:
-                      description: AllowUnlisted also accepts a valid token that belongs
-                        to none of the clients. Its client is named by the issuer
-                        and the value of the clientClaim. With a public issuer, that
-                        admits everybody who can get a token for the audience.
+                      description: AllowUnlisted accepts valid tokens that do not
+                        match any client. The client name is then derived from the
+                        issuer and the clientClaim value. With a public issuer, this
+                        setting grants access to anyone who can obtain a token for
+                        the audience.
                       type: boolean
                     audienceClaim:
-                      description: 'AudienceClaim is the claim that has the audience,
-                        such as client_id in the access tokens of Amazon Cognito.
-                        Since: Gangway 0.6.0. Default: aud. Limits: 1 to 256 characters.
+                      description: 'AudienceClaim is the claim that contains the audience,
+                        such as client_id in Amazon Cognito access tokens. Since:
+                        Gangway 0.6.0. Default: aud. Limits: 1 to 256 characters.
                         Example: client_id'
                       example: client_id
                       maxLength: 256
                       minLength: 1
                       type: string
                     audiences:
-                      description: 'Audiences are accepted in the audienceClaim, which
-                        is aud by default. A token must have one of them. Limits:
-                        1 to 16 items. Example: ["llm"]'
+                      description: 'Audiences lists the accepted audiences. A token''s
+                        audienceClaim must contain one of them. Limits: 1 to 16 items.
+                        Example: ["llm"]'
                       example:
                       - llm
                       items:
@@ -404,27 +408,27 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     caConfigMap:
-                      description: 'CAConfigMap names a ConfigMap in the same namespace
-                        whose key ca.crt has the certificate authorities of the server
-                        with the keys, which must speak HTTPS. Without it, the public
-                        ones are trusted. Limits: 1 to 253 characters. Example: company-ca'
+                      description: 'CAConfigMap is the name of a ConfigMap in the
+                        same namespace whose ca.crt key contains the key server''s
+                        CA certificates. The server must use HTTPS. If unset, public
+                        CAs are trusted. Limits: 1 to 253 characters. Example: company-ca'
                       example: company-ca
                       maxLength: 253
                       minLength: 1
                       type: string
                     clientClaim:
                       default: sub
-                      description: 'ClientClaim is the claim whose value, a string
-                        or a list of strings, is looked up in the claimValues of the
-                        clients. Default: sub. Limits: 1 to 256 characters. Example:
+                      description: 'ClientClaim is the claim that is matched against
+                        each client''s claimValues. It can contain a string or a list
+                        of strings. Default: sub. Limits: 1 to 256 characters. Example:
                         groups'
                       example: groups
                       maxLength: 256
                       minLength: 1
                       type: string
                     issuer:
-                      description: 'Issuer is exactly what the tokens have in their
-                        claim iss. Limits: up to 512 characters. Example: https://login.example.com/realms/staff'
+                      description: 'Issuer must exactly match the iss claim in the
+                        tokens. Limits: up to 512 characters. Example: https://login.example.com/realms/staff'
                       example: https://login.example.com/realms/staff
                       maxLength: 512
                       type: string
@@ -433,10 +437,10 @@ spec:
                           and fragment: copy the claim iss of a token'
                         rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#]*)?$')
                     jwksURL:
-                      description: 'JWKSURL is the URL of the issuer''s keys. Set
-                        it if the issuer has no discovery document below its own URL,
-                        as with the access tokens of AD FS. Since: Gangway 0.6.0.
-                        Limits: up to 512 characters. Example: https://login.example.com/adfs/discovery/keys'
+                      description: 'JWKSURL is the URL of the issuer''s signing keys.
+                        Set it if the issuer''s URL has no discovery document, as
+                        with AD FS access tokens. Since: Gangway 0.6.0. Limits: up
+                        to 512 characters. Example: https://login.example.com/adfs/discovery/keys'
                       example: https://login.example.com/adfs/discovery/keys
                       maxLength: 512
                       type: string
@@ -445,46 +449,45 @@ spec:
                           copy jwks_uri from the issuer''s metadata'
                         rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
                     name:
-                      description: 'Name tells the values of this issuer from those
-                        of others: claimValues has them as NAME:VALUE. One issuer
-                        can be without a name, and has all other values. Limits: up
-                        to 63 characters. Example: cluster'
+                      description: 'Name is the prefix for this issuer''s claimValues,
+                        as in NAME:VALUE. You can leave one issuer unnamed, and all
+                        other values apply to that issuer. Limits: up to 63 characters.
+                        Example: cluster'
                       example: cluster
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
-                      - message: must have only lowercase letters, digits and -, such
-                          as cluster
+                      - message: must contain only lowercase letters, digits and -,
+                          such as cluster
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     service:
-                      description: Service is asked for the issuer's keys, instead
+                      description: Service provides the issuer's signing keys, instead
                         of the host in jwksURL or issuer.
                       properties:
                         name:
-                          description: 'Name is that of the Service. Limits: up to
-                            63 characters. Example: keycloak'
+                          description: 'Name is the name of the Service. Limits: up
+                            to 63 characters. Example: keycloak'
                           example: keycloak
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         namespace:
-                          description: 'Namespace is that of the Service. Another
-                            than the policy''s needs a ReferenceGrant. Limits: up
-                            to 63 characters. Example: sign-in'
+                          description: 'Namespace of the Service. A cross-namespace
+                            reference requires a ReferenceGrant. Limits: up to 63
+                            characters. Example: sign-in'
                           example: sign-in
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         port:
-                          description: 'Port is a port of the Service. Limits: 1 to
-                            65535.'
+                          description: 'Port of the Service. Limits: 1 to 65535.'
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
                         scheme:
-                          description: Scheme is what the port speaks. Without it,
-                            that is the scheme of jwksURL, or else of the issuer.
+                          description: Scheme is the port's protocol. It defaults
+                            to the scheme of jwksURL, or otherwise of issuer.
                           enum:
                           - http
                           - https
@@ -494,11 +497,11 @@ spec:
                       - port
                       type: object
                     userClaim:
-                      description: 'UserClaim is the claim that names the user in
-                        the usage and for userBudget. Choose a claim that users cannot
-                        edit. A token without that claim counts under its sub. The
-                        users of tokens are stored only if a policy of the request
-                        has a userClaim or a userBudget. Since: Gangway 0.7.0. Limits:
+                      description: 'UserClaim is the claim that identifies the user
+                        for usage records and userBudget. Choose a claim that users
+                        cannot edit. If a token omits the claim, Gangway uses sub.
+                        Gangway stores a token''s user only if an applicable policy
+                        sets userClaim or userBudget. Since: Gangway 0.7.0. Limits:
                         1 to 256 characters. Example: preferred_username'
                       example: preferred_username
                       maxLength: 256
@@ -510,7 +513,7 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .jwksURL
-                    message: 'needs https, as the issuer has: change this URL, or
+                    message: 'must use https, like the issuer: change this URL, or
                       set service for a server in the cluster'
                     rule: '!has(self.jwksURL) || has(self.service) || self.jwksURL.startsWith(''https://'')
                       || !self.issuer.startsWith(''https://'')'
@@ -519,46 +522,46 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: 'has an issuer twice: merge the two entries, and list all
-                    their audiences'
+                - message: 'lists an issuer twice: merge the two entries, and list
+                    all their audiences'
                   rule: self.all(a, self.exists_one(b, b.issuer == a.issuer))
-                - message: 'has several issuers without a name, so a value of claimValues
-                    would count for each: give all but one a name, and write their
-                    values as NAME:VALUE'
+                - message: 'lists several unnamed issuers, so claimValues would be
+                    ambiguous: give all but one a name, and write their values as
+                    NAME:VALUE'
                   rule: self.filter(a, !has(a.name)).size() <= 1
-                - message: 'has a name twice: give each issuer its own'
+                - message: 'lists a name twice: give each issuer a unique name'
                   rule: self.all(a, !has(a.name) || self.exists_one(b, has(b.name)
                     && b.name == a.name))
               maxOpenRequests:
-                description: 'MaxOpenRequests limits the requests that run a model
-                  or wait for it, for each counter of the scope and in each data plane.
-                  OnLimit says what happens to further ones. Since: Gangway 0.3.0.
-                  Limits: 1 or more.'
+                description: 'MaxOpenRequests limits running and waiting inference
+                  requests per counter in each proxy Pod. onLimit determines what
+                  happens to additional requests. Since: Gangway 0.3.0. Limits: 1
+                  or more.'
                 format: int32
                 minimum: 1
                 type: integer
               onLimit:
                 default: reject
-                description: 'OnLimit says what happens to a request past a limit:
-                  it gets status 429, it waits, or it is only reported. Default: reject.'
+                description: 'OnLimit determines whether a request that exceeds a
+                  limit is rejected with a 429 response, queued, or only reported.
+                  Default: reject.'
                 enum:
                 - reject
                 - queue
                 - warn
                 type: string
               prices:
-                description: 'Prices say what the tokens of each model cost. A model
-                  without a price costs nothing. Since: Gangway 0.5.0. Limits: 1 to
-                  1000 items.'
+                description: 'Prices lists the token prices for each model. Models
+                  without a price are free. Since: Gangway 0.5.0. Limits: 1 to 1000
+                  items.'
                 items:
-                  description: TokenPolicyPrice is what a million tokens of a model
-                    cost. All prices and budgets of a policy have one currency.
+                  description: TokenPolicyPrice is a model's price per million tokens.
+                    All prices and budgets in a policy use the same currency.
                   properties:
                     cacheWrite:
-                      description: 'CacheWrite replaces input for the tokens that
-                        a provider has written to its cache, as Anthropic reports
-                        them. Since: Gangway 0.6.0. Limits: up to 32 characters. Example:
-                        "0.25"'
+                      description: 'CacheWrite is the price for input tokens that
+                        a provider, such as Anthropic, reports as cache writes. Since:
+                        Gangway 0.6.0. Limits: up to 32 characters. Example: "0.25"'
                       example: "0.25"
                       maxLength: 32
                       type: string
@@ -568,8 +571,8 @@ spec:
                           without a currency'
                         rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     cachedInput:
-                      description: 'CachedInput replaces input for the tokens that
-                        the server had in its cache. Limits: up to 32 characters.
+                      description: 'CachedInput is the price for input tokens that
+                        the server found in its cache. Limits: up to 32 characters.
                         Example: "0.02"'
                       example: "0.02"
                       maxLength: 32
@@ -580,8 +583,8 @@ spec:
                           without a currency'
                         rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     input:
-                      description: 'Input is the price of a million tokens of prompts.
-                        Limits: up to 32 characters. Example: "0.20"'
+                      description: 'Input is the price per million input tokens. Limits:
+                        up to 32 characters. Example: "0.20"'
                       example: "0.20"
                       maxLength: 32
                       type: string
@@ -591,18 +594,18 @@ spec:
                           without a currency'
                         rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     model:
-                      description: 'Model is the name of the model or AIService that
-                        answers, not one that requests use: its price holds for all
-                        its names, aliases and adapters. NAMESPACE/NAME has precedence
-                        over a NAME, which counts in every namespace. Limits: 1 to
-                        317 characters. Example: coder'
+                      description: 'Model is the object name of the model or AIService,
+                        not the name in requests. The price covers all of its names,
+                        aliases and adapters. NAMESPACE/NAME takes precedence over
+                        NAME, which matches in every namespace. Limits: 1 to 317 characters.
+                        Example: coder'
                       example: coder
                       maxLength: 317
                       minLength: 1
                       type: string
                     output:
-                      description: 'Output is the price of a million tokens of answers.
-                        Without it they cost nothing. Limits: up to 32 characters.
+                      description: 'Output is the price per million output tokens.
+                        If unset, output tokens are free. Limits: up to 32 characters.
                         Example: "0.80"'
                       example: "0.80"
                       maxLength: 32
@@ -623,17 +626,17 @@ spec:
                 - model
                 x-kubernetes-list-type: map
               priority:
-                description: 'Priority orders the requests that wait for a model:
-                  a greater one goes first. If several policies of a route give a
-                  client one, the lowest applies. Without any it is 0. Since: Gangway
-                  0.3.0. Limits: -1000 to 1000.'
+                description: 'Priority orders the requests that are waiting for a
+                  model, highest first. If several of a route''s policies set a client''s
+                  priority, the lowest applies. If none does, the priority is 0. Since:
+                  Gangway 0.3.0. Limits: -1000 to 1000.'
                 format: int32
                 maximum: 1000
                 minimum: -1000
                 type: integer
               queue:
-                description: Queue limits the requests that wait. The others get status
-                  429.
+                description: Queue limits queued requests. Requests beyond these limits
+                  receive a 429 response.
                 properties:
                   maxRequests:
                     description: 'MaxRequests is the number of requests that can wait.
@@ -651,33 +654,34 @@ spec:
                     type: integer
                 type: object
               requestsPerMinute:
-                description: 'RequestsPerMinute limits requests of all methods. Limits:
-                  1 or more.'
+                description: 'RequestsPerMinute limits requests, regardless of HTTP
+                  method. Limits: 1 or more.'
                 format: int64
                 minimum: 1
                 type: integer
               reservedOutputTokens:
-                description: 'ReservedOutputTokens is what a request reserves for
-                  each answer, unless its own maximum is lower. Default: 4096. Limits:
-                  1 or more.'
+                description: 'ReservedOutputTokens is the number of tokens reserved
+                  for each completion, unless the request sets a lower maximum. Default:
+                  4096. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
               scope:
                 default: apiKey
-                description: 'Scope says who has a counter: each client with API keys,
-                  each model, or each user that the requests of a client name. If
-                  no policy of a route has apiKeys, all its requests are those of
-                  one client. Default: apiKey.'
+                description: 'Scope determines whether limits are counted per client,
+                  per model, or per user that a client''s requests identify. If none
+                  of a route''s policies sets apiKeys, all requests count as one client.
+                  Default: apiKey.'
                 enum:
                 - apiKey
                 - model
                 - user
                 type: string
               targetRefs:
-                description: 'TargetRefs are Gateways, ListenerSets, HTTPRoutes or
-                  GRPCRoutes in the same namespace. A sectionName selects a listener
-                  or a rule. All targets share the counters. Limits: 1 to 16 items.'
+                description: 'TargetRefs lists Gateways, ListenerSets, HTTPRoutes
+                  or GRPCRoutes in the same namespace. Use sectionName to select a
+                  listener or rule. All targets share the same counters. Limits: 1
+                  to 16 items.'
                 items:
                   description: |-
                     LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
@@ -734,7 +738,7 @@ spec:
                 x-kubernetes-validations:
                 - message: 'must have the group gateway.networking.k8s.io and the
                     kind Gateway, ListenerSet, HTTPRoute or GRPCRoute: for a model,
-                    name its HTTPRoute'
+                    target its HTTPRoute'
                   rule: self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind
                     in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])
               tokensPerHour:
@@ -750,24 +754,24 @@ spec:
                 minimum: 1
                 type: integer
               usage:
-                description: 'Usage, written as {}, records what each client uses
-                  of each model. With prices or a budget, that happens anyway. Since:
+                description: 'Usage records each client''s usage per model when set
+                  to {}. Setting prices or a budget also enables recording. Since:
                   Gangway 0.5.0.'
                 type: object
               userBudget:
-                description: 'UserBudget is what each user of a client can use in
-                  a day or a month. The client''s budget holds too. A request without
-                  a user counts only for its client. Since: Gangway 0.7.0.'
+                description: 'UserBudget limits each user''s daily or monthly usage.
+                  The client''s budget also applies. Requests without a user count
+                  only toward the client''s budget. Since: Gangway 0.7.0.'
                 properties:
                   cost:
-                    description: 'Cost limits what the requests cost by the prices.
-                      Limits: up to 32 characters. Example: "500"'
+                    description: 'Cost limits the total cost, based on prices. Limits:
+                      up to 32 characters. Example: "500"'
                     example: "500"
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'must be more than 0: raise it, or take the client''s
-                        keys and claimValues away'
+                    - message: 'must be more than 0: raise it, or remove the client''s
+                        keys and claimValues'
                       rule: '!self.matches(''^[0.]+$'')'
                     - message: 'must be a decimal number in quotes, with up to 9 digits
                         before the point and 6 after it: write it like "0.20", without
@@ -775,23 +779,23 @@ spec:
                       rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                   onLimit:
                     default: reject
-                    description: 'OnLimit says what happens to a request past the
-                      budget: it is refused, or it is only reported. Default: reject.'
+                    description: 'OnLimit determines whether a request that exceeds
+                      the budget is rejected or only reported. Default: reject.'
                     enum:
                     - reject
                     - warn
                     type: string
                   per:
                     default: Month
-                    description: 'Per is the period after which the budget begins
-                      anew. Default: Month.'
+                    description: 'Per is the period after which the budget resets.
+                      Default: Month.'
                     enum:
                     - Day
                     - Month
                     type: string
                   tokens:
                     description: 'Tokens limits the sum of input and output tokens.
-                      With cost, the budget ends with the first of the two. Limits:
+                      If you also set cost, the first limit reached applies. Limits:
                       1 or more.'
                     format: int64
                     minimum: 1
@@ -823,11 +827,11 @@ spec:
                 || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute)
                 || has(c.requestsPerMinute))'
             - fieldPath: .queue
-              message: 'needs onLimit: queue: set that, or remove this field'
+              message: 'needs onLimit: queue: set it, or remove this field'
               rule: '!has(self.queue) || self.onLimit == ''queue'''
           status:
-            description: Status has the conditions Accepted and ResolvedRefs for each
-              Gateway of the targets.
+            description: Status reports the Accepted and ResolvedRefs conditions for
+              each affected Gateway.
             properties:
               ancestors:
                 description: |-

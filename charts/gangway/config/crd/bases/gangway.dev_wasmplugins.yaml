@@ -35,7 +35,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          WasmPlugin runs a WebAssembly module with the ABI proxy-wasm 0.2 for the requests of a Gateway or route.
+          WasmPlugin runs a WebAssembly module on requests to a Gateway or route. The module must use the proxy-wasm 0.2 ABI.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -54,20 +54,20 @@ spec:
             description: Spec is the desired state.
             properties:
               config:
-                description: 'Config is the text that the plugin gets as its configuration.
+                description: 'Config is the configuration text passed to the plugin.
                   Limits: up to 262144 characters. Example: PRIVATE KEY-----'
                 example: PRIVATE KEY-----
                 maxLength: 262144
                 type: string
               failOpen:
-                description: FailOpen lets requests pass without the plugin if it
-                  fails or cannot be loaded. Otherwise they get 503.
+                description: FailOpen lets requests bypass the plugin if it fails
+                  or cannot be loaded. Otherwise, they receive a 503 response.
                 type: boolean
               hooks:
-                description: 'Hooks are what the plugin is called for: onRequest for
-                  the request, onResponse for the response except for the body of
-                  an event stream, and onStreamChunk for that body. Default: all.
-                  Limits: up to 3 items. Example: ["onRequest"]'
+                description: 'Hooks selects when the plugin runs. Use onRequest for
+                  requests, onStreamChunk for event stream bodies, and onResponse
+                  for all other parts of responses. Default: all. Limits: up to 3
+                  items. Example: ["onRequest"]'
                 example:
                 - onRequest
                 items:
@@ -82,37 +82,37 @@ spec:
                 x-kubernetes-list-type: set
               rootID:
                 description: 'RootID is the name under which the module registers
-                  the plugin, if it uses one: root_id in Envoy, pluginName in Istio.
+                  the plugin, if any. Envoy calls it root_id, and Istio calls it pluginName.
                   Limits: up to 256 characters. Example: add_header'
                 example: add_header
                 maxLength: 256
                 type: string
               sandbox:
-                description: Sandbox has the limits of each instance of the module.
+                description: Sandbox sets resource limits for each module instance.
                 properties:
                   maxExecutionTimeMs:
-                    description: 'MaxExecutionTimeMs limits the CPU time of each call
-                      of the plugin, in milliseconds. A call gets more for its body
-                      and for the memory of its instance. Default: 10. Limits: 1 to
-                      10000.'
+                    description: 'MaxExecutionTimeMs limits the CPU time per plugin
+                      call, in milliseconds. Each call receives extra time based on
+                      the size of the body and the instance''s memory. Default: 10.
+                      Limits: 1 to 10000.'
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   maxMemoryBytes:
-                    description: 'MaxMemoryBytes limits the memory of each instance,
-                      and the data that they share. If it is not set, requests with
-                      a body above 512 KiB get more. Default: 16777216. Limits: 65536
-                      to 268435456.'
+                    description: 'MaxMemoryBytes limits each instance''s memory and
+                      the data that instances share. If unset, the limit is higher
+                      for request bodies larger than 512 KiB. Default: 16777216. Limits:
+                      65536 to 268435456.'
                     format: int64
                     maximum: 268435456
                     minimum: 65536
                     type: integer
                 type: object
               targetRefs:
-                description: 'TargetRefs are Gateways, ListenerSets, HTTPRoutes or
-                  GRPCRoutes in the same namespace. A sectionName selects a listener
-                  or a rule. Limits: 1 to 16 items.'
+                description: 'TargetRefs lists Gateways, ListenerSets, HTTPRoutes
+                  or GRPCRoutes in the same namespace. Use sectionName to select a
+                  listener or rule. Limits: 1 to 16 items.'
                 items:
                   description: |-
                     LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
@@ -172,15 +172,16 @@ spec:
                   rule: self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind
                     in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])
               wasm:
-                description: Wasm says where the module is. Set one of url, configMap
-                  and inline.
+                description: Wasm specifies the module's source. Set one of url, configMap
+                  or inline.
                 properties:
                   configMap:
-                    description: ConfigMap in the same namespace that has the module.
+                    description: ConfigMap references a module in the same namespace.
                     properties:
                       key:
-                        description: 'Key of the module. Default: the only key. Limits:
-                          up to 253 characters. Example: deny-text.wasm'
+                        description: 'Key is the ConfigMap key that contains the module.
+                          Default: the only key. Limits: up to 253 characters. Example:
+                          deny-text.wasm'
                         example: deny-text.wasm
                         maxLength: 253
                         type: string
@@ -195,25 +196,25 @@ spec:
                     - name
                     type: object
                   inline:
-                    description: 'Inline is the module in base64. Limits: 1 to 1048576
-                      characters. Example: AGFzbQEAAAA='
+                    description: 'Inline is the base64-encoded module. Limits: 1 to
+                      1048576 characters. Example: AGFzbQEAAAA='
                     example: AGFzbQEAAAA=
                     maxLength: 1048576
                     minLength: 1
                     type: string
                   sha256:
-                    description: 'SHA256 is the checksum of the file. Required with
-                      url. Limits: up to 64 characters. Example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476'
+                    description: 'SHA256 is the file''s checksum. It is required if
+                      you set url. Limits: up to 64 characters. Example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476'
                     example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: must have 64 hexadecimal digits; use what sha256sum
-                        prints for the file
+                    - message: must have 64 hexadecimal digits; use the file's checksum
+                        from sha256sum
                       rule: self.matches('^[0-9a-fA-F]{64}$')
                   url:
-                    description: 'URL from which the control plane fetches the module.
-                      Limits: up to 2048 characters. Example: https://plugins.example.com/deny-text.wasm'
+                    description: 'URL is where the control plane downloads the module
+                      from. Limits: up to 2048 characters. Example: https://plugins.example.com/deny-text.wasm'
                     example: https://plugins.example.com/deny-text.wasm
                     maxLength: 2048
                     type: string
@@ -226,16 +227,16 @@ spec:
                 - message: set exactly one of url, configMap and inline
                   rule: '[has(self.url), has(self.configMap), has(self.inline)].exists_one(x,
                     x)'
-                - message: sha256 is required with url; add what sha256sum prints
-                    for the file
+                - message: sha256 is required with url; add the file's checksum from
+                    sha256sum
                   rule: '!has(self.url) || has(self.sha256)'
             required:
             - targetRefs
             - wasm
             type: object
           status:
-            description: Status has the conditions Accepted and ResolvedRefs for each
-              Gateway.
+            description: Status reports the Accepted and ResolvedRefs conditions for
+              each Gateway.
             properties:
               ancestors:
                 description: |-
