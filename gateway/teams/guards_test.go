@@ -126,7 +126,7 @@ func (s *sharing) applyAll() string {
 // follow does what a message says, and nothing else.
 func (s *sharing) follow(message string) {
 	for pattern, edit := range map[string]func(said []string){
-		`TokenPolicy "(\w+)" keeps from [^:]*: add {group: gateway.networking.k8s.io, kind: (.*?)} to`: func(said []string) {
+		`TokenPolicy "(\w+)" blocks from [^:]*: add {group: gateway.networking.k8s.io, kind: (.*?)} to`: func(said []string) {
 			s.targets[said[1]] = append(s.targets[said[1]], said[2])
 		},
 		`give TokenPolicy "(\w+)" the same (.*?) as "(\w+)"`: func(said []string) {

@@ -76,9 +76,9 @@ func TestModelsShareAnAlias(t *testing.T) {
 		"a sharer leaves before a standby":   {"m1=90, m2=10, m3=none, m1=dropped", "a/m2=10", "a/m3", "weight on this model"},
 		"all sharers leave to a standby":     {"m1=90, m2=10, m3=none, m1=dropped m2=dropped", "a/m3", "", ""},
 		"two take over from one":             {"m1=none, m2=10 m3=90, m1=dropped", "a/m2=10 a/m3=90", "", ""},
-		"the alias is a model of the other":  {"m1=model, m2=10", "a/m1", "a/m2", "make it an alias there"},
+		"the alias is a model of the other":  {"m1=model, m2=10", "a/m1", "a/m2", "make it an alias on the other model"},
 		"the model becomes an alias":         {"m1=model, m2=10, m1=90", "a/m1=90 a/m2=10", "", ""},
-		"the alias becomes a model":          {"m1=90, m2=10, m2=model", "a/m1=90", "a/m2", "make it an alias here"},
+		"the alias becomes a model":          {"m1=90, m2=10, m2=model", "a/m1=90", "a/m2", "make it an alias on this model"},
 		"hosts that only overlap":            {"m1=90, m2=wide", "a/m1=90", "a/m2", "the same gatewayRef.host"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -154,8 +154,8 @@ func TestARouteThatTakesRequestsShowsInTheStatus(t *testing.T) {
 		v1      = "path: {value: /v1}"
 	)
 	for name, c := range map[string]struct{ listener, host, namespace, hostnames, rule, want string }{
-		"a longer path":        {"", llm, "b", llm, "matches: [{" + v1 + "}]", foreign + `, and gets requests for the model "qwen"`},
-		"an older match":       {"", llm, "a", llm, "matches: [{" + forQwen + "}]", `HTTPRoute "own" has precedence`},
+		"a longer path":        {"", llm, "b", llm, "matches: [{" + v1 + "}]", foreign + ` and receives requests for the model "qwen"`},
+		"an older match":       {"", llm, "a", llm, "matches: [{" + forQwen + "}]", `HTTPRoute "own" takes precedence`},
 		"a false owner":        {"", llm, "b", llm, "matches: [{" + forQwen + "}]", foreign},
 		"a pattern":            {"", llm, "b", llm, "matches: [{headers: [{name: x-gateway-model-name, type: RegularExpression, value: q.*}]}]", foreign},
 		"one operation":        {"", llm, "b", llm, "matches: [{path: {type: RegularExpression, value: .*/embeddings}}]", foreign},

@@ -401,7 +401,7 @@ func TestEstimateAgreesWithTryingEveryPlacement(t *testing.T) {
 
 func TestNeed(t *testing.T) {
 	for want, pods := range map[string][]*corev1.Pod{
-		"2 Pods without resource requests":                                      gang(2, ""),
+		"2 Pods without resource requests":                             gang(2, ""),
 		"1 Pod with 1 nvidia.com/mig-1g.10gb, 500m cpu and 16G memory": gang(1, "memory=16G cpu=0.5 nvidia.com/mig-1g.10gb=1"),
 		"3 Pods with 8 nvidia.com/gpu each, and 1 Pod with 2 cpu":      slices.Concat(gang(1, "cpu=2"), gang(3, "gpu=8")),
 		"1 Pod with 1 cpu, and 1 Pod with 2 cpu, and 1 Pod with 3 cpu, and 2 more Pods": slices.Concat(
