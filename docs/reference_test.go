@@ -25,7 +25,7 @@ const (
 // A page of the reference has a section for each type, with the paths of its fields in the object and a table. That of a
 // type without fields has no rows.
 var (
-	section = regexp.MustCompile("(?m)^## \\w+\n(`.*`)\n(?s:(.*?))(?:\n\n\\|[^\n]*\n\\|[-|]*\n)((?:\\|.*\n)*)")
+	section = regexp.MustCompile("(?m)^## \\w+\n(`.*`)(?s:(.*?))(?:\n\n\\|[^\n]*\n\\|[-|]*\n)((?:\\|.*\n)*)")
 	row     = regexp.MustCompile("(?m)^\\| `(\\w+)`<br>(.*?) \\| (.*?) \\| (.*?) \\| (.*?) \\| (.*?) \\|$")
 	markup  = strings.NewReplacer("`", "", `\*`, "*", `\|`, "|", "&lt;", "<")
 	since   = regexp.MustCompile(`Since: Gangway (\d+\.\d+\.\d+)`)
@@ -42,7 +42,7 @@ type field struct {
 func TestReferenceEqualsExplain(t *testing.T) {
 	for _, crd := range readCRDs(t, currentCRDs) {
 		for _, f := range fields(t, crd) {
-			want := f.schema.Description
+			want := strings.ReplaceAll(f.schema.Description, "`", "")
 			got := f.description
 			for _, part := range []struct{ label, text, end string }{
 				{" Default: ", f.defaultValue, "."}, {" Limits: ", f.limits, "."}, {" Example: ", f.example, ""},

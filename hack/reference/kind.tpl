@@ -44,10 +44,13 @@
 {{- define "type" }}
 ## {{ .type.Name }}
 {{ range $i, $path := .paths }}{{ if $i }}, {{ end }}`{{ $path }}`{{ end }}
+{{- /* A one-sentence type comment only repeats the description of the field that links here. */}}
+{{- if regexMatch "\\.\\s+\\S" .type.Doc }}
 
 {{ template "text" .type.Doc }}
+{{- end }}
 
-| field | description | default | limits | example |
+| Field | Description | Default | Limits | Example |
 |---|---|---|---|---|
 {{- range .type.Members }}
 {{- $doc := splitn "Default: " 2 (replace "\n" " " .Doc) }}
@@ -60,6 +63,9 @@
 {{ if contains " " . }}{{ template "text" . }}{{ else }}`{{ . }}`{{ end }}
 {{- end -}}
 
+{{- /* Joins wrapped lines and escapes Markdown. Every second part is a code span, where an escape would be visible. */ -}}
 {{- define "text" -}}
-{{ regexReplaceAll "([^\n])\n(\\w)" . "$1 $2" | replace "|" "\\|" | replace "*" "\\*" | replace "<" "&lt;" }}
+{{- range $i, $part := regexReplaceAll "([^\n])\n([\\w`(])" . "$1 $2" | replace "|" "\\|" | splitList "`" -}}
+{{ if mod $i 2 }}`{{ $part }}`{{ else }}{{ $part | replace "*" "\\*" | replace "<" "&lt;" }}{{ end }}
+{{- end -}}
 {{- end -}}

@@ -3,7 +3,8 @@ package v1alpha1
 // GatewayCORS mirrors the Gateway API CORS filter, with defaults suited to LLM clients.
 // Since: Gangway 0.3.0.
 type GatewayCORS struct {
-	// AllowOrigins lists the allowed origins. Use "*" to allow all. A host can start with "*.". Required.
+	// AllowOrigins lists the allowed origins. Use `*` to allow all origins. The hostname in an origin can start with
+	// the wildcard prefix `*.`. Required.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"https://chat.example.com"}
@@ -11,12 +12,12 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	AllowOrigins []string `json:"allowOrigins,omitempty"`
 
-	// AllowCredentials lets web pages send cookies. API keys work without it.
+	// AllowCredentials lets web pages send cookies. API keys work without this setting.
 	// +optional
 	AllowCredentials bool `json:"allowCredentials,omitempty"`
 
 	// AllowMethods lists the allowed HTTP methods.
-	// Default: all.
+	// Default: all methods.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"GET","POST"}
@@ -27,7 +28,7 @@ type GatewayCORS struct {
 	// All headers are allowed by default because SDKs send many of their own.
 
 	// AllowHeaders lists the allowed request headers.
-	// Default: all.
+	// Default: all headers, because SDKs send many custom ones.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"Authorization","Content-Type"}
@@ -36,7 +37,7 @@ type GatewayCORS struct {
 	AllowHeaders []string `json:"allowHeaders,omitempty"`
 
 	// ExposeHeaders lists the response headers that web pages can read.
-	// Default: all, or only X-Request-Id and the rate limit headers with allowCredentials.
+	// Default: all headers, or only `X-Request-Id` and the rate limit headers if `allowCredentials` is `true`.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"Retry-After"}

@@ -1,15 +1,16 @@
 package v1alpha1
 
-// GatewayTimeouts limits the total duration of a response, including a streamed response. Use "0s" to disable a timeout.
+// GatewayTimeouts limits the total duration of a response, including a streamed response. Use `0s` to disable a
+// timeout.
 // Since: Gangway 0.2.0.
 type GatewayTimeouts struct {
-	// Request is the timeout for a client request, including all retries.
+	// Request is the maximum total time for a client request, including retries.
 	// +optional
 	// +kubebuilder:example="10m"
 	// +kubebuilder:validation:MaxLength=32
 	Request string `json:"request,omitempty"`
 
-	// BackendRequest is the timeout for one attempt. It must not exceed request.
+	// BackendRequest is the maximum time for a single attempt to a backend. The value must not exceed `request`.
 	// +optional
 	// +kubebuilder:example="5m"
 	// +kubebuilder:validation:MaxLength=32

@@ -24,11 +24,11 @@ type VLLMServiceStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Phase is Pending, Running or Failed.
+	// Phase summarizes the state of the VLLMService as `Pending`, `Running`, or `Failed`.
 	// +optional
 	Phase VLLMServicePhase `json:"phase,omitempty"`
 
-	// Message is the message of the Ready condition.
+	// Message is the message of the `Ready` condition.
 	// +optional
 	Message string `json:"message,omitempty"`
 
@@ -40,7 +40,7 @@ type VLLMServiceStatus struct {
 	// +optional
 	ReadyReplicas int32 `json:"readyReplicas"`
 
-	// LabelSelector selects the Pods. The scale subresource reports this selector.
+	// LabelSelector is the label selector for the Pods. The scale subresource reports this selector.
 	// +optional
 	LabelSelector string `json:"labelSelector,omitempty"`
 
@@ -68,42 +68,43 @@ type VLLMServiceStatus struct {
 	// +optional
 	ServiceMonitorName string `json:"serviceMonitorName,omitempty"`
 
-	// Address is the model's URL. It is set once the route is accepted.
+	// Address is the model's URL. This field is set once the route is accepted.
 	// +optional
 	Address string `json:"address,omitempty"`
 
-	// Host records this object's claim on gatewayRef.host.
+	// Host records this object's claim on `gatewayRef.host`.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Host *HostStatus `json:"host,omitempty"`
 
-	// Weights lists the current download, followed by up to 10 earlier downloads for rollbacks.
+	// Weights lists the current download of the model weights, followed by up to 10 earlier downloads that are recorded
+	// for rollbacks.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
-	// JudgedRevisions lists the revisions whose responses the Gateway checks: the one being rolled out, and failed revisions
-	// that are still relevant.
+	// JudgedRevisions lists the revisions whose responses the Gateway checks for errors. The list contains the revision
+	// being rolled out and any failed revisions that are still relevant.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	JudgedRevisions []workloadv1alpha1.JudgedRevision `json:"judgedRevisions,omitempty"`
 
-	// Turn is the model swapping state. It is set only while a model with yieldSeconds is running.
+	// Turn is the state of model swapping. This field is set only while a model that sets `yieldSeconds` is running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Turn *workloadv1alpha1.TurnStatus `json:"turn,omitempty"`
 
-	// Conditions contains the Ready, Available, DeploymentReady, StorageReady, RouteReady, MonitoringReady and WeightsReady
-	// conditions.
+	// Conditions contains the `Ready`, `Available`, `DeploymentReady`, `StorageReady`, `RouteReady`, `MonitoringReady`,
+	// and `WeightsReady` conditions.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// PodDefaults records which version of Gangway's defaults the Pod template uses. Newer defaults take effect when a spec
-	// change next replaces the Pods.
+	// PodDefaults records which version of Gangway's defaults the Pod template uses. Newer defaults take effect the
+	// next time that a change to the spec replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PodDefaults PodDefaultsStatus `json:"podDefaults,omitzero"`
@@ -111,12 +112,13 @@ type VLLMServiceStatus struct {
 
 // PodDefaultsStatus identifies Gangway's defaults in a Pod template.
 type PodDefaultsStatus struct {
-	// Version of the defaults. Gangway 0.1.0 uses version 0.
+	// Version is the version of the defaults. Gangway 0.1.0 uses version 0.
 	// Since: Gangway 0.2.0.
 	// +optional
 	Version int32 `json:"version,omitempty"`
 
-	// TemplateHash is set while newer defaults are pending. They take effect when the Pod template's hash changes.
+	// TemplateHash is the hash of the Pod template, and is set only while newer defaults are pending. The newer
+	// defaults take effect when the hash changes.
 	// Since: Gangway 0.2.0.
 	// +optional
 	TemplateHash string `json:"templateHash,omitempty"`

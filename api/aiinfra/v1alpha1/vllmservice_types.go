@@ -9,8 +9,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// VLLMService serves one model with vLLM. Gangway creates a Deployment, a Service and, if you set gatewayRef, an
-// HTTPRoute.
+// VLLMService serves one model with vLLM. Gangway creates a Deployment and a Service. If you set `gatewayRef`,
+// Gangway also creates an HTTPRoute.
 // Since: Gangway 0.1.0.
 //
 // +kubebuilder:object:root=true
@@ -36,7 +36,8 @@ type VLLMService struct {
 
 	// The default tells tools such as Flux that Gangway has not processed a new object yet.
 
-	// Status is the observed state.
+	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
+	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status VLLMServiceStatus `json:"status,omitempty"`
@@ -58,7 +59,8 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	Image string `json:"image"`
 
-	// ModelPath is the model's directory in a volume or the image, or a model ID on a model hub.
+	// ModelPath is either the path to the model's directory, in a volume or in the image, or the model's ID on a model
+	// hub.
 	// +kubebuilder:example=/data/models/Qwen2.5-1.5B-Instruct
 	// +kubebuilder:validation:MinLength=1
 	ModelPath string `json:"modelPath"`
@@ -89,42 +91,44 @@ type VLLMServiceSpec struct {
 	// Resources sets the vLLM container's requests and limits.
 	Resources corev1.ResourceRequirements `json:"resources"`
 
-	// Storage mounts the volume that contains the model. Omit it if you use a model ID.
+	// Storage mounts the volume that contains the model. Omit this field if `modelPath` is a model ID.
 	// +optional
 	Storage Storage `json:"storage,omitzero"`
 
-	// Weights downloads the model from the Hugging Face Hub and pins it to one commit. vLLM serves these files instead of
-	// modelPath.
+	// Weights configures Gangway to download the model from the Hugging Face Hub, pinned to one commit. vLLM serves the
+	// downloaded files instead of `modelPath`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Weights *workloadv1alpha1.WeightsSpec `json:"weights,omitempty"`
 
-	// Volumes are added to the Pods. A volume named vllm-cache replaces the emptyDir that stores downloaded models.
+	// Volumes lists additional volumes for the Pods. A volume named `vllm-cache` replaces the `emptyDir` volume that
+	// stores downloaded models.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	Volumes []corev1.Volume `json:"volumes,omitempty"`
 
-	// VolumeMounts are added to the vLLM container.
+	// VolumeMounts lists additional volume mounts for the vLLM container.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
 
-	// InitContainers run before vLLM starts. They can mount the storage claim as the "model" volume.
+	// InitContainers lists containers that run before vLLM starts. These containers can mount the PVC from `storage` by
+	// using the volume name `model`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	InitContainers []corev1.Container `json:"initContainers,omitempty"`
 
-	// ResourceClaims lists the Pods' claims for dynamic resource allocation. To give vLLM access, also list them in
-	// resources.claims.
+	// ResourceClaims lists the Pods' resource claims for dynamic resource allocation. To give the vLLM container access
+	// to a resource claim, also list it in `resources.claims`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	ResourceClaims []corev1.PodResourceClaim `json:"resourceClaims,omitempty"`
 
-	// PodAnnotations are added to the Pods. Changing them replaces the Pods.
+	// PodAnnotations are added to the Pods. Changing the annotations replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +kubebuilder:example={"prometheus.io/scrape":"true"}
@@ -160,8 +164,8 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:default={}
 	EngineArgs EngineArgs `json:"engineArgs,omitempty"`
 
-	// Command replaces the image's entrypoint. It must start the vLLM server with the arguments that Gangway appends: the
-	// model, flags from other fields, and extraArgs.
+	// Command replaces the image's entrypoint. The command must start the vLLM server with the arguments that Gangway
+	// appends: the model, flags from other fields, and `extraArgs`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -174,8 +178,9 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:example={"--enable-prefix-caching"}
 	ExtraArgs []string `json:"extraArgs,omitempty"`
 
-	// ShutdownTimeoutSeconds is how long vLLM waits for open requests when its Pod terminates (--shutdown-timeout, vLLM 0.18
-	// or later). The Pod's grace period includes this time. Use 0 to omit the flag.
+	// ShutdownTimeoutSeconds is how long vLLM waits for in-flight requests when its Pod terminates. This field sets the
+	// `--shutdown-timeout` flag, which requires vLLM 0.18 or later. The Pod's termination grace period includes this
+	// time. Use 0 to omit the flag.
 	// Since: Gangway 0.2.0.
 	// Default: 120 if the image tag indicates vLLM 0.18 or later.
 	// +optional
@@ -186,15 +191,17 @@ type VLLMServiceSpec struct {
 	// +optional
 	Monitoring *Monitoring `json:"monitoring,omitempty"`
 
-	// StartupProbe is enabled by default and checks /health for up to 30 minutes.
+	// StartupProbe configures the startup probe. By default, the probe is enabled and checks `/health` for up to 30
+	// minutes.
 	// +optional
 	StartupProbe *Probe `json:"startupProbe,omitempty"`
 
-	// LivenessProbe is disabled by default. It starts after the startup probe succeeds.
+	// LivenessProbe configures the liveness probe, which is disabled by default. Liveness checks begin after the
+	// startup probe succeeds.
 	// +optional
 	LivenessProbe *Probe `json:"livenessProbe,omitempty"`
 
-	// ReadinessProbe is enabled by default and checks /health.
+	// ReadinessProbe configures the readiness probe. By default, the probe is enabled and checks `/health`.
 	// +optional
 	ReadinessProbe *Probe `json:"readinessProbe,omitempty"`
 
@@ -223,8 +230,8 @@ type VLLMServiceSpec struct {
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
-	// TopologySpreadConstraints controls how the Pods are spread across the cluster. A constraint without a labelSelector
-	// applies to this VLLMService's Pods.
+	// TopologySpreadConstraints controls how the Pods are spread across the cluster. A constraint without a
+	// `labelSelector` applies to this VLLMService's Pods.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -239,7 +246,7 @@ type VLLMServiceSpec struct {
 	// +optional
 	SecurityContext *corev1.SecurityContext `json:"securityContext,omitempty"`
 
-	// PodSecurityContext is the Pod-level security context, for settings such as fsGroup.
+	// PodSecurityContext is the Pod-level security context, for settings such as `fsGroup`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	PodSecurityContext *corev1.PodSecurityContext `json:"podSecurityContext,omitempty"`
@@ -249,14 +256,15 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:example=production-models
 	PriorityClassName string `json:"priorityClassName,omitempty"`
 
-	// ShmSize limits the memory-backed /dev/shm.
+	// ShmSize is the size limit of the memory-backed `/dev/shm` volume.
 	// Default: the Pod's memory limit.
 	// +optional
 	// +kubebuilder:example="8Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
 
 	// Strategy is the Deployment's update strategy.
-	// Default: RollingUpdate with maxSurge 0 and maxUnavailable 1, because a full GPU node cannot fit a surge Pod.
+	// Default: `RollingUpdate` with `maxSurge: 0` and `maxUnavailable: 1`, because a surge Pod cannot be scheduled when
+	// all GPUs are in use.
 	// +optional
 	Strategy *appsv1.DeploymentStrategy `json:"strategy,omitempty"`
 }
@@ -268,17 +276,17 @@ type Storage struct {
 	// +kubebuilder:validation:MinLength=1
 	PVCName string `json:"pvcName"`
 
-	// MountPath is where the claim is mounted.
+	// MountPath is the path in the container at which the PVC is mounted.
 	// +kubebuilder:example=/data/models
 	// +kubebuilder:validation:MinLength=1
 	MountPath string `json:"mountPath"`
 
-	// ReadOnly mounts the claim read-only.
+	// ReadOnly specifies whether the PVC is mounted read-only.
 	// +optional
 	// +kubebuilder:default=true
 	ReadOnly *bool `json:"readOnly,omitempty"`
 
-	// SubPath is the directory within the claim to mount.
+	// SubPath is the directory within the volume to mount.
 	// +optional
 	// +kubebuilder:example=qwen
 	SubPath string `json:"subPath,omitempty"`
@@ -286,47 +294,48 @@ type Storage struct {
 
 // EngineArgs configures the vLLM engine. Each field sets the flag shown in parentheses.
 type EngineArgs struct {
-	// Dtype is the data type for weights and activations (--dtype).
+	// Dtype is the data type for weights and activations (`--dtype`).
 	// +optional
 	// +kubebuilder:default=auto
 	Dtype string `json:"dtype,omitempty"`
 
-	// MaxModelLen is the context window in tokens (--max-model-len). vLLM fails to start if the model supports fewer tokens.
-	// To use the model's maximum, list this field in omit.
+	// MaxModelLen is the context window in tokens (`--max-model-len`). vLLM fails to start if the model supports fewer
+	// tokens. To use the model's maximum, list this field in `omit`.
 	// +optional
 	// +kubebuilder:default=4096
 	// +kubebuilder:validation:Minimum=1
 	MaxModelLen int32 `json:"maxModelLen,omitempty"`
 
-	// GPUMemoryUtilization is the fraction of GPU memory to use (--gpu-memory-utilization). It must be greater than 0 and at
-	// most 1.
+	// GPUMemoryUtilization is the fraction of GPU memory to use (`--gpu-memory-utilization`). The value must be greater
+	// than 0 and at most 1.
 	// +optional
 	// +kubebuilder:example="0.9"
 	GPUMemoryUtilization string `json:"gpuMemoryUtilization,omitempty"`
 
-	// MaxNumSeqs is the maximum number of sequences per batch (--max-num-seqs).
+	// MaxNumSeqs is the maximum number of sequences per batch (`--max-num-seqs`).
 	// +optional
 	// +kubebuilder:default=8
 	// +kubebuilder:validation:Minimum=1
 	MaxNumSeqs int32 `json:"maxNumSeqs,omitempty"`
 
-	// TensorParallelSize is the number of GPUs that each layer is split across (--tensor-parallel-size).
+	// TensorParallelSize is the number of GPUs that each layer is split across (`--tensor-parallel-size`).
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TensorParallelSize *int32 `json:"tensorParallelSize,omitempty"`
 
-	// PipelineParallelSize is the number of pipeline stages (--pipeline-parallel-size).
+	// PipelineParallelSize is the number of pipeline stages (`--pipeline-parallel-size`).
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	PipelineParallelSize *int32 `json:"pipelineParallelSize,omitempty"`
 
-	// Quantization is the weight quantization method (--quantization).
+	// Quantization is the weight quantization method (`--quantization`).
 	// +optional
 	// +kubebuilder:example=fp8
 	Quantization string `json:"quantization,omitempty"`
 
-	// Omit lists the fields (dtype, maxModelLen or maxNumSeqs) whose defaults Gangway does not pass. vLLM then takes the
-	// value from extraArgs, the --config file or the model. The object still shows the default.
+	// Omit lists the fields whose default values Gangway does not pass to vLLM. You can list `dtype`, `maxModelLen`,
+	// and `maxNumSeqs`. vLLM then takes the value from `extraArgs`, the `--config` file, or the model. The VLLMService
+	// still shows the default value.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=set
@@ -348,11 +357,11 @@ const (
 
 // Monitoring configures a ServiceMonitor, which requires the Prometheus Operator.
 type Monitoring struct {
-	// Enabled creates the ServiceMonitor.
+	// Enabled specifies whether Gangway creates the ServiceMonitor.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 
-	// Path of the metrics endpoint.
+	// Path is the HTTP path of the metrics endpoint.
 	// +optional
 	// +kubebuilder:default=/metrics
 	Path string `json:"path,omitempty"`
@@ -362,7 +371,7 @@ type Monitoring struct {
 	// +kubebuilder:default="30s"
 	Interval string `json:"interval,omitempty"`
 
-	// Labels of the ServiceMonitor. Prometheus selects ServiceMonitors by their labels.
+	// Labels are added to the ServiceMonitor. Prometheus selects ServiceMonitors by their labels.
 	// +optional
 	// +kubebuilder:example={release:prometheus}
 	Labels map[string]string `json:"labels,omitempty"`
@@ -370,11 +379,12 @@ type Monitoring struct {
 
 // Probe is an HTTP probe of the vLLM server.
 type Probe struct {
-	// Enabled enables or disables the probe.
+	// Enabled specifies whether the probe runs.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// Path of the probe. Default: /health.
+	// Path is the HTTP path that the probe requests.
+	// Default: /health.
 	// +optional
 	Path string `json:"path,omitempty"`
 

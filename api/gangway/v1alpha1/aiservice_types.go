@@ -13,8 +13,9 @@ const AIServiceKind = "AIService"
 // credential, or "true" for any host.
 const LabelAIService = "gangway.dev/ai-service"
 
-// AIService represents a model outside the cluster. HTTPRoutes on Gangway's own Gateway can use it as a backend. Clients
-// call it with the OpenAI API or, if the format is anthropic, the Anthropic API.
+// AIService represents a model outside the cluster. HTTPRoutes on Gangway's Gateway can use an AIService as a
+// backend. Clients call the model with the OpenAI API. If `format` is `anthropic`, clients can also use the
+// Anthropic API.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -35,7 +36,7 @@ type AIService struct {
 	// Spec is the desired state.
 	Spec AIServiceSpec `json:"spec"`
 
-	// Status reports the Accepted and ResolvedRefs conditions for each Gateway whose routes use the AIService.
+	// Status reports the `Accepted` and `ResolvedRefs` conditions for each Gateway whose routes use the AIService.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -54,68 +55,71 @@ type AIServiceList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || self.endpoint.startsWith('https://')",message="needs an endpoint with https: change the endpoint, or remove this field",fieldPath=".caConfigMap"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultMaxTokens) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".defaultMaxTokens"
 type AIServiceSpec struct {
-	// Provider identifies who hosts the model.
+	// Provider identifies the service that hosts the model.
 	// +optional
 	// +kubebuilder:example=anthropic
 	// +kubebuilder:validation:MaxLength=63
 	Provider string `json:"provider,omitempty"`
 
-	// Model is the provider's name for the model. It replaces the model name in each request.
+	// Model is the provider's name for the model. This value replaces the model name in each request.
 	// +kubebuilder:example=claude-haiku-4-5
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="must be one line: remove line breaks and other control characters"
 	Model string `json:"model"`
 
-	// Format is the provider's API format. If unset, the anthropic and ollama providers use their own formats,
-	// api.openai.com uses openai, and all others use openai-compat.
+	// Format is the provider's API format. If unset, the `anthropic` and `ollama` providers use their native formats.
+	// The host `api.openai.com` uses `openai`, and all other endpoints use `openai-compat`.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`
 
-	// Endpoint is the API's base URL, as used by the provider's SDK. The path defaults to /v1.
+	// Endpoint is the API's base URL, as used by the provider's SDK. If the URL has no path, Gangway uses `/v1`.
 	// +kubebuilder:example="https://api.anthropic.com"
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user, password and fragment, such as https://api.openai.com/v1"
 	Endpoint string `json:"endpoint"`
 
-	// CAConfigMap is the name of a ConfigMap in the same namespace whose ca.crt key contains the endpoint's CA certificates.
-	// If unset, public CAs are trusted.
+	// CAConfigMap is the name of a ConfigMap in the same namespace. The ConfigMap's `ca.crt` key contains the
+	// certificate authority (CA) certificates for the endpoint. If unset, Gangway trusts public CAs.
 	// +optional
 	// +kubebuilder:example=company-ca
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	CAConfigMap string `json:"caConfigMap,omitempty"`
 
-	// Auth is the credential for the provider. Client credentials are never forwarded.
+	// Auth is the credential for the provider. The Gateway never forwards a client's credentials to the provider.
 	// +optional
 	Auth *AIServiceAuth `json:"auth,omitempty"`
 
-	// Timeout is how long to wait for the provider's response, and for each subsequent chunk. Use 0s for no limit.
+	// Timeout is the maximum time to wait for the provider's response and for each subsequent chunk. Use `0s` to
+	// disable the timeout.
 	// +optional
 	// +kubebuilder:default="10m"
 	// +kubebuilder:validation:MaxLength=28
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')",message="must be a duration such as 90s or 10m"
 	Timeout string `json:"timeout,omitempty"`
 
-	// Retry configures retries after a connection error, a timeout, or a 408, 429 or 5xx response.
+	// Retry configures retries after a connection error, a timeout, or a 408, 429, or 5xx response.
 	// +optional
 	Retry *AIServiceRetry `json:"retry,omitempty"`
 
-	// Fallback makes the AIService the fallback for every rule that references it, regardless of its weight. It receives a
-	// request only if the selected backend has no server, fails, or returns 429 or 5xx.
+	// Fallback makes the AIService the fallback backend in every route rule that references it, regardless of its
+	// weight. The AIService receives a request only if the selected backend has no available server, fails, or returns
+	// a 429 or 5xx response.
 	// +optional
 	Fallback bool `json:"fallback,omitempty"`
 
-	// DefaultMaxTokens is the output token limit for requests that do not set one. The anthropic format requires such a
-	// limit.
+	// DefaultMaxTokens is the output token limit for requests that do not set one. The `anthropic` format requires such
+	// a limit.
 	// Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	DefaultMaxTokens int32 `json:"defaultMaxTokens,omitempty"`
 
-	// PromptCache is how long Anthropic caches prompts, unless a request sets its own cache_control. Cache writes cost more
-	// than regular input, and cache reads cost much less. This field applies only to the anthropic format.
+	// PromptCache is how long Anthropic caches prompts, unless a request sets its own `cache_control` field. Cache
+	// writes cost more than regular input, and cache reads cost much less. This field applies only to the `anthropic`
+	// format.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Enum="5m";"1h"
@@ -157,7 +161,7 @@ type AIServiceParameter struct {
 	// +kubebuilder:example=reasoning_effort
 	Name AIServiceParameterName `json:"name"`
 
-	// Value replaces the entire field. It can be of any type.
+	// Value replaces the field's entire value and can be of any type.
 	// +kubebuilder:example=low
 	Value apiextensionsv1.JSON `json:"value"`
 }
@@ -167,15 +171,15 @@ type AIServiceParameter struct {
 // +kubebuilder:validation:XValidation:rule="has(self.header) || !has(self.type) || self.type != 'Custom'",message="is required with the type Custom: specify the header",fieldPath=".header"
 // +kubebuilder:validation:XValidation:rule="!has(self.header) || has(self.type) && self.type in ['ApiKey', 'Custom']",message="needs the type ApiKey or Custom: set the type, or remove this field",fieldPath=".header"
 type AIServiceAuth struct {
-	// Type is the authentication scheme. Bearer sends a token and Basic sends USER:PASSWORD, both in the Authorization
-	// header. ApiKey and Custom send the credential unchanged.
-	// Default: ApiKey for the anthropic format, otherwise Bearer.
+	// Type is the authentication scheme. `Bearer` sends a token and `Basic` sends `USER:PASSWORD`, both in the
+	// `Authorization` header. `ApiKey` and `Custom` send the credential unchanged.
+	// Default: `ApiKey` for the `anthropic` format, otherwise `Bearer`.
 	// +optional
 	// +kubebuilder:validation:Enum=Bearer;Basic;ApiKey;Custom
 	Type string `json:"type,omitempty"`
 
-	// Secret is the name of a Secret in the same namespace. The Secret's gangway.dev/ai-service label must be set to the
-	// endpoint's host or "true".
+	// Secret is the name of a Secret in the same namespace. The Secret's `gangway.dev/ai-service` label must be set to
+	// the endpoint's host or to `"true"`.
 	// +kubebuilder:example=anthropic
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -188,7 +192,8 @@ type AIServiceAuth struct {
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key,omitempty"`
 
-	// Header is the header that carries the credential. It is required for Custom and defaults to X-Api-Key for ApiKey.
+	// Header is the name of the header that carries the credential. This field is required if `type` is `Custom`, and
+	// defaults to `X-Api-Key` if `type` is `ApiKey`.
 	// +optional
 	// +kubebuilder:example=api-key
 	// +kubebuilder:validation:MaxLength=256
@@ -198,15 +203,16 @@ type AIServiceAuth struct {
 
 // AIServiceRetry configures retries.
 type AIServiceRetry struct {
-	// MaxRetries is the number of attempts after the first one.
+	// MaxRetries is the maximum number of retries after the first attempt.
 	// +optional
 	// +kubebuilder:default=2
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10
 	MaxRetries *int32 `json:"maxRetries,omitempty"`
 
-	// Backoff is the delay before the first retry. It doubles with each retry, up to 30 seconds. A longer Retry-After from
-	// the provider takes precedence. If Retry-After exceeds 30 seconds, the client receives the provider's response.
+	// Backoff is the delay before the first retry. The delay doubles with each retry, up to 30 seconds. A longer
+	// `Retry-After` value from the provider takes precedence. If `Retry-After` exceeds 30 seconds, the client receives
+	// the provider's response.
 	// +optional
 	// +kubebuilder:default="500ms"
 	// +kubebuilder:validation:MaxLength=28

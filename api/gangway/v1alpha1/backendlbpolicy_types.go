@@ -11,7 +11,7 @@ const BackendLBPolicyKind = "BackendLBPolicy"
 // LabelHealthCheck, with the value "true", allows the BackendLBPolicies of a namespace to send a Secret to their servers.
 const LabelHealthCheck = "gangway.dev/health-check"
 
-// BackendLBPolicy configures load balancing and health checks for a backend of Gangway's own Gateway.
+// BackendLBPolicy configures load balancing and health checks for a backend of Gangway's Gateway.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -32,7 +32,7 @@ type BackendLBPolicy struct {
 	// Spec is the desired state.
 	Spec BackendLBPolicySpec `json:"spec"`
 
-	// Status reports the Accepted and ResolvedRefs conditions for each Gateway whose routes use a target.
+	// Status reports the `Accepted` and `ResolvedRefs` conditions for each Gateway whose routes use a target.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -48,8 +48,8 @@ type BackendLBPolicyList struct {
 
 // BackendLBPolicySpec is the desired state of a BackendLBPolicy.
 type BackendLBPolicySpec struct {
-	// TargetRefs lists Services, ServiceImports, ModelServings or VLLMServices in the same namespace. Use sectionName to
-	// select a Service port.
+	// TargetRefs lists the Services, ServiceImports, ModelServings, or VLLMServices that the policy applies to. Targets
+	// must be in the same namespace as the policy. Use `sectionName` to select a Service port.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
@@ -57,21 +57,21 @@ type BackendLBPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(t, t.kind == 'Service' || !has(t.sectionName))",message="sectionName is only for the ports of a Service: remove it"
 	TargetRefs []gatewayv1.LocalPolicyTargetReferenceWithSectionName `json:"targetRefs"`
 
-	// LoadBalancing selects a server for each request.
+	// LoadBalancing configures how the Gateway selects a server for each request.
 	// +optional
 	LoadBalancing *LoadBalancing `json:"loadBalancing,omitempty"`
 
-	// SessionPersistence sends all requests in a session to the same server. The sessionPersistence field of a route rule
-	// takes precedence.
+	// SessionPersistence sends all requests in a session to the same server. The `sessionPersistence` field of a route
+	// rule takes precedence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!has(self.sessionName) || self.sessionName.matches('^[-A-Za-z0-9_.]+$')",message="must be the name of a cookie or header: use letters, digits, '-', '_' and '.'",fieldPath=".sessionName"
 	SessionPersistence *gatewayv1.SessionPersistence `json:"sessionPersistence,omitempty"`
 
-	// CircuitBreaker limits the number of open requests.
+	// CircuitBreaker limits the number of in-flight requests.
 	// +optional
 	CircuitBreaker *CircuitBreaker `json:"circuitBreaker,omitempty"`
 
-	// HealthCheck makes each proxy Pod check each server over HTTP.
+	// HealthCheck configures active HTTP health checks, which each proxy Pod runs against each server.
 	// +optional
 	HealthCheck *BackendHealthCheck `json:"healthCheck,omitempty"`
 
@@ -88,15 +88,15 @@ type BackendLBPolicySpec struct {
 	// +optional
 	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
 
-	// Queue makes requests wait in the data plane while the servers are at capacity, ordered by priority and client. If
-	// unset, requests wait in the engine in order of arrival.
+	// Queue holds requests in the proxy Pods while the servers are at capacity. Queued requests are ordered by priority
+	// and client. If unset, requests wait in the engine in order of arrival.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`
 
-	// KeepAlive sends empty events on idle streams, so that load balancers do not close the connection. The first event
-	// commits the response to status 200, so a later rejection arrives as an error event. Non-streaming requests do not
-	// receive keep-alives.
+	// KeepAlive sends empty events on idle streams, so that load balancers do not close the connection. The first
+	// keep-alive sets the response status to 200, so a later rejection arrives as an error event. Non-streaming
+	// requests do not receive keep-alives.
 	// Since: Gangway 0.5.0.
 	// +optional
 	KeepAlive *StreamKeepAlive `json:"keepAlive,omitempty"`
@@ -112,34 +112,38 @@ type StreamKeepAlive struct {
 	Interval PositiveDuration `json:"interval,omitempty"`
 }
 
-// BackendQueue limits concurrent inference requests per server and queues the rest.
+// BackendQueue limits the number of concurrent inference requests per server and queues additional requests.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set it, or remove this field",fieldPath=".reservedForPriority"
 type BackendQueue struct {
-	// RequestsPerServer sets a fixed number of slots per server, shared among the proxy Pods. If unset, Gangway uses the
-	// container's --max-num-seqs, --max-running-requests or --parallel flag. Without a flag, Gangway uses the engine's
-	// reported or known concurrency. Automatic sizing reduces the slots when the KV cache is full, and reports the number in
-	// the gangway.dev/Slots condition.
+	// RequestsPerServer sets a fixed number of slots (concurrent requests) per server, shared among the proxy Pods. If
+	// unset, Gangway uses the container's `--max-num-seqs`, `--max-running-requests`, or `--parallel` flag. If none of
+	// these flags is set, Gangway uses the concurrency that the engine reports or is known to use. When Gangway
+	// determines the number automatically, it reduces the number while the KV cache is full. The `gangway.dev/Slots`
+	// condition reports the automatic value.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +kubebuilder:example=32
 	RequestsPerServer int32 `json:"requestsPerServer,omitempty"`
 
-	// MaxWaiting is the number of requests that each proxy Pod can queue. When the queue is full, the proxy Pod finds the
-	// client with the most queued requests at the lowest priority. That client's newest request receives a 429 response.
+	// MaxWaiting is the maximum number of requests that each proxy Pod can queue. When the queue is full, the proxy Pod
+	// rejects one of the lowest-priority requests with a 429 response. The rejected request is the newest one from the
+	// client that has the most queued requests at that priority.
 	// +optional
 	// +kubebuilder:default=2000
 	// +kubebuilder:validation:Minimum=1
 	MaxWaiting int32 `json:"maxWaiting,omitempty"`
 
-	// Timeout is how long a request can be queued before it receives a 429 response.
+	// Timeout is the maximum time that a request can wait in the queue. After this time, the request receives a 429
+	// response.
 	// +optional
 	// +kubebuilder:default="5m"
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
-	// ReservedPercent is the percentage of slots that requests with a priority below reservedForPriority cannot use, even
-	// when the slots are free. At least one slot always remains unreserved.
+	// ReservedPercent is the percentage of slots reserved for high-priority requests. Requests with a priority below
+	// `reservedForPriority` cannot use these slots, even when the slots are free. At least one slot always remains
+	// unreserved.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=99
@@ -147,7 +151,7 @@ type BackendQueue struct {
 	ReservedPercent int32 `json:"reservedPercent,omitempty"`
 
 	// ReservedForPriority is the lowest priority that can use the reserved slots. Clients have priority 0 unless a
-	// TokenPolicy sets another.
+	// TokenPolicy assigns a different priority.
 	// Default: 1.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
@@ -158,8 +162,8 @@ type BackendQueue struct {
 // TokenTimeouts limits how long a stream waits for tokens. A timeout counts as a server failure. These timeouts are
 // disabled by default and apply only to streamed responses.
 type TokenTimeouts struct {
-	// FirstToken limits the time to first token (TTFT), including time in the engine's queue. A request that times out is
-	// retried on another server or receives a 504 response.
+	// FirstToken limits the time to first token (TTFT), including time in the engine's queue. A request that times out
+	// is retried on another server if possible, and otherwise receives a 504 response.
 	// +optional
 	// +kubebuilder:example="60s"
 	FirstToken PositiveDuration `json:"firstToken,omitempty"`
@@ -176,12 +180,12 @@ type TokenTimeouts struct {
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) > duration('0s')",message="must be a positive duration such as 500ms, 10s or 1h30m"
 type PositiveDuration string
 
-// LoadBalancing selects a server for each request.
+// LoadBalancing configures how the Gateway selects a server for each request.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.consistentHash) == (has(self.type) && self.type == 'ConsistentHash')",message="is required for the type ConsistentHash, and only for it: set both or neither",fieldPath=".consistentHash"
 // +kubebuilder:validation:XValidation:rule="!has(self.slowStart) || !has(self.consistentHash)",message="would move keys between servers: remove it, or use a type other than ConsistentHash",fieldPath=".slowStart"
 type LoadBalancing struct {
-	// Type is the algorithm. If unset, the backend uses its default.
+	// Type is the load balancing algorithm. If unset, the backend's default algorithm applies.
 	// +optional
 	// +kubebuilder:validation:Enum=RoundRobin;LeastRequest;Random;ConsistentHash;PrefixAware
 	Type string `json:"type,omitempty"`
@@ -199,7 +203,7 @@ type LoadBalancing struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.headerName) == (self.keyType == 'Header')",message="is required for the keyType Header, and only for it: set both or neither",fieldPath=".headerName"
 type ConsistentHash struct {
-	// KeyType selects the key: the client's IP address, a header or the request's hostname.
+	// KeyType selects the source of the hash key: the client's IP address, a header, or the request's hostname.
 	// +kubebuilder:validation:Enum=SourceIP;Header;Hostname
 	KeyType string `json:"keyType"`
 
@@ -213,15 +217,15 @@ type ConsistentHash struct {
 
 // SlowStart gradually increases traffic to new servers.
 type SlowStart struct {
-	// Window is how long a new server's weight takes to grow from 10% to 100%.
+	// Window is the period over which a new server's weight increases from 10% to 100%.
 	// +kubebuilder:example="2m"
 	Window PositiveDuration `json:"window"`
 }
 
-// CircuitBreaker limits the number of open requests.
+// CircuitBreaker limits the number of in-flight requests.
 type CircuitBreaker struct {
-	// MaxInflightRequests is the limit per proxy Pod, across all servers of a port. Additional requests receive a 503
-	// response.
+	// MaxInflightRequests is the maximum number of in-flight requests that each proxy Pod allows across all servers
+	// behind a port. Additional requests receive a 503 response.
 	// +kubebuilder:validation:Minimum=1
 	MaxInflightRequests int32 `json:"maxInflightRequests"`
 }
@@ -231,37 +235,39 @@ type CircuitBreaker struct {
 // +kubebuilder:validation:XValidation:rule="has(self.path) || has(self.generate) && self.generate",message="is required unless generate is true: set one of them",fieldPath=".path"
 // +kubebuilder:validation:XValidation:rule="has(self.generate) && self.generate || !has(self.replaceAfter) && !has(self.model) && !has(self.apiKeySecret)",message="must be true for replaceAfter, model and apiKeySecret: set it, or remove them",fieldPath=".generate"
 type BackendHealthCheck struct {
-	// Path is the path to check with a GET request, optionally with a query string. Any 2xx response passes.
+	// Path is the path to check with a GET request, optionally with a query string. Any 2xx response passes the check.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/([-A-Za-z0-9/._~!$&()*+,;=:@?]|%[0-9a-fA-F]{2})*$')",message="must be a path such as /health: encode other characters with %"
 	// +kubebuilder:example="/health"
 	Path string `json:"path,omitempty"`
 
-	// Generate requests one token from an engine that produced no output during the last interval. After two failed checks,
-	// the Gateway avoids the server until it produces output.
+	// Generate enables hang detection. The Gateway requests one token from any engine that produced no output during
+	// the last interval. After two failed checks, the Gateway stops sending requests to the server until the engine
+	// produces output.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Generate bool `json:"generate,omitempty"`
 
-	// Model is the model name for the generate check. If unset, Gangway uses the first model in the server's /v1/models.
+	// Model is the model name to use in the `generate` check. If unset, Gangway uses the first model in the server's
+	// `/v1/models` response.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:example="qwen"
 	Model string `json:"model,omitempty"`
 
-	// APIKeySecret is the name of a Secret in the same namespace that stores the engine's own API key under apiKey. The
-	// Secret must have the gangway.dev/health-check=true label.
+	// APIKeySecret is the name of a Secret in the same namespace that stores the engine's API key in its `apiKey`
+	// entry. The Secret must have the `gangway.dev/health-check=true` label.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:example="qwen-key"
 	APIKeySecret string `json:"apiKeySecret,omitempty"`
 
-	// ReplaceAfter is how long Gangway waits before replacing a hung server. A server is hung if it accepts connections but
-	// fails the generate check from every proxy Pod. This field applies to a ModelServing or VLLMService with a gatewayRef.
-	// If unset, servers are not replaced.
+	// ReplaceAfter is how long Gangway waits before replacing a hung server. A server is hung if it accepts connections
+	// but fails the `generate` check from every proxy Pod. This field applies to a ModelServing or VLLMService that
+	// sets `gatewayRef`. If unset, Gangway does not replace hung servers.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example="5m"
@@ -273,18 +279,20 @@ type BackendHealthCheck struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms"
 	Interval PositiveDuration `json:"interval,omitempty"`
 
-	// Timeout is how long a check can take.
+	// Timeout is the maximum duration of a check.
 	// +optional
 	// +kubebuilder:default="5s"
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
-	// UnhealthyThreshold is the number of consecutive failed path checks before the Gateway avoids a server.
+	// UnhealthyThreshold is the number of consecutive failed `path` checks after which the Gateway stops sending
+	// requests to a server.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=1
 	UnhealthyThreshold int32 `json:"unhealthyThreshold,omitempty"`
 
-	// HealthyThreshold is the number of consecutive successful path checks before the Gateway uses the server again.
+	// HealthyThreshold is the number of consecutive successful `path` checks after which the Gateway resumes sending
+	// requests to a server.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1
@@ -299,8 +307,8 @@ type OutlierDetection struct {
 	// +kubebuilder:validation:Minimum=1
 	Consecutive5xx int32 `json:"consecutive5xx,omitempty"`
 
-	// Interval is how long to wait for a probe of an ejected server before sending another. With Envoy, it sets how often
-	// ejected servers are reevaluated.
+	// Interval is how long the Gateway waits for the result of a probe to an ejected server before sending another
+	// probe. With Envoy, this field sets how often ejected servers are reevaluated.
 	// +optional
 	// +kubebuilder:default="6s"
 	Interval PositiveDuration `json:"interval,omitempty"`
@@ -310,8 +318,8 @@ type OutlierDetection struct {
 	// +kubebuilder:default="2s"
 	BaseEjectionTime PositiveDuration `json:"baseEjectionTime,omitempty"`
 
-	// MaxEjectionPercent is the maximum percentage of servers that can be ejected. Use 0 to disable ejection for failed
-	// requests.
+	// MaxEjectionPercent is the maximum percentage of servers that can be ejected. Use 0 to prevent failed requests
+	// from ejecting servers.
 	// +optional
 	// +kubebuilder:default=50
 	// +kubebuilder:validation:Minimum=0
@@ -321,12 +329,13 @@ type OutlierDetection struct {
 
 // BackendConnection configures timeouts for connections to servers.
 type BackendConnection struct {
-	// ConnectTimeout limits the time to open a connection. Default: 5s.
+	// ConnectTimeout is the maximum time to establish a connection.
+	// Default: 5s.
 	// +optional
 	ConnectTimeout PositiveDuration `json:"connectTimeout,omitempty"`
 
-	// IdleTimeout is how long an idle HTTP connection stays open. Keep it shorter than the servers' idle timeout.
-	// Default: the Gateway's upstreamIdleTimeout parameter.
+	// IdleTimeout is how long an idle HTTP connection stays open. Set this value lower than the servers' idle timeout.
+	// Default: the Gateway's `upstreamIdleTimeout` parameter.
 	// +optional
 	IdleTimeout PositiveDuration `json:"idleTimeout,omitempty"`
 }

@@ -4,7 +4,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ModelAutoscaler scales a model or one of its roles based on the requests that Gangway's own Gateway counts.
+// ModelAutoscaler scales a model or one of its roles based on the requests that Gangway's Gateway counts.
 // Since: Gangway 0.3.0.
 //
 // +kubebuilder:object:root=true
@@ -51,12 +51,12 @@ type ModelAutoscalerList struct {
 // +kubebuilder:validation:XValidation:rule="self.maxReplicas >= self.minReplicas",fieldPath=".maxReplicas",messageExpression="'%d is less than minReplicas, which is %d: raise maxReplicas or lower minReplicas'.format([self.maxReplicas, self.minReplicas])"
 // +kubebuilder:validation:XValidation:rule="!has(self.schedules) || self.schedules.all(w, w.minReplicas <= self.maxReplicas)",fieldPath=".schedules",messageExpression="self.schedules.map(w, w.minReplicas > self.maxReplicas, 'schedule \"%s\" has minReplicas %d, which is more than maxReplicas (%d): raise maxReplicas or lower minReplicas in the schedule'.format([w.name, w.minReplicas, self.maxReplicas]))[0]"
 type ModelAutoscalerSpec struct {
-	// ScaleTargetRef is the object to scale. It cannot be changed.
+	// ScaleTargetRef is the object to scale. This field is immutable.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed: create another ModelAutoscaler"
 	ScaleTargetRef ScaleTargetRef `json:"scaleTargetRef"`
 
-	// MinReplicas is the minimum number of replicas and must be at least 1. To scale an idle model to zero, set its
-	// gatewayRef.scaleToZero.
+	// MinReplicas is the minimum number of replicas and must be at least 1. To scale an idle model to zero, set
+	// `gatewayRef.scaleToZero` on the model.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:XValidation:rule="self >= 1",message="must be at least 1: to scale an idle model to zero, set gatewayRef.scaleToZero on the model"
@@ -67,22 +67,23 @@ type ModelAutoscalerSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// TargetRequests is the desired number of open and waiting sequences per replica. Most requests count as one sequence. A
-	// request with several prompts, or with n greater than 1, counts once per completion. If unset, the target is 75% of a
-	// replica's capacity, which leaves headroom while new replicas load.
+	// TargetRequests is the desired number of in-flight and queued sequences per replica. Most requests count as one
+	// sequence. A request with several prompts, or with `n` greater than 1, counts once per completion. If unset, the
+	// target is 75% of a replica's capacity, which leaves headroom while new replicas load.
 	// +optional
 	// +kubebuilder:example=24
 	// +kubebuilder:validation:Minimum=1
 	TargetRequests int32 `json:"targetRequests,omitempty"`
 
-	// ScaleDownDelay is how long the load must stay low before the autoscaler removes replicas. At most half of the replicas
-	// are removed per period. Replicas that are still loading when their traffic burst ends are removed sooner.
+	// ScaleDownDelay is how long the load must stay low before the autoscaler removes replicas. The autoscaler removes
+	// at most half of the replicas within each delay period. Replicas that were added for a traffic burst are removed
+	// sooner if they are still loading when the burst ends.
 	// +optional
 	// +kubebuilder:default="5m"
 	ScaleDownDelay PositiveDuration `json:"scaleDownDelay,omitempty"`
 
-	// Schedules raise minReplicas at certain times, such as working hours. If schedules overlap, the highest value applies.
-	// An active schedule also scales a model up from zero and keeps it running.
+	// Schedules lists the schedules that raise `minReplicas` at certain times, such as working hours. If schedules
+	// overlap, the highest value applies. An active schedule also scales a model up from zero and keeps it running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=map
@@ -91,52 +92,55 @@ type ModelAutoscalerSpec struct {
 	Schedules *[]ScheduleWindow `json:"schedules,omitempty"` // A pointer keeps the type comparable.
 }
 
-// ScaleTargetRef references an object in the ModelAutoscaler's namespace.
+// ScaleTargetRef references an object. The object must be in the ModelAutoscaler's namespace.
 //
 // +kubebuilder:validation:XValidation:rule="self.kind != 'ModelServing' || self.apiVersion == 'workload.serving.volcano.sh/v1alpha1'",fieldPath=".apiVersion",message="must be workload.serving.volcano.sh/v1alpha1 for a ModelServing"
 // +kubebuilder:validation:XValidation:rule="self.kind != 'VLLMService' || self.apiVersion == 'aiinfra.example.com/v1alpha1'",fieldPath=".apiVersion",message="must be aiinfra.example.com/v1alpha1 for a VLLMService"
 // +kubebuilder:validation:XValidation:rule="self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'",fieldPath=".apiVersion",message="must be gangway.dev/v1alpha1 for a RoleScalingAdapter"
 type ScaleTargetRef struct {
-	// APIVersion of the target.
+	// APIVersion is the API version of the target.
 	// +kubebuilder:example="workload.serving.volcano.sh/v1alpha1"
 	// +kubebuilder:validation:MaxLength=253
 	APIVersion string `json:"apiVersion"`
 
-	// Kind determines what is scaled: a ModelServing's ServingGroups, a VLLMService's Pods or a RoleScalingAdapter's role
-	// replicas.
+	// Kind determines what is scaled: a ModelServing's ServingGroups, a VLLMService's Pods, or a RoleScalingAdapter's
+	// role replicas.
 	// +kubebuilder:example=ModelServing
 	// +kubebuilder:validation:Enum=ModelServing;VLLMService;RoleScalingAdapter
 	Kind string `json:"kind"`
 
-	// Name of the target.
+	// Name is the name of the target.
 	// +kubebuilder:example=qwen
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",message="must be the name of an object in the same namespace: lower-case letters, digits, '-' and '.'"
 	Name string `json:"name"`
 }
 
-// ModelAutoscalerStatus is the observed state of a ModelAutoscaler. It is not updated while the load is steady.
+// ModelAutoscalerStatus is the observed state of a ModelAutoscaler. The status is not updated while the load is
+// steady.
 type ModelAutoscalerStatus struct {
 	// ObservedGeneration is the most recent generation that Gangway has processed.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Requests is the number of open and waiting requests at the last status update. Gangway also updates the status if this
-	// number remains inaccurate by a factor of two.
+	// Requests is the number of in-flight and queued requests at the last status update. Gangway also updates the
+	// status if the actual number differs from this value by a factor of two for some time.
 	// +optional
 	Requests int32 `json:"requests"`
 
-	// TargetRequests is the effective target, in sequences per replica. It is unset until a replica's capacity is known.
+	// TargetRequests is the effective target, in sequences per replica. This field is unset until a replica's capacity
+	// is known.
 	// Since: Gangway 0.4.0.
 	// +optional
 	TargetRequests int32 `json:"targetRequests,omitempty"`
 
-	// TargetRequestsSource describes where targetRequests comes from.
+	// TargetRequestsSource describes where `targetRequests` comes from.
 	// Since: Gangway 0.4.0.
 	// +optional
 	TargetRequestsSource string `json:"targetRequestsSource,omitempty"`
 
-	// DesiredReplicas is the number of replicas that the autoscaler requests. It is unset while the autoscaler is inactive.
+	// DesiredReplicas is the number of replicas that the autoscaler requests. This field is unset while the autoscaler
+	// is inactive.
 	// +optional
 	DesiredReplicas int32 `json:"desiredReplicas,omitempty"`
 
@@ -148,12 +152,12 @@ type ModelAutoscalerStatus struct {
 	// +optional
 	LastScaleTime *metav1.Time `json:"lastScaleTime,omitempty"`
 
-	// Schedule reports the active schedule. It is unset while the autoscaler is inactive.
+	// Schedule reports the active schedule. This field is unset while the autoscaler is inactive.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Schedule *ScheduleStatus `json:"schedule,omitempty"`
 
-	// Conditions contains the Ready condition.
+	// Conditions contains the `Ready` condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -4,7 +4,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// RoleScalingAdapter lets a HorizontalPodAutoscaler, KEDA or kubectl scale one role of a ModelServing.
+// RoleScalingAdapter lets you scale one role of a ModelServing with a HorizontalPodAutoscaler, KEDA, or `kubectl`.
 // Since: Gangway 0.1.0.
 //
 // +kubebuilder:object:root=true
@@ -29,7 +29,8 @@ type RoleScalingAdapter struct {
 
 	// The default tells tools such as Flux that Gangway has not processed a new object yet.
 
-	// Status is the observed state.
+	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
+	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status RoleScalingAdapterStatus `json:"status,omitempty"`
@@ -46,22 +47,23 @@ type RoleScalingAdapterList struct {
 
 // RoleScalingAdapterSpec is the desired state of a RoleScalingAdapter.
 type RoleScalingAdapterSpec struct {
-	// ModelServing is the name of a ModelServing in the same namespace. It cannot be changed.
+	// ModelServing is the name of a ModelServing in the same namespace. This field is immutable.
 	// +kubebuilder:example=sample
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed: create another RoleScalingAdapter"
 	ModelServing string `json:"modelServing"`
 
-	// Role is the name of the role. It cannot be changed.
+	// Role is the name of the role. This field is immutable.
 	// +kubebuilder:example=decode
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=12
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed: create another RoleScalingAdapter"
 	Role string `json:"role"`
 
-	// Replicas is the desired total number of role replicas across all ServingGroups. Gangway rounds it up so that every
-	// ServingGroup has the same number. If unset, Gangway sets it to the current number.
+	// Replicas is the desired total number of role replicas across all ServingGroups. Gangway rounds the value up so
+	// that every ServingGroup has the same number of replicas. If unset, Gangway sets this field to the current number
+	// of role replicas.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
@@ -81,7 +83,7 @@ type RoleScalingAdapterStatus struct {
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
-	// Conditions contains the Ready condition.
+	// Conditions contains the `Ready` condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -9,7 +9,7 @@ import (
 const TokenPolicyKind = "TokenPolicy"
 
 // TokenPolicy authenticates clients with API keys or single sign-on (SSO), enforces limits, and records usage on
-// Gangway's own Gateway.
+// Gangway's Gateway.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -32,7 +32,7 @@ type TokenPolicy struct {
 	// Spec is the desired state.
 	Spec TokenPolicySpec `json:"spec"`
 
-	// Status reports the Accepted and ResolvedRefs conditions for each affected Gateway.
+	// Status reports the `Accepted` and `ResolvedRefs` conditions for each affected Gateway.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -53,8 +53,9 @@ type TokenPolicyList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute) || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute) || has(c.requestsPerMinute))",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
 // +kubebuilder:validation:XValidation:rule="!has(self.queue) || self.onLimit == 'queue'",message="needs onLimit: queue: set it, or remove this field",fieldPath=".queue"
 type TokenPolicySpec struct {
-	// TargetRefs lists Gateways, ListenerSets, HTTPRoutes or GRPCRoutes in the same namespace. Use sectionName to select a
-	// listener or rule. All targets share the same counters.
+	// TargetRefs lists the Gateways, ListenerSets, HTTPRoutes, or GRPCRoutes that the policy applies to. Targets must
+	// be in the same namespace as the policy. Use `sectionName` to select a listener or rule. All targets share the
+	// same rate limit counters.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
@@ -77,9 +78,10 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.name) || self.exists_one(b, has(b.name) && b.name == a.name))",message="lists a name twice: give each issuer a unique name"
 	JWT []TokenPolicyIssuer `json:"jwt,omitempty"`
 
-	// AllowedClients restricts the targets to the listed clients. Other clients receive a 404 response and do not see the
-	// models in /v1/models. The names refer to clients of the nearest policy with apiKeys or jwt, starting with this one. If
-	// no such policy exists, all requests are rejected.
+	// AllowedClients lists the only clients that can access the targets. Other clients receive a 404 response and do
+	// not see the models in `/v1/models`. If this policy sets `apiKeys` or `jwt`, the names refer to its clients.
+	// Otherwise, the names refer to the clients of the nearest parent policy that sets either field. If no such policy
+	// exists, all requests are rejected.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +listType=set
@@ -90,30 +92,30 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="size(self) > 0",message="must not be empty, because no client could use the targets: list a client, or remove this field to allow all"
 	AllowedClients []string `json:"allowedClients,omitzero"`
 
-	// TokensPerMinute limits the sum of input and output tokens.
+	// TokensPerMinute is the maximum number of input and output tokens, combined, per minute.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TokensPerMinute int64 `json:"tokensPerMinute,omitempty"`
 
-	// TokensPerHour limits the sum of input and output tokens.
+	// TokensPerHour is the maximum number of input and output tokens, combined, per hour.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TokensPerHour int64 `json:"tokensPerHour,omitempty"`
 
-	// RequestsPerMinute limits requests, regardless of HTTP method.
+	// RequestsPerMinute is the maximum number of requests per minute, regardless of HTTP method.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 
-	// Burst is a multiplier from 0.01 to 60 for the per-minute limits. For example, 1.5 lets a previously idle client
-	// immediately use 90 seconds' worth of its limit.
+	// Burst is a multiplier from 0.01 to 60 for the per-minute limits. For example, with a value of 1.5, a client that
+	// was idle can immediately use 1.5 times its per-minute limit.
 	// Default: 1.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self >= 0.01 && self <= 60.0",message="must be a factor from 0.01 to 60, such as 1.5, not a number of tokens"
 	Burst float64 `json:"burst,omitempty"`
 
-	// Scope determines whether limits are counted per client, per model, or per user that a client's requests identify. If
-	// none of a route's policies sets apiKeys, all requests count as one client.
+	// Scope determines whether limits apply per client, per model, or per end user of a client. If none of a route's
+	// policies sets `apiKeys` or `jwt`, all requests count as coming from one client.
 	// +optional
 	// +kubebuilder:default=apiKey
 	// +kubebuilder:validation:Enum=apiKey;model;user
@@ -125,7 +127,8 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:Enum=reject;queue;warn
 	OnLimit string `json:"onLimit,omitempty"`
 
-	// Queue limits queued requests. Requests beyond these limits receive a 429 response.
+	// Queue limits how many requests can be queued and for how long. Requests that exceed these limits receive a 429
+	// response.
 	// +optional
 	Queue *TokenPolicyQueue `json:"queue,omitempty"`
 
@@ -136,15 +139,16 @@ type TokenPolicySpec struct {
 	ReservedOutputTokens int32 `json:"reservedOutputTokens,omitempty"`
 
 	// Priority orders the requests that are waiting for a model, highest first. If several of a route's policies set a
-	// client's priority, the lowest applies. If none does, the priority is 0.
+	// client's priority, the lowest value applies. If no policy sets one, the priority is 0.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
 	// +kubebuilder:validation:Maximum=1000
 	Priority *int32 `json:"priority,omitempty"`
 
-	// MaxOpenRequests limits running and waiting inference requests per counter in each proxy Pod. onLimit determines what
-	// happens to additional requests.
+	// MaxOpenRequests is the maximum number of in-flight and queued inference requests for each client, model, or user,
+	// depending on `scope`. Each proxy Pod enforces the limit separately. The `onLimit` field determines what happens
+	// to additional requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -159,7 +163,7 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:MaxItems=1000
 	Prices []TokenPolicyPrice `json:"prices,omitempty"`
 
-	// Budget limits each client's daily or monthly usage, regardless of scope.
+	// Budget limits each client's daily or monthly usage, regardless of `scope`.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Budget *TokenPolicyBudget `json:"budget,omitempty"`
@@ -170,12 +174,14 @@ type TokenPolicySpec struct {
 	// +optional
 	UserBudget *TokenPolicyBudget `json:"userBudget,omitempty"`
 
-	// Usage records each client's usage per model when set to {}. Setting prices or a budget also enables recording.
+	// Usage records each client's usage per model if you set this field to `{}`. Setting `prices` or a budget also
+	// enables recording.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Usage *TokenPolicyUsage `json:"usage,omitempty"`
 
-	// Clients overrides limits, models or priority for specific clients, and maps tokens to clients.
+	// Clients overrides the limits, allowed models, or priority for specific clients. This field also maps OIDC tokens
+	// to clients.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=map
@@ -189,44 +195,45 @@ type TokenPolicySpec struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.priority) || has(self.maxOpenRequests) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.claimValues) || has(self.models) || has(self.budget) || has(self.userBudget) || has(self.userHeader)",message="has no effect: set priority or maxOpenRequests, one of the limits tokensPerMinute, tokensPerHour and requestsPerMinute, or claimValues, models, budget, userBudget or userHeader"
 type TokenPolicyClient struct {
-	// Name must match an entry in the apiKeys Secret, unless you set claimValues. In a policy without apiKeys or jwt, it
-	// refers to a client of the nearest parent policy.
+	// Name is the name of the client. Unless you set `claimValues`, the name must match an entry in the `apiKeys`
+	// Secret. In a policy without `apiKeys` or `jwt`, the name refers to a client of the nearest parent policy.
 	// +kubebuilder:example=batch
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`
 	Name string `json:"name"`
 
-	// Priority overrides the policy's value.
+	// Priority overrides the policy's `priority` for this client.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
 	// +kubebuilder:validation:Maximum=1000
 	Priority *int32 `json:"priority,omitempty"`
 
-	// MaxOpenRequests overrides the policy's value.
+	// MaxOpenRequests overrides the policy's `maxOpenRequests` for this client.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MaxOpenRequests int32 `json:"maxOpenRequests,omitempty"`
 
-	// TokensPerMinute overrides the policy's value, unless scope is model.
+	// TokensPerMinute overrides the policy's `tokensPerMinute` for this client, unless `scope` is `model`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TokensPerMinute int64 `json:"tokensPerMinute,omitempty"`
 
-	// TokensPerHour overrides the policy's value, unless scope is model.
+	// TokensPerHour overrides the policy's `tokensPerHour` for this client, unless `scope` is `model`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TokensPerHour int64 `json:"tokensPerHour,omitempty"`
 
-	// RequestsPerMinute overrides the policy's value, unless scope is model.
+	// RequestsPerMinute overrides the policy's `requestsPerMinute` for this client, unless `scope` is `model`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 
-	// ClaimValues assigns a token to this client if its clientClaim contains one of these values. If several clients match,
-	// the first is used. For a named issuer, write NAME:VALUE, which matches only that issuer's tokens.
+	// ClaimValues maps OIDC tokens to this client. A token matches if the claim specified by `clientClaim` contains one
+	// of these values. If a token matches several clients, Gangway uses the first one. For a named issuer, use the form
+	// `NAME:VALUE`, which matches only that issuer's tokens.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=set
@@ -237,8 +244,8 @@ type TokenPolicyClient struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	ClaimValues *[]string `json:"claimValues,omitempty"` // A pointer keeps the type comparable.
 
-	// Models restricts the client to these model names. Other names return 404 and are hidden from /v1/models. List each
-	// alias and adapter separately.
+	// Models restricts the client to these model names. Requests for other names receive a 404 response, and
+	// `/v1/models` does not list those names. List each alias and adapter separately.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=set
@@ -249,18 +256,19 @@ type TokenPolicyClient struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Models *[]string `json:"models,omitempty"` // A pointer keeps the type comparable.
 
-	// Budget replaces the policy's entire budget.
+	// Budget replaces the policy's entire `budget` for this client.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Budget *TokenPolicyBudget `json:"budget,omitempty"`
 
-	// UserBudget replaces the policy's entire userBudget.
+	// UserBudget replaces the policy's entire `userBudget` for this client.
 	// Since: Gangway 0.7.0.
 	// +optional
 	UserBudget *TokenPolicyBudget `json:"userBudget,omitempty"`
 
-	// UserHeader is the header that an application, such as a chat UI, uses to identify each request's user. It applies only
-	// to this policy's API keys that were created with --for-users. The header is not forwarded to the engine.
+	// UserHeader is the header that an application, such as a chat UI, uses to identify each request's user. The header
+	// is honored only for this policy's API keys that were created with `--for-users`. The header is not forwarded to
+	// the engine.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=X-OpenWebUI-User-Email
@@ -275,21 +283,21 @@ type TokenPolicyClient struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.jwksURL) || has(self.service) || self.jwksURL.startsWith('https://') || !self.issuer.startsWith('https://')",message="must use https, like the issuer: change this URL, or set service for a server in the cluster",fieldPath=".jwksURL"
 type TokenPolicyIssuer struct {
-	// Issuer must exactly match the iss claim in the tokens.
+	// Issuer is the issuer's identifier, which must exactly match the `iss` claim in its tokens.
 	// +kubebuilder:example="https://login.example.com/realms/staff"
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#]*)?$')",message="must be an https or http URL without user, query and fragment: copy the claim iss of a token"
 	Issuer string `json:"issuer"`
 
-	// Name is the prefix for this issuer's claimValues, as in NAME:VALUE. You can leave one issuer unnamed, and all other
-	// values apply to that issuer.
+	// Name identifies this issuer in `claimValues` entries of the form `NAME:VALUE`. You can leave one issuer unnamed.
+	// Entries that do not start with an issuer's name apply to the unnamed issuer.
 	// +optional
 	// +kubebuilder:example=cluster
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="must contain only lowercase letters, digits and -, such as cluster"
 	Name string `json:"name,omitempty"`
 
-	// Audiences lists the accepted audiences. A token's audienceClaim must contain one of them.
+	// Audiences lists the accepted audiences. The claim specified by `audienceClaim` must contain one of these values.
 	// +listType=set
 	// +kubebuilder:example={llm}
 	// +kubebuilder:validation:MinItems=1
@@ -298,7 +306,7 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	Audiences []string `json:"audiences"`
 
-	// AudienceClaim is the claim that contains the audience, such as client_id in Amazon Cognito access tokens.
+	// AudienceClaim is the claim that contains the audience, such as `client_id` in Amazon Cognito access tokens.
 	// Since: Gangway 0.6.0.
 	// Default: aud.
 	// +optional
@@ -307,8 +315,8 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:MaxLength=256
 	AudienceClaim string `json:"audienceClaim,omitempty"`
 
-	// ClientClaim is the claim that is matched against each client's claimValues. It can contain a string or a list of
-	// strings.
+	// ClientClaim is the claim that is matched against each client's `claimValues`. The claim can contain a string or a
+	// list of strings.
 	// +optional
 	// +kubebuilder:default=sub
 	// +kubebuilder:example=groups
@@ -316,9 +324,9 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:MaxLength=256
 	ClientClaim string `json:"clientClaim,omitempty"`
 
-	// UserClaim is the claim that identifies the user for usage records and userBudget. Choose a claim that users cannot
-	// edit. If a token omits the claim, Gangway uses sub. Gangway stores a token's user only if an applicable policy sets
-	// userClaim or userBudget.
+	// UserClaim is the claim that identifies the user for usage records and `userBudget`. Choose a claim that users
+	// cannot edit. If a token omits the claim, Gangway uses the `sub` claim. Gangway stores a token's user only if an
+	// applicable policy sets `userClaim` or `userBudget`.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=preferred_username
@@ -326,14 +334,14 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:MaxLength=256
 	UserClaim string `json:"userClaim,omitempty"`
 
-	// AllowUnlisted accepts valid tokens that do not match any client. The client name is then derived from the issuer and
-	// the clientClaim value. With a public issuer, this setting grants access to anyone who can obtain a token for the
-	// audience.
+	// AllowUnlisted specifies whether to accept valid tokens that do not match any client. Gangway derives the client
+	// name for such a token from the issuer and the value of the claim specified by `clientClaim`. With a public
+	// issuer, this setting grants access to anyone who can obtain a token for the audience.
 	// +optional
 	AllowUnlisted bool `json:"allowUnlisted,omitempty"`
 
-	// JWKSURL is the URL of the issuer's signing keys. Set it if the issuer's URL has no discovery document, as with AD FS
-	// access tokens.
+	// JWKSURL is the URL of the issuer's signing keys. Set this field if the issuer does not publish a discovery
+	// document under its URL, as is the case for AD FS access tokens.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="https://login.example.com/adfs/discovery/keys"
@@ -341,12 +349,14 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user and fragment: copy jwks_uri from the issuer's metadata"
 	JWKSURL string `json:"jwksURL,omitempty"`
 
-	// Service provides the issuer's signing keys, instead of the host in jwksURL or issuer.
+	// Service references the Service from which Gangway fetches the issuer's signing keys, instead of using the host in
+	// `jwksURL` or `issuer`.
 	// +optional
 	Service *TokenPolicyIssuerService `json:"service,omitempty"`
 
-	// CAConfigMap is the name of a ConfigMap in the same namespace whose ca.crt key contains the key server's CA
-	// certificates. The server must use HTTPS. If unset, public CAs are trusted.
+	// CAConfigMap is the name of a ConfigMap in the same namespace. The ConfigMap's `ca.crt` key contains the CA
+	// certificates for the server that provides the signing keys. The server must use HTTPS. If unset, Gangway trusts
+	// public CAs.
 	// +optional
 	// +kubebuilder:example=company-ca
 	// +kubebuilder:validation:MinLength=1
@@ -362,19 +372,20 @@ type TokenPolicyIssuerService struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
 
-	// Namespace of the Service. A cross-namespace reference requires a ReferenceGrant.
+	// Namespace is the namespace of the Service. A cross-namespace reference requires a ReferenceGrant.
 	// +optional
 	// +kubebuilder:example=sign-in
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace,omitempty"`
 
-	// Port of the Service.
+	// Port is the port of the Service.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
 
-	// Scheme is the port's protocol. It defaults to the scheme of jwksURL, or otherwise of issuer.
+	// Scheme is the protocol that the port uses. If unset, Gangway uses the scheme of `jwksURL`, or the scheme of
+	// `issuer` if `jwksURL` is also unset.
 	// +optional
 	// +kubebuilder:validation:Enum=http;https
 	Scheme string `json:"scheme,omitempty"`
@@ -382,8 +393,9 @@ type TokenPolicyIssuerService struct {
 
 // TokenPolicyPrice is a model's price per million tokens. All prices and budgets in a policy use the same currency.
 type TokenPolicyPrice struct {
-	// Model is the object name of the model or AIService, not the name in requests. The price covers all of its names,
-	// aliases and adapters. NAMESPACE/NAME takes precedence over NAME, which matches in every namespace.
+	// Model is the name of the Kubernetes object for the model or AIService, not the model name that clients send in
+	// requests. The price applies to all of the model's names, aliases, and adapters. An entry in the form `NAME`
+	// matches in every namespace, but an entry in the form `NAMESPACE/NAME` takes precedence.
 	// +kubebuilder:example=coder
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=317
@@ -393,12 +405,12 @@ type TokenPolicyPrice struct {
 	// +kubebuilder:example="0.20"
 	Input TokenPolicyAmount `json:"input"`
 
-	// CachedInput is the price for input tokens that the server found in its cache.
+	// CachedInput is the price per million input tokens that the server found in its cache.
 	// +optional
 	// +kubebuilder:example="0.02"
 	CachedInput TokenPolicyAmount `json:"cachedInput,omitempty"`
 
-	// CacheWrite is the price for input tokens that a provider, such as Anthropic, reports as cache writes.
+	// CacheWrite is the price per million input tokens that a provider, such as Anthropic, reports as cache writes.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="0.25"
@@ -416,7 +428,7 @@ type TokenPolicyPrice struct {
 // +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')",message="must be a decimal number in quotes, with up to 9 digits before the point and 6 after it: write it like \"0.20\", without a currency"
 type TokenPolicyAmount string
 
-// TokenPolicyBudget limits a client's or user's usage per calendar day or month (UTC).
+// TokenPolicyBudget limits usage. Periods are calendar days or months in UTC.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.cost) || has(self.tokens)",message="has no effect: set cost or tokens"
 type TokenPolicyBudget struct {
@@ -426,13 +438,14 @@ type TokenPolicyBudget struct {
 	// +kubebuilder:validation:Enum=Day;Month
 	Per string `json:"per,omitempty"`
 
-	// Cost limits the total cost, based on prices.
+	// Cost is the maximum total cost per period, calculated from `prices`.
 	// +optional
 	// +kubebuilder:example="500"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^[0.]+$')",message="must be more than 0: raise it, or remove the client's keys and claimValues"
 	Cost TokenPolicyAmount `json:"cost,omitempty"`
 
-	// Tokens limits the sum of input and output tokens. If you also set cost, the first limit reached applies.
+	// Tokens is the maximum number of input and output tokens, combined, per period. If you also set `cost`, the budget
+	// is exhausted when either limit is reached.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	Tokens int64 `json:"tokens,omitempty"`
@@ -444,28 +457,31 @@ type TokenPolicyBudget struct {
 	OnLimit string `json:"onLimit,omitempty"`
 }
 
-// TokenPolicyUsage enables usage recording. It has no fields.
+// TokenPolicyUsage enables usage recording. This type has no fields.
 type TokenPolicyUsage struct{}
 
 // TokenPolicyKeys specifies where API keys are stored.
 type TokenPolicyKeys struct {
-	// Secret is the name of a Secret in the same namespace. Each entry maps a client name to its API keys, one per line. The
-	// kubectl gangway key command stores only hashes.
+	// Secret is the name of a Secret in the same namespace. Each entry maps a client name to its API keys, one per
+	// line. The `kubectl gangway key` command stores only hashes of the keys.
 	// +kubebuilder:example=api-keys
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Secret string `json:"secret"`
 }
 
-// TokenPolicyQueue limits queued requests per counter in each proxy Pod.
+// TokenPolicyQueue limits queued requests. Each proxy Pod applies the limits per client, model, or user, depending on
+// `scope`.
 type TokenPolicyQueue struct {
-	// MaxRequests is the number of requests that can wait. Default: 100.
+	// MaxRequests is the maximum number of queued requests.
+	// Default: 100.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	MaxRequests int32 `json:"maxRequests,omitempty"`
 
-	// TimeoutSeconds is how long a request can wait. Default: 60.
+	// TimeoutSeconds is the maximum time that a request can wait in the queue.
+	// Default: 60.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600

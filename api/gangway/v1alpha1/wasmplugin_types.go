@@ -24,7 +24,7 @@ type WasmPlugin struct {
 	// Spec is the desired state.
 	Spec WasmPluginSpec `json:"spec"`
 
-	// Status reports the Accepted and ResolvedRefs conditions for each Gateway.
+	// Status reports the `Accepted` and `ResolvedRefs` conditions for each Gateway.
 	// +optional
 	Status gatewayv1.PolicyStatus `json:"status,omitzero"`
 }
@@ -40,27 +40,27 @@ type WasmPluginList struct {
 
 // WasmPluginSpec is the desired state of a WasmPlugin.
 type WasmPluginSpec struct {
-	// TargetRefs lists Gateways, ListenerSets, HTTPRoutes or GRPCRoutes in the same namespace. Use sectionName to select a
-	// listener or rule.
+	// TargetRefs lists the Gateways, ListenerSets, HTTPRoutes, or GRPCRoutes that the plugin applies to. Targets must
+	// be in the same namespace as the WasmPlugin. Use `sectionName` to select a listener or rule.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:XValidation:rule="self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])",message="use the group gateway.networking.k8s.io and the kind Gateway, ListenerSet, HTTPRoute or GRPCRoute"
 	TargetRefs []gatewayv1.LocalPolicyTargetReferenceWithSectionName `json:"targetRefs"`
 
-	// Wasm specifies the module's source. Set one of url, configMap or inline.
+	// Wasm specifies the module's source. Set one of `url`, `configMap`, or `inline`.
 	Wasm WasmSource `json:"wasm"`
 
-	// RootID is the name under which the module registers the plugin, if any. Envoy calls it root_id, and Istio calls it
-	// pluginName.
+	// RootID is the name under which the module registers the plugin, if any. This field corresponds to `root_id` in
+	// Envoy and `pluginName` in Istio.
 	// +optional
 	// +kubebuilder:example=add_header
 	// +kubebuilder:validation:MaxLength=256
 	RootID string `json:"rootID,omitempty"`
 
-	// Hooks selects when the plugin runs. Use onRequest for requests, onStreamChunk for event stream bodies, and onResponse
-	// for all other parts of responses.
-	// Default: all.
+	// Hooks selects when the plugin runs. Use `onRequest` for requests, `onStreamChunk` for event stream bodies, and
+	// `onResponse` for all other parts of responses.
+	// Default: all hooks.
 	// +optional
 	// +listType=set
 	// +kubebuilder:example={"onRequest"}
@@ -77,7 +77,8 @@ type WasmPluginSpec struct {
 	// +optional
 	Sandbox WasmSandbox `json:"sandbox,omitzero"`
 
-	// FailOpen lets requests bypass the plugin if it fails or cannot be loaded. Otherwise, they receive a 503 response.
+	// FailOpen lets requests bypass the plugin if it fails or cannot be loaded. If this field is `false`, those
+	// requests receive a 503 response.
 	// +optional
 	FailOpen bool `json:"failOpen,omitempty"`
 }
@@ -93,18 +94,18 @@ const (
 	WasmHookOnStreamChunk WasmHook = "onStreamChunk"
 )
 
-// WasmSource is a module of at most 32 MiB, optionally compressed with gzip.
+// WasmSource locates a module. The module can be up to 32 MiB and can be compressed with gzip.
 // +kubebuilder:validation:XValidation:rule="[has(self.url), has(self.configMap), has(self.inline)].exists_one(x, x)",message="set exactly one of url, configMap and inline"
 // +kubebuilder:validation:XValidation:rule="!has(self.url) || has(self.sha256)",message="sha256 is required with url; add the file's checksum from sha256sum"
 type WasmSource struct {
-	// URL is where the control plane downloads the module from.
+	// URL is the address from which the control plane downloads the module.
 	// +optional
 	// +kubebuilder:example="https://plugins.example.com/deny-text.wasm"
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.startsWith('https://')",message="must begin with https://; for other sources, put the module into a ConfigMap"
 	URL string `json:"url,omitempty"`
 
-	// ConfigMap references a module in the same namespace.
+	// ConfigMap references a ConfigMap in the same namespace that contains the module.
 	// +optional
 	ConfigMap *WasmConfigMapReference `json:"configMap,omitempty"`
 
@@ -115,7 +116,7 @@ type WasmSource struct {
 	// +kubebuilder:validation:MaxLength=1048576
 	Inline string `json:"inline,omitempty"`
 
-	// SHA256 is the file's checksum. It is required if you set url.
+	// SHA256 is the SHA-256 checksum of the module file. This field is required if you set `url`.
 	// +optional
 	// +kubebuilder:example="93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476"
 	// +kubebuilder:validation:MaxLength=64
@@ -125,14 +126,14 @@ type WasmSource struct {
 
 // WasmConfigMapReference is a file in a ConfigMap.
 type WasmConfigMapReference struct {
-	// Name of the ConfigMap.
+	// Name is the name of the ConfigMap.
 	// +kubebuilder:example=deny-text
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 
 	// Key is the ConfigMap key that contains the module.
-	// Default: the only key.
+	// Default: the ConfigMap's only key.
 	// +optional
 	// +kubebuilder:example=deny-text.wasm
 	// +kubebuilder:validation:MaxLength=253
@@ -141,8 +142,8 @@ type WasmConfigMapReference struct {
 
 // WasmSandbox limits a plugin's resources.
 type WasmSandbox struct {
-	// MaxMemoryBytes limits each instance's memory and the data that instances share. If unset, the limit is higher for
-	// request bodies larger than 512 KiB.
+	// MaxMemoryBytes limits each instance's memory and the data that instances share. If unset, the limit increases for
+	// requests with a body larger than 512 KiB.
 	// Default: 16777216.
 	// +optional
 	// +kubebuilder:validation:Minimum=65536

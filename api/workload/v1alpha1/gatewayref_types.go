@@ -7,13 +7,14 @@ type GatewayReference struct {
 	// The validating webhook checks the required fields instead of the schema: the API server reports
 	// schema errors first, and users would see the webhook's errors only after they have corrected those.
 
-	// Name of an existing Gateway. Required.
+	// Name is the name of an existing Gateway. Required.
 	// +optional
 	// +kubebuilder:example=llm-gateway
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// Namespace of the Gateway. Default: the namespace of the ModelServing.
+	// Namespace is the namespace of the Gateway.
+	// Default: the namespace of the ModelServing.
 	// +optional
 	// +kubebuilder:example=gateways
 	// +kubebuilder:validation:MaxLength=63
@@ -25,7 +26,7 @@ type GatewayReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	SectionName string `json:"sectionName,omitempty"`
 
-	// Host is the model's hostname. It can start with "*.". Required.
+	// Host is the model's hostname. The hostname can start with the wildcard prefix `*.`. Required.
 	// +optional
 	// +kubebuilder:example=llm.example.com
 	// +kubebuilder:validation:MaxLength=253
@@ -33,8 +34,9 @@ type GatewayReference struct {
 
 	// The lists are pointers, so that a GatewayReference can be compared with ==.
 
-	// Models lists the "model" values that route a request to this object. The engine must accept these names. Objects with
-	// different models can share a host. An object without models receives the host's remaining requests.
+	// Models lists the values of a request's `model` field that route the request to this object. The engine must
+	// accept these names. Objects that list different models can share a host. An object that omits this field receives
+	// all other requests for the host.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -43,9 +45,9 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Models *[]string `json:"models,omitempty"`
 
-	// Aliases are additional names for the first entry in models. Gangway's own Gateway rewrites "model" in requests and
-	// responses, so the engine does not need to accept aliases. Aliases follow the same rules as models and count toward the
-	// limit of 64.
+	// Aliases are additional names for the first entry in `models`. Gangway's Gateway rewrites the `model` field in
+	// requests and responses, so the engine does not need to accept aliases. Aliases follow the same rules as `models`,
+	// and the two lists together can contain up to 64 names.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -54,9 +56,10 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Aliases *[]string `json:"aliases,omitempty"`
 
-	// Weight is the model's traffic weight for its aliases. Models in one namespace split an alias's traffic if they all
-	// list the alias and set a weight. A conversation stays with one model. A model with weight 0 receives requests only if
-	// no other model has a server. This field requires Gangway's own data plane.
+	// Weight is the model's traffic weight for its aliases. Models in the same namespace split an alias's traffic if
+	// they all list the alias and set a weight. All requests in a conversation go to the same model. A model with a
+	// weight of 0 receives requests only if none of the other models has an available server. This field requires
+	// Gangway's data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example=90
@@ -64,27 +67,28 @@ type GatewayReference struct {
 	// +kubebuilder:validation:Maximum=1000000
 	Weight *int32 `json:"weight,omitempty"`
 
-	// Fallback is the model that serves a request if this model has no server, fails before producing output, or cannot
-	// admit the request from its queue in time. Specify a name that a model or HTTPRoute in this namespace serves on the
-	// same host. This field requires Gangway's own data plane.
+	// Fallback is the name of the model that serves a request when this model cannot. The fallback is used if this
+	// model has no available server, fails before producing output, or cannot admit the request from its queue in time.
+	// Specify a name that a model or HTTPRoute in this namespace serves on the same host. This field requires Gangway's
+	// data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="small"
 	// +kubebuilder:validation:MaxLength=256
 	Fallback string `json:"fallback,omitempty"`
 
-	// HoldRolloutOn selects which errors from a new revision hold its rollout. An error counts only if an old Pod then
-	// serves the same request. ServerErrors covers 500, 502 and error events before the first token. AllErrors adds 400, 404
-	// and 422, and retries those requests once on an old Pod. Never disables the check. This field requires Gangway's own
-	// data plane.
+	// HoldRolloutOn selects which errors from a new revision cause Gangway to hold the rollout. An error counts only if
+	// an old Pod then serves the same request successfully. `ServerErrors` counts 500 and 502 responses, and error
+	// events before the first token. `AllErrors` also counts 400, 404, and 422 responses, and retries those requests
+	// once on an old Pod. `Never` disables the check. This field requires Gangway's data plane.
 	// Since: Gangway 0.7.0.
 	// Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
 
-	// AllowedNamespaces lists the other namespaces that can share the host. Use "*" to allow all. Gangway reads this field
-	// only from the first object in the namespace that owns the host.
+	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. In the
+	// namespace that owns the host, only the first object's list takes effect.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -93,75 +97,78 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	AllowedNamespaces *[]string `json:"allowedNamespaces,omitempty"`
 
-	// Paths lists the path prefixes to forward. All other paths are blocked. Gangway's own Gateway exposes an operator path,
-	// such as /metrics or /v1/load_lora_adapter, only if you list that path or "/". The number of paths multiplied by the
-	// number of models and aliases must not exceed 128.
+	// Paths lists the path prefixes to forward. All other paths are blocked. Operator paths, such as `/metrics` and
+	// `/v1/load_lora_adapter`, control or inspect the engine. Gangway's Gateway exposes an operator path only if you
+	// list that path or `/`. The number of paths multiplied by the number of models and aliases must not exceed 128.
 	// Since: Gangway 0.3.0.
-	// Default: all paths, except operator paths on Gangway's own Gateway.
+	// Default: all paths, except operator paths on Gangway's Gateway.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"/v1"}
 	Paths *[]string `json:"paths,omitempty"`
 
-	// TransferParams controls request fields that make an engine connect to another engine, such as kv_transfer_params and
-	// bootstrap_host. Use Remove unless the client is a router. This field requires Gangway's own Gateway.
+	// TransferParams determines whether the Gateway forwards or removes request fields that make an engine connect to
+	// another engine, such as `kv_transfer_params` and `bootstrap_host`. Use `Remove` unless the client is a router.
+	// This field requires Gangway's Gateway.
 	// Since: Gangway 0.3.0.
 	// Default: Forward.
 	// +optional
 	// +kubebuilder:example=Remove
 	TransferParams TransferParamsPolicy `json:"transferParams,omitempty"`
 
-	// CORS lets web pages from other origins call the model. It requires Gateway API 1.5 or later CRDs.
+	// CORS lets web pages from other origins call the model. This field requires the CRDs from Gateway API 1.5 or
+	// later.
 	// Since: Gangway 0.3.0.
 	// +optional
 	CORS *GatewayCORS `json:"cors,omitempty"`
 
-	// Timeouts sets the HTTPRoute's timeouts.
+	// Timeouts sets the timeouts of the HTTPRoute. Gangway's Gateway has no timeout of its own, and Envoy Gateway ends
+	// a response after 15 seconds.
 	// Since: Gangway 0.2.0.
-	// Default: the Gateway's timeouts (none on Gangway's own Gateway, 15 seconds on Envoy Gateway).
+	// Default: the Gateway's timeouts.
 	// +optional
 	Timeouts *GatewayTimeouts `json:"timeouts,omitempty"`
 
-	// PrefillDecode sends each request to a prefill replica and a decode replica in the same ServingGroup. It requires
-	// Gangway's own Gateway. Other Gateways send requests only to the decode role.
+	// PrefillDecode sends each request to a prefill replica and a decode replica in the same ServingGroup. This field
+	// requires Gangway's Gateway. Third-party Gateways send requests only to the decode role.
 	// Since: Gangway 0.3.0.
 	// +optional
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
 
 	// Role is the role whose entry Pods receive traffic.
-	// Default: the first role, or the decode role with prefillDecode.
+	// Default: the first role, or the decode role if `prefillDecode` is set.
 	// +optional
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MaxLength=12
 	Role string `json:"role,omitempty"`
 
 	// Port is the container port that receives the traffic.
-	// Default: the first container port in the role's entry template, or 8000 if it has none.
+	// Default: the first container port in the role's entry template, or 8000 if the template declares no ports.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port *int32 `json:"port,omitempty"`
 
-	// DrainSeconds is how long an entry Pod keeps running after its last new request, so that open requests can finish.
-	// Gangway adds this delay to new Pods as a preStop hook, unless the engine's container already has one. Changing the
-	// value does not restart Pods. Use 0 to disable the delay.
+	// DrainSeconds is how long an entry Pod keeps running after its last new request, so that in-flight requests can
+	// finish. Gangway adds this delay to new Pods as a `preStop` hook, unless the engine's container already has one.
+	// Changing the value does not restart Pods. Use 0 to disable the delay.
 	// Since: Gangway 0.2.0.
 	// Default: 30.
 	// +optional
 	// +kubebuilder:example=120
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
-	// MaxDrainSeconds is the maximum time that a planned deletion or in-place update waits for open requests on Gangway's
-	// own Gateway. If the requests finish in time, the drainSeconds delay follows. Changing the value does not restart Pods.
-	// Use 0 to disable the wait.
+	// MaxDrainSeconds is the maximum time that a planned deletion or in-place update waits for the in-flight requests
+	// that Gangway's Gateway reports. If the requests finish in time, the Pod then continues to run for `drainSeconds`.
+	// Changing the value does not restart Pods. Use 0 to disable the wait.
 	// Since: Gangway 0.3.0.
-	// Default: 600, or 0 if drainSeconds is 0.
+	// Default: 600, or 0 if `drainSeconds` is 0.
 	// +optional
 	// +kubebuilder:example=1800
 	MaxDrainSeconds *int32 `json:"maxDrainSeconds,omitempty"`
 
-	// ScaleToZero deletes an idle model's Pods and recreates them on the next request, without changing spec.replicas. It
-	// requires Gangway's own Gateway.
+	// ScaleToZero deletes an idle model's Pods and recreates them on the next request, without changing
+	// `spec.replicas`. This field requires Gangway's Gateway.
 	// Since: Gangway 0.2.0.
 	// +optional
 	ScaleToZero *ScaleToZero `json:"scaleToZero,omitempty"`
@@ -178,33 +185,34 @@ const (
 	TransferParamsRemove TransferParamsPolicy = "Remove"
 )
 
-// HostStatus records an object's claim on a host, so that newer objects cannot take it.
+// HostStatus records an object's claim on a hostname, so that newer objects cannot take over the hostname.
 type HostStatus struct {
-	// Claim identifies the host that this status and the HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
+	// Claim identifies the host that this status and the `HostClaimed` condition describe, as
+	// `NAMESPACE/GATEWAY/LISTENER/HOST`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Claim string `json:"claim,omitempty"`
 
-	// Admitted is true if the object can use the host.
+	// Admitted is `true` if the object can use the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Admitted bool `json:"admitted"`
 
-	// AdmittedBy lists the UIDs of the objects that granted access and can revoke it. It is empty in the namespace that owns
-	// the host.
+	// AdmittedBy lists the UIDs of the objects that granted this object access to the host and can revoke that access.
+	// The list is empty for objects in the namespace that owns the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	AdmittedBy []types.UID `json:"admittedBy,omitempty"`
 
-	// Models lists the models and aliases that the object serves. The value "*" means that the object is the default for the
-	// host.
+	// Models lists the models and aliases that the object serves. The value `*` means that the object is the default
+	// for the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	Models []string `json:"models,omitempty"`
 
-	// Standby lists the names that the object takes over if another object in its namespace releases them.
+	// Standby lists the model names that the object takes over if another object in its namespace releases them.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic

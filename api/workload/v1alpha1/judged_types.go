@@ -22,7 +22,7 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	PodSelector string `json:"podSelector"`
 
-	// HoldRolloutOn specifies which errors count: ServerErrors or AllErrors.
+	// HoldRolloutOn specifies which errors count: `ServerErrors` or `AllErrors`.
 	// Since: Gangway 0.7.0.
 	HoldRolloutOn string `json:"holdRolloutOn"`
 
@@ -30,21 +30,22 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	Since metav1.Time `json:"since"`
 
-	// Failure is set if the revision fails the comparison. The revision's Pods then receive requests only if no other Pod
-	// can serve them.
+	// Failure is set if the revision is found to be failing, which ends the comparison. The revision's Pods then
+	// receive requests only if no other Pod can serve those requests.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`
 }
 
-// RevisionFailure is the evidence that a new revision fails requests that the old revision can serve. It omits engine
-// error messages, which can contain prompts.
+// RevisionFailure is the evidence that a new revision fails requests that the old revision can serve. The record
+// omits engine error messages, which can contain prompts.
 type RevisionFailure struct {
 	// Time is when Gangway marked the revision as failing.
 	// Since: Gangway 0.7.0.
 	Time metav1.Time `json:"time"`
 
-	// Requests is the number of requests that new Pods received in the preceding 10 minutes.
+	// Requests is the number of requests that new Pods received in the 10 minutes before the revision was marked as
+	// failing.
 	// Since: Gangway 0.7.0.
 	Requests int32 `json:"requests"`
 
@@ -64,7 +65,7 @@ type RevisionFailure struct {
 	// +listType=atomic
 	Clients []string `json:"clients,omitempty"`
 
-	// RequestIDs identifies some failed requests in the access log.
+	// RequestIDs lists the IDs of some of the failed requests, so that you can find them in the access log.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic

@@ -28,45 +28,46 @@ type ModelServingStatus struct {
 	// +optional
 	AvailableReplicas int32 `json:"availableReplicas"`
 
-	// ServingReplicas is the number of ServingGroups that can serve requests. A group can serve if every required role has a
-	// replica whose Pods are all Ready.
+	// ServingReplicas is the number of ServingGroups that can serve requests. A ServingGroup can serve requests if
+	// every required role has a replica whose Pods are all Ready.
 	// Since: Gangway 0.2.0.
 	// +optional
 	ServingReplicas int32 `json:"servingReplicas"`
 
-	// CurrentRevision is the name of the ControllerRevision of the ServingGroups that are not yet updated.
-	// With --status-revision=hash, this field contains only the hash.
+	// CurrentRevision is the name of the ControllerRevision of the ServingGroups that are not yet updated. With
+	// `--status-revision=hash`, this field contains only the hash.
 	// +optional
 	CurrentRevision string `json:"currentRevision,omitempty"`
 
-	// UpdateRevision is the name of the ControllerRevision of the current spec. With --status-revision=hash, this field
-	// contains only the hash.
+	// UpdateRevision is the name of the ControllerRevision of the current spec. With `--status-revision=hash`, this
+	// field contains only the hash.
 	// +optional
 	UpdateRevision string `json:"updateRevision,omitempty"`
 
-	// FallbackRevision is the name of the ControllerRevision that Gangway uses for recovery and scaling until a ServingGroup
-	// has served on the update revision.
+	// FallbackRevision is the name of the ControllerRevision that Gangway uses for recovery and scaling while the
+	// update revision is unproven. A revision is unproven until it has served successfully.
 	// Since: Gangway 0.2.0.
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
 
-	// LastServedRevision is the most recent ControllerRevision on which a ServingGroup served for minReadySeconds. It
-	// becomes the fallback revision if the template changes while no ServingGroup is serving. RoleRollingUpdate tracks it
-	// per role.
+	// LastServedRevision is the name of the most recent ControllerRevision on which a ServingGroup served for
+	// `minReadySeconds`. This revision becomes the fallback revision if the template changes while no ServingGroup is
+	// serving. With `RoleRollingUpdate`, Gangway tracks this revision separately for each role.
 	// Since: Gangway 0.4.0.
 	// +optional
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
 
-	// RolloutResumeTime is when the current rollout resumed after a pause, a scale to zero or a template change. Time that
-	// elapsed before then does not count toward progressDeadlineSeconds.
+	// RolloutResumeTime is when the current rollout resumed after it was paused, the model was scaled to zero, or the
+	// template changed. Time that elapsed before then does not count toward `progressDeadlineSeconds`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	RolloutResumeTime *metav1.Time `json:"rolloutResumeTime,omitempty"`
 
 	// Keeping the old meaning prevents an upgrade from replacing Pods.
 
-	// OrdinalPartitions lists the percentage partitions that still protect the lowest ordinals, as in Gangway 0.2.0. Gangway
-	// removes an entry when its partition or template changes.
+	// OrdinalPartitions lists the percentage partitions that still protect the lowest ordinals, as they did in Gangway
+	// 0.2.0. These entries prevent a Gangway upgrade from replacing Pods. Gangway removes an entry when its partition
+	// or template changes.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -75,12 +76,13 @@ type ModelServingStatus struct {
 	// Until then, revisions from Kthena or an earlier release are assumed to have the plugins in the spec, so that Pods do
 	// not restart.
 
-	// PluginsRecorded is true once the ControllerRevisions include spec.plugins.
+	// PluginsRecorded is `true` once the ControllerRevisions include `spec.plugins`. Until then, Gangway assumes that
+	// revisions created by Kthena or earlier Gangway versions use the plugins in the spec, so that Pods do not restart.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PluginsRecorded bool `json:"pluginsRecorded,omitempty"`
 
-	// CollisionCount counts revision hash collisions. Gangway includes it in the hash.
+	// CollisionCount counts revision hash collisions. Gangway includes this count when it computes the hash.
 	// +optional
 	CollisionCount *int32 `json:"collisionCount,omitempty"`
 
@@ -94,20 +96,21 @@ type ModelServingStatus struct {
 	// +listMapKey=name
 	Roles []RoleStatus `json:"roles,omitempty"`
 
-	// Recoveries lists the ServingGroups and role replicas that were recreated after a failure and are still in backoff or
-	// unavailable.
+	// Recoveries lists the ServingGroups and role replicas that were recreated after a failure and are either still in
+	// a backoff period or not yet available.
 	// +optional
 	// +listType=atomic
 	Recoveries []RecoveryStatus `json:"recoveries,omitempty"`
 
-	// FailedStarts lists the role replicas whose engines failed to start. It is set only if template.leaveFailingNodes
-	// applies.
+	// FailedStarts lists the role replicas whose engines failed to start. This field is set only if
+	// `template.leaveFailingNodes` is in effect.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	FailedStarts []FailedStartsStatus `json:"failedStarts,omitempty"`
 
-	// AvoidedNodes lists the nodes that role replicas were moved off in the last 24 hours. New Pods prefer other nodes.
+	// AvoidedNodes lists the nodes from which Gangway moved role replicas in the last 24 hours. New Pods prefer other
+	// nodes.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -115,7 +118,8 @@ type ModelServingStatus struct {
 
 	// The list distinguishes Gangway's own deletions from those made by other clients.
 
-	// Removals lists the deletions that Gangway has started but not finished.
+	// Removals lists the deletions that Gangway has started but not finished. Gangway uses this list to distinguish its
+	// own deletions from those made by other clients.
 	// +optional
 	// +listType=atomic
 	Removals []RemovalStatus `json:"removals,omitempty"`
@@ -127,14 +131,15 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	InPlaceUpdates []InPlaceUpdateStatus `json:"inPlaceUpdates,omitempty"`
 
-	// OpenRequests lists the draining entry Pods whose open requests are delaying a deletion or an in-place update.
+	// OpenRequests lists the draining entry Pods whose in-flight requests are delaying a deletion or an in-place
+	// update.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	OpenRequests []OpenRequestsStatus `json:"openRequests,omitempty"`
 
 	// UndrainablePods lists the Pods that still receive requests because a policy prevents Gangway from removing their
-	// label. Gangway deletes these Pods without waiting for open requests.
+	// label. Gangway deletes these Pods without waiting for in-flight requests.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -149,14 +154,15 @@ type ModelServingStatus struct {
 
 	// The list keeps a retried eviction from removing a replacement Pod.
 
-	// Drains lists the nodes that are being drained.
+	// Drains lists the nodes that are being drained. Gangway uses this list to keep a repeated eviction from removing a
+	// replacement Pod.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	Drains []DrainStatus `json:"drains,omitempty"`
 
-	// StandIns lists the ServingGroups and role replicas that replace a replica with a different ordinal. Gangway creates
-	// these replacements when a node is drained or disrupted, or a Pod cannot terminate.
+	// StandIns lists the ServingGroups and role replicas that were created to replace a replica that has a different
+	// ordinal. Gangway creates these replacements when a node is drained or disrupted, or when a Pod cannot terminate.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -168,15 +174,15 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Groups []GroupStatus `json:"groups,omitempty"`
 
-	// SurgeReplicas is the number of ServingGroups that a rollout added beyond spec.replicas.
+	// SurgeReplicas is the number of ServingGroups that a rollout added beyond `spec.replicas`.
 	// +optional
 	SurgeReplicas int32 `json:"surgeReplicas,omitempty"`
 
-	// Address is the model's URL. It is set once the route is accepted.
+	// Address is the model's URL. This field is set once the route is accepted.
 	// +optional
 	Address string `json:"address,omitempty"`
 
-	// Host records this object's claim on gatewayRef.host.
+	// Host records this object's claim on `gatewayRef.host`.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Host *HostStatus `json:"host,omitempty"`
@@ -187,33 +193,34 @@ type ModelServingStatus struct {
 	// +optional
 	NameSplit *NameSplitStatus `json:"nameSplit,omitempty"`
 
-	// Weights lists the current download, followed by up to 10 earlier downloads for rollbacks.
+	// Weights lists the current download of the model weights, followed by up to 10 earlier downloads that are recorded
+	// for rollbacks.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
 	Weights []WeightsStatus `json:"weights,omitempty"`
 
-	// JudgedRevisions lists the revisions whose responses the Gateway checks: the one being rolled out, and failed revisions
-	// that are still relevant.
+	// JudgedRevisions lists the revisions whose responses the Gateway checks for errors. The list contains the revision
+	// being rolled out and any failed revisions that are still relevant.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	JudgedRevisions []JudgedRevision `json:"judgedRevisions,omitempty"`
 
-	// Turn is the model swapping state. It is set only while a model with yieldSeconds is running.
+	// Turn is the state of model swapping. This field is set only while a model that sets `yieldSeconds` is running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Turn *TurnStatus `json:"turn,omitempty"`
 
-	// Conditions contains the Ready, Available, Progressing, UpdateInProgress, GangSchedulingReady, RouteReady,
-	// CoordinatedRoleRolloutBlocked and WeightsReady conditions.
+	// Conditions contains the `Ready`, `Available`, `Progressing`, `UpdateInProgress`, `GangSchedulingReady`,
+	// `RouteReady`, `CoordinatedRoleRolloutBlocked`, and `WeightsReady` conditions.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// NameSplitStatus lists the routed model names that only some revisions serve.
+// NameSplitStatus lists the routed model names that only some of the model's revisions serve.
 type NameSplitStatus struct {
 	// Earlier lists the names that only earlier revisions serve.
 	// +optional
@@ -232,9 +239,10 @@ type NameSplitStatus struct {
 	Divisions []DivisionStatus `json:"divisions,omitempty"`
 }
 
-// DivisionStatus describes, for autoscalers, how a rollout divides replicas between revisions.
+// DivisionStatus describes how a rollout divides replicas between revisions. Autoscalers use this information.
 type DivisionStatus struct {
-	// Role is empty in the entry for the ServingGroups. For a role, minReplicas and partition apply per ServingGroup.
+	// Role is the name of the role that this entry describes. This field is empty if the entry describes the
+	// ServingGroups. For a role, `minReplicas` and `partition` apply per ServingGroup.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Role string `json:"role,omitempty"`
@@ -247,7 +255,7 @@ type DivisionStatus struct {
 	// Since: Gangway 0.7.0.
 	Update int32 `json:"update"`
 
-	// MinReplicas is the number of replicas needed to serve every name.
+	// MinReplicas is the minimum number of replicas needed to serve every model name.
 	// Since: Gangway 0.7.0.
 	// +optional
 	MinReplicas int32 `json:"minReplicas,omitempty"`
@@ -257,9 +265,9 @@ type DivisionStatus struct {
 	// +optional
 	Partition *intstr.IntOrString `json:"partition,omitempty"`
 
-	// Growth determines which revision new replicas use. With Update, replicas beyond the partition use the update revision.
-	// With Paused or Unproven, they use an earlier revision. Proportional keeps the current ratio. An empty value means
-	// unknown.
+	// Growth determines which revision new replicas use. With `Update`, replicas beyond the partition use the update
+	// revision. With `Paused` or `Unproven`, new replicas use an earlier revision. With `Proportional`, new replicas
+	// keep the current ratio between the revisions. This field is empty if the behavior is unknown.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Growth string `json:"growth,omitempty"`
@@ -275,7 +283,7 @@ const (
 
 // RoleStatus counts the replicas of one role across all ServingGroups.
 type RoleStatus struct {
-	// Name of the role.
+	// Name is the name of the role.
 	Name string `json:"name"`
 
 	// Replicas is the number of role replicas whose Pods all exist.
@@ -287,20 +295,20 @@ type RoleStatus struct {
 	// UpdatedReplicas is the number of role replicas that use the current template.
 	UpdatedReplicas int32 `json:"updatedReplicas"`
 
-	// CurrentRevision is the name of the ControllerRevision that new replicas use if the rollout is paused or the partition
-	// protects them. It is set only with RoleRollingUpdate.
+	// CurrentRevision is the name of the ControllerRevision used for new replicas that are created while the rollout is
+	// paused or that the partition protects. This field is set only with `RoleRollingUpdate`.
 	// Since: Gangway 0.3.0.
 	// +optional
 	CurrentRevision string `json:"currentRevision,omitempty"`
 
-	// FallbackRevision is a working ControllerRevision that Gangway uses until the new template has served. With
-	// ServingGroupRollingUpdate, it is set only while the role is scaled to zero.
+	// FallbackRevision is the name of a known working ControllerRevision that Gangway uses until the new template has
+	// served successfully. With `ServingGroupRollingUpdate`, this field is set only while the role is scaled to zero.
 	// Since: Gangway 0.3.0.
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
 
-	// LastServedRevision is the most recent ControllerRevision on which a replica stayed Ready for minReadySeconds. It is
-	// set only with RoleRollingUpdate.
+	// LastServedRevision is the most recent ControllerRevision on which a replica stayed Ready for `minReadySeconds`.
+	// This field is set only with `RoleRollingUpdate`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
@@ -308,14 +316,14 @@ type RoleStatus struct {
 
 // OrdinalPartitionStatus records a percentage partition that behaves as in Gangway 0.2.0.
 type OrdinalPartitionStatus struct {
-	// Role is the role that the partition applies to. It is empty if the partition applies to ServingGroups.
+	// Role is the role that the partition applies to. This field is empty if the partition applies to ServingGroups.
 	// +optional
 	Role string `json:"role,omitempty"`
 
-	// Partition is the percentage at the time of the upgrade.
+	// Partition is the percentage at the time of the Gangway upgrade.
 	Partition string `json:"partition"`
 
-	// TemplateHash identifies the update revision, or the role's template, at the time of the upgrade.
+	// TemplateHash identifies the update revision, or the role's template, at the time of the Gangway upgrade.
 	TemplateHash string `json:"templateHash"`
 }
 
@@ -324,28 +332,29 @@ type RecoveryStatus struct {
 	// Group is the name of the ServingGroup.
 	Group string `json:"group"`
 
-	// RoleID identifies the role replica, such as "prefill-0". It is empty for an entire ServingGroup.
+	// RoleID identifies the role replica, such as `prefill-0`. This field is empty if the entry describes an entire
+	// ServingGroup.
 	// +optional
 	RoleID string `json:"roleID,omitempty"`
 
 	// Count is the number of recoveries since the replica last stayed Ready for 10 minutes.
 	Count int32 `json:"count"`
 
-	// LastRecoveryTime is when the replica was last recreated and its backoff began. The backoff is 10 seconds and doubles
-	// with each recovery after the second, up to 5 minutes.
+	// LastRecoveryTime is when the replica was last recreated and its backoff began. The backoff starts at 10 seconds
+	// and doubles with each recovery after the second, up to 5 minutes.
 	LastRecoveryTime metav1.Time `json:"lastRecoveryTime"`
 
-	// ProgressingSince is when the role replica was first recreated after it was last fully Ready. progressDeadlineSeconds
-	// counts from this time.
+	// ProgressingSince is when Gangway first recreated the role replica after the replica stopped being fully Ready.
+	// The `progressDeadlineSeconds` period starts at this time.
 	// +optional
 	ProgressingSince *metav1.Time `json:"progressingSince,omitempty"`
 
-	// Revision is the replica's ControllerRevision. If the partition protects the replica, Gangway recreates it from this
-	// revision.
+	// Revision is the replica's ControllerRevision. If the partition protects the replica, Gangway recreates the
+	// replica from this revision.
 	// +optional
 	Revision string `json:"revision,omitempty"`
 
-	// Lost is true while the replica awaits recovery because another client deleted one of its Pods.
+	// Lost is `true` while the replica awaits recovery because another API client deleted one of its Pods.
 	// +optional
 	Lost bool `json:"lost,omitempty"`
 
@@ -377,16 +386,16 @@ type RemovalStatus struct {
 	// +optional
 	Pod string `json:"pod,omitempty"`
 
-	// CreatedUntil is the creationTimestamp of the newest object to delete. Newer objects are kept.
+	// CreatedUntil is the `creationTimestamp` of the newest object to delete. Objects created after this time are kept.
 	CreatedUntil metav1.Time `json:"createdUntil"`
 
-	// Reason explains the deletion, for example Rollout, ScaleDown or Recovery.
+	// Reason explains the deletion, for example `Rollout`, `ScaleDown`, or `Recovery`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 }
 
-// OpenRequestsStatus is the latest report from Gangway's own Gateway about a draining entry Pod.
+// OpenRequestsStatus is the latest report from Gangway's Gateway about a draining entry Pod.
 type OpenRequestsStatus struct {
 	// Group is the name of the ServingGroup.
 	Group string `json:"group"`
@@ -394,10 +403,10 @@ type OpenRequestsStatus struct {
 	// Pod is the name of the Pod.
 	Pod string `json:"pod"`
 
-	// Count is the number of open requests and unread KV cache transfers.
+	// Count is the number of in-flight requests and unread KV cache transfers.
 	Count int32 `json:"count"`
 
-	// Deadline is when gatewayRef.maxDrainSeconds expires.
+	// Deadline is when `gatewayRef.maxDrainSeconds` expires.
 	Deadline metav1.Time `json:"deadline"`
 }
 
@@ -415,10 +424,10 @@ type InPlaceUpdateStatus struct {
 	// Revision is the ControllerRevision with the new images.
 	Revision string `json:"revision"`
 
-	// Time is when the step started, after any wait for open requests.
+	// Time is when the step started, after any wait for in-flight requests.
 	Time metav1.Time `json:"time"`
 
-	// TimedOut is true once rolloutStrategy.progressDeadlineSeconds has elapsed.
+	// TimedOut is `true` once `rolloutStrategy.progressDeadlineSeconds` has elapsed.
 	// +optional
 	TimedOut bool `json:"timedOut,omitempty"`
 }
@@ -433,7 +442,8 @@ type EvictionStatus struct {
 
 	// The record must expire because the API server might reject the eviction for another reason.
 
-	// Time is when the eviction was admitted. The record expires after 2 minutes.
+	// Time is when the eviction was admitted. The record expires after 2 minutes, because the API server might have
+	// rejected the eviction for another reason.
 	Time metav1.Time `json:"time"`
 }
 
@@ -442,11 +452,12 @@ type DrainStatus struct {
 	// Node is the name of the node.
 	Node string `json:"node"`
 
-	// Pods are the names of the Pods.
+	// Pods lists the names of the Pods.
 	// +listType=atomic
 	Pods []string `json:"pods"`
 
-	// Refused lists the Pods whose eviction was rejected to maintain the evictionStrategy minimum.
+	// Refused lists the Pods whose eviction was rejected to maintain the minimum availability that `evictionStrategy`
+	// specifies.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -460,7 +471,7 @@ type DrainStatus struct {
 	// +listType=atomic
 	Admitted []AdmittedEviction `json:"admitted,omitempty"`
 
-	// Time is when an eviction was recently requested. The record expires 2 minutes later.
+	// Time is the time of a recent request to evict one of the Pods. The record expires 2 minutes after this time.
 	Time metav1.Time `json:"time"`
 }
 
@@ -478,25 +489,25 @@ type StandInStatus struct {
 	// Group is the name of the ServingGroup.
 	Group string `json:"group"`
 
-	// RoleID identifies the role replica. It is empty for an entire ServingGroup.
+	// RoleID identifies the role replica. This field is empty if the entry describes an entire ServingGroup.
 	// +optional
 	RoleID string `json:"roleID,omitempty"`
 
 	// Position is the ordinal that partitions and scaling use for this replica.
 	Position int32 `json:"position"`
 
-	// Node is the node that the original replica is leaving. It is empty once the replacement has taken over.
+	// Node is the node that the original replica is leaving. This field is empty once the replacement has taken over.
 	// +optional
 	Node string `json:"node,omitempty"`
 }
 
-// GroupStatus records ServingGroup state that must outlive the group's Pods.
+// GroupStatus records the state of a ServingGroup that must persist after its Pods are deleted.
 type GroupStatus struct {
-	// Name of the ServingGroup.
+	// Name is the name of the ServingGroup.
 	Name string `json:"name"`
 
-	// MinRoleReplicas is the number of replicas per role that the gang requires. It is set while new, unscheduled replicas
-	// keep this number below the spec.
+	// MinRoleReplicas is the number of replicas per role that the gang requires. This field is set while that number is
+	// lower than the spec requires because new replicas are not yet scheduled.
 	// +optional
 	MinRoleReplicas map[string]int32 `json:"minRoleReplicas,omitempty"`
 
@@ -518,8 +529,8 @@ type ReplacementStatus struct {
 	// Time is when the step started.
 	Time metav1.Time `json:"time"`
 
-	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. Their capacity is reserved
-	// for the new Pods.
+	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. The capacity that
+	// these replicas used is reserved for the new Pods.
 	// +optional
 	ScheduledReplicas map[string]int32 `json:"scheduledReplicas,omitempty"`
 }

@@ -7,7 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled.
+// ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled, which means
+// that either all of them are scheduled or none are.
 // Since: Gangway 0.1.0.
 //
 // +kubebuilder:object:root=true
@@ -34,7 +35,8 @@ type ModelServing struct {
 
 	// The default tells tools such as Flux that Gangway has not processed a new object yet.
 
-	// Status is the observed state.
+	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
+	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +optional
 	Status ModelServingStatus `json:"status,omitempty"`
@@ -57,8 +59,9 @@ type ModelServingSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// SchedulerName selects the scheduler for all Pods. With "volcano", each ServingGroup is gang scheduled. Gang scheduling
-	// also works with "default-scheduler" if you set gangPolicy and the cluster serves the Kubernetes PodGroup API.
+	// SchedulerName selects the scheduler for all Pods. With `volcano`, each ServingGroup is gang scheduled. Gang
+	// scheduling also works with `default-scheduler` if you set `gangPolicy` and the cluster serves the Kubernetes
+	// PodGroup API.
 	// +optional
 	// +kubebuilder:default=volcano
 	SchedulerName string `json:"schedulerName,omitempty"`
@@ -66,14 +69,14 @@ type ModelServingSpec struct {
 	// Template describes one ServingGroup.
 	Template ServingGroup `json:"template"`
 
-	// Weights downloads the model from the Hugging Face Hub and pins it to one commit. Containers find the files in
-	// the $(MODEL_PATH) directory.
+	// Weights configures Gangway to download the model from the Hugging Face Hub, pinned to one commit. Containers can
+	// read the files from the `$(MODEL_PATH)` directory.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Weights *WeightsSpec `json:"weights,omitempty"`
 
-	// RecoveryPolicy determines whether Gangway recreates the role replica or the entire ServingGroup when a Pod fails. With
-	// None, Gangway recreates only Pods that were deleted or are in the Failed phase.
+	// RecoveryPolicy determines whether Gangway recreates the role replica or the entire ServingGroup when a Pod fails.
+	// With `None`, Gangway recreates only Pods that were deleted or are in the `Failed` phase.
 	// +optional
 	// +kubebuilder:default=RoleRecreate
 	// +kubebuilder:validation:Enum=ServingGroupRecreate;RoleRecreate;None
@@ -83,7 +86,8 @@ type ModelServingSpec struct {
 	// +optional
 	RolloutStrategy *RolloutStrategy `json:"rolloutStrategy,omitempty"`
 
-	// Plugins modify the Pods in the order listed. Changing them starts a rollout.
+	// Plugins lists the plugins that modify the Pods, in the order in which they are applied. Changing this list starts
+	// a rollout.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	Plugins []PluginSpec `json:"plugins,omitempty"`
@@ -99,9 +103,10 @@ type ModelServingSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
 
-	// MinReadySeconds is how long a ServingGroup or role replica must serve before rollouts, evictions and scale-down treat
-	// it as stable. Until then, a new revision remains unproven, although the replica already receives requests. Use this
-	// field if your load balancer registers Pods slowly, or if new versions might fail on their first requests.
+	// MinReadySeconds is how long a ServingGroup or role replica must serve before rollouts, evictions, and scale-down
+	// treat it as stable. The replica receives requests immediately, but Gangway does not consider a new revision to be
+	// working until this time has passed. Use this field if your load balancer registers Pods slowly, or if new
+	// versions might fail on their first requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example=60
@@ -124,24 +129,25 @@ const (
 
 // ServingGroup describes the Pods that together serve one copy of the model.
 type ServingGroup struct {
-	// RestartGracePeriodSeconds is how long a Pod has to become Ready after a container restart before the recovery policy
-	// applies. Use 0 to apply the policy immediately, or -1 to never apply it. Deleted and failed Pods have no grace period.
+	// RestartGracePeriodSeconds is the time allowed for a Pod to become Ready after a container restart. After this
+	// time, the recovery policy applies. Use 0 to apply the policy immediately, or `-1` to never apply it. Deleted and
+	// failed Pods have no grace period.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=-1
 	RestartGracePeriodSeconds *int64 `json:"restartGracePeriodSeconds,omitempty"`
 
-	// ProgressDeadlineSeconds is how long a recreated role replica has to become Ready before Gangway recreates its
-	// ServingGroup. A rollout that makes no progress for this long is reported as stalled.
+	// ProgressDeadlineSeconds is the time allowed for a recreated role replica to become Ready. After this time,
+	// Gangway recreates the entire ServingGroup. A rollout that makes no progress for this long is reported as stalled.
 	// +optional
 	// +kubebuilder:default=1800
 	// +kubebuilder:validation:Minimum=1
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
-	// LeaveFailingNodes moves a replica to another node after three failed engine startups, provided that its revision has
-	// served before.
+	// LeaveFailingNodes specifies whether Gangway moves a replica to another node after its engine fails to start three
+	// times on the same node. Gangway moves the replica only if its revision has served successfully before.
 	// Since: Gangway 0.7.0.
-	// Default: true, except with recoveryPolicy None.
+	// Default: `true`, unless `recoveryPolicy` is `None`.
 	// +optional
 	LeaveFailingNodes *bool `json:"leaveFailingNodes,omitempty"`
 
@@ -153,7 +159,7 @@ type ServingGroup struct {
 	// +optional
 	NetworkTopology *NetworkTopology `json:"networkTopology,omitempty"`
 
-	// Roles are the parts of a ServingGroup, for example prefill and decode.
+	// Roles lists the roles that make up a ServingGroup, for example `prefill` and `decode`.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MinItems=1
@@ -172,21 +178,21 @@ type GangPolicy struct {
 
 // NetworkTopology limits how far apart in the network Volcano can place the Pods.
 type NetworkTopology struct {
-	// GroupPolicy applies to all Pods of a ServingGroup.
+	// GroupPolicy is the topology constraint for all Pods of a ServingGroup.
 	// +optional
 	GroupPolicy *NetworkTopologySpec `json:"groupPolicy,omitempty"`
 
-	// RolePolicy applies to the Pods of each role replica.
+	// RolePolicy is the topology constraint for the Pods of each role replica.
 	// +optional
 	RolePolicy *NetworkTopologySpec `json:"rolePolicy,omitempty"`
 }
 
-// NetworkTopologySpec restricts Pods to part of the network. It mirrors the same type in Volcano's PodGroup
-// API (scheduling.volcano.sh/v1beta1).
+// NetworkTopologySpec restricts Pods to part of the network. This type mirrors the type of the same name in
+// Volcano's PodGroup API (`scheduling.volcano.sh/v1beta1`).
 //
 // +kubebuilder:validation:XValidation:rule="!(has(self.highestTierAllowed) && has(self.highestTierName))",message="set highestTierAllowed or highestTierName, not both"
 type NetworkTopologySpec struct {
-	// Mode determines whether the constraint is required (hard) or preferred (soft).
+	// Mode determines whether the constraint is required (`hard`) or preferred (`soft`).
 	// +optional
 	// +kubebuilder:default=hard
 	// +kubebuilder:validation:Enum=hard;soft
@@ -197,7 +203,7 @@ type NetworkTopologySpec struct {
 	// +kubebuilder:validation:Minimum=0
 	HighestTierAllowed *int `json:"highestTierAllowed,omitempty"`
 
-	// HighestTierName specifies the highest tier by name, as an alternative to highestTierAllowed.
+	// HighestTierName specifies the highest tier by name, as an alternative to `highestTierAllowed`.
 	// +optional
 	// +kubebuilder:example=rack
 	// +kubebuilder:validation:MaxLength=253
@@ -206,8 +212,8 @@ type NetworkTopologySpec struct {
 
 // Role is one part of a ServingGroup. Each role replica consists of an entry Pod and its worker Pods.
 type Role struct {
-	// Name must be unique among the roles. It can contain lowercase letters, digits and "-". A letter must precede the
-	// first "-".
+	// Name is the name of the role, which must be unique within the ServingGroup. The name can contain lowercase
+	// letters, digits, and hyphens. A letter must precede the first hyphen.
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=12
@@ -229,29 +235,30 @@ type Role struct {
 	// +kubebuilder:validation:Minimum=0
 	WorkerReplicas int32 `json:"workerReplicas,omitempty"`
 
-	// WorkerTemplate describes the worker Pods. It is required if workerReplicas is greater than 0, unless the vllm or
-	// sglang plugin derives it from entryTemplate.
+	// WorkerTemplate describes the worker Pods. This field is required if `workerReplicas` is greater than 0, unless
+	// the `vllm` or `sglang` plugin derives the worker template from `entryTemplate`.
 	// +optional
 	WorkerTemplate *PodTemplateSpec `json:"workerTemplate,omitempty"`
 
-	// MaxUnavailable is the number or percentage of this role's replicas that can be unavailable during a RoleRollingUpdate.
-	// Percentages round down, to a minimum of 1 if maxSurge is 0.
+	// MaxUnavailable is the number or percentage of this role's replicas that can be unavailable during a
+	// `RoleRollingUpdate`. Percentages are rounded down. If `maxSurge` is 0, the rounded value is at least 1.
 	// Default: 1.
 	// +optional
 	// +kubebuilder:example="50%"
 	// +kubebuilder:validation:XIntOrString
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// Partition excludes replicas from a RoleRollingUpdate. If you specify a number, replicas with a lower ordinal are not
-	// updated. If you specify a percentage, that fraction of the replicas (rounded up) keeps the current template.
+	// Partition excludes replicas from a `RoleRollingUpdate`. If you specify a number, replicas with a lower ordinal
+	// are not updated. If you specify a percentage, that fraction of the replicas (rounded up) keeps the current
+	// template.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:example=2
 	// +kubebuilder:validation:XIntOrString
 	Partition *intstr.IntOrString `json:"partition,omitempty"`
 
-	// MaxSurge is the number or percentage of extra replicas that a RoleRollingUpdate can add to this role in each
-	// ServingGroup. Percentages round up.
+	// MaxSurge is the number or percentage of extra replicas that a `RoleRollingUpdate` can add to this role in each
+	// ServingGroup. Percentages are rounded up.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1
@@ -265,12 +272,12 @@ type PodTemplateSpec struct {
 	// +optional
 	Metadata *PodMetadata `json:"metadata,omitempty"`
 
-	// Spec is the Pod specification. You can omit it only in the workerTemplate of a role without workers.
+	// Spec is the Pod specification. You can omit this field only in the `workerTemplate` of a role without workers.
 	// +optional
 	Spec corev1.PodSpec `json:"spec"`
 }
 
-// PodMetadata is the part of a Pod's metadata that a template may set.
+// PodMetadata is the part of a Pod's metadata that a template can set.
 type PodMetadata struct {
 	// Labels are added to the Pod. Gangway's own labels take precedence.
 	// +optional
@@ -285,13 +292,14 @@ type PodMetadata struct {
 
 // RolloutStrategy controls how template changes are rolled out.
 type RolloutStrategy struct {
-	// Type is the unit that a rollout replaces: ServingGroups or role replicas.
+	// Type selects whether a rollout replaces entire ServingGroups or individual role replicas.
 	// +optional
 	// +kubebuilder:default=ServingGroupRollingUpdate
 	// +kubebuilder:validation:Enum=ServingGroupRollingUpdate;RoleRollingUpdate
 	Type RolloutStrategyType `json:"type,omitempty"`
 
-	// RollingUpdateConfiguration limits a rollout. With RoleRollingUpdate, only its maxUnavailable field applies.
+	// RollingUpdateConfiguration limits how many ServingGroups a rollout changes at a time. With `RoleRollingUpdate`,
+	// only the `maxUnavailable` field applies.
 	// +optional
 	RollingUpdateConfiguration *RollingUpdateConfiguration `json:"rollingUpdateConfiguration,omitempty"`
 
@@ -299,32 +307,33 @@ type RolloutStrategy struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// UpdateMethod determines how Pods are updated. If only images change, InPlace keeps the Pods and restarts their
-	// containers. In all other cases, Gangway deletes and recreates the Pods.
+	// UpdateMethod determines how Pods are updated. With `InPlace`, Gangway keeps the Pods and restarts their
+	// containers if only images change. In all other cases, Gangway deletes and recreates the Pods.
 	// Default: Recreate.
 	// +optional
 	// +kubebuilder:validation:Enum=Recreate;InPlace
 	UpdateMethod string `json:"updateMethod,omitempty"`
 
-	// ProgressDeadlineSeconds is how long Pods have to become Ready during an in-place update before the recovery policy
-	// applies.
+	// ProgressDeadlineSeconds is the time allowed for Pods to become Ready during an in-place update. After this time,
+	// the recovery policy applies.
 	// Default: 1800.
 	// +kubebuilder:example=600
 	// +optional
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
-	// RoleCoordination synchronizes roles during a RoleRollingUpdate. It applies to all roles unless you list specific ones
-	// in roles. maxSkew is the percentage by which a role can be ahead of the slowest role. Each entry in dependencies
-	// specifies a role and, in dependsOn, the roles that it calls. A called role gets a new replica before its callers do,
-	// and keeps an old replica until its callers have none.
+	// RoleCoordination keeps the progress of roles aligned during a `RoleRollingUpdate`. Coordination applies to all
+	// roles unless you list specific ones in `roles`. The `maxSkew` field is the percentage by which a role can be
+	// ahead of the slowest role. Each entry in `dependencies` specifies a role and, in `dependsOn`, the roles that it
+	// calls. Gangway creates a new replica of a called role before it updates the callers. The called role keeps an old
+	// replica until its callers have no old replicas left.
 	// +kubebuilder:example={maxSkew:"25%"}
 	// +optional
 	RoleCoordination *apiextensionsv1.JSON `json:"roleCoordination,omitempty"`
 
-	// EvictionStrategy delays evictions, such as those from a node drain, to maintain a minimum availability. With
-	// protectionLevel ServingGroup (the default), minAvailable is the number of ServingGroups that must keep serving. With
-	// protectionLevel Role, roleMinAvailable sets the minimum number of Ready replicas per role in each ServingGroup. Both
-	// fields also accept percentages, which round up.
+	// EvictionStrategy delays evictions, such as those from a node drain, to maintain a minimum availability. If
+	// `protectionLevel` is `ServingGroup` (the default), `minAvailable` is the number of ServingGroups that must keep
+	// serving. If `protectionLevel` is `Role`, `roleMinAvailable` sets the minimum number of Ready replicas per role in
+	// each ServingGroup. Both fields also accept percentages, which are rounded up.
 	// +kubebuilder:example={minAvailable:2}
 	// +optional
 	EvictionStrategy *apiextensionsv1.JSON `json:"evictionStrategy,omitempty"`
@@ -346,14 +355,15 @@ const (
 // RollingUpdateConfiguration limits how many ServingGroups a rollout changes.
 type RollingUpdateConfiguration struct {
 	// MaxUnavailable is the number or percentage of ServingGroups that can stop serving during the rollout. Percentages
-	// round down, to a minimum of 1 if maxSurge is 0.
+	// are rounded down. If `maxSurge` is 0, the rounded value is at least 1.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:example="25%"
 	// +kubebuilder:validation:XIntOrString
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// MaxSurge is the number or percentage of extra ServingGroups that the rollout can create. Percentages round up.
+	// MaxSurge is the number or percentage of extra ServingGroups that the rollout can create. Percentages are rounded
+	// up.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1
@@ -371,16 +381,17 @@ type RollingUpdateConfiguration struct {
 
 // PluginSpec selects a built-in plugin that modifies Pods.
 type PluginSpec struct {
-	// Name is vllm, sglang, headless-service, lws-standard-labels or demo-pod-tweaks. Gangway ignores other names.
+	// Name is the name of the plugin: `vllm`, `sglang`, `headless-service`, `lws-standard-labels`, or
+	// `demo-pod-tweaks`. Gangway ignores other names.
 	// +kubebuilder:example=headless-service
 	Name string `json:"name"`
 
-	// Type of the plugin.
+	// Type is the type of the plugin.
 	// +optional
 	// +kubebuilder:default=BuiltIn
 	Type string `json:"type,omitempty"`
 
-	// Config configures the plugin. The demo-pod-tweaks plugin accepts runtimeClassName, annotations and env.
+	// Config configures the plugin. The `demo-pod-tweaks` plugin accepts `runtimeClassName`, `annotations`, and `env`.
 	// +kubebuilder:example={runtimeClassName:nvidia}
 	// +optional
 	Config *apiextensionsv1.JSON `json:"config,omitempty"`
@@ -392,12 +403,12 @@ type PluginSpec struct {
 
 // PluginScope selects roles and Pods.
 type PluginScope struct {
-	// Roles lists the role names.
+	// Roles lists the names of the roles that the plugin applies to.
 	// Default: all roles.
 	// +optional
 	Roles []string `json:"roles,omitempty"`
 
-	// Target is All, Entry or Worker.
+	// Target selects the Pods that the plugin modifies: `All`, `Entry`, or `Worker`.
 	// +optional
 	Target string `json:"target,omitempty"`
 }

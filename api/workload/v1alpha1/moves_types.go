@@ -21,13 +21,14 @@ const (
 	ReasonRevisionUnproven = "RevisionUnproven"
 )
 
-// FailedStartsStatus tracks a role replica's failed startups and moves until it serves or its revision changes.
+// FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. Gangway
+// keeps the record until the replica serves requests or its revision changes.
 type FailedStartsStatus struct {
 	// Group is the name of the ServingGroup.
 	// Since: Gangway 0.7.0.
 	Group string `json:"group"`
 
-	// RoleID identifies the role replica, such as "prefill-0".
+	// RoleID identifies the role replica, such as `prefill-0`.
 	// Since: Gangway 0.7.0.
 	RoleID string `json:"roleID"`
 
@@ -35,20 +36,21 @@ type FailedStartsStatus struct {
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// Nodes counts the failed startups per node since the last move, in order of first failure.
+	// Nodes lists the number of failed startups on each node since the replica was last moved. The nodes are listed in
+	// the order of their first failure.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Nodes []NodeFailuresStatus `json:"nodes,omitempty"`
 
-	// Moves lists the replica's moves, oldest first.
+	// Moves lists the replica's moves between nodes, oldest first.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Moves []MoveStatus `json:"moves,omitempty"`
 
-	// State is Moving, or the reason that a replica was not moved after three failed startups: AnotherReplicaMoves,
-	// NoOtherNode, MovingHasNotHelped or RevisionUnproven.
+	// State is `Moving` while Gangway moves the replica. Otherwise, this field explains why the replica was not moved
+	// after three failed startups: `AnotherReplicaMoves`, `NoOtherNode`, `MovingHasNotHelped`, or `RevisionUnproven`.
 	// Since: Gangway 0.7.0.
 	// +optional
 	State string `json:"state,omitempty"`

@@ -2,27 +2,29 @@ package v1alpha1
 
 // PrefillDecode configures the roles and protocol for disaggregated prefill and decode.
 type PrefillDecode struct {
-	// Protocol is the transfer protocol, which must match the engine. Required.
+	// Protocol is the KV cache transfer protocol, which must match the engine. Required.
 	// +optional
 	// +kubebuilder:example=vLLM
 	Protocol PrefillDecodeProtocol `json:"protocol,omitempty"`
 
-	// PrefillRole processes the prompt. The Gateway calls it on the decode role's port, unless its entry template lists only
-	// other ports. In that case, the Gateway uses the first listed port.
+	// PrefillRole is the name of the role that processes the prompt. The Gateway connects to this role on the same port
+	// as the decode role. If the prefill role's entry template declares only other ports, the Gateway uses the first of
+	// those ports.
 	// Default: prefill.
 	// +optional
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MaxLength=12
 	PrefillRole string `json:"prefillRole,omitempty"`
 
-	// DecodeRole generates the response.
+	// DecodeRole is the name of the role that generates the response.
 	// Default: decode.
 	// +optional
 	// +kubebuilder:example=decode
 	// +kubebuilder:validation:MaxLength=12
 	DecodeRole string `json:"decodeRole,omitempty"`
 
-	// MinPromptBytes is the size below which a prompt skips the prefill role. Only vLLM supports it.
+	// MinPromptBytes is the prompt size, in bytes, below which a request goes directly to the decode role. This field
+	// is supported only with vLLM.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:example=1024

@@ -4,7 +4,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // TurnStatus is the model swapping state of a running model.
 type TurnStatus struct {
-	// Start is set while no replica is serving.
+	// Start tracks the model's startup attempts. This field is set only while no replica is serving.
 	// +optional
 	Start *StartStatus `json:"start,omitempty"`
 
@@ -24,25 +24,27 @@ type TurnStatus struct {
 
 // StartStatus tracks a model's startup attempts across Pod replacements.
 type StartStatus struct {
-	// Time is when the model last scaled up from zero, served, or changed its Pod template. Earlier attempts do not count.
+	// Time is when the model last scaled up from zero or served requests, or when its Pod template last changed.
+	// Earlier startup attempts do not count.
 	Time metav1.Time `json:"time"`
 
 	// TemplateHash identifies the Pod template.
 	TemplateHash string `json:"templateHash"`
 
-	// LoadingSince is when a replica was scheduled. The progress deadline counts from this time.
+	// LoadingSince is when a replica was scheduled. The progress deadline is measured from this time.
 	// +optional
 	LoadingSince *metav1.Time `json:"loadingSince,omitempty"`
 
-	// FirstFailureTime is when the first attempt failed.
+	// FirstFailureTime is when the first startup attempt failed.
 	// +optional
 	FirstFailureTime *metav1.Time `json:"firstFailureTime,omitempty"`
 
-	// Failure reports the cause after a second failed attempt or a missed deadline.
+	// Failure is the cause of the startup failure. This field is set after a second attempt fails or the progress
+	// deadline passes.
 	// +optional
 	Failure string `json:"failure,omitempty"`
 
-	// FreesRoom is true while the model's Pods are terminating and releasing capacity.
+	// FreesRoom is `true` while the model's Pods are terminating and releasing capacity.
 	// +optional
 	FreesRoom bool `json:"freesRoom,omitempty"`
 

@@ -5,17 +5,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// WeightsSpec specifies a model on the Hugging Face Hub and where to download it: to a PersistentVolumeClaim, each node
-// or each Pod.
+// WeightsSpec specifies a model on the Hugging Face Hub and where to store its files: in a PersistentVolumeClaim
+// (PVC), on each node, or in each Pod.
 type WeightsSpec struct {
-	// Model is the repository name. It is required in a ModelServing and defaults to modelPath in a VLLMService.
+	// Model is the repository name. This field is required in a ModelServing. In a VLLMService, it defaults to
+	// `modelPath`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=Qwen/Qwen3-8B
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model,omitempty"`
 
-	// Revision is a branch, tag or commit. Gangway resolves it once and records the commit in status.weights.
+	// Revision is a branch, tag, or commit. Gangway resolves the revision once and records the commit in
+	// `status.weights`.
 	// Since: Gangway 0.4.0.
 	// Default: main.
 	// +optional
@@ -23,8 +25,8 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. Several models can share a claim. Without
-	// claimName or hostPath, each Pod downloads its own copy.
+	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. Several models can share a PVC. If you
+	// set neither `claimName` nor `hostPath`, each Pod downloads its own copy of the files.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=models
@@ -32,8 +34,8 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	ClaimName string `json:"claimName,omitempty"`
 
-	// HostPath is a node directory to use instead of a claim. Each node downloads the files once, into a subdirectory named
-	// after the namespace.
+	// HostPath is the directory in which each node stores the files, as an alternative to a PVC. Each node downloads
+	// the files once, into a subdirectory named after the namespace.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +kubebuilder:example=/var/lib/models
@@ -41,15 +43,15 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the name of a Secret that contains HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses this
-	// Secret.
+	// SecretName is the name of a Secret that contains `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
+	// uses this Secret.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=hugging-face
 	// +kubebuilder:validation:MaxLength=253
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the container image that runs the download. It must include python3 and huggingface_hub.
+	// Image is the container image that runs the download. The image must include `python3` and `huggingface_hub`.
 	// Since: Gangway 0.4.0.
 	// Default: the engine's image.
 	// +optional
@@ -67,8 +69,9 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:items:MaxLength=255
 	Include []string `json:"include,omitempty"`
 
-	// Additional lists other repositories to download to the same location, such as a draft model or an adapter. The engine
-	// finds them offline by repository name. weights.include does not apply to them.
+	// Additional lists other repositories to download to the same location, such as a draft model or an adapter. The
+	// engine can load these repositories by name without network access. The `weights.include` field does not apply to
+	// these repositories.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -89,7 +92,8 @@ type AdditionalWeights struct {
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model"`
 
-	// Revision is a branch, tag or commit. Gangway resolves it once and records the commit in status.weights.
+	// Revision is a branch, tag, or commit. Gangway resolves the revision once and records the commit in
+	// `status.weights`.
 	// Since: Gangway 0.7.0.
 	// Default: main.
 	// +optional
@@ -97,7 +101,8 @@ type AdditionalWeights struct {
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// Include lists patterns for the files to download, such as only a large model's tokenizer.
+	// Include lists patterns for the files to download. For example, you can download only the tokenizer of a large
+	// model.
 	// Since: Gangway 0.7.0.
 	// Default: the weights in one format, plus their supporting files.
 	// +optional
@@ -108,40 +113,40 @@ type AdditionalWeights struct {
 	Include []string `json:"include,omitempty"`
 }
 
-// WeightsJobPod supplements the settings that the download Pod inherits from the engine's Pods.
+// WeightsJobPod customizes the download Pod. The Pod inherits its other settings from the engine's Pods.
 type WeightsJobPod struct {
-	// Labels of the Pod and the Job.
+	// Labels are added to the download Pod and its Job.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +kubebuilder:example={team:chat}
 	Labels map[string]string `json:"labels,omitempty"`
 
-	// Annotations of the Pod.
+	// Annotations are added to the download Pod.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +kubebuilder:example={"karpenter.sh/do-not-disrupt":"true"}
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// Resources sets the download container's requests and limits. Gangway does not apply its default request or limit to
-	// resources that you list.
+	// Resources sets the download container's requests and limits. If you specify a resource here, Gangway applies
+	// neither a default request nor a default limit for that resource.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// NodeSelector replaces the engine's node selector and node affinity.
+	// NodeSelector replaces the node selector and node affinity that the download Pod inherits from the engine.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +kubebuilder:example={pool:downloads}
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 
-	// Tolerations replace the engine's tolerations, including GPU tolerations.
+	// Tolerations replace the tolerations that the download Pod inherits from the engine, including GPU tolerations.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
-	// InitContainers run before the download. They can mount the engine's volumes, and the claim as the "gangway-weights"
-	// volume.
+	// InitContainers lists containers that run before the download. These containers can mount the engine's volumes. To
+	// mount the PVC, use the volume name `gangway-weights`.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
@@ -154,11 +159,11 @@ type WeightsStatus struct {
 	// Since: Gangway 0.4.0.
 	Model string `json:"model"`
 
-	// Revision is the requested branch, tag or commit.
+	// Revision is the requested branch, tag, or commit.
 	// Since: Gangway 0.4.0.
 	Revision string `json:"revision"`
 
-	// ClaimName is the claim that stores the files, if any.
+	// ClaimName is the name of the PVC that stores the files, if any.
 	// Since: Gangway 0.4.0.
 	ClaimName string `json:"claimName"`
 
@@ -167,12 +172,12 @@ type WeightsStatus struct {
 	// +optional
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the Secret that Pods use to download the files when there is no claim.
+	// SecretName is the Secret that Pods use to download the files when no PVC is used.
 	// Since: Gangway 0.5.0.
 	// +optional
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the requested download image for Pods when there is no claim.
+	// Image is the requested image that Pods use to download the files when no PVC is used.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Image string `json:"image,omitempty"`
@@ -183,56 +188,57 @@ type WeightsStatus struct {
 	// +listType=atomic
 	Include []string `json:"include,omitempty"`
 
-	// EngineFormat is the format that the engine's flags request: Auto, HuggingFace or Mistral.
+	// EngineFormat is the format that the engine's flags request: `Auto`, `HuggingFace`, or `Mistral`.
 	// Since: Gangway 0.5.0.
 	// +optional
 	EngineFormat string `json:"engineFormat,omitempty"`
 
-	// Format is Mistral if the repository offers two formats and Gangway downloaded the Mistral format.
+	// Format is `Mistral` if the repository offers two formats and Gangway downloaded the Mistral format.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Format string `json:"format,omitempty"`
 
-	// Commit is the commit that the revision resolved to. It is set once Pods can use the commit. With a claim, that is when
-	// the download completes.
+	// Commit is the commit that the revision resolved to. This field is set once Pods can use the commit. If you use a
+	// PVC, the field is set when the download completes.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Commit string `json:"commit,omitempty"`
 
-	// PendingCommit becomes the commit once the model's nodes have downloaded it to hostPath.
+	// PendingCommit is a commit that the model's nodes are downloading to `hostPath`. When those nodes have the files,
+	// Gangway records the value in `commit`.
 	// Since: Gangway 0.5.0.
 	// +optional
 	PendingCommit string `json:"pendingCommit,omitempty"`
 
-	// Additional lists the repositories from weights.additional, sorted by name.
+	// Additional lists the repositories from `weights.additional`, sorted by name.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
 	Additional []AdditionalWeightsStatus `json:"additional,omitempty"`
 
-	// Bytes is the download size for each Pod or node.
+	// Bytes is the size of the files that each Pod or node downloads.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Bytes int64 `json:"bytes,omitempty"`
 
-	// Nodes lists the nodes known to store the files in hostPath, most recent first. New ModelServing Pods prefer these
-	// nodes.
+	// Nodes lists the nodes known to store the files in `hostPath`, most recent first. New ModelServing Pods prefer
+	// these nodes.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic
 	Nodes []string `json:"nodes,omitempty"`
 
-	// Failures is the number of consecutive failed Jobs. Each failure increases the retry delay.
+	// Failures is the number of consecutive failed download Jobs. Each failure increases the retry delay.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Failures int32 `json:"failures,omitempty"`
 
-	// JobRemoved is true if Gangway had to delete the finished Job.
+	// JobRemoved is `true` if Gangway deleted the finished download Job because the Job was blocking further progress.
 	// Since: Gangway 0.5.0.
 	// +optional
 	JobRemoved bool `json:"jobRemoved,omitempty"`
 
-	// Check is the value of the gangway.dev/check-weights annotation when the files were last checked.
+	// Check is the value of the `gangway.dev/check-weights` annotation when the files were last checked.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Check string `json:"check,omitempty"`
@@ -249,7 +255,7 @@ type AdditionalWeightsStatus struct {
 	// Since: Gangway 0.7.0.
 	Model string `json:"model"`
 
-	// Revision is the requested branch, tag or commit.
+	// Revision is the requested branch, tag, or commit.
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 

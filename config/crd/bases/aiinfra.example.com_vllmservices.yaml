@@ -54,8 +54,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          VLLMService serves one model with vLLM. Gangway creates a Deployment, a Service and, if you set gatewayRef, an
-          HTTPRoute.
+          VLLMService serves one model with vLLM. Gangway creates a Deployment and a Service. If you set `gatewayRef`,
+          Gangway also creates an HTTPRoute.
           Since: Gangway 0.1.0.
         properties:
           apiVersion:
@@ -1075,10 +1075,10 @@ spec:
                     type: object
                 type: object
               command:
-                description: 'Command replaces the image''s entrypoint. It must start
-                  the vLLM server with the arguments that Gangway appends: the model,
-                  flags from other fields, and extraArgs. Since: Gangway 0.4.0. Example:
-                  ["vllm","serve"]'
+                description: 'Command replaces the image''s entrypoint. The command
+                  must start the vLLM server with the arguments that Gangway appends:
+                  the model, flags from other fields, and `extraArgs`. Since: Gangway
+                  0.4.0. Example: ["vllm","serve"]'
                 example:
                 - vllm
                 - serve
@@ -1093,19 +1093,19 @@ spec:
                   dtype:
                     default: auto
                     description: 'Dtype is the data type for weights and activations
-                      (--dtype). Default: auto.'
+                      (`--dtype`). Default: auto.'
                     type: string
                   gpuMemoryUtilization:
                     description: 'GPUMemoryUtilization is the fraction of GPU memory
-                      to use (--gpu-memory-utilization). It must be greater than 0
-                      and at most 1. Example: "0.9"'
+                      to use (`--gpu-memory-utilization`). The value must be greater
+                      than 0 and at most 1. Example: "0.9"'
                     example: "0.9"
                     type: string
                   maxModelLen:
                     default: 4096
-                    description: 'MaxModelLen is the context window in tokens (--max-model-len).
+                    description: 'MaxModelLen is the context window in tokens (`--max-model-len`).
                       vLLM fails to start if the model supports fewer tokens. To use
-                      the model''s maximum, list this field in omit. Default: 4096.
+                      the model''s maximum, list this field in `omit`. Default: 4096.
                       Limits: 1 or more.'
                     format: int32
                     minimum: 1
@@ -1113,15 +1113,16 @@ spec:
                   maxNumSeqs:
                     default: 8
                     description: 'MaxNumSeqs is the maximum number of sequences per
-                      batch (--max-num-seqs). Default: 8. Limits: 1 or more.'
+                      batch (`--max-num-seqs`). Default: 8. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   omit:
-                    description: 'Omit lists the fields (dtype, maxModelLen or maxNumSeqs)
-                      whose defaults Gangway does not pass. vLLM then takes the value
-                      from extraArgs, the --config file or the model. The object still
-                      shows the default. Since: Gangway 0.3.0. Limits: up to 3 items.
+                    description: 'Omit lists the fields whose default values Gangway
+                      does not pass to vLLM. You can list `dtype`, `maxModelLen`,
+                      and `maxNumSeqs`. vLLM then takes the value from `extraArgs`,
+                      the `--config` file, or the model. The VLLMService still shows
+                      the default value. Since: Gangway 0.3.0. Limits: up to 3 items.
                       Example: ["maxModelLen","maxNumSeqs"]'
                     example:
                     - maxModelLen
@@ -1139,19 +1140,19 @@ spec:
                     x-kubernetes-list-type: set
                   pipelineParallelSize:
                     description: 'PipelineParallelSize is the number of pipeline stages
-                      (--pipeline-parallel-size). Limits: 1 or more.'
+                      (`--pipeline-parallel-size`). Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   quantization:
-                    description: 'Quantization is the weight quantization method (--quantization).
+                    description: 'Quantization is the weight quantization method (`--quantization`).
                       Example: fp8'
                     example: fp8
                     type: string
                   tensorParallelSize:
                     description: 'TensorParallelSize is the number of GPUs that each
-                      layer is split across (--tensor-parallel-size). Limits: 1 or
-                      more.'
+                      layer is split across (`--tensor-parallel-size`). Limits: 1
+                      or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -1372,11 +1373,11 @@ spec:
                 properties:
                   aliases:
                     description: 'Aliases are additional names for the first entry
-                      in models. Gangway''s own Gateway rewrites "model" in requests
-                      and responses, so the engine does not need to accept aliases.
-                      Aliases follow the same rules as models and count toward the
-                      limit of 64. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
-                      ["chat"]'
+                      in `models`. Gangway''s Gateway rewrites the `model` field in
+                      requests and responses, so the engine does not need to accept
+                      aliases. Aliases follow the same rules as `models`, and the
+                      two lists together can contain up to 64 names. Since: Gangway
+                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
                     example:
                     - chat
                     items:
@@ -1387,10 +1388,10 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use "*" to allow all. Gangway reads this
-                      field only from the first object in the namespace that owns
-                      the host. Since: Gangway 0.2.0. Limits: up to 64 items. Example:
-                      ["team-b"]'
+                      can share the host. Use `*` to allow all namespaces. In the
+                      namespace that owns the host, only the first object''s list
+                      takes effect. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      Example: ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -1401,16 +1402,17 @@ spec:
                     x-kubernetes-list-type: atomic
                   cors:
                     description: 'CORS lets web pages from other origins call the
-                      model. It requires Gateway API 1.5 or later CRDs. Since: Gangway
-                      0.3.0.'
+                      model. This field requires the CRDs from Gateway API 1.5 or
+                      later. Since: Gangway 0.3.0.'
                     properties:
                       allowCredentials:
                         description: AllowCredentials lets web pages send cookies.
-                          API keys work without it.
+                          API keys work without this setting.
                         type: boolean
                       allowHeaders:
                         description: 'AllowHeaders lists the allowed request headers.
-                          Default: all. Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
+                          Default: all headers, because SDKs send many custom ones.
+                          Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
                         example:
                         - Authorization
                         - Content-Type
@@ -1422,7 +1424,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       allowMethods:
                         description: 'AllowMethods lists the allowed HTTP methods.
-                          Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
+                          Default: all methods. Limits: up to 9 items. Example: ["GET","POST"]'
                         example:
                         - GET
                         - POST
@@ -1434,8 +1436,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       allowOrigins:
                         description: 'AllowOrigins lists the allowed origins. Use
-                          "*" to allow all. A host can start with "*.". Required.
-                          Limits: up to 64 items. Example: ["https://chat.example.com"]'
+                          `*` to allow all origins. The hostname in an origin can
+                          start with the wildcard prefix `*.`. Required. Limits: up
+                          to 64 items. Example: ["https://chat.example.com"]'
                         example:
                         - https://chat.example.com
                         items:
@@ -1446,9 +1449,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       exposeHeaders:
                         description: 'ExposeHeaders lists the response headers that
-                          web pages can read. Default: all, or only X-Request-Id and
-                          the rate limit headers with allowCredentials. Limits: up
-                          to 64 items. Example: ["Retry-After"]'
+                          web pages can read. Default: all headers, or only `X-Request-Id`
+                          and the rate limit headers if `allowCredentials` is `true`.
+                          Limits: up to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -1467,57 +1470,61 @@ spec:
                   drainSeconds:
                     description: 'DrainSeconds is how long a terminating Pod keeps
                       serving before vLLM receives SIGTERM. Changing the value replaces
-                      the Pods. Since: Gangway 0.2.0. Default: 5 with a shutdown timeout,
-                      otherwise 30. Example: 60'
+                      the Pods. Since: Gangway 0.2.0. Default: 5 if vLLM has a shutdown
+                      timeout, otherwise 30. Example: 60'
                     example: 60
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the model that serves a request if this
-                      model has no server, fails before producing output, or cannot
-                      admit the request from its queue in time. Specify a name that
-                      a model or HTTPRoute in this namespace serves on the same host.
-                      This field requires Gangway''s own data plane. Since: Gangway
-                      0.6.0. Limits: up to 256 characters. Example: small'
+                    description: 'Fallback is the name of the model that serves a
+                      request when this model cannot. The fallback is used if this
+                      model has no available server, fails before producing output,
+                      or cannot admit the request from its queue in time. Specify
+                      a name that a model or HTTPRoute in this namespace serves on
+                      the same host. This field requires Gangway''s data plane. Since:
+                      Gangway 0.6.0. Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
-                    description: 'HoldRolloutOn selects which errors cause a new revision
-                      to be reported as failing. The Deployment''s rollout continues
-                      regardless. An error counts only if an old Pod then serves the
-                      same request. ServerErrors covers 500, 502 and error events
-                      before the first token. AllErrors adds 400, 404 and 422, and
-                      retries those requests once on an old Pod. Never disables the
-                      check. This field requires Gangway''s own data plane. Since:
-                      Gangway 0.7.0. Default: ServerErrors.'
+                    description: 'HoldRolloutOn selects which errors cause Gangway
+                      to report a new revision as failing. The Deployment''s rollout
+                      continues regardless. An error counts only if an old Pod then
+                      serves the same request successfully. `ServerErrors` counts
+                      500 and 502 responses, and error events before the first token.
+                      `AllErrors` also counts 400, 404, and 422 responses, and retries
+                      those requests once on an old Pod. `Never` disables the check.
+                      This field requires Gangway''s data plane. Since: Gangway 0.7.0.
+                      Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
                     - Never
                     type: string
                   host:
-                    description: 'Host is the model''s hostname. It can start with
-                      "*.". Required. Limits: up to 253 characters. Example: llm.example.com'
+                    description: 'Host is the model''s hostname. The hostname can
+                      start with the wildcard prefix `*.`. Required. Limits: up to
+                      253 characters. Example: llm.example.com'
                     example: llm.example.com
                     maxLength: 253
                     type: string
                   maxDrainSeconds:
-                    description: 'MaxDrainSeconds is the maximum time, including drainSeconds,
-                      that a terminating Pod keeps serving open requests. The image
-                      must include python3. Changing the value replaces the Pods.
-                      Use 0 to disable the wait. Since: Gangway 0.4.0. Default: 600
-                      behind Gangway''s own Gateway unless drainSeconds is 0, otherwise
-                      0. Example: 1800'
+                    description: 'MaxDrainSeconds is the maximum time that a terminating
+                      Pod keeps serving in-flight requests. This time includes `drainSeconds`.
+                      The image must include `python3`. Changing the value replaces
+                      the Pods. Use 0 to disable the wait. Since: Gangway 0.4.0. Default:
+                      600 if the model uses Gangway''s Gateway and `drainSeconds`
+                      is not 0, otherwise 0. Example: 1800'
                     example: 1800
                     format: int32
                     type: integer
                   models:
-                    description: 'Models lists the "model" values that route a request
-                      to this object. The engine must accept these names. Objects
-                      with different models can share a host. An object without models
-                      receives the host''s remaining requests. Since: Gangway 0.2.0.
-                      Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
+                    description: 'Models lists the values of a request''s `model`
+                      field that route the request to this object. The engine must
+                      accept these names. Objects that list different models can share
+                      a host. An object that omits this field receives all other requests
+                      for the host. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
                     items:
@@ -1527,25 +1534,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   name:
-                    description: 'Name of an existing Gateway. Required. Limits: up
-                      to 253 characters. Example: llm-gateway'
+                    description: 'Name is the name of an existing Gateway. Required.
+                      Limits: up to 253 characters. Example: llm-gateway'
                     example: llm-gateway
                     maxLength: 253
                     type: string
                   namespace:
-                    description: 'Namespace of the Gateway. Default: the namespace
-                      of the VLLMService. Limits: up to 63 characters. Example: gateways'
+                    description: 'Namespace is the namespace of the Gateway. Default:
+                      the namespace of the VLLMService. Limits: up to 63 characters.
+                      Example: gateways'
                     example: gateways
                     maxLength: 63
                     type: string
                   paths:
                     description: 'Paths lists the path prefixes to forward. All other
-                      paths are blocked. Gangway''s own Gateway exposes an operator
-                      path, such as /metrics or /v1/load_lora_adapter, only if you
-                      list that path or "/". The number of paths multiplied by the
-                      number of models and aliases must not exceed 128. Since: Gangway
-                      0.3.0. Default: all paths, except operator paths on Gangway''s
-                      own Gateway. Example: ["/v1"]'
+                      paths are blocked. Operator paths, such as `/metrics` and `/v1/load_lora_adapter`,
+                      control or inspect the engine. Gangway''s Gateway exposes an
+                      operator path only if you list that path or `/`. The number
+                      of paths multiplied by the number of models and aliases must
+                      not exceed 128. Since: Gangway 0.3.0. Default: all paths, except
+                      operator paths on Gangway''s Gateway. Example: ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -1554,38 +1562,40 @@ spec:
                     x-kubernetes-list-type: atomic
                   scaleToZero:
                     description: 'ScaleToZero deletes an idle model''s Pods and recreates
-                      them on the next request, without changing spec.replicas. It
-                      requires Gangway''s own Gateway. Since: Gangway 0.2.0.'
+                      them on the next request, without changing `spec.replicas`.
+                      This field requires Gangway''s Gateway. Since: Gangway 0.2.0.'
                     properties:
                       holdSeconds:
-                        description: 'HoldSeconds is how long a request is buffered
-                          during a cold start. The request then receives a 503 response,
-                          but the model continues loading. Default: 300. Limits: 1
-                          to 3600.'
+                        description: 'HoldSeconds is the maximum time that a request
+                          is buffered during a cold start. After this time, the request
+                          receives a 503 response, but the model continues loading.
+                          Default: 300. Limits: 1 to 3600.'
                         format: int32
                         maximum: 3600
                         minimum: 1
                         type: integer
                       idleSeconds:
-                        description: 'IdleSeconds is how long the model must be idle
-                          before Gangway deletes its Pods. Default: 900. Limits: 1
-                          or more.'
+                        description: 'IdleSeconds is how long the model must have
+                          no in-flight requests before Gangway deletes its Pods. Default:
+                          900. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
                       maxHeldRequests:
-                        description: 'MaxHeldRequests is the number of requests that
-                          each proxy Pod can buffer. Additional requests receive a
-                          503 response. Default: 1000. Limits: 1 to 10000.'
+                        description: 'MaxHeldRequests is the maximum number of requests
+                          that each proxy Pod buffers during a cold start. Additional
+                          requests receive a 503 response. Default: 1000. Limits:
+                          1 to 10000.'
                         format: int32
                         maximum: 10000
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds enables model swapping. After being
-                          idle this long, the model yields its GPUs if another model
-                          with this field needs them for waiting requests. The value
-                          must not exceed idleSeconds. Since: Gangway 0.6.0. Limits:
+                        description: 'YieldSeconds enables model swapping and sets
+                          how long the model must be idle before it can be swapped
+                          out. The model yields its GPUs only to another model that
+                          also sets this field and has requests waiting. The value
+                          must not exceed `idleSeconds`. Since: Gangway 0.6.0. Limits:
                           1 or more.'
                         format: int32
                         minimum: 1
@@ -1598,31 +1608,33 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts sets the HTTPRoute''s timeouts. Since:
-                      Gangway 0.2.0. Default: the Gateway''s timeouts (none on Gangway''s
-                      own Gateway, 15 seconds on Envoy Gateway).'
+                    description: 'Timeouts sets the timeouts of the HTTPRoute. Gangway''s
+                      Gateway has no timeout of its own, and Envoy Gateway ends a
+                      response after 15 seconds. Since: Gangway 0.2.0. Default: the
+                      Gateway''s timeouts.'
                     properties:
                       backendRequest:
-                        description: 'BackendRequest is the timeout for one attempt.
-                          It must not exceed request. Limits: up to 32 characters.
-                          Example: 5m'
+                        description: 'BackendRequest is the maximum time for a single
+                          attempt to a backend. The value must not exceed `request`.
+                          Limits: up to 32 characters. Example: 5m'
                         example: 5m
                         maxLength: 32
                         type: string
                       request:
-                        description: 'Request is the timeout for a client request,
-                          including all retries. Limits: up to 32 characters. Example:
-                          10m'
+                        description: 'Request is the maximum total time for a client
+                          request, including retries. Limits: up to 32 characters.
+                          Example: 10m'
                         example: 10m
                         maxLength: 32
                         type: string
                     type: object
                   transferParams:
-                    description: 'TransferParams controls request fields that make
-                      an engine connect to another engine, such as kv_transfer_params
-                      and bootstrap_host. Use Remove unless the client is a router.
-                      This field requires Gangway''s own Gateway. Since: Gangway 0.3.0.
-                      Default: Forward. Example: Remove'
+                    description: 'TransferParams determines whether the Gateway forwards
+                      or removes request fields that make an engine connect to another
+                      engine, such as `kv_transfer_params` and `bootstrap_host`. Use
+                      `Remove` unless the client is a router. This field requires
+                      Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
+                      Example: Remove'
                     enum:
                     - Forward
                     - Remove
@@ -1630,12 +1642,12 @@ spec:
                     type: string
                   weight:
                     description: 'Weight is the model''s traffic weight for its aliases.
-                      Models in one namespace split an alias''s traffic if they all
-                      list the alias and set a weight. A conversation stays with one
-                      model. A model with weight 0 receives requests only if no other
-                      model has a server. This field requires Gangway''s own data
-                      plane. Since: Gangway 0.6.0. Limits: 0 to 1000000. Example:
-                      90'
+                      Models in the same namespace split an alias''s traffic if they
+                      all list the alias and set a weight. All requests in a conversation
+                      go to the same model. A model with a weight of 0 receives requests
+                      only if none of the other models has an available server. This
+                      field requires Gangway''s data plane. Since: Gangway 0.6.0.
+                      Limits: 0 to 1000000. Example: 90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -1671,8 +1683,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               initContainers:
-                description: 'InitContainers run before vLLM starts. They can mount
-                  the storage claim as the "model" volume. Since: Gangway 0.2.0.'
+                description: 'InitContainers lists containers that run before vLLM
+                  starts. These containers can mount the PVC from `storage` by using
+                  the volume name `model`. Since: Gangway 0.2.0.'
                 items:
                   properties:
                     args:
@@ -2425,11 +2438,12 @@ spec:
                   team: chat
                 type: object
               livenessProbe:
-                description: LivenessProbe is disabled by default. It starts after
-                  the startup probe succeeds.
+                description: LivenessProbe configures the liveness probe, which is
+                  disabled by default. Liveness checks begin after the startup probe
+                  succeeds.
                 properties:
                   enabled:
-                    description: Enabled enables or disables the probe.
+                    description: Enabled specifies whether the probe runs.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
@@ -2444,7 +2458,8 @@ spec:
                     minimum: 0
                     type: integer
                   path:
-                    description: 'Path of the probe. Default: /health.'
+                    description: 'Path is the HTTP path that the probe requests. Default:
+                      /health.'
                     type: string
                   periodSeconds:
                     description: 'PeriodSeconds is the time between probes. Limits:
@@ -2466,9 +2481,9 @@ spec:
                 minLength: 1
                 type: string
               modelPath:
-                description: 'ModelPath is the model''s directory in a volume or the
-                  image, or a model ID on a model hub. Limits: 1 or more characters.
-                  Example: /data/models/Qwen2.5-1.5B-Instruct'
+                description: 'ModelPath is either the path to the model''s directory,
+                  in a volume or in the image, or the model''s ID on a model hub.
+                  Limits: 1 or more characters. Example: /data/models/Qwen2.5-1.5B-Instruct'
                 example: /data/models/Qwen2.5-1.5B-Instruct
                 minLength: 1
                 type: string
@@ -2477,7 +2492,7 @@ spec:
                   the Prometheus Operator.
                 properties:
                   enabled:
-                    description: Enabled creates the ServiceMonitor.
+                    description: Enabled specifies whether Gangway creates the ServiceMonitor.
                     type: boolean
                   interval:
                     default: 30s
@@ -2486,14 +2501,15 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: 'Labels of the ServiceMonitor. Prometheus selects
-                      ServiceMonitors by their labels. Example: {"release":"prometheus"}'
+                    description: 'Labels are added to the ServiceMonitor. Prometheus
+                      selects ServiceMonitors by their labels. Example: {"release":"prometheus"}'
                     example:
                       release: prometheus
                     type: object
                   path:
                     default: /metrics
-                    description: 'Path of the metrics endpoint. Default: /metrics.'
+                    description: 'Path is the HTTP path of the metrics endpoint. Default:
+                      /metrics.'
                     type: string
                 type: object
               nodeSelector:
@@ -2507,14 +2523,14 @@ spec:
               podAnnotations:
                 additionalProperties:
                   type: string
-                description: 'PodAnnotations are added to the Pods. Changing them
+                description: 'PodAnnotations are added to the Pods. Changing the annotations
                   replaces the Pods. Since: Gangway 0.2.0. Example: {"prometheus.io/scrape":"true"}'
                 example:
                   prometheus.io/scrape: "true"
                 type: object
               podSecurityContext:
                 description: 'PodSecurityContext is the Pod-level security context,
-                  for settings such as fsGroup. Since: Gangway 0.4.0.'
+                  for settings such as `fsGroup`. Since: Gangway 0.4.0.'
                 properties:
                   appArmorProfile:
                     description: appArmorProfile is the AppArmor options to use by
@@ -2735,10 +2751,11 @@ spec:
                 example: production-models
                 type: string
               readinessProbe:
-                description: ReadinessProbe is enabled by default and checks /health.
+                description: ReadinessProbe configures the readiness probe. By default,
+                  the probe is enabled and checks `/health`.
                 properties:
                   enabled:
-                    description: Enabled enables or disables the probe.
+                    description: Enabled specifies whether the probe runs.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
@@ -2753,7 +2770,8 @@ spec:
                     minimum: 0
                     type: integer
                   path:
-                    description: 'Path of the probe. Default: /health.'
+                    description: 'Path is the HTTP path that the probe requests. Default:
+                      /health.'
                     type: string
                   periodSeconds:
                     description: 'PeriodSeconds is the time between probes. Limits:
@@ -2776,9 +2794,10 @@ spec:
                 minimum: 0
                 type: integer
               resourceClaims:
-                description: 'ResourceClaims lists the Pods'' claims for dynamic resource
-                  allocation. To give vLLM access, also list them in resources.claims.
-                  Since: Gangway 0.2.0.'
+                description: 'ResourceClaims lists the Pods'' resource claims for
+                  dynamic resource allocation. To give the vLLM container access to
+                  a resource claim, also list it in `resources.claims`. Since: Gangway
+                  0.2.0.'
                 items:
                   description: |-
                     PodResourceClaim references exactly one ResourceClaim, either directly
@@ -3074,26 +3093,27 @@ spec:
                 anyOf:
                 - type: integer
                 - type: string
-                description: 'ShmSize limits the memory-backed /dev/shm. Default:
-                  the Pod''s memory limit. Example: 8Gi'
+                description: 'ShmSize is the size limit of the memory-backed `/dev/shm`
+                  volume. Default: the Pod''s memory limit. Example: 8Gi'
                 example: 8Gi
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                 x-kubernetes-int-or-string: true
               shutdownTimeoutSeconds:
-                description: 'ShutdownTimeoutSeconds is how long vLLM waits for open
-                  requests when its Pod terminates (--shutdown-timeout, vLLM 0.18
-                  or later). The Pod''s grace period includes this time. Use 0 to
-                  omit the flag. Since: Gangway 0.2.0. Default: 120 if the image tag
-                  indicates vLLM 0.18 or later. Example: 300'
+                description: 'ShutdownTimeoutSeconds is how long vLLM waits for in-flight
+                  requests when its Pod terminates. This field sets the `--shutdown-timeout`
+                  flag, which requires vLLM 0.18 or later. The Pod''s termination
+                  grace period includes this time. Use 0 to omit the flag. Since:
+                  Gangway 0.2.0. Default: 120 if the image tag indicates vLLM 0.18
+                  or later. Example: 300'
                 example: 300
                 format: int32
                 type: integer
               startupProbe:
-                description: StartupProbe is enabled by default and checks /health
-                  for up to 30 minutes.
+                description: StartupProbe configures the startup probe. By default,
+                  the probe is enabled and checks `/health` for up to 30 minutes.
                 properties:
                   enabled:
-                    description: Enabled enables or disables the probe.
+                    description: Enabled specifies whether the probe runs.
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
@@ -3108,7 +3128,8 @@ spec:
                     minimum: 0
                     type: integer
                   path:
-                    description: 'Path of the probe. Default: /health.'
+                    description: 'Path is the HTTP path that the probe requests. Default:
+                      /health.'
                     type: string
                   periodSeconds:
                     description: 'PeriodSeconds is the time between probes. Limits:
@@ -3125,11 +3146,11 @@ spec:
                 type: object
               storage:
                 description: Storage mounts the volume that contains the model. Omit
-                  it if you use a model ID.
+                  this field if `modelPath` is a model ID.
                 properties:
                   mountPath:
-                    description: 'MountPath is where the claim is mounted. Limits:
-                      1 or more characters. Example: /data/models'
+                    description: 'MountPath is the path in the container at which
+                      the PVC is mounted. Limits: 1 or more characters. Example: /data/models'
                     example: /data/models
                     minLength: 1
                     type: string
@@ -3142,10 +3163,11 @@ spec:
                     type: string
                   readOnly:
                     default: true
-                    description: 'ReadOnly mounts the claim read-only. Default: true.'
+                    description: 'ReadOnly specifies whether the PVC is mounted read-only.
+                      Default: true.'
                     type: boolean
                   subPath:
-                    description: 'SubPath is the directory within the claim to mount.
+                    description: 'SubPath is the directory within the volume to mount.
                       Example: qwen'
                     example: qwen
                     type: string
@@ -3155,8 +3177,8 @@ spec:
                 type: object
               strategy:
                 description: 'Strategy is the Deployment''s update strategy. Default:
-                  RollingUpdate with maxSurge 0 and maxUnavailable 1, because a full
-                  GPU node cannot fit a surge Pod.'
+                  `RollingUpdate` with `maxSurge: 0` and `maxUnavailable: 1`, because
+                  a surge Pod cannot be scheduled when all GPUs are in use.'
                 properties:
                   rollingUpdate:
                     description: Rolling update config params. Present only if DeploymentStrategyType
@@ -3246,7 +3268,7 @@ spec:
                 x-kubernetes-list-type: atomic
               topologySpreadConstraints:
                 description: 'TopologySpreadConstraints controls how the Pods are
-                  spread across the cluster. A constraint without a labelSelector
+                  spread across the cluster. A constraint without a `labelSelector`
                   applies to this VLLMService''s Pods. Since: Gangway 0.4.0.'
                 items:
                   description: TopologySpreadConstraint specifies how to spread matching
@@ -3369,8 +3391,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               volumeMounts:
-                description: 'VolumeMounts are added to the vLLM container. Since:
-                  Gangway 0.2.0.'
+                description: 'VolumeMounts lists additional volume mounts for the
+                  vLLM container. Since: Gangway 0.2.0.'
                 items:
                   description: VolumeMount describes a mounting of a Volume within
                     a container.
@@ -3436,9 +3458,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               volumes:
-                description: 'Volumes are added to the Pods. A volume named vllm-cache
-                  replaces the emptyDir that stores downloaded models. Since: Gangway
-                  0.2.0.'
+                description: 'Volumes lists additional volumes for the Pods. A volume
+                  named `vllm-cache` replaces the `emptyDir` volume that stores downloaded
+                  models. Since: Gangway 0.2.0.'
                 items:
                   properties:
                     awsElasticBlockStore:
@@ -4286,25 +4308,26 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               weights:
-                description: 'Weights downloads the model from the Hugging Face Hub
-                  and pins it to one commit. vLLM serves these files instead of modelPath.
-                  Since: Gangway 0.4.0.'
+                description: 'Weights configures Gangway to download the model from
+                  the Hugging Face Hub, pinned to one commit. vLLM serves the downloaded
+                  files instead of `modelPath`. Since: Gangway 0.4.0.'
                 properties:
                   additional:
                     description: 'Additional lists other repositories to download
                       to the same location, such as a draft model or an adapter. The
-                      engine finds them offline by repository name. weights.include
-                      does not apply to them. Since: Gangway 0.7.0. Limits: up to
-                      32 items.'
+                      engine can load these repositories by name without network access.
+                      The `weights.include` field does not apply to these repositories.
+                      Since: Gangway 0.7.0. Limits: up to 32 items.'
                     items:
                       description: AdditionalWeights specifies another repository
                         that the engine needs.
                       properties:
                         include:
-                          description: 'Include lists patterns for the files to download,
-                            such as only a large model''s tokenizer. Since: Gangway
-                            0.7.0. Default: the weights in one format, plus their
-                            supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
+                          description: 'Include lists patterns for the files to download.
+                            For example, you can download only the tokenizer of a
+                            large model. Since: Gangway 0.7.0. Default: the weights
+                            in one format, plus their supporting files. Limits: up
+                            to 32 items. Example: ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -4321,8 +4344,8 @@ spec:
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, tag or commit. Gangway
-                            resolves it once and records the commit in status.weights.
+                          description: 'Revision is a branch, tag, or commit. Gangway
+                            resolves the revision once and records the commit in `status.weights`.
                             Since: Gangway 0.7.0. Default: main. Limits: up to 255
                             characters. Example: main'
                           example: main
@@ -4336,27 +4359,28 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Several models can share a claim. Without
-                      claimName or hostPath, each Pod downloads its own copy. Since:
-                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
+                      that all Pods can mount. Several models can share a PVC. If
+                      you set neither `claimName` nor `hostPath`, each Pod downloads
+                      its own copy of the files. Since: Gangway 0.4.0. Limits: 1 to
+                      253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
                     type: string
                   hostPath:
-                    description: 'HostPath is a node directory to use instead of a
-                      claim. Each node downloads the files once, into a subdirectory
-                      named after the namespace. Since: Gangway 0.5.0. Limits: 1 to
-                      1024 characters. Example: /var/lib/models'
+                    description: 'HostPath is the directory in which each node stores
+                      the files, as an alternative to a PVC. Each node downloads the
+                      files once, into a subdirectory named after the namespace. Since:
+                      Gangway 0.5.0. Limits: 1 to 1024 characters. Example: /var/lib/models'
                     example: /var/lib/models
                     maxLength: 1024
                     minLength: 1
                     type: string
                   image:
                     description: 'Image is the container image that runs the download.
-                      It must include python3 and huggingface_hub. Since: Gangway
-                      0.4.0. Default: the engine''s image. Limits: up to 1024 characters.
-                      Example: vllm/vllm-openai:v0.36.0'
+                      The image must include `python3` and `huggingface_hub`. Since:
+                      Gangway 0.4.0. Default: the engine''s image. Limits: up to 1024
+                      characters. Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
@@ -4380,15 +4404,16 @@ spec:
                       annotations:
                         additionalProperties:
                           type: string
-                        description: 'Annotations of the Pod. Since: Gangway 0.5.0.
-                          Example: {"karpenter.sh/do-not-disrupt":"true"}'
+                        description: 'Annotations are added to the download Pod. Since:
+                          Gangway 0.5.0. Example: {"karpenter.sh/do-not-disrupt":"true"}'
                         example:
                           karpenter.sh/do-not-disrupt: "true"
                         type: object
                       initContainers:
-                        description: 'InitContainers run before the download. They
-                          can mount the engine''s volumes, and the claim as the "gangway-weights"
-                          volume. Since: Gangway 0.5.0.'
+                        description: 'InitContainers lists containers that run before
+                          the download. These containers can mount the engine''s volumes.
+                          To mount the PVC, use the volume name `gangway-weights`.
+                          Since: Gangway 0.5.0.'
                         items:
                           properties:
                             args:
@@ -5135,23 +5160,25 @@ spec:
                       labels:
                         additionalProperties:
                           type: string
-                        description: 'Labels of the Pod and the Job. Since: Gangway
-                          0.5.0. Example: {"team":"chat"}'
+                        description: 'Labels are added to the download Pod and its
+                          Job. Since: Gangway 0.5.0. Example: {"team":"chat"}'
                         example:
                           team: chat
                         type: object
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: 'NodeSelector replaces the engine''s node selector
-                          and node affinity. Since: Gangway 0.5.0. Example: {"pool":"downloads"}'
+                        description: 'NodeSelector replaces the node selector and
+                          node affinity that the download Pod inherits from the engine.
+                          Since: Gangway 0.5.0. Example: {"pool":"downloads"}'
                         example:
                           pool: downloads
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. Gangway does not apply its default request or
-                          limit to resources that you list. Since: Gangway 0.5.0.'
+                          and limits. If you specify a resource here, Gangway applies
+                          neither a default request nor a default limit for that resource.
+                          Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -5207,8 +5234,9 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: 'Tolerations replace the engine''s tolerations,
-                          including GPU tolerations. Since: Gangway 0.5.0.'
+                        description: 'Tolerations replace the tolerations that the
+                          download Pod inherits from the engine, including GPU tolerations.
+                          Since: Gangway 0.5.0.'
                         items:
                           description: |-
                             The pod this Toleration is attached to tolerates any taint that matches
@@ -5253,24 +5281,25 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   model:
-                    description: 'Model is the repository name. It is required in
-                      a ModelServing and defaults to modelPath in a VLLMService. Since:
-                      Gangway 0.4.0. Limits: up to 255 characters. Example: Qwen/Qwen3-8B'
+                    description: 'Model is the repository name. This field is required
+                      in a ModelServing. In a VLLMService, it defaults to `modelPath`.
+                      Since: Gangway 0.4.0. Limits: up to 255 characters. Example:
+                      Qwen/Qwen3-8B'
                     example: Qwen/Qwen3-8B
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, tag or commit. Gangway resolves
-                      it once and records the commit in status.weights. Since: Gangway
-                      0.4.0. Default: main. Limits: up to 255 characters. Example:
-                      main'
+                    description: 'Revision is a branch, tag, or commit. Gangway resolves
+                      the revision once and records the commit in `status.weights`.
+                      Since: Gangway 0.4.0. Default: main. Limits: up to 255 characters.
+                      Example: main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses
-                      this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
+                      `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
+                      uses this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
                       Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
@@ -5285,15 +5314,17 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state.
+            description: Status is the observed state. The default status tells tools
+              such as Flux that Gangway has not processed the object yet.
             properties:
               address:
-                description: Address is the model's URL. It is set once the route
-                  is accepted.
+                description: Address is the model's URL. This field is set once the
+                  route is accepted.
                 type: string
               conditions:
-                description: Conditions contains the Ready, Available, DeploymentReady,
-                  StorageReady, RouteReady, MonitoringReady and WeightsReady conditions.
+                description: Conditions contains the `Ready`, `Available`, `DeploymentReady`,
+                  `StorageReady`, `RouteReady`, `MonitoringReady`, and `WeightsReady`
+                  conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5367,17 +5398,18 @@ spec:
                   Gateway.
                 type: string
               host:
-                description: 'Host records this object''s claim on gatewayRef.host.
+                description: 'Host records this object''s claim on `gatewayRef.host`.
                   Since: Gangway 0.3.0.'
                 properties:
                   admitted:
-                    description: 'Admitted is true if the object can use the host.
+                    description: 'Admitted is `true` if the object can use the host.
                       Since: Gangway 0.3.0.'
                     type: boolean
                   admittedBy:
                     description: 'AdmittedBy lists the UIDs of the objects that granted
-                      access and can revoke it. It is empty in the namespace that
-                      owns the host. Since: Gangway 0.3.0.'
+                      this object access to the host and can revoke that access. The
+                      list is empty for objects in the namespace that owns the host.
+                      Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -5388,21 +5420,21 @@ spec:
                     x-kubernetes-list-type: atomic
                   claim:
                     description: 'Claim identifies the host that this status and the
-                      HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
+                      `HostClaimed` condition describe, as `NAMESPACE/GATEWAY/LISTENER/HOST`.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
                     description: 'Models lists the models and aliases that the object
-                      serves. The value "*" means that the object is the default for
+                      serves. The value `*` means that the object is the default for
                       the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby lists the names that the object takes over
-                      if another object in its namespace releases them. Since: Gangway
-                      0.3.0.'
+                    description: 'Standby lists the model names that the object takes
+                      over if another object in its namespace releases them. Since:
+                      Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -5413,16 +5445,18 @@ spec:
                 type: string
               judgedRevisions:
                 description: 'JudgedRevisions lists the revisions whose responses
-                  the Gateway checks: the one being rolled out, and failed revisions
-                  that are still relevant. Since: Gangway 0.7.0.'
+                  the Gateway checks for errors. The list contains the revision being
+                  rolled out and any failed revisions that are still relevant. Since:
+                  Gangway 0.7.0.'
                 items:
                   description: JudgedRevision is a new revision whose responses the
                     Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure is set if the revision fails the comparison.
-                        The revision''s Pods then receive requests only if no other
-                        Pod can serve them. Since: Gangway 0.7.0.'
+                      description: 'Failure is set if the revision is found to be
+                        failing, which ends the comparison. The revision''s Pods then
+                        receive requests only if no other Pod can serve those requests.
+                        Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -5438,16 +5472,17 @@ spec:
                           format: int32
                           type: integer
                         requestIDs:
-                          description: 'RequestIDs identifies some failed requests
-                            in the access log. Since: Gangway 0.7.0.'
+                          description: 'RequestIDs lists the IDs of some of the failed
+                            requests, so that you can find them in the access log.
+                            Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         requests:
                           description: 'Requests is the number of requests that new
-                            Pods received in the preceding 10 minutes. Since: Gangway
-                            0.7.0.'
+                            Pods received in the 10 minutes before the revision was
+                            marked as failing. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                         statuses:
@@ -5469,8 +5504,8 @@ spec:
                       - time
                       type: object
                     holdRolloutOn:
-                      description: 'HoldRolloutOn specifies which errors count: ServerErrors
-                        or AllErrors. Since: Gangway 0.7.0.'
+                      description: 'HoldRolloutOn specifies which errors count: `ServerErrors`
+                        or `AllErrors`. Since: Gangway 0.7.0.'
                       type: string
                     podSelector:
                       description: 'PodSelector selects the model''s Pods that run
@@ -5494,11 +5529,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               labelSelector:
-                description: LabelSelector selects the Pods. The scale subresource
-                  reports this selector.
+                description: LabelSelector is the label selector for the Pods. The
+                  scale subresource reports this selector.
                 type: string
               message:
-                description: Message is the message of the Ready condition.
+                description: Message is the message of the `Ready` condition.
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
@@ -5506,21 +5541,22 @@ spec:
                 format: int64
                 type: integer
               phase:
-                description: Phase is Pending, Running or Failed.
+                description: Phase summarizes the state of the VLLMService as `Pending`,
+                  `Running`, or `Failed`.
                 type: string
               podDefaults:
                 description: 'PodDefaults records which version of Gangway''s defaults
-                  the Pod template uses. Newer defaults take effect when a spec change
-                  next replaces the Pods. Since: Gangway 0.2.0.'
+                  the Pod template uses. Newer defaults take effect the next time
+                  that a change to the spec replaces the Pods. Since: Gangway 0.2.0.'
                 properties:
                   templateHash:
-                    description: 'TemplateHash is set while newer defaults are pending.
-                      They take effect when the Pod template''s hash changes. Since:
-                      Gangway 0.2.0.'
+                    description: 'TemplateHash is the hash of the Pod template, and
+                      is set only while newer defaults are pending. The newer defaults
+                      take effect when the hash changes. Since: Gangway 0.2.0.'
                     type: string
                   version:
-                    description: 'Version of the defaults. Gangway 0.1.0 uses version
-                      0. Since: Gangway 0.2.0.'
+                    description: 'Version is the version of the defaults. Gangway
+                      0.1.0 uses version 0. Since: Gangway 0.2.0.'
                     format: int32
                     type: integer
                 type: object
@@ -5540,8 +5576,9 @@ spec:
                 description: ServiceName is the name of the Service, once it exists.
                 type: string
               turn:
-                description: 'Turn is the model swapping state. It is set only while
-                  a model with yieldSeconds is running. Since: Gangway 0.7.0.'
+                description: 'Turn is the state of model swapping. This field is set
+                  only while a model that sets `yieldSeconds` is running. Since: Gangway
+                  0.7.0.'
                 properties:
                   placedReplicas:
                     description: PlacedReplicas is the peak number of VLLMService
@@ -5549,23 +5586,26 @@ spec:
                     format: int32
                     type: integer
                   start:
-                    description: Start is set while no replica is serving.
+                    description: Start tracks the model's startup attempts. This field
+                      is set only while no replica is serving.
                     properties:
                       failure:
-                        description: Failure reports the cause after a second failed
-                          attempt or a missed deadline.
+                        description: Failure is the cause of the startup failure.
+                          This field is set after a second attempt fails or the progress
+                          deadline passes.
                         type: string
                       firstFailureTime:
-                        description: FirstFailureTime is when the first attempt failed.
+                        description: FirstFailureTime is when the first startup attempt
+                          failed.
                         format: date-time
                         type: string
                       freesRoom:
-                        description: FreesRoom is true while the model's Pods are
+                        description: FreesRoom is `true` while the model's Pods are
                           terminating and releasing capacity.
                         type: boolean
                       loadingSince:
                         description: LoadingSince is when a replica was scheduled.
-                          The progress deadline counts from this time.
+                          The progress deadline is measured from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
@@ -5577,9 +5617,9 @@ spec:
                         description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last scaled up from zero,
-                          served, or changed its Pod template. Earlier attempts do
-                          not count.
+                        description: Time is when the model last scaled up from zero
+                          or served requests, or when its Pod template last changed.
+                          Earlier startup attempts do not count.
                         format: date-time
                         type: string
                     required:
@@ -5600,13 +5640,14 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               weights:
-                description: 'Weights lists the current download, followed by up to
-                  10 earlier downloads for rollbacks. Since: Gangway 0.4.0.'
+                description: 'Weights lists the current download of the model weights,
+                  followed by up to 10 earlier downloads that are recorded for rollbacks.
+                  Since: Gangway 0.4.0.'
                 items:
                   description: WeightsStatus records one download.
                   properties:
                     additional:
-                      description: 'Additional lists the repositories from weights.additional,
+                      description: 'Additional lists the repositories from `weights.additional`,
                         sorted by name. Since: Gangway 0.7.0.'
                       items:
                         description: AdditionalWeightsStatus records an additional
@@ -5628,7 +5669,7 @@ spec:
                               0.7.0.'
                             type: string
                           revision:
-                            description: 'Revision is the requested branch, tag or
+                            description: 'Revision is the requested branch, tag, or
                               commit. Since: Gangway 0.7.0.'
                             type: string
                         required:
@@ -5638,36 +5679,38 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     bytes:
-                      description: 'Bytes is the download size for each Pod or node.
-                        Since: Gangway 0.5.0.'
+                      description: 'Bytes is the size of the files that each Pod or
+                        node downloads. Since: Gangway 0.5.0.'
                       format: int64
                       type: integer
                     check:
-                      description: 'Check is the value of the gangway.dev/check-weights
+                      description: 'Check is the value of the `gangway.dev/check-weights`
                         annotation when the files were last checked. Since: Gangway
                         0.5.0.'
                       type: string
                     claimName:
-                      description: 'ClaimName is the claim that stores the files,
-                        if any. Since: Gangway 0.4.0.'
+                      description: 'ClaimName is the name of the PVC that stores the
+                        files, if any. Since: Gangway 0.4.0.'
                       type: string
                     commit:
                       description: 'Commit is the commit that the revision resolved
-                        to. It is set once Pods can use the commit. With a claim,
-                        that is when the download completes. Since: Gangway 0.4.0.'
+                        to. This field is set once Pods can use the commit. If you
+                        use a PVC, the field is set when the download completes. Since:
+                        Gangway 0.4.0.'
                       type: string
                     engineFormat:
                       description: 'EngineFormat is the format that the engine''s
-                        flags request: Auto, HuggingFace or Mistral. Since: Gangway
-                        0.5.0.'
+                        flags request: `Auto`, `HuggingFace`, or `Mistral`. Since:
+                        Gangway 0.5.0.'
                       type: string
                     failures:
-                      description: 'Failures is the number of consecutive failed Jobs.
-                        Each failure increases the retry delay. Since: Gangway 0.4.0.'
+                      description: 'Failures is the number of consecutive failed download
+                        Jobs. Each failure increases the retry delay. Since: Gangway
+                        0.4.0.'
                       format: int32
                       type: integer
                     format:
-                      description: 'Format is Mistral if the repository offers two
+                      description: 'Format is `Mistral` if the repository offers two
                         formats and Gangway downloaded the Mistral format. Since:
                         Gangway 0.5.0.'
                       type: string
@@ -5676,8 +5719,8 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the requested download image for Pods
-                        when there is no claim. Since: Gangway 0.5.0.'
+                      description: 'Image is the requested image that Pods use to
+                        download the files when no PVC is used. Since: Gangway 0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -5687,8 +5730,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     jobRemoved:
-                      description: 'JobRemoved is true if Gangway had to delete the
-                        finished Job. Since: Gangway 0.5.0.'
+                      description: 'JobRemoved is `true` if Gangway deleted the finished
+                        download Job because the Job was blocking further progress.
+                        Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -5700,23 +5744,24 @@ spec:
                       type: string
                     nodes:
                       description: 'Nodes lists the nodes known to store the files
-                        in hostPath, most recent first. New ModelServing Pods prefer
+                        in `hostPath`, most recent first. New ModelServing Pods prefer
                         these nodes. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pendingCommit:
-                      description: 'PendingCommit becomes the commit once the model''s
-                        nodes have downloaded it to hostPath. Since: Gangway 0.5.0.'
+                      description: 'PendingCommit is a commit that the model''s nodes
+                        are downloading to `hostPath`. When those nodes have the files,
+                        Gangway records the value in `commit`. Since: Gangway 0.5.0.'
                       type: string
                     revision:
-                      description: 'Revision is the requested branch, tag or commit.
+                      description: 'Revision is the requested branch, tag, or commit.
                         Since: Gangway 0.4.0.'
                       type: string
                     secretName:
                       description: 'SecretName is the Secret that Pods use to download
-                        the files when there is no claim. Since: Gangway 0.5.0.'
+                        the files when no PVC is used. Since: Gangway 0.5.0.'
                       type: string
                   required:
                   - claimName

@@ -49,7 +49,7 @@ spec:
       openAPIV3Schema:
         description: |-
           TokenPolicy authenticates clients with API keys or single sign-on (SSO), enforces limits, and records usage on
-          Gangway's own Gateway.
+          Gangway's Gateway.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -68,12 +68,13 @@ spec:
             description: Spec is the desired state.
             properties:
               allowedClients:
-                description: 'AllowedClients restricts the targets to the listed clients.
-                  Other clients receive a 404 response and do not see the models in
-                  /v1/models. The names refer to clients of the nearest policy with
-                  apiKeys or jwt, starting with this one. If no such policy exists,
-                  all requests are rejected. Since: Gangway 0.6.0. Limits: up to 1000
-                  items. Example: ["support"]'
+                description: 'AllowedClients lists the only clients that can access
+                  the targets. Other clients receive a 404 response and do not see
+                  the models in `/v1/models`. If this policy sets `apiKeys` or `jwt`,
+                  the names refer to its clients. Otherwise, the names refer to the
+                  clients of the nearest parent policy that sets either field. If
+                  no such policy exists, all requests are rejected. Since: Gangway
+                  0.6.0. Limits: up to 1000 items. Example: ["support"]'
                 example:
                 - support
                 items:
@@ -94,8 +95,8 @@ spec:
                   secret:
                     description: 'Secret is the name of a Secret in the same namespace.
                       Each entry maps a client name to its API keys, one per line.
-                      The kubectl gangway key command stores only hashes. Limits:
-                      1 to 253 characters. Example: api-keys'
+                      The `kubectl gangway key` command stores only hashes of the
+                      keys. Limits: 1 to 253 characters. Example: api-keys'
                     example: api-keys
                     maxLength: 253
                     minLength: 1
@@ -105,11 +106,11 @@ spec:
                 type: object
               budget:
                 description: 'Budget limits each client''s daily or monthly usage,
-                  regardless of scope. Since: Gangway 0.5.0.'
+                  regardless of `scope`. Since: Gangway 0.5.0.'
                 properties:
                   cost:
-                    description: 'Cost limits the total cost, based on prices. Limits:
-                      up to 32 characters. Example: "500"'
+                    description: 'Cost is the maximum total cost per period, calculated
+                      from `prices`. Limits: up to 32 characters. Example: "500"'
                     example: "500"
                     maxLength: 32
                     type: string
@@ -138,9 +139,9 @@ spec:
                     - Month
                     type: string
                   tokens:
-                    description: 'Tokens limits the sum of input and output tokens.
-                      If you also set cost, the first limit reached applies. Limits:
-                      1 or more.'
+                    description: 'Tokens is the maximum number of input and output
+                      tokens, combined, per period. If you also set `cost`, the budget
+                      is exhausted when either limit is reached. Limits: 1 or more.'
                     format: int64
                     minimum: 1
                     type: integer
@@ -150,28 +151,29 @@ spec:
                   rule: has(self.cost) || has(self.tokens)
               burst:
                 description: 'Burst is a multiplier from 0.01 to 60 for the per-minute
-                  limits. For example, 1.5 lets a previously idle client immediately
-                  use 90 seconds'' worth of its limit. Default: 1.'
+                  limits. For example, with a value of 1.5, a client that was idle
+                  can immediately use 1.5 times its per-minute limit. Default: 1.'
                 type: number
                 x-kubernetes-validations:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number
                     of tokens
                   rule: self >= 0.01 && self <= 60.0
               clients:
-                description: 'Clients overrides limits, models or priority for specific
-                  clients, and maps tokens to clients. Since: Gangway 0.3.0. Limits:
-                  1 to 1000 items.'
+                description: 'Clients overrides the limits, allowed models, or priority
+                  for specific clients. This field also maps OIDC tokens to clients.
+                  Since: Gangway 0.3.0. Limits: 1 to 1000 items.'
                 items:
                   description: TokenPolicyClient overrides the policy's settings for
                     one client.
                   properties:
                     budget:
-                      description: 'Budget replaces the policy''s entire budget. Since:
-                        Gangway 0.5.0.'
+                      description: 'Budget replaces the policy''s entire `budget`
+                        for this client. Since: Gangway 0.5.0.'
                       properties:
                         cost:
-                          description: 'Cost limits the total cost, based on prices.
-                            Limits: up to 32 characters. Example: "500"'
+                          description: 'Cost is the maximum total cost per period,
+                            calculated from `prices`. Limits: up to 32 characters.
+                            Example: "500"'
                           example: "500"
                           maxLength: 32
                           type: string
@@ -201,9 +203,10 @@ spec:
                           - Month
                           type: string
                         tokens:
-                          description: 'Tokens limits the sum of input and output
-                            tokens. If you also set cost, the first limit reached
-                            applies. Limits: 1 or more.'
+                          description: 'Tokens is the maximum number of input and
+                            output tokens, combined, per period. If you also set `cost`,
+                            the budget is exhausted when either limit is reached.
+                            Limits: 1 or more.'
                           format: int64
                           minimum: 1
                           type: integer
@@ -212,9 +215,10 @@ spec:
                       - message: 'has no effect: set cost or tokens'
                         rule: has(self.cost) || has(self.tokens)
                     claimValues:
-                      description: 'ClaimValues assigns a token to this client if
-                        its clientClaim contains one of these values. If several clients
-                        match, the first is used. For a named issuer, write NAME:VALUE,
+                      description: 'ClaimValues maps OIDC tokens to this client. A
+                        token matches if the claim specified by `clientClaim` contains
+                        one of these values. If a token matches several clients, Gangway
+                        uses the first one. For a named issuer, use the form `NAME:VALUE`,
                         which matches only that issuer''s tokens. Since: Gangway 0.5.0.
                         Limits: 1 to 256 items. Example: ["/staff/research"]'
                       example:
@@ -228,16 +232,16 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     maxOpenRequests:
-                      description: 'MaxOpenRequests overrides the policy''s value.
-                        Limits: 1 or more.'
+                      description: 'MaxOpenRequests overrides the policy''s `maxOpenRequests`
+                        for this client. Limits: 1 or more.'
                       format: int32
                       minimum: 1
                       type: integer
                     models:
                       description: 'Models restricts the client to these model names.
-                        Other names return 404 and are hidden from /v1/models. List
-                        each alias and adapter separately. Since: Gangway 0.5.0. Limits:
-                        1 to 256 items. Example: ["small"]'
+                        Requests for other names receive a 404 response, and `/v1/models`
+                        does not list those names. List each alias and adapter separately.
+                        Since: Gangway 0.5.0. Limits: 1 to 256 items. Example: ["small"]'
                       example:
                       - small
                       items:
@@ -249,48 +253,51 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     name:
-                      description: 'Name must match an entry in the apiKeys Secret,
-                        unless you set claimValues. In a policy without apiKeys or
-                        jwt, it refers to a client of the nearest parent policy. Limits:
-                        up to 253 characters. Example: batch'
+                      description: 'Name is the name of the client. Unless you set
+                        `claimValues`, the name must match an entry in the `apiKeys`
+                        Secret. In a policy without `apiKeys` or `jwt`, the name refers
+                        to a client of the nearest parent policy. Limits: up to 253
+                        characters. Example: batch'
                       example: batch
                       maxLength: 253
                       pattern: ^[-._a-zA-Z0-9]+$
                       type: string
                     priority:
-                      description: 'Priority overrides the policy''s value. Limits:
-                        -1000 to 1000.'
+                      description: 'Priority overrides the policy''s `priority` for
+                        this client. Limits: -1000 to 1000.'
                       format: int32
                       maximum: 1000
                       minimum: -1000
                       type: integer
                     requestsPerMinute:
-                      description: 'RequestsPerMinute overrides the policy''s value,
-                        unless scope is model. Since: Gangway 0.4.0. Limits: 1 or
-                        more.'
+                      description: 'RequestsPerMinute overrides the policy''s `requestsPerMinute`
+                        for this client, unless `scope` is `model`. Since: Gangway
+                        0.4.0. Limits: 1 or more.'
                       format: int64
                       minimum: 1
                       type: integer
                     tokensPerHour:
-                      description: 'TokensPerHour overrides the policy''s value, unless
-                        scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      description: 'TokensPerHour overrides the policy''s `tokensPerHour`
+                        for this client, unless `scope` is `model`. Since: Gangway
+                        0.4.0. Limits: 1 or more.'
                       format: int64
                       minimum: 1
                       type: integer
                     tokensPerMinute:
-                      description: 'TokensPerMinute overrides the policy''s value,
-                        unless scope is model. Since: Gangway 0.4.0. Limits: 1 or
-                        more.'
+                      description: 'TokensPerMinute overrides the policy''s `tokensPerMinute`
+                        for this client, unless `scope` is `model`. Since: Gangway
+                        0.4.0. Limits: 1 or more.'
                       format: int64
                       minimum: 1
                       type: integer
                     userBudget:
-                      description: 'UserBudget replaces the policy''s entire userBudget.
-                        Since: Gangway 0.7.0.'
+                      description: 'UserBudget replaces the policy''s entire `userBudget`
+                        for this client. Since: Gangway 0.7.0.'
                       properties:
                         cost:
-                          description: 'Cost limits the total cost, based on prices.
-                            Limits: up to 32 characters. Example: "500"'
+                          description: 'Cost is the maximum total cost per period,
+                            calculated from `prices`. Limits: up to 32 characters.
+                            Example: "500"'
                           example: "500"
                           maxLength: 32
                           type: string
@@ -320,9 +327,10 @@ spec:
                           - Month
                           type: string
                         tokens:
-                          description: 'Tokens limits the sum of input and output
-                            tokens. If you also set cost, the first limit reached
-                            applies. Limits: 1 or more.'
+                          description: 'Tokens is the maximum number of input and
+                            output tokens, combined, per period. If you also set `cost`,
+                            the budget is exhausted when either limit is reached.
+                            Limits: 1 or more.'
                           format: int64
                           minimum: 1
                           type: integer
@@ -333,10 +341,10 @@ spec:
                     userHeader:
                       description: 'UserHeader is the header that an application,
                         such as a chat UI, uses to identify each request''s user.
-                        It applies only to this policy''s API keys that were created
-                        with --for-users. The header is not forwarded to the engine.
-                        Since: Gangway 0.7.0. Limits: up to 128 characters. Example:
-                        X-OpenWebUI-User-Email'
+                        The header is honored only for this policy''s API keys that
+                        were created with `--for-users`. The header is not forwarded
+                        to the engine. Since: Gangway 0.7.0. Limits: up to 128 characters.
+                        Example: X-OpenWebUI-User-Email'
                       example: X-OpenWebUI-User-Email
                       maxLength: 128
                       type: string
@@ -378,15 +386,16 @@ spec:
                     provider or the cluster's service account issuer.
                   properties:
                     allowUnlisted:
-                      description: AllowUnlisted accepts valid tokens that do not
-                        match any client. The client name is then derived from the
-                        issuer and the clientClaim value. With a public issuer, this
+                      description: AllowUnlisted specifies whether to accept valid
+                        tokens that do not match any client. Gangway derives the client
+                        name for such a token from the issuer and the value of the
+                        claim specified by `clientClaim`. With a public issuer, this
                         setting grants access to anyone who can obtain a token for
                         the audience.
                       type: boolean
                     audienceClaim:
                       description: 'AudienceClaim is the claim that contains the audience,
-                        such as client_id in Amazon Cognito access tokens. Since:
+                        such as `client_id` in Amazon Cognito access tokens. Since:
                         Gangway 0.6.0. Default: aud. Limits: 1 to 256 characters.
                         Example: client_id'
                       example: client_id
@@ -394,9 +403,9 @@ spec:
                       minLength: 1
                       type: string
                     audiences:
-                      description: 'Audiences lists the accepted audiences. A token''s
-                        audienceClaim must contain one of them. Limits: 1 to 16 items.
-                        Example: ["llm"]'
+                      description: 'Audiences lists the accepted audiences. The claim
+                        specified by `audienceClaim` must contain one of these values.
+                        Limits: 1 to 16 items. Example: ["llm"]'
                       example:
                       - llm
                       items:
@@ -409,9 +418,10 @@ spec:
                       x-kubernetes-list-type: set
                     caConfigMap:
                       description: 'CAConfigMap is the name of a ConfigMap in the
-                        same namespace whose ca.crt key contains the key server''s
-                        CA certificates. The server must use HTTPS. If unset, public
-                        CAs are trusted. Limits: 1 to 253 characters. Example: company-ca'
+                        same namespace. The ConfigMap''s `ca.crt` key contains the
+                        CA certificates for the server that provides the signing keys.
+                        The server must use HTTPS. If unset, Gangway trusts public
+                        CAs. Limits: 1 to 253 characters. Example: company-ca'
                       example: company-ca
                       maxLength: 253
                       minLength: 1
@@ -419,16 +429,17 @@ spec:
                     clientClaim:
                       default: sub
                       description: 'ClientClaim is the claim that is matched against
-                        each client''s claimValues. It can contain a string or a list
-                        of strings. Default: sub. Limits: 1 to 256 characters. Example:
-                        groups'
+                        each client''s `claimValues`. The claim can contain a string
+                        or a list of strings. Default: sub. Limits: 1 to 256 characters.
+                        Example: groups'
                       example: groups
                       maxLength: 256
                       minLength: 1
                       type: string
                     issuer:
-                      description: 'Issuer must exactly match the iss claim in the
-                        tokens. Limits: up to 512 characters. Example: https://login.example.com/realms/staff'
+                      description: 'Issuer is the issuer''s identifier, which must
+                        exactly match the `iss` claim in its tokens. Limits: up to
+                        512 characters. Example: https://login.example.com/realms/staff'
                       example: https://login.example.com/realms/staff
                       maxLength: 512
                       type: string
@@ -438,9 +449,10 @@ spec:
                         rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#]*)?$')
                     jwksURL:
                       description: 'JWKSURL is the URL of the issuer''s signing keys.
-                        Set it if the issuer''s URL has no discovery document, as
-                        with AD FS access tokens. Since: Gangway 0.6.0. Limits: up
-                        to 512 characters. Example: https://login.example.com/adfs/discovery/keys'
+                        Set this field if the issuer does not publish a discovery
+                        document under its URL, as is the case for AD FS access tokens.
+                        Since: Gangway 0.6.0. Limits: up to 512 characters. Example:
+                        https://login.example.com/adfs/discovery/keys'
                       example: https://login.example.com/adfs/discovery/keys
                       maxLength: 512
                       type: string
@@ -449,10 +461,11 @@ spec:
                           copy jwks_uri from the issuer''s metadata'
                         rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
                     name:
-                      description: 'Name is the prefix for this issuer''s claimValues,
-                        as in NAME:VALUE. You can leave one issuer unnamed, and all
-                        other values apply to that issuer. Limits: up to 63 characters.
-                        Example: cluster'
+                      description: 'Name identifies this issuer in `claimValues` entries
+                        of the form `NAME:VALUE`. You can leave one issuer unnamed.
+                        Entries that do not start with an issuer''s name apply to
+                        the unnamed issuer. Limits: up to 63 characters. Example:
+                        cluster'
                       example: cluster
                       maxLength: 63
                       type: string
@@ -461,8 +474,9 @@ spec:
                           such as cluster
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     service:
-                      description: Service provides the issuer's signing keys, instead
-                        of the host in jwksURL or issuer.
+                      description: Service references the Service from which Gangway
+                        fetches the issuer's signing keys, instead of using the host
+                        in `jwksURL` or `issuer`.
                       properties:
                         name:
                           description: 'Name is the name of the Service. Limits: up
@@ -472,22 +486,24 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         namespace:
-                          description: 'Namespace of the Service. A cross-namespace
-                            reference requires a ReferenceGrant. Limits: up to 63
-                            characters. Example: sign-in'
+                          description: 'Namespace is the namespace of the Service.
+                            A cross-namespace reference requires a ReferenceGrant.
+                            Limits: up to 63 characters. Example: sign-in'
                           example: sign-in
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         port:
-                          description: 'Port of the Service. Limits: 1 to 65535.'
+                          description: 'Port is the port of the Service. Limits: 1
+                            to 65535.'
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
                         scheme:
-                          description: Scheme is the port's protocol. It defaults
-                            to the scheme of jwksURL, or otherwise of issuer.
+                          description: Scheme is the protocol that the port uses.
+                            If unset, Gangway uses the scheme of `jwksURL`, or the
+                            scheme of `issuer` if `jwksURL` is also unset.
                           enum:
                           - http
                           - https
@@ -498,11 +514,11 @@ spec:
                       type: object
                     userClaim:
                       description: 'UserClaim is the claim that identifies the user
-                        for usage records and userBudget. Choose a claim that users
-                        cannot edit. If a token omits the claim, Gangway uses sub.
-                        Gangway stores a token''s user only if an applicable policy
-                        sets userClaim or userBudget. Since: Gangway 0.7.0. Limits:
-                        1 to 256 characters. Example: preferred_username'
+                        for usage records and `userBudget`. Choose a claim that users
+                        cannot edit. If a token omits the claim, Gangway uses the
+                        `sub` claim. Gangway stores a token''s user only if an applicable
+                        policy sets `userClaim` or `userBudget`. Since: Gangway 0.7.0.
+                        Limits: 1 to 256 characters. Example: preferred_username'
                       example: preferred_username
                       maxLength: 256
                       minLength: 1
@@ -533,10 +549,11 @@ spec:
                   rule: self.all(a, !has(a.name) || self.exists_one(b, has(b.name)
                     && b.name == a.name))
               maxOpenRequests:
-                description: 'MaxOpenRequests limits running and waiting inference
-                  requests per counter in each proxy Pod. onLimit determines what
-                  happens to additional requests. Since: Gangway 0.3.0. Limits: 1
-                  or more.'
+                description: 'MaxOpenRequests is the maximum number of in-flight and
+                  queued inference requests for each client, model, or user, depending
+                  on `scope`. Each proxy Pod enforces the limit separately. The `onLimit`
+                  field determines what happens to additional requests. Since: Gangway
+                  0.3.0. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
@@ -559,9 +576,10 @@ spec:
                     All prices and budgets in a policy use the same currency.
                   properties:
                     cacheWrite:
-                      description: 'CacheWrite is the price for input tokens that
-                        a provider, such as Anthropic, reports as cache writes. Since:
-                        Gangway 0.6.0. Limits: up to 32 characters. Example: "0.25"'
+                      description: 'CacheWrite is the price per million input tokens
+                        that a provider, such as Anthropic, reports as cache writes.
+                        Since: Gangway 0.6.0. Limits: up to 32 characters. Example:
+                        "0.25"'
                       example: "0.25"
                       maxLength: 32
                       type: string
@@ -571,8 +589,8 @@ spec:
                           without a currency'
                         rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     cachedInput:
-                      description: 'CachedInput is the price for input tokens that
-                        the server found in its cache. Limits: up to 32 characters.
+                      description: 'CachedInput is the price per million input tokens
+                        that the server found in its cache. Limits: up to 32 characters.
                         Example: "0.02"'
                       example: "0.02"
                       maxLength: 32
@@ -594,11 +612,12 @@ spec:
                           without a currency'
                         rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     model:
-                      description: 'Model is the object name of the model or AIService,
-                        not the name in requests. The price covers all of its names,
-                        aliases and adapters. NAMESPACE/NAME takes precedence over
-                        NAME, which matches in every namespace. Limits: 1 to 317 characters.
-                        Example: coder'
+                      description: 'Model is the name of the Kubernetes object for
+                        the model or AIService, not the model name that clients send
+                        in requests. The price applies to all of the model''s names,
+                        aliases, and adapters. An entry in the form `NAME` matches
+                        in every namespace, but an entry in the form `NAMESPACE/NAME`
+                        takes precedence. Limits: 1 to 317 characters. Example: coder'
                       example: coder
                       maxLength: 317
                       minLength: 1
@@ -628,34 +647,34 @@ spec:
               priority:
                 description: 'Priority orders the requests that are waiting for a
                   model, highest first. If several of a route''s policies set a client''s
-                  priority, the lowest applies. If none does, the priority is 0. Since:
-                  Gangway 0.3.0. Limits: -1000 to 1000.'
+                  priority, the lowest value applies. If no policy sets one, the priority
+                  is 0. Since: Gangway 0.3.0. Limits: -1000 to 1000.'
                 format: int32
                 maximum: 1000
                 minimum: -1000
                 type: integer
               queue:
-                description: Queue limits queued requests. Requests beyond these limits
-                  receive a 429 response.
+                description: Queue limits how many requests can be queued and for
+                  how long. Requests that exceed these limits receive a 429 response.
                 properties:
                   maxRequests:
-                    description: 'MaxRequests is the number of requests that can wait.
+                    description: 'MaxRequests is the maximum number of queued requests.
                       Default: 100. Limits: 1 to 10000.'
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   timeoutSeconds:
-                    description: 'TimeoutSeconds is how long a request can wait. Default:
-                      60. Limits: 1 to 600.'
+                    description: 'TimeoutSeconds is the maximum time that a request
+                      can wait in the queue. Default: 60. Limits: 1 to 600.'
                     format: int32
                     maximum: 600
                     minimum: 1
                     type: integer
                 type: object
               requestsPerMinute:
-                description: 'RequestsPerMinute limits requests, regardless of HTTP
-                  method. Limits: 1 or more.'
+                description: 'RequestsPerMinute is the maximum number of requests
+                  per minute, regardless of HTTP method. Limits: 1 or more.'
                 format: int64
                 minimum: 1
                 type: integer
@@ -668,9 +687,9 @@ spec:
                 type: integer
               scope:
                 default: apiKey
-                description: 'Scope determines whether limits are counted per client,
-                  per model, or per user that a client''s requests identify. If none
-                  of a route''s policies sets apiKeys, all requests count as one client.
+                description: 'Scope determines whether limits apply per client, per
+                  model, or per end user of a client. If none of a route''s policies
+                  sets `apiKeys` or `jwt`, all requests count as coming from one client.
                   Default: apiKey.'
                 enum:
                 - apiKey
@@ -678,10 +697,11 @@ spec:
                 - user
                 type: string
               targetRefs:
-                description: 'TargetRefs lists Gateways, ListenerSets, HTTPRoutes
-                  or GRPCRoutes in the same namespace. Use sectionName to select a
-                  listener or rule. All targets share the same counters. Limits: 1
-                  to 16 items.'
+                description: 'TargetRefs lists the Gateways, ListenerSets, HTTPRoutes,
+                  or GRPCRoutes that the policy applies to. Targets must be in the
+                  same namespace as the policy. Use `sectionName` to select a listener
+                  or rule. All targets share the same rate limit counters. Limits:
+                  1 to 16 items.'
                 items:
                   description: |-
                     LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
@@ -742,21 +762,21 @@ spec:
                   rule: self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind
                     in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])
               tokensPerHour:
-                description: 'TokensPerHour limits the sum of input and output tokens.
-                  Limits: 1 or more.'
+                description: 'TokensPerHour is the maximum number of input and output
+                  tokens, combined, per hour. Limits: 1 or more.'
                 format: int64
                 minimum: 1
                 type: integer
               tokensPerMinute:
-                description: 'TokensPerMinute limits the sum of input and output tokens.
-                  Limits: 1 or more.'
+                description: 'TokensPerMinute is the maximum number of input and output
+                  tokens, combined, per minute. Limits: 1 or more.'
                 format: int64
                 minimum: 1
                 type: integer
               usage:
-                description: 'Usage records each client''s usage per model when set
-                  to {}. Setting prices or a budget also enables recording. Since:
-                  Gangway 0.5.0.'
+                description: 'Usage records each client''s usage per model if you
+                  set this field to `{}`. Setting `prices` or a budget also enables
+                  recording. Since: Gangway 0.5.0.'
                 type: object
               userBudget:
                 description: 'UserBudget limits each user''s daily or monthly usage.
@@ -764,8 +784,8 @@ spec:
                   only toward the client''s budget. Since: Gangway 0.7.0.'
                 properties:
                   cost:
-                    description: 'Cost limits the total cost, based on prices. Limits:
-                      up to 32 characters. Example: "500"'
+                    description: 'Cost is the maximum total cost per period, calculated
+                      from `prices`. Limits: up to 32 characters. Example: "500"'
                     example: "500"
                     maxLength: 32
                     type: string
@@ -794,9 +814,9 @@ spec:
                     - Month
                     type: string
                   tokens:
-                    description: 'Tokens limits the sum of input and output tokens.
-                      If you also set cost, the first limit reached applies. Limits:
-                      1 or more.'
+                    description: 'Tokens is the maximum number of input and output
+                      tokens, combined, per period. If you also set `cost`, the budget
+                      is exhausted when either limit is reached. Limits: 1 or more.'
                     format: int64
                     minimum: 1
                     type: integer
@@ -830,8 +850,8 @@ spec:
               message: 'needs onLimit: queue: set it, or remove this field'
               rule: '!has(self.queue) || self.onLimit == ''queue'''
           status:
-            description: Status reports the Accepted and ResolvedRefs conditions for
-              each affected Gateway.
+            description: Status reports the `Accepted` and `ResolvedRefs` conditions
+              for each affected Gateway.
             properties:
               ancestors:
                 description: |-

@@ -61,13 +61,14 @@ spec:
                 type: string
               failOpen:
                 description: FailOpen lets requests bypass the plugin if it fails
-                  or cannot be loaded. Otherwise, they receive a 503 response.
+                  or cannot be loaded. If this field is `false`, those requests receive
+                  a 503 response.
                 type: boolean
               hooks:
-                description: 'Hooks selects when the plugin runs. Use onRequest for
-                  requests, onStreamChunk for event stream bodies, and onResponse
-                  for all other parts of responses. Default: all. Limits: up to 3
-                  items. Example: ["onRequest"]'
+                description: 'Hooks selects when the plugin runs. Use `onRequest`
+                  for requests, `onStreamChunk` for event stream bodies, and `onResponse`
+                  for all other parts of responses. Default: all hooks. Limits: up
+                  to 3 items. Example: ["onRequest"]'
                 example:
                 - onRequest
                 items:
@@ -82,8 +83,9 @@ spec:
                 x-kubernetes-list-type: set
               rootID:
                 description: 'RootID is the name under which the module registers
-                  the plugin, if any. Envoy calls it root_id, and Istio calls it pluginName.
-                  Limits: up to 256 characters. Example: add_header'
+                  the plugin, if any. This field corresponds to `root_id` in Envoy
+                  and `pluginName` in Istio. Limits: up to 256 characters. Example:
+                  add_header'
                 example: add_header
                 maxLength: 256
                 type: string
@@ -101,17 +103,18 @@ spec:
                     type: integer
                   maxMemoryBytes:
                     description: 'MaxMemoryBytes limits each instance''s memory and
-                      the data that instances share. If unset, the limit is higher
-                      for request bodies larger than 512 KiB. Default: 16777216. Limits:
-                      65536 to 268435456.'
+                      the data that instances share. If unset, the limit increases
+                      for requests with a body larger than 512 KiB. Default: 16777216.
+                      Limits: 65536 to 268435456.'
                     format: int64
                     maximum: 268435456
                     minimum: 65536
                     type: integer
                 type: object
               targetRefs:
-                description: 'TargetRefs lists Gateways, ListenerSets, HTTPRoutes
-                  or GRPCRoutes in the same namespace. Use sectionName to select a
+                description: 'TargetRefs lists the Gateways, ListenerSets, HTTPRoutes,
+                  or GRPCRoutes that the plugin applies to. Targets must be in the
+                  same namespace as the WasmPlugin. Use `sectionName` to select a
                   listener or rule. Limits: 1 to 16 items.'
                 items:
                   description: |-
@@ -172,22 +175,23 @@ spec:
                   rule: self.all(t, t.group == 'gateway.networking.k8s.io' && t.kind
                     in ['Gateway', 'ListenerSet', 'HTTPRoute', 'GRPCRoute'])
               wasm:
-                description: Wasm specifies the module's source. Set one of url, configMap
-                  or inline.
+                description: Wasm specifies the module's source. Set one of `url`,
+                  `configMap`, or `inline`.
                 properties:
                   configMap:
-                    description: ConfigMap references a module in the same namespace.
+                    description: ConfigMap references a ConfigMap in the same namespace
+                      that contains the module.
                     properties:
                       key:
                         description: 'Key is the ConfigMap key that contains the module.
-                          Default: the only key. Limits: up to 253 characters. Example:
-                          deny-text.wasm'
+                          Default: the ConfigMap''s only key. Limits: up to 253 characters.
+                          Example: deny-text.wasm'
                         example: deny-text.wasm
                         maxLength: 253
                         type: string
                       name:
-                        description: 'Name of the ConfigMap. Limits: 1 to 253 characters.
-                          Example: deny-text'
+                        description: 'Name is the name of the ConfigMap. Limits: 1
+                          to 253 characters. Example: deny-text'
                         example: deny-text
                         maxLength: 253
                         minLength: 1
@@ -203,8 +207,9 @@ spec:
                     minLength: 1
                     type: string
                   sha256:
-                    description: 'SHA256 is the file''s checksum. It is required if
-                      you set url. Limits: up to 64 characters. Example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476'
+                    description: 'SHA256 is the SHA-256 checksum of the module file.
+                      This field is required if you set `url`. Limits: up to 64 characters.
+                      Example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476'
                     example: 93a44bbb96c751218e4c00d479e4c14358122a389acca16205b1e4d0dc5f9476
                     maxLength: 64
                     type: string
@@ -213,8 +218,9 @@ spec:
                         from sha256sum
                       rule: self.matches('^[0-9a-fA-F]{64}$')
                   url:
-                    description: 'URL is where the control plane downloads the module
-                      from. Limits: up to 2048 characters. Example: https://plugins.example.com/deny-text.wasm'
+                    description: 'URL is the address from which the control plane
+                      downloads the module. Limits: up to 2048 characters. Example:
+                      https://plugins.example.com/deny-text.wasm'
                     example: https://plugins.example.com/deny-text.wasm
                     maxLength: 2048
                     type: string
@@ -235,8 +241,8 @@ spec:
             - wasm
             type: object
           status:
-            description: Status reports the Accepted and ResolvedRefs conditions for
-              each Gateway.
+            description: Status reports the `Accepted` and `ResolvedRefs` conditions
+              for each Gateway.
             properties:
               ancestors:
                 description: |-

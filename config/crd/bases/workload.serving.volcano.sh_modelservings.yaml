@@ -59,7 +59,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled.
+          ModelServing serves one large model with groups of Pods. The Pods of each group are gang scheduled, which means
+          that either all of them are scheduled or none are.
           Since: Gangway 0.1.0.
         properties:
           apiVersion:
@@ -83,11 +84,11 @@ spec:
                 properties:
                   aliases:
                     description: 'Aliases are additional names for the first entry
-                      in models. Gangway''s own Gateway rewrites "model" in requests
-                      and responses, so the engine does not need to accept aliases.
-                      Aliases follow the same rules as models and count toward the
-                      limit of 64. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
-                      ["chat"]'
+                      in `models`. Gangway''s Gateway rewrites the `model` field in
+                      requests and responses, so the engine does not need to accept
+                      aliases. Aliases follow the same rules as `models`, and the
+                      two lists together can contain up to 64 names. Since: Gangway
+                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
                     example:
                     - chat
                     items:
@@ -98,10 +99,10 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use "*" to allow all. Gangway reads this
-                      field only from the first object in the namespace that owns
-                      the host. Since: Gangway 0.2.0. Limits: up to 64 items. Example:
-                      ["team-b"]'
+                      can share the host. Use `*` to allow all namespaces. In the
+                      namespace that owns the host, only the first object''s list
+                      takes effect. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      Example: ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -112,16 +113,17 @@ spec:
                     x-kubernetes-list-type: atomic
                   cors:
                     description: 'CORS lets web pages from other origins call the
-                      model. It requires Gateway API 1.5 or later CRDs. Since: Gangway
-                      0.3.0.'
+                      model. This field requires the CRDs from Gateway API 1.5 or
+                      later. Since: Gangway 0.3.0.'
                     properties:
                       allowCredentials:
                         description: AllowCredentials lets web pages send cookies.
-                          API keys work without it.
+                          API keys work without this setting.
                         type: boolean
                       allowHeaders:
                         description: 'AllowHeaders lists the allowed request headers.
-                          Default: all. Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
+                          Default: all headers, because SDKs send many custom ones.
+                          Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
                         example:
                         - Authorization
                         - Content-Type
@@ -133,7 +135,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       allowMethods:
                         description: 'AllowMethods lists the allowed HTTP methods.
-                          Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
+                          Default: all methods. Limits: up to 9 items. Example: ["GET","POST"]'
                         example:
                         - GET
                         - POST
@@ -145,8 +147,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       allowOrigins:
                         description: 'AllowOrigins lists the allowed origins. Use
-                          "*" to allow all. A host can start with "*.". Required.
-                          Limits: up to 64 items. Example: ["https://chat.example.com"]'
+                          `*` to allow all origins. The hostname in an origin can
+                          start with the wildcard prefix `*.`. Required. Limits: up
+                          to 64 items. Example: ["https://chat.example.com"]'
                         example:
                         - https://chat.example.com
                         items:
@@ -157,9 +160,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       exposeHeaders:
                         description: 'ExposeHeaders lists the response headers that
-                          web pages can read. Default: all, or only X-Request-Id and
-                          the rate limit headers with allowCredentials. Limits: up
-                          to 64 items. Example: ["Retry-After"]'
+                          web pages can read. Default: all headers, or only `X-Request-Id`
+                          and the rate limit headers if `allowCredentials` is `true`.
+                          Limits: up to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -177,8 +180,8 @@ spec:
                     type: object
                   drainSeconds:
                     description: 'DrainSeconds is how long an entry Pod keeps running
-                      after its last new request, so that open requests can finish.
-                      Gangway adds this delay to new Pods as a preStop hook, unless
+                      after its last new request, so that in-flight requests can finish.
+                      Gangway adds this delay to new Pods as a `preStop` hook, unless
                       the engine''s container already has one. Changing the value
                       does not restart Pods. Use 0 to disable the delay. Since: Gangway
                       0.2.0. Default: 30. Example: 120'
@@ -186,22 +189,24 @@ spec:
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the model that serves a request if this
-                      model has no server, fails before producing output, or cannot
-                      admit the request from its queue in time. Specify a name that
-                      a model or HTTPRoute in this namespace serves on the same host.
-                      This field requires Gangway''s own data plane. Since: Gangway
-                      0.6.0. Limits: up to 256 characters. Example: small'
+                    description: 'Fallback is the name of the model that serves a
+                      request when this model cannot. The fallback is used if this
+                      model has no available server, fails before producing output,
+                      or cannot admit the request from its queue in time. Specify
+                      a name that a model or HTTPRoute in this namespace serves on
+                      the same host. This field requires Gangway''s data plane. Since:
+                      Gangway 0.6.0. Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
                     description: 'HoldRolloutOn selects which errors from a new revision
-                      hold its rollout. An error counts only if an old Pod then serves
-                      the same request. ServerErrors covers 500, 502 and error events
-                      before the first token. AllErrors adds 400, 404 and 422, and
-                      retries those requests once on an old Pod. Never disables the
-                      check. This field requires Gangway''s own data plane. Since:
+                      cause Gangway to hold the rollout. An error counts only if an
+                      old Pod then serves the same request successfully. `ServerErrors`
+                      counts 500 and 502 responses, and error events before the first
+                      token. `AllErrors` also counts 400, 404, and 422 responses,
+                      and retries those requests once on an old Pod. `Never` disables
+                      the check. This field requires Gangway''s data plane. Since:
                       Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
@@ -209,27 +214,30 @@ spec:
                     - Never
                     type: string
                   host:
-                    description: 'Host is the model''s hostname. It can start with
-                      "*.". Required. Limits: up to 253 characters. Example: llm.example.com'
+                    description: 'Host is the model''s hostname. The hostname can
+                      start with the wildcard prefix `*.`. Required. Limits: up to
+                      253 characters. Example: llm.example.com'
                     example: llm.example.com
                     maxLength: 253
                     type: string
                   maxDrainSeconds:
                     description: 'MaxDrainSeconds is the maximum time that a planned
-                      deletion or in-place update waits for open requests on Gangway''s
-                      own Gateway. If the requests finish in time, the drainSeconds
-                      delay follows. Changing the value does not restart Pods. Use
-                      0 to disable the wait. Since: Gangway 0.3.0. Default: 600, or
-                      0 if drainSeconds is 0. Example: 1800'
+                      deletion or in-place update waits for the in-flight requests
+                      that Gangway''s Gateway reports. If the requests finish in time,
+                      the Pod then continues to run for `drainSeconds`. Changing the
+                      value does not restart Pods. Use 0 to disable the wait. Since:
+                      Gangway 0.3.0. Default: 600, or 0 if `drainSeconds` is 0. Example:
+                      1800'
                     example: 1800
                     format: int32
                     type: integer
                   models:
-                    description: 'Models lists the "model" values that route a request
-                      to this object. The engine must accept these names. Objects
-                      with different models can share a host. An object without models
-                      receives the host''s remaining requests. Since: Gangway 0.2.0.
-                      Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
+                    description: 'Models lists the values of a request''s `model`
+                      field that route the request to this object. The engine must
+                      accept these names. Objects that list different models can share
+                      a host. An object that omits this field receives all other requests
+                      for the host. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
                     items:
@@ -239,25 +247,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   name:
-                    description: 'Name of an existing Gateway. Required. Limits: up
-                      to 253 characters. Example: llm-gateway'
+                    description: 'Name is the name of an existing Gateway. Required.
+                      Limits: up to 253 characters. Example: llm-gateway'
                     example: llm-gateway
                     maxLength: 253
                     type: string
                   namespace:
-                    description: 'Namespace of the Gateway. Default: the namespace
-                      of the ModelServing. Limits: up to 63 characters. Example: gateways'
+                    description: 'Namespace is the namespace of the Gateway. Default:
+                      the namespace of the ModelServing. Limits: up to 63 characters.
+                      Example: gateways'
                     example: gateways
                     maxLength: 63
                     type: string
                   paths:
                     description: 'Paths lists the path prefixes to forward. All other
-                      paths are blocked. Gangway''s own Gateway exposes an operator
-                      path, such as /metrics or /v1/load_lora_adapter, only if you
-                      list that path or "/". The number of paths multiplied by the
-                      number of models and aliases must not exceed 128. Since: Gangway
-                      0.3.0. Default: all paths, except operator paths on Gangway''s
-                      own Gateway. Example: ["/v1"]'
+                      paths are blocked. Operator paths, such as `/metrics` and `/v1/load_lora_adapter`,
+                      control or inspect the engine. Gangway''s Gateway exposes an
+                      operator path only if you list that path or `/`. The number
+                      of paths multiplied by the number of models and aliases must
+                      not exceed 128. Since: Gangway 0.3.0. Default: all paths, except
+                      operator paths on Gangway''s Gateway. Example: ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -267,43 +276,46 @@ spec:
                   port:
                     description: 'Port is the container port that receives the traffic.
                       Default: the first container port in the role''s entry template,
-                      or 8000 if it has none. Limits: 1 to 65535.'
+                      or 8000 if the template declares no ports. Limits: 1 to 65535.'
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   prefillDecode:
                     description: 'PrefillDecode sends each request to a prefill replica
-                      and a decode replica in the same ServingGroup. It requires Gangway''s
-                      own Gateway. Other Gateways send requests only to the decode
-                      role. Since: Gangway 0.3.0.'
+                      and a decode replica in the same ServingGroup. This field requires
+                      Gangway''s Gateway. Third-party Gateways send requests only
+                      to the decode role. Since: Gangway 0.3.0.'
                     properties:
                       decodeRole:
-                        description: 'DecodeRole generates the response. Default:
-                          decode. Limits: up to 12 characters. Example: decode'
+                        description: 'DecodeRole is the name of the role that generates
+                          the response. Default: decode. Limits: up to 12 characters.
+                          Example: decode'
                         example: decode
                         maxLength: 12
                         type: string
                       minPromptBytes:
-                        description: 'MinPromptBytes is the size below which a prompt
-                          skips the prefill role. Only vLLM supports it. Default:
-                          0. Limits: 0 or more. Example: 1024'
+                        description: 'MinPromptBytes is the prompt size, in bytes,
+                          below which a request goes directly to the decode role.
+                          This field is supported only with vLLM. Default: 0. Limits:
+                          0 or more. Example: 1024'
                         example: 1024
                         format: int32
                         minimum: 0
                         type: integer
                       prefillRole:
-                        description: 'PrefillRole processes the prompt. The Gateway
-                          calls it on the decode role''s port, unless its entry template
-                          lists only other ports. In that case, the Gateway uses the
-                          first listed port. Default: prefill. Limits: up to 12 characters.
+                        description: 'PrefillRole is the name of the role that processes
+                          the prompt. The Gateway connects to this role on the same
+                          port as the decode role. If the prefill role''s entry template
+                          declares only other ports, the Gateway uses the first of
+                          those ports. Default: prefill. Limits: up to 12 characters.
                           Example: prefill'
                         example: prefill
                         maxLength: 12
                         type: string
                       protocol:
-                        description: 'Protocol is the transfer protocol, which must
-                          match the engine. Required. Example: vLLM'
+                        description: 'Protocol is the KV cache transfer protocol,
+                          which must match the engine. Required. Example: vLLM'
                         enum:
                         - vLLM
                         - SGLang
@@ -312,45 +324,47 @@ spec:
                     type: object
                   role:
                     description: 'Role is the role whose entry Pods receive traffic.
-                      Default: the first role, or the decode role with prefillDecode.
-                      Limits: up to 12 characters. Example: prefill'
+                      Default: the first role, or the decode role if `prefillDecode`
+                      is set. Limits: up to 12 characters. Example: prefill'
                     example: prefill
                     maxLength: 12
                     type: string
                   scaleToZero:
                     description: 'ScaleToZero deletes an idle model''s Pods and recreates
-                      them on the next request, without changing spec.replicas. It
-                      requires Gangway''s own Gateway. Since: Gangway 0.2.0.'
+                      them on the next request, without changing `spec.replicas`.
+                      This field requires Gangway''s Gateway. Since: Gangway 0.2.0.'
                     properties:
                       holdSeconds:
-                        description: 'HoldSeconds is how long a request is buffered
-                          during a cold start. The request then receives a 503 response,
-                          but the model continues loading. Default: 300. Limits: 1
-                          to 3600.'
+                        description: 'HoldSeconds is the maximum time that a request
+                          is buffered during a cold start. After this time, the request
+                          receives a 503 response, but the model continues loading.
+                          Default: 300. Limits: 1 to 3600.'
                         format: int32
                         maximum: 3600
                         minimum: 1
                         type: integer
                       idleSeconds:
-                        description: 'IdleSeconds is how long the model must be idle
-                          before Gangway deletes its Pods. Default: 900. Limits: 1
-                          or more.'
+                        description: 'IdleSeconds is how long the model must have
+                          no in-flight requests before Gangway deletes its Pods. Default:
+                          900. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
                       maxHeldRequests:
-                        description: 'MaxHeldRequests is the number of requests that
-                          each proxy Pod can buffer. Additional requests receive a
-                          503 response. Default: 1000. Limits: 1 to 10000.'
+                        description: 'MaxHeldRequests is the maximum number of requests
+                          that each proxy Pod buffers during a cold start. Additional
+                          requests receive a 503 response. Default: 1000. Limits:
+                          1 to 10000.'
                         format: int32
                         maximum: 10000
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds enables model swapping. After being
-                          idle this long, the model yields its GPUs if another model
-                          with this field needs them for waiting requests. The value
-                          must not exceed idleSeconds. Since: Gangway 0.6.0. Limits:
+                        description: 'YieldSeconds enables model swapping and sets
+                          how long the model must be idle before it can be swapped
+                          out. The model yields its GPUs only to another model that
+                          also sets this field and has requests waiting. The value
+                          must not exceed `idleSeconds`. Since: Gangway 0.6.0. Limits:
                           1 or more.'
                         format: int32
                         minimum: 1
@@ -363,31 +377,33 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts sets the HTTPRoute''s timeouts. Since:
-                      Gangway 0.2.0. Default: the Gateway''s timeouts (none on Gangway''s
-                      own Gateway, 15 seconds on Envoy Gateway).'
+                    description: 'Timeouts sets the timeouts of the HTTPRoute. Gangway''s
+                      Gateway has no timeout of its own, and Envoy Gateway ends a
+                      response after 15 seconds. Since: Gangway 0.2.0. Default: the
+                      Gateway''s timeouts.'
                     properties:
                       backendRequest:
-                        description: 'BackendRequest is the timeout for one attempt.
-                          It must not exceed request. Limits: up to 32 characters.
-                          Example: 5m'
+                        description: 'BackendRequest is the maximum time for a single
+                          attempt to a backend. The value must not exceed `request`.
+                          Limits: up to 32 characters. Example: 5m'
                         example: 5m
                         maxLength: 32
                         type: string
                       request:
-                        description: 'Request is the timeout for a client request,
-                          including all retries. Limits: up to 32 characters. Example:
-                          10m'
+                        description: 'Request is the maximum total time for a client
+                          request, including retries. Limits: up to 32 characters.
+                          Example: 10m'
                         example: 10m
                         maxLength: 32
                         type: string
                     type: object
                   transferParams:
-                    description: 'TransferParams controls request fields that make
-                      an engine connect to another engine, such as kv_transfer_params
-                      and bootstrap_host. Use Remove unless the client is a router.
-                      This field requires Gangway''s own Gateway. Since: Gangway 0.3.0.
-                      Default: Forward. Example: Remove'
+                    description: 'TransferParams determines whether the Gateway forwards
+                      or removes request fields that make an engine connect to another
+                      engine, such as `kv_transfer_params` and `bootstrap_host`. Use
+                      `Remove` unless the client is a router. This field requires
+                      Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
+                      Example: Remove'
                     enum:
                     - Forward
                     - Remove
@@ -395,12 +411,12 @@ spec:
                     type: string
                   weight:
                     description: 'Weight is the model''s traffic weight for its aliases.
-                      Models in one namespace split an alias''s traffic if they all
-                      list the alias and set a weight. A conversation stays with one
-                      model. A model with weight 0 receives requests only if no other
-                      model has a server. This field requires Gangway''s own data
-                      plane. Since: Gangway 0.6.0. Limits: 0 to 1000000. Example:
-                      90'
+                      Models in the same namespace split an alias''s traffic if they
+                      all list the alias and set a weight. All requests in a conversation
+                      go to the same model. A model with a weight of 0 receives requests
+                      only if none of the other models has an available server. This
+                      field requires Gangway''s data plane. Since: Gangway 0.6.0.
+                      Limits: 0 to 1000000. Example: 90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -409,50 +425,54 @@ spec:
                 type: object
               minReadySeconds:
                 description: 'MinReadySeconds is how long a ServingGroup or role replica
-                  must serve before rollouts, evictions and scale-down treat it as
-                  stable. Until then, a new revision remains unproven, although the
-                  replica already receives requests. Use this field if your load balancer
-                  registers Pods slowly, or if new versions might fail on their first
-                  requests. Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
+                  must serve before rollouts, evictions, and scale-down treat it as
+                  stable. The replica receives requests immediately, but Gangway does
+                  not consider a new revision to be working until this time has passed.
+                  Use this field if your load balancer registers Pods slowly, or if
+                  new versions might fail on their first requests. Since: Gangway
+                  0.3.0. Limits: 0 or more. Example: 60'
                 example: 60
                 format: int32
                 minimum: 0
                 type: integer
               plugins:
-                description: 'Plugins modify the Pods in the order listed. Changing
-                  them starts a rollout. Limits: up to 32 items.'
+                description: 'Plugins lists the plugins that modify the Pods, in the
+                  order in which they are applied. Changing this list starts a rollout.
+                  Limits: up to 32 items.'
                 items:
                   description: PluginSpec selects a built-in plugin that modifies
                     Pods.
                   properties:
                     config:
-                      description: 'Config configures the plugin. The demo-pod-tweaks
-                        plugin accepts runtimeClassName, annotations and env. Example:
-                        {"runtimeClassName":"nvidia"}'
+                      description: 'Config configures the plugin. The `demo-pod-tweaks`
+                        plugin accepts `runtimeClassName`, `annotations`, and `env`.
+                        Example: {"runtimeClassName":"nvidia"}'
                       example:
                         runtimeClassName: nvidia
                       x-kubernetes-preserve-unknown-fields: true
                     name:
-                      description: 'Name is vllm, sglang, headless-service, lws-standard-labels
-                        or demo-pod-tweaks. Gangway ignores other names. Example:
-                        headless-service'
+                      description: 'Name is the name of the plugin: `vllm`, `sglang`,
+                        `headless-service`, `lws-standard-labels`, or `demo-pod-tweaks`.
+                        Gangway ignores other names. Example: headless-service'
                       example: headless-service
                       type: string
                     scope:
                       description: Scope limits the plugin to specific roles and Pods.
                       properties:
                         roles:
-                          description: 'Roles lists the role names. Default: all roles.'
+                          description: 'Roles lists the names of the roles that the
+                            plugin applies to. Default: all roles.'
                           items:
                             type: string
                           type: array
                         target:
-                          description: Target is All, Entry or Worker.
+                          description: 'Target selects the Pods that the plugin modifies:
+                            `All`, `Entry`, or `Worker`.'
                           type: string
                       type: object
                     type:
                       default: BuiltIn
-                      description: 'Type of the plugin. Default: BuiltIn.'
+                      description: 'Type is the type of the plugin. Default: BuiltIn.'
                       type: string
                   required:
                   - name
@@ -463,8 +483,8 @@ spec:
                 default: RoleRecreate
                 description: 'RecoveryPolicy determines whether Gangway recreates
                   the role replica or the entire ServingGroup when a Pod fails. With
-                  None, Gangway recreates only Pods that were deleted or are in the
-                  Failed phase. Default: RoleRecreate.'
+                  `None`, Gangway recreates only Pods that were deleted or are in
+                  the `Failed` phase. Default: RoleRecreate.'
                 enum:
                 - ServingGroupRecreate
                 - RoleRecreate
@@ -490,12 +510,12 @@ spec:
                 properties:
                   evictionStrategy:
                     description: 'EvictionStrategy delays evictions, such as those
-                      from a node drain, to maintain a minimum availability. With
-                      protectionLevel ServingGroup (the default), minAvailable is
-                      the number of ServingGroups that must keep serving. With protectionLevel
-                      Role, roleMinAvailable sets the minimum number of Ready replicas
-                      per role in each ServingGroup. Both fields also accept percentages,
-                      which round up. Example: {"minAvailable":2}'
+                      from a node drain, to maintain a minimum availability. If `protectionLevel`
+                      is `ServingGroup` (the default), `minAvailable` is the number
+                      of ServingGroups that must keep serving. If `protectionLevel`
+                      is `Role`, `roleMinAvailable` sets the minimum number of Ready
+                      replicas per role in each ServingGroup. Both fields also accept
+                      percentages, which are rounded up. Example: {"minAvailable":2}'
                     example:
                       minAvailable: 2
                     x-kubernetes-preserve-unknown-fields: true
@@ -504,34 +524,37 @@ spec:
                       and recovery continue.
                     type: boolean
                   progressDeadlineSeconds:
-                    description: 'ProgressDeadlineSeconds is how long Pods have to
-                      become Ready during an in-place update before the recovery policy
-                      applies. Default: 1800. Example: 600'
+                    description: 'ProgressDeadlineSeconds is the time allowed for
+                      Pods to become Ready during an in-place update. After this time,
+                      the recovery policy applies. Default: 1800. Example: 600'
                     example: 600
                     format: int32
                     type: integer
                   roleCoordination:
-                    description: 'RoleCoordination synchronizes roles during a RoleRollingUpdate.
-                      It applies to all roles unless you list specific ones in roles.
-                      maxSkew is the percentage by which a role can be ahead of the
-                      slowest role. Each entry in dependencies specifies a role and,
-                      in dependsOn, the roles that it calls. A called role gets a
-                      new replica before its callers do, and keeps an old replica
-                      until its callers have none. Example: {"maxSkew":"25%"}'
+                    description: 'RoleCoordination keeps the progress of roles aligned
+                      during a `RoleRollingUpdate`. Coordination applies to all roles
+                      unless you list specific ones in `roles`. The `maxSkew` field
+                      is the percentage by which a role can be ahead of the slowest
+                      role. Each entry in `dependencies` specifies a role and, in
+                      `dependsOn`, the roles that it calls. Gangway creates a new
+                      replica of a called role before it updates the callers. The
+                      called role keeps an old replica until its callers have no old
+                      replicas left. Example: {"maxSkew":"25%"}'
                     example:
                       maxSkew: 25%
                     x-kubernetes-preserve-unknown-fields: true
                   rollingUpdateConfiguration:
-                    description: RollingUpdateConfiguration limits a rollout. With
-                      RoleRollingUpdate, only its maxUnavailable field applies.
+                    description: RollingUpdateConfiguration limits how many ServingGroups
+                      a rollout changes at a time. With `RoleRollingUpdate`, only
+                      the `maxUnavailable` field applies.
                     properties:
                       maxSurge:
                         anyOf:
                         - type: integer
                         - type: string
                         description: 'MaxSurge is the number or percentage of extra
-                          ServingGroups that the rollout can create. Percentages round
-                          up. Default: 0. Example: 1'
+                          ServingGroups that the rollout can create. Percentages are
+                          rounded up. Default: 0. Example: 1'
                         example: 1
                         x-kubernetes-int-or-string: true
                       maxUnavailable:
@@ -541,8 +564,8 @@ spec:
                         default: 1
                         description: 'MaxUnavailable is the number or percentage of
                           ServingGroups that can stop serving during the rollout.
-                          Percentages round down, to a minimum of 1 if maxSurge is
-                          0. Default: 1. Example: 25%'
+                          Percentages are rounded down. If `maxSurge` is 0, the rounded
+                          value is at least 1. Default: 1. Example: 25%'
                         example: 25%
                         x-kubernetes-int-or-string: true
                       partition:
@@ -559,17 +582,17 @@ spec:
                     type: object
                   type:
                     default: ServingGroupRollingUpdate
-                    description: 'Type is the unit that a rollout replaces: ServingGroups
-                      or role replicas. Default: ServingGroupRollingUpdate.'
+                    description: 'Type selects whether a rollout replaces entire ServingGroups
+                      or individual role replicas. Default: ServingGroupRollingUpdate.'
                     enum:
                     - ServingGroupRollingUpdate
                     - RoleRollingUpdate
                     type: string
                   updateMethod:
-                    description: 'UpdateMethod determines how Pods are updated. If
-                      only images change, InPlace keeps the Pods and restarts their
-                      containers. In all other cases, Gangway deletes and recreates
-                      the Pods. Default: Recreate.'
+                    description: 'UpdateMethod determines how Pods are updated. With
+                      `InPlace`, Gangway keeps the Pods and restarts their containers
+                      if only images change. In all other cases, Gangway deletes and
+                      recreates the Pods. Default: Recreate.'
                     enum:
                     - Recreate
                     - InPlace
@@ -578,9 +601,9 @@ spec:
               schedulerName:
                 default: volcano
                 description: 'SchedulerName selects the scheduler for all Pods. With
-                  "volcano", each ServingGroup is gang scheduled. Gang scheduling
-                  also works with "default-scheduler" if you set gangPolicy and the
-                  cluster serves the Kubernetes PodGroup API. Default: volcano.'
+                  `volcano`, each ServingGroup is gang scheduled. Gang scheduling
+                  also works with `default-scheduler` if you set `gangPolicy` and
+                  the cluster serves the Kubernetes PodGroup API. Default: volcano.'
                 type: string
               template:
                 description: Template describes one ServingGroup.
@@ -603,17 +626,19 @@ spec:
                         type: object
                     type: object
                   leaveFailingNodes:
-                    description: 'LeaveFailingNodes moves a replica to another node
-                      after three failed engine startups, provided that its revision
-                      has served before. Since: Gangway 0.7.0. Default: true, except
-                      with recoveryPolicy None.'
+                    description: 'LeaveFailingNodes specifies whether Gangway moves
+                      a replica to another node after its engine fails to start three
+                      times on the same node. Gangway moves the replica only if its
+                      revision has served successfully before. Since: Gangway 0.7.0.
+                      Default: `true`, unless `recoveryPolicy` is `None`.'
                     type: boolean
                   networkTopology:
                     description: NetworkTopology limits how far apart in the network
                       Volcano can place the Pods.
                     properties:
                       groupPolicy:
-                        description: GroupPolicy applies to all Pods of a ServingGroup.
+                        description: GroupPolicy is the topology constraint for all
+                          Pods of a ServingGroup.
                         properties:
                           highestTierAllowed:
                             description: 'HighestTierAllowed is the highest HyperNode
@@ -622,15 +647,15 @@ spec:
                             type: integer
                           highestTierName:
                             description: 'HighestTierName specifies the highest tier
-                              by name, as an alternative to highestTierAllowed. Limits:
-                              up to 253 characters. Example: rack'
+                              by name, as an alternative to `highestTierAllowed`.
+                              Limits: up to 253 characters. Example: rack'
                             example: rack
                             maxLength: 253
                             type: string
                           mode:
                             default: hard
                             description: 'Mode determines whether the constraint is
-                              required (hard) or preferred (soft). Default: hard.'
+                              required (`hard`) or preferred (`soft`). Default: hard.'
                             enum:
                             - hard
                             - soft
@@ -641,7 +666,8 @@ spec:
                             both
                           rule: '!(has(self.highestTierAllowed) && has(self.highestTierName))'
                       rolePolicy:
-                        description: RolePolicy applies to the Pods of each role replica.
+                        description: RolePolicy is the topology constraint for the
+                          Pods of each role replica.
                         properties:
                           highestTierAllowed:
                             description: 'HighestTierAllowed is the highest HyperNode
@@ -650,15 +676,15 @@ spec:
                             type: integer
                           highestTierName:
                             description: 'HighestTierName specifies the highest tier
-                              by name, as an alternative to highestTierAllowed. Limits:
-                              up to 253 characters. Example: rack'
+                              by name, as an alternative to `highestTierAllowed`.
+                              Limits: up to 253 characters. Example: rack'
                             example: rack
                             maxLength: 253
                             type: string
                           mode:
                             default: hard
                             description: 'Mode determines whether the constraint is
-                              required (hard) or preferred (soft). Default: hard.'
+                              required (`hard`) or preferred (`soft`). Default: hard.'
                             enum:
                             - hard
                             - soft
@@ -671,26 +697,27 @@ spec:
                     type: object
                   progressDeadlineSeconds:
                     default: 1800
-                    description: 'ProgressDeadlineSeconds is how long a recreated
-                      role replica has to become Ready before Gangway recreates its
-                      ServingGroup. A rollout that makes no progress for this long
-                      is reported as stalled. Default: 1800. Limits: 1 or more.'
+                    description: 'ProgressDeadlineSeconds is the time allowed for
+                      a recreated role replica to become Ready. After this time, Gangway
+                      recreates the entire ServingGroup. A rollout that makes no progress
+                      for this long is reported as stalled. Default: 1800. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   restartGracePeriodSeconds:
                     default: 0
-                    description: 'RestartGracePeriodSeconds is how long a Pod has
-                      to become Ready after a container restart before the recovery
-                      policy applies. Use 0 to apply the policy immediately, or -1
-                      to never apply it. Deleted and failed Pods have no grace period.
-                      Default: 0. Limits: -1 or more.'
+                    description: 'RestartGracePeriodSeconds is the time allowed for
+                      a Pod to become Ready after a container restart. After this
+                      time, the recovery policy applies. Use 0 to apply the policy
+                      immediately, or `-1` to never apply it. Deleted and failed Pods
+                      have no grace period. Default: 0. Limits: -1 or more.'
                     format: int64
                     minimum: -1
                     type: integer
                   roles:
-                    description: 'Roles are the parts of a ServingGroup, for example
-                      prefill and decode. Limits: 1 to 32 items.'
+                    description: 'Roles lists the roles that make up a ServingGroup,
+                      for example `prefill` and `decode`. Limits: 1 to 32 items.'
                     items:
                       description: Role is one part of a ServingGroup. Each role replica
                         consists of an entry Pod and its worker Pods.
@@ -722,8 +749,8 @@ spec:
                               type: object
                             spec:
                               description: Spec is the Pod specification. You can
-                                omit it only in the workerTemplate of a role without
-                                workers.
+                                omit this field only in the `workerTemplate` of a
+                                role without workers.
                               properties:
                                 activeDeadlineSeconds:
                                   format: int64
@@ -4630,9 +4657,9 @@ spec:
                           - type: integer
                           - type: string
                           description: 'MaxSurge is the number or percentage of extra
-                            replicas that a RoleRollingUpdate can add to this role
-                            in each ServingGroup. Percentages round up. Default: 0.
-                            Example: 1'
+                            replicas that a `RoleRollingUpdate` can add to this role
+                            in each ServingGroup. Percentages are rounded up. Default:
+                            0. Example: 1'
                           example: 1
                           x-kubernetes-int-or-string: true
                         maxUnavailable:
@@ -4641,15 +4668,16 @@ spec:
                           - type: string
                           description: 'MaxUnavailable is the number or percentage
                             of this role''s replicas that can be unavailable during
-                            a RoleRollingUpdate. Percentages round down, to a minimum
-                            of 1 if maxSurge is 0. Default: 1. Example: 50%'
+                            a `RoleRollingUpdate`. Percentages are rounded down. If
+                            `maxSurge` is 0, the rounded value is at least 1. Default:
+                            1. Example: 50%'
                           example: 50%
                           x-kubernetes-int-or-string: true
                         name:
-                          description: 'Name must be unique among the roles. It can
-                            contain lowercase letters, digits and "-". A letter must
-                            precede the first "-". Limits: 1 to 12 characters. Example:
-                            prefill'
+                          description: 'Name is the name of the role, which must be
+                            unique within the ServingGroup. The name can contain lowercase
+                            letters, digits, and hyphens. A letter must precede the
+                            first hyphen. Limits: 1 to 12 characters. Example: prefill'
                           example: prefill
                           maxLength: 12
                           minLength: 1
@@ -4659,7 +4687,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'Partition excludes replicas from a RoleRollingUpdate.
+                          description: 'Partition excludes replicas from a `RoleRollingUpdate`.
                             If you specify a number, replicas with a lower ordinal
                             are not updated. If you specify a percentage, that fraction
                             of the replicas (rounded up) keeps the current template.
@@ -4681,9 +4709,10 @@ spec:
                           minimum: 0
                           type: integer
                         workerTemplate:
-                          description: WorkerTemplate describes the worker Pods. It
-                            is required if workerReplicas is greater than 0, unless
-                            the vllm or sglang plugin derives it from entryTemplate.
+                          description: WorkerTemplate describes the worker Pods. This
+                            field is required if `workerReplicas` is greater than
+                            0, unless the `vllm` or `sglang` plugin derives the worker
+                            template from `entryTemplate`.
                           properties:
                             metadata:
                               description: Metadata contains labels and annotations
@@ -4708,8 +4737,8 @@ spec:
                               type: object
                             spec:
                               description: Spec is the Pod specification. You can
-                                omit it only in the workerTemplate of a role without
-                                workers.
+                                omit this field only in the `workerTemplate` of a
+                                role without workers.
                               properties:
                                 activeDeadlineSeconds:
                                   format: int64
@@ -8623,25 +8652,26 @@ spec:
                 - roles
                 type: object
               weights:
-                description: 'Weights downloads the model from the Hugging Face Hub
-                  and pins it to one commit. Containers find the files in the $(MODEL_PATH)
-                  directory. Since: Gangway 0.4.0.'
+                description: 'Weights configures Gangway to download the model from
+                  the Hugging Face Hub, pinned to one commit. Containers can read
+                  the files from the `$(MODEL_PATH)` directory. Since: Gangway 0.4.0.'
                 properties:
                   additional:
                     description: 'Additional lists other repositories to download
                       to the same location, such as a draft model or an adapter. The
-                      engine finds them offline by repository name. weights.include
-                      does not apply to them. Since: Gangway 0.7.0. Limits: up to
-                      32 items.'
+                      engine can load these repositories by name without network access.
+                      The `weights.include` field does not apply to these repositories.
+                      Since: Gangway 0.7.0. Limits: up to 32 items.'
                     items:
                       description: AdditionalWeights specifies another repository
                         that the engine needs.
                       properties:
                         include:
-                          description: 'Include lists patterns for the files to download,
-                            such as only a large model''s tokenizer. Since: Gangway
-                            0.7.0. Default: the weights in one format, plus their
-                            supporting files. Limits: up to 32 items. Example: ["*.json","*.safetensors"]'
+                          description: 'Include lists patterns for the files to download.
+                            For example, you can download only the tokenizer of a
+                            large model. Since: Gangway 0.7.0. Default: the weights
+                            in one format, plus their supporting files. Limits: up
+                            to 32 items. Example: ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -8658,8 +8688,8 @@ spec:
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, tag or commit. Gangway
-                            resolves it once and records the commit in status.weights.
+                          description: 'Revision is a branch, tag, or commit. Gangway
+                            resolves the revision once and records the commit in `status.weights`.
                             Since: Gangway 0.7.0. Default: main. Limits: up to 255
                             characters. Example: main'
                           example: main
@@ -8673,27 +8703,28 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Several models can share a claim. Without
-                      claimName or hostPath, each Pod downloads its own copy. Since:
-                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
+                      that all Pods can mount. Several models can share a PVC. If
+                      you set neither `claimName` nor `hostPath`, each Pod downloads
+                      its own copy of the files. Since: Gangway 0.4.0. Limits: 1 to
+                      253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
                     type: string
                   hostPath:
-                    description: 'HostPath is a node directory to use instead of a
-                      claim. Each node downloads the files once, into a subdirectory
-                      named after the namespace. Since: Gangway 0.5.0. Limits: 1 to
-                      1024 characters. Example: /var/lib/models'
+                    description: 'HostPath is the directory in which each node stores
+                      the files, as an alternative to a PVC. Each node downloads the
+                      files once, into a subdirectory named after the namespace. Since:
+                      Gangway 0.5.0. Limits: 1 to 1024 characters. Example: /var/lib/models'
                     example: /var/lib/models
                     maxLength: 1024
                     minLength: 1
                     type: string
                   image:
                     description: 'Image is the container image that runs the download.
-                      It must include python3 and huggingface_hub. Since: Gangway
-                      0.4.0. Default: the engine''s image. Limits: up to 1024 characters.
-                      Example: vllm/vllm-openai:v0.36.0'
+                      The image must include `python3` and `huggingface_hub`. Since:
+                      Gangway 0.4.0. Default: the engine''s image. Limits: up to 1024
+                      characters. Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
@@ -8717,15 +8748,16 @@ spec:
                       annotations:
                         additionalProperties:
                           type: string
-                        description: 'Annotations of the Pod. Since: Gangway 0.5.0.
-                          Example: {"karpenter.sh/do-not-disrupt":"true"}'
+                        description: 'Annotations are added to the download Pod. Since:
+                          Gangway 0.5.0. Example: {"karpenter.sh/do-not-disrupt":"true"}'
                         example:
                           karpenter.sh/do-not-disrupt: "true"
                         type: object
                       initContainers:
-                        description: 'InitContainers run before the download. They
-                          can mount the engine''s volumes, and the claim as the "gangway-weights"
-                          volume. Since: Gangway 0.5.0.'
+                        description: 'InitContainers lists containers that run before
+                          the download. These containers can mount the engine''s volumes.
+                          To mount the PVC, use the volume name `gangway-weights`.
+                          Since: Gangway 0.5.0.'
                         items:
                           properties:
                             args:
@@ -9472,23 +9504,25 @@ spec:
                       labels:
                         additionalProperties:
                           type: string
-                        description: 'Labels of the Pod and the Job. Since: Gangway
-                          0.5.0. Example: {"team":"chat"}'
+                        description: 'Labels are added to the download Pod and its
+                          Job. Since: Gangway 0.5.0. Example: {"team":"chat"}'
                         example:
                           team: chat
                         type: object
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: 'NodeSelector replaces the engine''s node selector
-                          and node affinity. Since: Gangway 0.5.0. Example: {"pool":"downloads"}'
+                        description: 'NodeSelector replaces the node selector and
+                          node affinity that the download Pod inherits from the engine.
+                          Since: Gangway 0.5.0. Example: {"pool":"downloads"}'
                         example:
                           pool: downloads
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. Gangway does not apply its default request or
-                          limit to resources that you list. Since: Gangway 0.5.0.'
+                          and limits. If you specify a resource here, Gangway applies
+                          neither a default request nor a default limit for that resource.
+                          Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -9544,8 +9578,9 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: 'Tolerations replace the engine''s tolerations,
-                          including GPU tolerations. Since: Gangway 0.5.0.'
+                        description: 'Tolerations replace the tolerations that the
+                          download Pod inherits from the engine, including GPU tolerations.
+                          Since: Gangway 0.5.0.'
                         items:
                           description: |-
                             The pod this Toleration is attached to tolerates any taint that matches
@@ -9590,24 +9625,25 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   model:
-                    description: 'Model is the repository name. It is required in
-                      a ModelServing and defaults to modelPath in a VLLMService. Since:
-                      Gangway 0.4.0. Limits: up to 255 characters. Example: Qwen/Qwen3-8B'
+                    description: 'Model is the repository name. This field is required
+                      in a ModelServing. In a VLLMService, it defaults to `modelPath`.
+                      Since: Gangway 0.4.0. Limits: up to 255 characters. Example:
+                      Qwen/Qwen3-8B'
                     example: Qwen/Qwen3-8B
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, tag or commit. Gangway resolves
-                      it once and records the commit in status.weights. Since: Gangway
-                      0.4.0. Default: main. Limits: up to 255 characters. Example:
-                      main'
+                    description: 'Revision is a branch, tag, or commit. Gangway resolves
+                      the revision once and records the commit in `status.weights`.
+                      Since: Gangway 0.4.0. Default: main. Limits: up to 255 characters.
+                      Example: main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      HF_TOKEN and, for a mirror, HF_ENDPOINT. Only the download uses
-                      this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
+                      `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
+                      uses this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
                       Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
@@ -9619,11 +9655,12 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state.
+            description: Status is the observed state. The default status tells tools
+              such as Flux that Gangway has not processed the object yet.
             properties:
               address:
-                description: Address is the model's URL. It is set once the route
-                  is accepted.
+                description: Address is the model's URL. This field is set once the
+                  route is accepted.
                 type: string
               availableReplicas:
                 description: AvailableReplicas is the number of ServingGroups in which
@@ -9631,9 +9668,9 @@ spec:
                 format: int32
                 type: integer
               avoidedNodes:
-                description: 'AvoidedNodes lists the nodes that role replicas were
-                  moved off in the last 24 hours. New Pods prefer other nodes. Since:
-                  Gangway 0.7.0.'
+                description: 'AvoidedNodes lists the nodes from which Gangway moved
+                  role replicas in the last 24 hours. New Pods prefer other nodes.
+                  Since: Gangway 0.7.0.'
                 items:
                   description: MoveStatus records that Gangway moved a role replica
                     off a node.
@@ -9654,13 +9691,13 @@ spec:
                 x-kubernetes-list-type: atomic
               collisionCount:
                 description: CollisionCount counts revision hash collisions. Gangway
-                  includes it in the hash.
+                  includes this count when it computes the hash.
                 format: int32
                 type: integer
               conditions:
-                description: Conditions contains the Ready, Available, Progressing,
-                  UpdateInProgress, GangSchedulingReady, RouteReady, CoordinatedRoleRolloutBlocked
-                  and WeightsReady conditions.
+                description: Conditions contains the `Ready`, `Available`, `Progressing`,
+                  `UpdateInProgress`, `GangSchedulingReady`, `RouteReady`, `CoordinatedRoleRolloutBlocked`,
+                  and `WeightsReady` conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -9729,12 +9766,13 @@ spec:
                 type: integer
               currentRevision:
                 description: CurrentRevision is the name of the ControllerRevision
-                  of the ServingGroups that are not yet updated. With --status-revision=hash,
+                  of the ServingGroups that are not yet updated. With `--status-revision=hash`,
                   this field contains only the hash.
                 type: string
               drains:
-                description: 'Drains lists the nodes that are being drained. Since:
-                  Gangway 0.2.0.'
+                description: 'Drains lists the nodes that are being drained. Gangway
+                  uses this list to keep a repeated eviction from removing a replacement
+                  Pod. Since: Gangway 0.2.0.'
                 items:
                   description: DrainStatus records the Pods that were on a node when
                     it was drained.
@@ -9766,21 +9804,22 @@ spec:
                       description: Node is the name of the node.
                       type: string
                     pods:
-                      description: Pods are the names of the Pods.
+                      description: Pods lists the names of the Pods.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     refused:
                       description: 'Refused lists the Pods whose eviction was rejected
-                        to maintain the evictionStrategy minimum. Since: Gangway 0.3.0.'
+                        to maintain the minimum availability that `evictionStrategy`
+                        specifies. Since: Gangway 0.3.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is when an eviction was recently requested.
-                        The record expires 2 minutes later.
+                      description: Time is the time of a recent request to evict one
+                        of the Pods. The record expires 2 minutes after this time.
                       format: date-time
                       type: string
                   required:
@@ -9803,7 +9842,8 @@ spec:
                       type: string
                     time:
                       description: Time is when the eviction was admitted. The record
-                        expires after 2 minutes.
+                        expires after 2 minutes, because the API server might have
+                        rejected the eviction for another reason.
                       format: date-time
                       type: string
                     uid:
@@ -9819,19 +9859,20 @@ spec:
                 x-kubernetes-list-type: atomic
               failedStarts:
                 description: 'FailedStarts lists the role replicas whose engines failed
-                  to start. It is set only if template.leaveFailingNodes applies.
-                  Since: Gangway 0.7.0.'
+                  to start. This field is set only if `template.leaveFailingNodes`
+                  is in effect. Since: Gangway 0.7.0.'
                 items:
-                  description: FailedStartsStatus tracks a role replica's failed startups
-                    and moves until it serves or its revision changes.
+                  description: |-
+                    FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. Gangway
+                    keeps the record until the replica serves requests or its revision changes.
                   properties:
                     group:
                       description: 'Group is the name of the ServingGroup. Since:
                         Gangway 0.7.0.'
                       type: string
                     moves:
-                      description: 'Moves lists the replica''s moves, oldest first.
-                        Since: Gangway 0.7.0.'
+                      description: 'Moves lists the replica''s moves between nodes,
+                        oldest first. Since: Gangway 0.7.0.'
                       items:
                         description: MoveStatus records that Gangway moved a role
                           replica off a node.
@@ -9852,8 +9893,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     nodes:
-                      description: 'Nodes counts the failed startups per node since
-                        the last move, in order of first failure. Since: Gangway 0.7.0.'
+                      description: 'Nodes lists the number of failed startups on each
+                        node since the replica was last moved. The nodes are listed
+                        in the order of their first failure. Since: Gangway 0.7.0.'
                       items:
                         description: NodeFailuresStatus counts a role replica's failed
                           startups on one node.
@@ -9885,14 +9927,15 @@ spec:
                         Since: Gangway 0.7.0.'
                       type: string
                     roleID:
-                      description: 'RoleID identifies the role replica, such as "prefill-0".
+                      description: 'RoleID identifies the role replica, such as `prefill-0`.
                         Since: Gangway 0.7.0.'
                       type: string
                     state:
-                      description: 'State is Moving, or the reason that a replica
-                        was not moved after three failed startups: AnotherReplicaMoves,
-                        NoOtherNode, MovingHasNotHelped or RevisionUnproven. Since:
-                        Gangway 0.7.0.'
+                      description: 'State is `Moving` while Gangway moves the replica.
+                        Otherwise, this field explains why the replica was not moved
+                        after three failed startups: `AnotherReplicaMoves`, `NoOtherNode`,
+                        `MovingHasNotHelped`, or `RevisionUnproven`. Since: Gangway
+                        0.7.0.'
                       type: string
                   required:
                   - group
@@ -9903,27 +9946,29 @@ spec:
                 x-kubernetes-list-type: atomic
               fallbackRevision:
                 description: 'FallbackRevision is the name of the ControllerRevision
-                  that Gangway uses for recovery and scaling until a ServingGroup
-                  has served on the update revision. Since: Gangway 0.2.0.'
+                  that Gangway uses for recovery and scaling while the update revision
+                  is unproven. A revision is unproven until it has served successfully.
+                  Since: Gangway 0.2.0.'
                 type: string
               groups:
                 description: 'Groups lists the ServingGroups that are being replaced
                   or have new role replicas that are not yet scheduled. Since: Gangway
                   0.2.0.'
                 items:
-                  description: GroupStatus records ServingGroup state that must outlive
-                    the group's Pods.
+                  description: GroupStatus records the state of a ServingGroup that
+                    must persist after its Pods are deleted.
                   properties:
                     minRoleReplicas:
                       additionalProperties:
                         format: int32
                         type: integer
                       description: MinRoleReplicas is the number of replicas per role
-                        that the gang requires. It is set while new, unscheduled replicas
-                        keep this number below the spec.
+                        that the gang requires. This field is set while that number
+                        is lower than the spec requires because new replicas are not
+                        yet scheduled.
                       type: object
                     name:
-                      description: Name of the ServingGroup.
+                      description: Name is the name of the ServingGroup.
                       type: string
                     replacement:
                       description: Replacement is set while a rollout replaces the
@@ -9938,8 +9983,8 @@ spec:
                             format: int32
                             type: integer
                           description: ScheduledReplicas is the number of replicas
-                            per role that were scheduled before this step. Their capacity
-                            is reserved for the new Pods.
+                            per role that were scheduled before this step. The capacity
+                            that these replicas used is reserved for the new Pods.
                           type: object
                         time:
                           description: Time is when the step started.
@@ -9962,17 +10007,18 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               host:
-                description: 'Host records this object''s claim on gatewayRef.host.
+                description: 'Host records this object''s claim on `gatewayRef.host`.
                   Since: Gangway 0.3.0.'
                 properties:
                   admitted:
-                    description: 'Admitted is true if the object can use the host.
+                    description: 'Admitted is `true` if the object can use the host.
                       Since: Gangway 0.3.0.'
                     type: boolean
                   admittedBy:
                     description: 'AdmittedBy lists the UIDs of the objects that granted
-                      access and can revoke it. It is empty in the namespace that
-                      owns the host. Since: Gangway 0.3.0.'
+                      this object access to the host and can revoke that access. The
+                      list is empty for objects in the namespace that owns the host.
+                      Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -9983,21 +10029,21 @@ spec:
                     x-kubernetes-list-type: atomic
                   claim:
                     description: 'Claim identifies the host that this status and the
-                      HostClaimed condition describe, as NAMESPACE/GATEWAY/LISTENER/HOST.
+                      `HostClaimed` condition describe, as `NAMESPACE/GATEWAY/LISTENER/HOST`.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
                     description: 'Models lists the models and aliases that the object
-                      serves. The value "*" means that the object is the default for
+                      serves. The value `*` means that the object is the default for
                       the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby lists the names that the object takes over
-                      if another object in its namespace releases them. Since: Gangway
-                      0.3.0.'
+                    description: 'Standby lists the model names that the object takes
+                      over if another object in its namespace releases them. Since:
+                      Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -10027,11 +10073,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     time:
                       description: Time is when the step started, after any wait for
-                        open requests.
+                        in-flight requests.
                       format: date-time
                       type: string
                     timedOut:
-                      description: TimedOut is true once rolloutStrategy.progressDeadlineSeconds
+                      description: TimedOut is `true` once `rolloutStrategy.progressDeadlineSeconds`
                         has elapsed.
                       type: boolean
                   required:
@@ -10044,16 +10090,18 @@ spec:
                 x-kubernetes-list-type: atomic
               judgedRevisions:
                 description: 'JudgedRevisions lists the revisions whose responses
-                  the Gateway checks: the one being rolled out, and failed revisions
-                  that are still relevant. Since: Gangway 0.7.0.'
+                  the Gateway checks for errors. The list contains the revision being
+                  rolled out and any failed revisions that are still relevant. Since:
+                  Gangway 0.7.0.'
                 items:
                   description: JudgedRevision is a new revision whose responses the
                     Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure is set if the revision fails the comparison.
-                        The revision''s Pods then receive requests only if no other
-                        Pod can serve them. Since: Gangway 0.7.0.'
+                      description: 'Failure is set if the revision is found to be
+                        failing, which ends the comparison. The revision''s Pods then
+                        receive requests only if no other Pod can serve those requests.
+                        Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -10069,16 +10117,17 @@ spec:
                           format: int32
                           type: integer
                         requestIDs:
-                          description: 'RequestIDs identifies some failed requests
-                            in the access log. Since: Gangway 0.7.0.'
+                          description: 'RequestIDs lists the IDs of some of the failed
+                            requests, so that you can find them in the access log.
+                            Since: Gangway 0.7.0.'
                           items:
                             type: string
                           type: array
                           x-kubernetes-list-type: atomic
                         requests:
                           description: 'Requests is the number of requests that new
-                            Pods received in the preceding 10 minutes. Since: Gangway
-                            0.7.0.'
+                            Pods received in the 10 minutes before the revision was
+                            marked as failing. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                         statuses:
@@ -10100,8 +10149,8 @@ spec:
                       - time
                       type: object
                     holdRolloutOn:
-                      description: 'HoldRolloutOn specifies which errors count: ServerErrors
-                        or AllErrors. Since: Gangway 0.7.0.'
+                      description: 'HoldRolloutOn specifies which errors count: `ServerErrors`
+                        or `AllErrors`. Since: Gangway 0.7.0.'
                       type: string
                     podSelector:
                       description: 'PodSelector selects the model''s Pods that run
@@ -10129,11 +10178,11 @@ spec:
                   subresource reports this selector.
                 type: string
               lastServedRevision:
-                description: 'LastServedRevision is the most recent ControllerRevision
-                  on which a ServingGroup served for minReadySeconds. It becomes the
-                  fallback revision if the template changes while no ServingGroup
-                  is serving. RoleRollingUpdate tracks it per role. Since: Gangway
-                  0.4.0.'
+                description: 'LastServedRevision is the name of the most recent ControllerRevision
+                  on which a ServingGroup served for `minReadySeconds`. This revision
+                  becomes the fallback revision if the template changes while no ServingGroup
+                  is serving. With `RoleRollingUpdate`, Gangway tracks this revision
+                  separately for each role. Since: Gangway 0.4.0.'
                 type: string
               nameSplit:
                 description: 'NameSplit is set while the revisions in use serve different
@@ -10145,8 +10194,8 @@ spec:
                       and one for each role that the rollout changes. Since: Gangway
                       0.7.0.'
                     items:
-                      description: DivisionStatus describes, for autoscalers, how
-                        a rollout divides replicas between revisions.
+                      description: DivisionStatus describes how a rollout divides
+                        replicas between revisions. Autoscalers use this information.
                       properties:
                         earlier:
                           description: 'Earlier is the number of replicas assigned
@@ -10155,14 +10204,16 @@ spec:
                           type: integer
                         growth:
                           description: 'Growth determines which revision new replicas
-                            use. With Update, replicas beyond the partition use the
-                            update revision. With Paused or Unproven, they use an
-                            earlier revision. Proportional keeps the current ratio.
-                            An empty value means unknown. Since: Gangway 0.7.0.'
+                            use. With `Update`, replicas beyond the partition use
+                            the update revision. With `Paused` or `Unproven`, new
+                            replicas use an earlier revision. With `Proportional`,
+                            new replicas keep the current ratio between the revisions.
+                            This field is empty if the behavior is unknown. Since:
+                            Gangway 0.7.0.'
                           type: string
                         minReplicas:
-                          description: 'MinReplicas is the number of replicas needed
-                            to serve every name. Since: Gangway 0.7.0.'
+                          description: 'MinReplicas is the minimum number of replicas
+                            needed to serve every model name. Since: Gangway 0.7.0.'
                           format: int32
                           type: integer
                         partition:
@@ -10173,9 +10224,10 @@ spec:
                             an earlier revision after scaling. Since: Gangway 0.7.0.'
                           x-kubernetes-int-or-string: true
                         role:
-                          description: 'Role is empty in the entry for the ServingGroups.
-                            For a role, minReplicas and partition apply per ServingGroup.
-                            Since: Gangway 0.7.0.'
+                          description: 'Role is the name of the role that this entry
+                            describes. This field is empty if the entry describes
+                            the ServingGroups. For a role, `minReplicas` and `partition`
+                            apply per ServingGroup. Since: Gangway 0.7.0.'
                           type: string
                         update:
                           description: 'Update is the number of replicas assigned
@@ -10209,20 +10261,20 @@ spec:
                 format: int64
                 type: integer
               openRequests:
-                description: 'OpenRequests lists the draining entry Pods whose open
+                description: 'OpenRequests lists the draining entry Pods whose in-flight
                   requests are delaying a deletion or an in-place update. Since: Gangway
                   0.3.0.'
                 items:
                   description: OpenRequestsStatus is the latest report from Gangway's
-                    own Gateway about a draining entry Pod.
+                    Gateway about a draining entry Pod.
                   properties:
                     count:
-                      description: Count is the number of open requests and unread
+                      description: Count is the number of in-flight requests and unread
                         KV cache transfers.
                       format: int32
                       type: integer
                     deadline:
-                      description: Deadline is when gatewayRef.maxDrainSeconds expires.
+                      description: Deadline is when `gatewayRef.maxDrainSeconds` expires.
                       format: date-time
                       type: string
                     group:
@@ -10241,7 +10293,8 @@ spec:
                 x-kubernetes-list-type: atomic
               ordinalPartitions:
                 description: 'OrdinalPartitions lists the percentage partitions that
-                  still protect the lowest ordinals, as in Gangway 0.2.0. Gangway
+                  still protect the lowest ordinals, as they did in Gangway 0.2.0.
+                  These entries prevent a Gangway upgrade from replacing Pods. Gangway
                   removes an entry when its partition or template changes. Since:
                   Gangway 0.4.0.'
                 items:
@@ -10250,15 +10303,15 @@ spec:
                   properties:
                     partition:
                       description: Partition is the percentage at the time of the
-                        upgrade.
+                        Gangway upgrade.
                       type: string
                     role:
                       description: Role is the role that the partition applies to.
-                        It is empty if the partition applies to ServingGroups.
+                        This field is empty if the partition applies to ServingGroups.
                       type: string
                     templateHash:
                       description: TemplateHash identifies the update revision, or
-                        the role's template, at the time of the upgrade.
+                        the role's template, at the time of the Gangway upgrade.
                       type: string
                   required:
                   - partition
@@ -10267,13 +10320,15 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               pluginsRecorded:
-                description: 'PluginsRecorded is true once the ControllerRevisions
-                  include spec.plugins. Since: Gangway 0.2.0.'
+                description: 'PluginsRecorded is `true` once the ControllerRevisions
+                  include `spec.plugins`. Until then, Gangway assumes that revisions
+                  created by Kthena or earlier Gangway versions use the plugins in
+                  the spec, so that Pods do not restart. Since: Gangway 0.2.0.'
                 type: boolean
               recoveries:
                 description: Recoveries lists the ServingGroups and role replicas
-                  that were recreated after a failure and are still in backoff or
-                  unavailable.
+                  that were recreated after a failure and are either still in a backoff
+                  period or not yet available.
                 items:
                   description: RecoveryStatus records the recoveries of one ServingGroup
                     or role replica.
@@ -10298,28 +10353,28 @@ spec:
                       type: string
                     lastRecoveryTime:
                       description: LastRecoveryTime is when the replica was last recreated
-                        and its backoff began. The backoff is 10 seconds and doubles
-                        with each recovery after the second, up to 5 minutes.
+                        and its backoff began. The backoff starts at 10 seconds and
+                        doubles with each recovery after the second, up to 5 minutes.
                       format: date-time
                       type: string
                     lost:
-                      description: Lost is true while the replica awaits recovery
-                        because another client deleted one of its Pods.
+                      description: Lost is `true` while the replica awaits recovery
+                        because another API client deleted one of its Pods.
                       type: boolean
                     progressingSince:
-                      description: ProgressingSince is when the role replica was first
-                        recreated after it was last fully Ready. progressDeadlineSeconds
-                        counts from this time.
+                      description: ProgressingSince is when Gangway first recreated
+                        the role replica after the replica stopped being fully Ready.
+                        The `progressDeadlineSeconds` period starts at this time.
                       format: date-time
                       type: string
                     revision:
                       description: Revision is the replica's ControllerRevision. If
-                        the partition protects the replica, Gangway recreates it from
-                        this revision.
+                        the partition protects the replica, Gangway recreates the
+                        replica from this revision.
                       type: string
                     roleID:
-                      description: RoleID identifies the role replica, such as "prefill-0".
-                        It is empty for an entire ServingGroup.
+                      description: RoleID identifies the role replica, such as `prefill-0`.
+                        This field is empty if the entry describes an entire ServingGroup.
                       type: string
                   required:
                   - count
@@ -10330,13 +10385,15 @@ spec:
                 x-kubernetes-list-type: atomic
               removals:
                 description: Removals lists the deletions that Gangway has started
-                  but not finished.
+                  but not finished. Gangway uses this list to distinguish its own
+                  deletions from those made by other clients.
                 items:
                   description: RemovalStatus records a deletion in progress.
                   properties:
                     createdUntil:
-                      description: CreatedUntil is the creationTimestamp of the newest
-                        object to delete. Newer objects are kept.
+                      description: CreatedUntil is the `creationTimestamp` of the
+                        newest object to delete. Objects created after this time are
+                        kept.
                       format: date-time
                       type: string
                     group:
@@ -10347,8 +10404,8 @@ spec:
                         the replica are deleted.
                       type: string
                     reason:
-                      description: 'Reason explains the deletion, for example Rollout,
-                        ScaleDown or Recovery. Since: Gangway 0.2.0.'
+                      description: 'Reason explains the deletion, for example `Rollout`,
+                        `ScaleDown`, or `Recovery`. Since: Gangway 0.2.0.'
                       type: string
                     roleID:
                       description: RoleID identifies the role replica. If empty, the
@@ -10372,23 +10429,25 @@ spec:
                   properties:
                     currentRevision:
                       description: 'CurrentRevision is the name of the ControllerRevision
-                        that new replicas use if the rollout is paused or the partition
-                        protects them. It is set only with RoleRollingUpdate. Since:
-                        Gangway 0.3.0.'
+                        used for new replicas that are created while the rollout is
+                        paused or that the partition protects. This field is set only
+                        with `RoleRollingUpdate`. Since: Gangway 0.3.0.'
                       type: string
                     fallbackRevision:
-                      description: 'FallbackRevision is a working ControllerRevision
-                        that Gangway uses until the new template has served. With
-                        ServingGroupRollingUpdate, it is set only while the role is
-                        scaled to zero. Since: Gangway 0.3.0.'
+                      description: 'FallbackRevision is the name of a known working
+                        ControllerRevision that Gangway uses until the new template
+                        has served successfully. With `ServingGroupRollingUpdate`,
+                        this field is set only while the role is scaled to zero. Since:
+                        Gangway 0.3.0.'
                       type: string
                     lastServedRevision:
                       description: 'LastServedRevision is the most recent ControllerRevision
-                        on which a replica stayed Ready for minReadySeconds. It is
-                        set only with RoleRollingUpdate. Since: Gangway 0.4.0.'
+                        on which a replica stayed Ready for `minReadySeconds`. This
+                        field is set only with `RoleRollingUpdate`. Since: Gangway
+                        0.4.0.'
                       type: string
                     name:
-                      description: Name of the role.
+                      description: Name is the name of the role.
                       type: string
                     readyReplicas:
                       description: ReadyReplicas is the number of role replicas whose
@@ -10417,22 +10476,22 @@ spec:
                 x-kubernetes-list-type: map
               rolloutResumeTime:
                 description: 'RolloutResumeTime is when the current rollout resumed
-                  after a pause, a scale to zero or a template change. Time that elapsed
-                  before then does not count toward progressDeadlineSeconds. Since:
-                  Gangway 0.4.0.'
+                  after it was paused, the model was scaled to zero, or the template
+                  changed. Time that elapsed before then does not count toward `progressDeadlineSeconds`.
+                  Since: Gangway 0.4.0.'
                 format: date-time
                 type: string
               servingReplicas:
                 description: 'ServingReplicas is the number of ServingGroups that
-                  can serve requests. A group can serve if every required role has
-                  a replica whose Pods are all Ready. Since: Gangway 0.2.0.'
+                  can serve requests. A ServingGroup can serve requests if every required
+                  role has a replica whose Pods are all Ready. Since: Gangway 0.2.0.'
                 format: int32
                 type: integer
               standIns:
                 description: 'StandIns lists the ServingGroups and role replicas that
-                  replace a replica with a different ordinal. Gangway creates these
-                  replacements when a node is drained or disrupted, or a Pod cannot
-                  terminate. Since: Gangway 0.3.0.'
+                  were created to replace a replica that has a different ordinal.
+                  Gangway creates these replacements when a node is drained or disrupted,
+                  or when a Pod cannot terminate. Since: Gangway 0.3.0.'
                 items:
                   description: StandInStatus records a replacement ServingGroup or
                     role replica.
@@ -10442,7 +10501,7 @@ spec:
                       type: string
                     node:
                       description: Node is the node that the original replica is leaving.
-                        It is empty once the replacement has taken over.
+                        This field is empty once the replacement has taken over.
                       type: string
                     position:
                       description: Position is the ordinal that partitions and scaling
@@ -10450,8 +10509,8 @@ spec:
                       format: int32
                       type: integer
                     roleID:
-                      description: RoleID identifies the role replica. It is empty
-                        for an entire ServingGroup.
+                      description: RoleID identifies the role replica. This field
+                        is empty if the entry describes an entire ServingGroup.
                       type: string
                   required:
                   - group
@@ -10461,12 +10520,13 @@ spec:
                 x-kubernetes-list-type: atomic
               surgeReplicas:
                 description: SurgeReplicas is the number of ServingGroups that a rollout
-                  added beyond spec.replicas.
+                  added beyond `spec.replicas`.
                 format: int32
                 type: integer
               turn:
-                description: 'Turn is the model swapping state. It is set only while
-                  a model with yieldSeconds is running. Since: Gangway 0.7.0.'
+                description: 'Turn is the state of model swapping. This field is set
+                  only while a model that sets `yieldSeconds` is running. Since: Gangway
+                  0.7.0.'
                 properties:
                   placedReplicas:
                     description: PlacedReplicas is the peak number of VLLMService
@@ -10474,23 +10534,26 @@ spec:
                     format: int32
                     type: integer
                   start:
-                    description: Start is set while no replica is serving.
+                    description: Start tracks the model's startup attempts. This field
+                      is set only while no replica is serving.
                     properties:
                       failure:
-                        description: Failure reports the cause after a second failed
-                          attempt or a missed deadline.
+                        description: Failure is the cause of the startup failure.
+                          This field is set after a second attempt fails or the progress
+                          deadline passes.
                         type: string
                       firstFailureTime:
-                        description: FirstFailureTime is when the first attempt failed.
+                        description: FirstFailureTime is when the first startup attempt
+                          failed.
                         format: date-time
                         type: string
                       freesRoom:
-                        description: FreesRoom is true while the model's Pods are
+                        description: FreesRoom is `true` while the model's Pods are
                           terminating and releasing capacity.
                         type: boolean
                       loadingSince:
                         description: LoadingSince is when a replica was scheduled.
-                          The progress deadline counts from this time.
+                          The progress deadline is measured from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
@@ -10502,9 +10565,9 @@ spec:
                         description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last scaled up from zero,
-                          served, or changed its Pod template. Earlier attempts do
-                          not count.
+                        description: Time is when the model last scaled up from zero
+                          or served requests, or when its Pod template last changed.
+                          Earlier startup attempts do not count.
                         format: date-time
                         type: string
                     required:
@@ -10527,15 +10590,15 @@ spec:
               undrainablePods:
                 description: 'UndrainablePods lists the Pods that still receive requests
                   because a policy prevents Gangway from removing their label. Gangway
-                  deletes these Pods without waiting for open requests. Since: Gangway
-                  0.4.0.'
+                  deletes these Pods without waiting for in-flight requests. Since:
+                  Gangway 0.4.0.'
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               updateRevision:
                 description: UpdateRevision is the name of the ControllerRevision
-                  of the current spec. With --status-revision=hash, this field contains
+                  of the current spec. With `--status-revision=hash`, this field contains
                   only the hash.
                 type: string
               updatedReplicas:
@@ -10544,13 +10607,14 @@ spec:
                 format: int32
                 type: integer
               weights:
-                description: 'Weights lists the current download, followed by up to
-                  10 earlier downloads for rollbacks. Since: Gangway 0.4.0.'
+                description: 'Weights lists the current download of the model weights,
+                  followed by up to 10 earlier downloads that are recorded for rollbacks.
+                  Since: Gangway 0.4.0.'
                 items:
                   description: WeightsStatus records one download.
                   properties:
                     additional:
-                      description: 'Additional lists the repositories from weights.additional,
+                      description: 'Additional lists the repositories from `weights.additional`,
                         sorted by name. Since: Gangway 0.7.0.'
                       items:
                         description: AdditionalWeightsStatus records an additional
@@ -10572,7 +10636,7 @@ spec:
                               0.7.0.'
                             type: string
                           revision:
-                            description: 'Revision is the requested branch, tag or
+                            description: 'Revision is the requested branch, tag, or
                               commit. Since: Gangway 0.7.0.'
                             type: string
                         required:
@@ -10582,36 +10646,38 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     bytes:
-                      description: 'Bytes is the download size for each Pod or node.
-                        Since: Gangway 0.5.0.'
+                      description: 'Bytes is the size of the files that each Pod or
+                        node downloads. Since: Gangway 0.5.0.'
                       format: int64
                       type: integer
                     check:
-                      description: 'Check is the value of the gangway.dev/check-weights
+                      description: 'Check is the value of the `gangway.dev/check-weights`
                         annotation when the files were last checked. Since: Gangway
                         0.5.0.'
                       type: string
                     claimName:
-                      description: 'ClaimName is the claim that stores the files,
-                        if any. Since: Gangway 0.4.0.'
+                      description: 'ClaimName is the name of the PVC that stores the
+                        files, if any. Since: Gangway 0.4.0.'
                       type: string
                     commit:
                       description: 'Commit is the commit that the revision resolved
-                        to. It is set once Pods can use the commit. With a claim,
-                        that is when the download completes. Since: Gangway 0.4.0.'
+                        to. This field is set once Pods can use the commit. If you
+                        use a PVC, the field is set when the download completes. Since:
+                        Gangway 0.4.0.'
                       type: string
                     engineFormat:
                       description: 'EngineFormat is the format that the engine''s
-                        flags request: Auto, HuggingFace or Mistral. Since: Gangway
-                        0.5.0.'
+                        flags request: `Auto`, `HuggingFace`, or `Mistral`. Since:
+                        Gangway 0.5.0.'
                       type: string
                     failures:
-                      description: 'Failures is the number of consecutive failed Jobs.
-                        Each failure increases the retry delay. Since: Gangway 0.4.0.'
+                      description: 'Failures is the number of consecutive failed download
+                        Jobs. Each failure increases the retry delay. Since: Gangway
+                        0.4.0.'
                       format: int32
                       type: integer
                     format:
-                      description: 'Format is Mistral if the repository offers two
+                      description: 'Format is `Mistral` if the repository offers two
                         formats and Gangway downloaded the Mistral format. Since:
                         Gangway 0.5.0.'
                       type: string
@@ -10620,8 +10686,8 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the requested download image for Pods
-                        when there is no claim. Since: Gangway 0.5.0.'
+                      description: 'Image is the requested image that Pods use to
+                        download the files when no PVC is used. Since: Gangway 0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -10631,8 +10697,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     jobRemoved:
-                      description: 'JobRemoved is true if Gangway had to delete the
-                        finished Job. Since: Gangway 0.5.0.'
+                      description: 'JobRemoved is `true` if Gangway deleted the finished
+                        download Job because the Job was blocking further progress.
+                        Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -10644,23 +10711,24 @@ spec:
                       type: string
                     nodes:
                       description: 'Nodes lists the nodes known to store the files
-                        in hostPath, most recent first. New ModelServing Pods prefer
+                        in `hostPath`, most recent first. New ModelServing Pods prefer
                         these nodes. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pendingCommit:
-                      description: 'PendingCommit becomes the commit once the model''s
-                        nodes have downloaded it to hostPath. Since: Gangway 0.5.0.'
+                      description: 'PendingCommit is a commit that the model''s nodes
+                        are downloading to `hostPath`. When those nodes have the files,
+                        Gangway records the value in `commit`. Since: Gangway 0.5.0.'
                       type: string
                     revision:
-                      description: 'Revision is the requested branch, tag or commit.
+                      description: 'Revision is the requested branch, tag, or commit.
                         Since: Gangway 0.4.0.'
                       type: string
                     secretName:
                       description: 'SecretName is the Secret that Pods use to download
-                        the files when there is no claim. Since: Gangway 0.5.0.'
+                        the files when no PVC is used. Since: Gangway 0.5.0.'
                       type: string
                   required:
                   - claimName

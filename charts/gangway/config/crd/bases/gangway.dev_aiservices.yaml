@@ -44,8 +44,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          AIService represents a model outside the cluster. HTTPRoutes on Gangway's own Gateway can use it as a backend. Clients
-          call it with the OpenAI API or, if the format is anthropic, the Anthropic API.
+          AIService represents a model outside the cluster. HTTPRoutes on Gangway's Gateway can use an AIService as a
+          backend. Clients call the model with the OpenAI API. If `format` is `anthropic`, clients can also use the
+          Anthropic API.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -64,13 +65,14 @@ spec:
             description: Spec is the desired state.
             properties:
               auth:
-                description: Auth is the credential for the provider. Client credentials
-                  are never forwarded.
+                description: Auth is the credential for the provider. The Gateway
+                  never forwards a client's credentials to the provider.
                 properties:
                   header:
-                    description: 'Header is the header that carries the credential.
-                      It is required for Custom and defaults to X-Api-Key for ApiKey.
-                      Limits: up to 256 characters. Example: api-key'
+                    description: 'Header is the name of the header that carries the
+                      credential. This field is required if `type` is `Custom`, and
+                      defaults to `X-Api-Key` if `type` is `ApiKey`. Limits: up to
+                      256 characters. Example: api-key'
                     example: api-key
                     maxLength: 256
                     type: string
@@ -88,18 +90,18 @@ spec:
                     type: string
                   secret:
                     description: 'Secret is the name of a Secret in the same namespace.
-                      The Secret''s gangway.dev/ai-service label must be set to the
-                      endpoint''s host or "true". Limits: 1 to 253 characters. Example:
-                      anthropic'
+                      The Secret''s `gangway.dev/ai-service` label must be set to
+                      the endpoint''s host or to `"true"`. Limits: 1 to 253 characters.
+                      Example: anthropic'
                     example: anthropic
                     maxLength: 253
                     minLength: 1
                     type: string
                   type:
-                    description: 'Type is the authentication scheme. Bearer sends
-                      a token and Basic sends USER:PASSWORD, both in the Authorization
-                      header. ApiKey and Custom send the credential unchanged. Default:
-                      ApiKey for the anthropic format, otherwise Bearer.'
+                    description: 'Type is the authentication scheme. `Bearer` sends
+                      a token and `Basic` sends `USER:PASSWORD`, both in the `Authorization`
+                      header. `ApiKey` and `Custom` send the credential unchanged.
+                      Default: `ApiKey` for the `anthropic` format, otherwise `Bearer`.'
                     enum:
                     - Bearer
                     - Basic
@@ -119,24 +121,25 @@ spec:
                   rule: '!has(self.header) || has(self.type) && self.type in [''ApiKey'',
                     ''Custom'']'
               caConfigMap:
-                description: 'CAConfigMap is the name of a ConfigMap in the same namespace
-                  whose ca.crt key contains the endpoint''s CA certificates. If unset,
-                  public CAs are trusted. Limits: 1 to 253 characters. Example: company-ca'
+                description: 'CAConfigMap is the name of a ConfigMap in the same namespace.
+                  The ConfigMap''s `ca.crt` key contains the certificate authority
+                  (CA) certificates for the endpoint. If unset, Gangway trusts public
+                  CAs. Limits: 1 to 253 characters. Example: company-ca'
                 example: company-ca
                 maxLength: 253
                 minLength: 1
                 type: string
               defaultMaxTokens:
                 description: 'DefaultMaxTokens is the output token limit for requests
-                  that do not set one. The anthropic format requires such a limit.
+                  that do not set one. The `anthropic` format requires such a limit.
                   Default: 4096. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
               endpoint:
                 description: 'Endpoint is the API''s base URL, as used by the provider''s
-                  SDK. The path defaults to /v1. Limits: up to 2048 characters. Example:
-                  https://api.anthropic.com'
+                  SDK. If the URL has no path, Gangway uses `/v1`. Limits: up to 2048
+                  characters. Example: https://api.anthropic.com'
                 example: https://api.anthropic.com
                 maxLength: 2048
                 type: string
@@ -145,15 +148,15 @@ spec:
                     fragment, such as https://api.openai.com/v1
                   rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
               fallback:
-                description: Fallback makes the AIService the fallback for every rule
-                  that references it, regardless of its weight. It receives a request
-                  only if the selected backend has no server, fails, or returns 429
-                  or 5xx.
+                description: Fallback makes the AIService the fallback backend in
+                  every route rule that references it, regardless of its weight. The
+                  AIService receives a request only if the selected backend has no
+                  available server, fails, or returns a 429 or 5xx response.
                 type: boolean
               format:
-                description: Format is the provider's API format. If unset, the anthropic
-                  and ollama providers use their own formats, api.openai.com uses
-                  openai, and all others use openai-compat.
+                description: Format is the provider's API format. If unset, the `anthropic`
+                  and `ollama` providers use their native formats. The host `api.openai.com`
+                  uses `openai`, and all other endpoints use `openai-compat`.
                 enum:
                 - openai
                 - openai-compat
@@ -161,9 +164,9 @@ spec:
                 - anthropic
                 type: string
               model:
-                description: 'Model is the provider''s name for the model. It replaces
-                  the model name in each request. Limits: 1 to 253 characters. Example:
-                  claude-haiku-4-5'
+                description: 'Model is the provider''s name for the model. This value
+                  replaces the model name in each request. Limits: 1 to 253 characters.
+                  Example: claude-haiku-4-5'
                 example: claude-haiku-4-5
                 maxLength: 253
                 minLength: 1
@@ -218,8 +221,8 @@ spec:
                               the model'
                             rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
                         value:
-                          description: 'Value replaces the entire field. It can be
-                            of any type. Example: low'
+                          description: 'Value replaces the field''s entire value and
+                            can be of any type. Example: low'
                           example: low
                           x-kubernetes-preserve-unknown-fields: true
                       required:
@@ -234,29 +237,29 @@ spec:
                 type: object
               promptCache:
                 description: 'PromptCache is how long Anthropic caches prompts, unless
-                  a request sets its own cache_control. Cache writes cost more than
-                  regular input, and cache reads cost much less. This field applies
-                  only to the anthropic format. Since: Gangway 0.3.0.'
+                  a request sets its own `cache_control` field. Cache writes cost
+                  more than regular input, and cache reads cost much less. This field
+                  applies only to the `anthropic` format. Since: Gangway 0.3.0.'
                 enum:
                 - 5m
                 - 1h
                 type: string
               provider:
-                description: 'Provider identifies who hosts the model. Limits: up
-                  to 63 characters. Example: anthropic'
+                description: 'Provider identifies the service that hosts the model.
+                  Limits: up to 63 characters. Example: anthropic'
                 example: anthropic
                 maxLength: 63
                 type: string
               retry:
                 description: Retry configures retries after a connection error, a
-                  timeout, or a 408, 429 or 5xx response.
+                  timeout, or a 408, 429, or 5xx response.
                 properties:
                   backoff:
                     default: 500ms
-                    description: 'Backoff is the delay before the first retry. It
-                      doubles with each retry, up to 30 seconds. A longer Retry-After
-                      from the provider takes precedence. If Retry-After exceeds 30
-                      seconds, the client receives the provider''s response. Default:
+                    description: 'Backoff is the delay before the first retry. The
+                      delay doubles with each retry, up to 30 seconds. A longer `Retry-After`
+                      value from the provider takes precedence. If `Retry-After` exceeds
+                      30 seconds, the client receives the provider''s response. Default:
                       500ms. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
@@ -266,8 +269,8 @@ spec:
                         <= duration('30s')
                   maxRetries:
                     default: 2
-                    description: 'MaxRetries is the number of attempts after the first
-                      one. Default: 2. Limits: 0 to 10.'
+                    description: 'MaxRetries is the maximum number of retries after
+                      the first attempt. Default: 2. Limits: 0 to 10.'
                     format: int32
                     maximum: 10
                     minimum: 0
@@ -275,9 +278,9 @@ spec:
                 type: object
               timeout:
                 default: 10m
-                description: 'Timeout is how long to wait for the provider''s response,
-                  and for each subsequent chunk. Use 0s for no limit. Default: 10m.
-                  Limits: up to 28 characters.'
+                description: 'Timeout is the maximum time to wait for the provider''s
+                  response and for each subsequent chunk. Use `0s` to disable the
+                  timeout. Default: 10m. Limits: up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
@@ -297,8 +300,8 @@ spec:
               rule: '!has(self.defaultMaxTokens) || (has(self.format) ? self.format
                 == ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
           status:
-            description: Status reports the Accepted and ResolvedRefs conditions for
-              each Gateway whose routes use the AIService.
+            description: Status reports the `Accepted` and `ResolvedRefs` conditions
+              for each Gateway whose routes use the AIService.
             properties:
               ancestors:
                 description: |-

@@ -42,7 +42,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          BackendLBPolicy configures load balancing and health checks for a backend of Gangway's own Gateway.
+          BackendLBPolicy configures load balancing and health checks for a backend of Gangway's Gateway.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -61,12 +61,13 @@ spec:
             description: Spec is the desired state.
             properties:
               circuitBreaker:
-                description: CircuitBreaker limits the number of open requests.
+                description: CircuitBreaker limits the number of in-flight requests.
                 properties:
                   maxInflightRequests:
-                    description: 'MaxInflightRequests is the limit per proxy Pod,
-                      across all servers of a port. Additional requests receive a
-                      503 response. Limits: 1 or more.'
+                    description: 'MaxInflightRequests is the maximum number of in-flight
+                      requests that each proxy Pod allows across all servers behind
+                      a port. Additional requests receive a 503 response. Limits:
+                      1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -77,8 +78,8 @@ spec:
                 description: Connection configures connection timeouts.
                 properties:
                   connectTimeout:
-                    description: 'ConnectTimeout limits the time to open a connection.
-                      Default: 5s. Limits: up to 28 characters.'
+                    description: 'ConnectTimeout is the maximum time to establish
+                      a connection. Default: 5s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -87,8 +88,8 @@ spec:
                         > duration('0s')
                   idleTimeout:
                     description: 'IdleTimeout is how long an idle HTTP connection
-                      stays open. Keep it shorter than the servers'' idle timeout.
-                      Default: the Gateway''s upstreamIdleTimeout parameter. Limits:
+                      stays open. Set this value lower than the servers'' idle timeout.
+                      Default: the Gateway''s `upstreamIdleTimeout` parameter. Limits:
                       up to 28 characters.'
                     maxLength: 28
                     type: string
@@ -98,29 +99,30 @@ spec:
                         > duration('0s')
                 type: object
               healthCheck:
-                description: HealthCheck makes each proxy Pod check each server over
-                  HTTP.
+                description: HealthCheck configures active HTTP health checks, which
+                  each proxy Pod runs against each server.
                 properties:
                   apiKeySecret:
                     description: 'APIKeySecret is the name of a Secret in the same
-                      namespace that stores the engine''s own API key under apiKey.
-                      The Secret must have the gangway.dev/health-check=true label.
-                      Since: Gangway 0.3.0. Limits: up to 253 characters. Example:
+                      namespace that stores the engine''s API key in its `apiKey`
+                      entry. The Secret must have the `gangway.dev/health-check=true`
+                      label. Since: Gangway 0.3.0. Limits: up to 253 characters. Example:
                       qwen-key'
                     example: qwen-key
                     maxLength: 253
                     type: string
                   generate:
-                    description: 'Generate requests one token from an engine that
-                      produced no output during the last interval. After two failed
-                      checks, the Gateway avoids the server until it produces output.
-                      Since: Gangway 0.3.0.'
+                    description: 'Generate enables hang detection. The Gateway requests
+                      one token from any engine that produced no output during the
+                      last interval. After two failed checks, the Gateway stops sending
+                      requests to the server until the engine produces output. Since:
+                      Gangway 0.3.0.'
                     type: boolean
                   healthyThreshold:
                     default: 1
                     description: 'HealthyThreshold is the number of consecutive successful
-                      path checks before the Gateway uses the server again. Default:
-                      1. Limits: 1 or more.'
+                      `path` checks after which the Gateway resumes sending requests
+                      to a server. Default: 1. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -138,17 +140,17 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
                   model:
-                    description: 'Model is the model name for the generate check.
-                      If unset, Gangway uses the first model in the server''s /v1/models.
-                      Since: Gangway 0.3.0. Limits: up to 256 characters. Example:
-                      qwen'
+                    description: 'Model is the model name to use in the `generate`
+                      check. If unset, Gangway uses the first model in the server''s
+                      `/v1/models` response. Since: Gangway 0.3.0. Limits: up to 256
+                      characters. Example: qwen'
                     example: qwen
                     maxLength: 256
                     type: string
                   path:
                     description: 'Path is the path to check with a GET request, optionally
-                      with a query string. Any 2xx response passes. Limits: up to
-                      1024 characters. Example: /health'
+                      with a query string. Any 2xx response passes the check. Limits:
+                      up to 1024 characters. Example: /health'
                     example: /health
                     maxLength: 1024
                     type: string
@@ -159,10 +161,10 @@ spec:
                   replaceAfter:
                     description: 'ReplaceAfter is how long Gangway waits before replacing
                       a hung server. A server is hung if it accepts connections but
-                      fails the generate check from every proxy Pod. This field applies
-                      to a ModelServing or VLLMService with a gatewayRef. If unset,
-                      servers are not replaced. Since: Gangway 0.3.0. Limits: up to
-                      28 characters. Example: 5m'
+                      fails the `generate` check from every proxy Pod. This field
+                      applies to a ModelServing or VLLMService that sets `gatewayRef`.
+                      If unset, Gangway does not replace hung servers. Since: Gangway
+                      0.3.0. Limits: up to 28 characters. Example: 5m'
                     example: 5m
                     maxLength: 28
                     type: string
@@ -172,8 +174,8 @@ spec:
                         > duration('0s')
                   timeout:
                     default: 5s
-                    description: 'Timeout is how long a check can take. Default: 5s.
-                      Limits: up to 28 characters.'
+                    description: 'Timeout is the maximum duration of a check. Default:
+                      5s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -183,8 +185,8 @@ spec:
                   unhealthyThreshold:
                     default: 3
                     description: 'UnhealthyThreshold is the number of consecutive
-                      failed path checks before the Gateway avoids a server. Default:
-                      3. Limits: 1 or more.'
+                      failed `path` checks after which the Gateway stops sending requests
+                      to a server. Default: 3. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -200,10 +202,10 @@ spec:
                     && !has(self.model) && !has(self.apiKeySecret)
               keepAlive:
                 description: 'KeepAlive sends empty events on idle streams, so that
-                  load balancers do not close the connection. The first event commits
-                  the response to status 200, so a later rejection arrives as an error
-                  event. Non-streaming requests do not receive keep-alives. Since:
-                  Gangway 0.5.0.'
+                  load balancers do not close the connection. The first keep-alive
+                  sets the response status to 200, so a later rejection arrives as
+                  an error event. Non-streaming requests do not receive keep-alives.
+                  Since: Gangway 0.5.0.'
                 properties:
                   interval:
                     default: 30s
@@ -223,7 +225,8 @@ spec:
                         > duration('0s')
                 type: object
               loadBalancing:
-                description: LoadBalancing selects a server for each request.
+                description: LoadBalancing configures how the Gateway selects a server
+                  for each request.
                 properties:
                   consistentHash:
                     description: ConsistentHash sends requests with the same key to
@@ -238,8 +241,8 @@ spec:
                         pattern: ^[-A-Za-z0-9_.]+$
                         type: string
                       keyType:
-                        description: 'KeyType selects the key: the client''s IP address,
-                          a header or the request''s hostname.'
+                        description: 'KeyType selects the source of the hash key:
+                          the client''s IP address, a header, or the request''s hostname.'
                         enum:
                         - SourceIP
                         - Header
@@ -257,9 +260,9 @@ spec:
                     description: SlowStart gradually increases traffic to new servers.
                     properties:
                       window:
-                        description: 'Window is how long a new server''s weight takes
-                          to grow from 10% to 100%. Limits: up to 28 characters. Example:
-                          2m'
+                        description: 'Window is the period over which a new server''s
+                          weight increases from 10% to 100%. Limits: up to 28 characters.
+                          Example: 2m'
                         example: 2m
                         maxLength: 28
                         type: string
@@ -272,8 +275,8 @@ spec:
                     - window
                     type: object
                   type:
-                    description: Type is the algorithm. If unset, the backend uses
-                      its default.
+                    description: Type is the load balancing algorithm. If unset, the
+                      backend's default algorithm applies.
                     enum:
                     - RoundRobin
                     - LeastRequest
@@ -316,10 +319,10 @@ spec:
                     type: integer
                   interval:
                     default: 6s
-                    description: 'Interval is how long to wait for a probe of an ejected
-                      server before sending another. With Envoy, it sets how often
-                      ejected servers are reevaluated. Default: 6s. Limits: up to
-                      28 characters.'
+                    description: 'Interval is how long the Gateway waits for the result
+                      of a probe to an ejected server before sending another probe.
+                      With Envoy, this field sets how often ejected servers are reevaluated.
+                      Default: 6s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -329,37 +332,40 @@ spec:
                   maxEjectionPercent:
                     default: 50
                     description: 'MaxEjectionPercent is the maximum percentage of
-                      servers that can be ejected. Use 0 to disable ejection for failed
-                      requests. Default: 50. Limits: 0 to 100.'
+                      servers that can be ejected. Use 0 to prevent failed requests
+                      from ejecting servers. Default: 50. Limits: 0 to 100.'
                     format: int32
                     maximum: 100
                     minimum: 0
                     type: integer
                 type: object
               queue:
-                description: 'Queue makes requests wait in the data plane while the
-                  servers are at capacity, ordered by priority and client. If unset,
-                  requests wait in the engine in order of arrival. Since: Gangway
-                  0.3.0.'
+                description: 'Queue holds requests in the proxy Pods while the servers
+                  are at capacity. Queued requests are ordered by priority and client.
+                  If unset, requests wait in the engine in order of arrival. Since:
+                  Gangway 0.3.0.'
                 properties:
                   maxWaiting:
                     default: 2000
-                    description: 'MaxWaiting is the number of requests that each proxy
-                      Pod can queue. When the queue is full, the proxy Pod finds the
-                      client with the most queued requests at the lowest priority.
-                      That client''s newest request receives a 429 response. Default:
-                      2000. Limits: 1 or more.'
+                    description: 'MaxWaiting is the maximum number of requests that
+                      each proxy Pod can queue. When the queue is full, the proxy
+                      Pod rejects one of the lowest-priority requests with a 429 response.
+                      The rejected request is the newest one from the client that
+                      has the most queued requests at that priority. Default: 2000.
+                      Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   requestsPerServer:
-                    description: 'RequestsPerServer sets a fixed number of slots per
-                      server, shared among the proxy Pods. If unset, Gangway uses
-                      the container''s --max-num-seqs, --max-running-requests or --parallel
-                      flag. Without a flag, Gangway uses the engine''s reported or
-                      known concurrency. Automatic sizing reduces the slots when the
-                      KV cache is full, and reports the number in the gangway.dev/Slots
-                      condition. Limits: 1 to 100000. Example: 32'
+                    description: 'RequestsPerServer sets a fixed number of slots (concurrent
+                      requests) per server, shared among the proxy Pods. If unset,
+                      Gangway uses the container''s `--max-num-seqs`, `--max-running-requests`,
+                      or `--parallel` flag. If none of these flags is set, Gangway
+                      uses the concurrency that the engine reports or is known to
+                      use. When Gangway determines the number automatically, it reduces
+                      the number while the KV cache is full. The `gangway.dev/Slots`
+                      condition reports the automatic value. Limits: 1 to 100000.
+                      Example: 32'
                     example: 32
                     format: int32
                     maximum: 100000
@@ -368,16 +374,18 @@ spec:
                   reservedForPriority:
                     description: 'ReservedForPriority is the lowest priority that
                       can use the reserved slots. Clients have priority 0 unless a
-                      TokenPolicy sets another. Default: 1. Limits: -1000 to 1000.'
+                      TokenPolicy assigns a different priority. Default: 1. Limits:
+                      -1000 to 1000.'
                     format: int32
                     maximum: 1000
                     minimum: -1000
                     type: integer
                   reservedPercent:
-                    description: 'ReservedPercent is the percentage of slots that
-                      requests with a priority below reservedForPriority cannot use,
-                      even when the slots are free. At least one slot always remains
-                      unreserved. Limits: 0 to 99. Example: 25'
+                    description: 'ReservedPercent is the percentage of slots reserved
+                      for high-priority requests. Requests with a priority below `reservedForPriority`
+                      cannot use these slots, even when the slots are free. At least
+                      one slot always remains unreserved. Limits: 0 to 99. Example:
+                      25'
                     example: 25
                     format: int32
                     maximum: 99
@@ -385,8 +393,9 @@ spec:
                     type: integer
                   timeout:
                     default: 5m
-                    description: 'Timeout is how long a request can be queued before
-                      it receives a 429 response. Default: 5m. Limits: up to 28 characters.'
+                    description: 'Timeout is the maximum time that a request can wait
+                      in the queue. After this time, the request receives a 429 response.
+                      Default: 5m. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -401,8 +410,8 @@ spec:
                     && self.reservedPercent > 0'
               sessionPersistence:
                 description: SessionPersistence sends all requests in a session to
-                  the same server. The sessionPersistence field of a route rule takes
-                  precedence.
+                  the same server. The `sessionPersistence` field of a route rule
+                  takes precedence.
                 properties:
                   absoluteTimeout:
                     description: |-
@@ -468,9 +477,10 @@ spec:
                 - message: cookieConfig can only be set with type Cookie
                   rule: '!has(self.cookieConfig) || self.type == ''Cookie'''
               targetRefs:
-                description: 'TargetRefs lists Services, ServiceImports, ModelServings
-                  or VLLMServices in the same namespace. Use sectionName to select
-                  a Service port. Limits: 1 to 16 items.'
+                description: 'TargetRefs lists the Services, ServiceImports, ModelServings,
+                  or VLLMServices that the policy applies to. Targets must be in the
+                  same namespace as the policy. Use `sectionName` to select a Service
+                  port. Limits: 1 to 16 items.'
                 items:
                   description: |-
                     LocalPolicyTargetReferenceWithSectionName identifies an API object to apply a
@@ -551,8 +561,9 @@ spec:
                   firstToken:
                     description: 'FirstToken limits the time to first token (TTFT),
                       including time in the engine''s queue. A request that times
-                      out is retried on another server or receives a 504 response.
-                      Limits: up to 28 characters. Example: 60s'
+                      out is retried on another server if possible, and otherwise
+                      receives a 504 response. Limits: up to 28 characters. Example:
+                      60s'
                     example: 60s
                     maxLength: 28
                     type: string
@@ -565,8 +576,8 @@ spec:
             - targetRefs
             type: object
           status:
-            description: Status reports the Accepted and ResolvedRefs conditions for
-              each Gateway whose routes use a target.
+            description: Status reports the `Accepted` and `ResolvedRefs` conditions
+              for each Gateway whose routes use a target.
             properties:
               ancestors:
                 description: |-

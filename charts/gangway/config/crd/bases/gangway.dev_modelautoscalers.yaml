@@ -66,7 +66,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ModelAutoscaler scales a model or one of its roles based on the requests that Gangway's own Gateway counts.
+          ModelAutoscaler scales a model or one of its roles based on the requests that Gangway's Gateway counts.
           Since: Gangway 0.3.0.
         properties:
           apiVersion:
@@ -94,8 +94,8 @@ spec:
               minReplicas:
                 default: 1
                 description: 'MinReplicas is the minimum number of replicas and must
-                  be at least 1. To scale an idle model to zero, set its gatewayRef.scaleToZero.
-                  Default: 1.'
+                  be at least 1. To scale an idle model to zero, set `gatewayRef.scaleToZero`
+                  on the model. Default: 1.'
                 format: int32
                 type: integer
                 x-kubernetes-validations:
@@ -105,9 +105,10 @@ spec:
               scaleDownDelay:
                 default: 5m
                 description: 'ScaleDownDelay is how long the load must stay low before
-                  the autoscaler removes replicas. At most half of the replicas are
-                  removed per period. Replicas that are still loading when their traffic
-                  burst ends are removed sooner. Default: 5m. Limits: up to 28 characters.'
+                  the autoscaler removes replicas. The autoscaler removes at most
+                  half of the replicas within each delay period. Replicas that were
+                  added for a traffic burst are removed sooner if they are still loading
+                  when the burst ends. Default: 5m. Limits: up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
@@ -115,17 +116,18 @@ spec:
                   rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                     > duration('0s')
               scaleTargetRef:
-                description: ScaleTargetRef is the object to scale. It cannot be changed.
+                description: ScaleTargetRef is the object to scale. This field is
+                  immutable.
                 properties:
                   apiVersion:
-                    description: 'APIVersion of the target. Limits: up to 253 characters.
-                      Example: workload.serving.volcano.sh/v1alpha1'
+                    description: 'APIVersion is the API version of the target. Limits:
+                      up to 253 characters. Example: workload.serving.volcano.sh/v1alpha1'
                     example: workload.serving.volcano.sh/v1alpha1
                     maxLength: 253
                     type: string
                   kind:
                     description: 'Kind determines what is scaled: a ModelServing''s
-                      ServingGroups, a VLLMService''s Pods or a RoleScalingAdapter''s
+                      ServingGroups, a VLLMService''s Pods, or a RoleScalingAdapter''s
                       role replicas. Example: ModelServing'
                     enum:
                     - ModelServing
@@ -134,8 +136,8 @@ spec:
                     example: ModelServing
                     type: string
                   name:
-                    description: 'Name of the target. Limits: up to 253 characters.
-                      Example: qwen'
+                    description: 'Name is the name of the target. Limits: up to 253
+                      characters. Example: qwen'
                     example: qwen
                     maxLength: 253
                     type: string
@@ -161,10 +163,11 @@ spec:
                   message: must be gangway.dev/v1alpha1 for a RoleScalingAdapter
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               schedules:
-                description: 'Schedules raise minReplicas at certain times, such as
-                  working hours. If schedules overlap, the highest value applies.
-                  An active schedule also scales a model up from zero and keeps it
-                  running. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                description: 'Schedules lists the schedules that raise `minReplicas`
+                  at certain times, such as working hours. If schedules overlap, the
+                  highest value applies. An active schedule also scales a model up
+                  from zero and keeps it running. Since: Gangway 0.7.0. Limits: up
+                  to 32 items.'
                 items:
                   description: |-
                     ScheduleWindow is a weekly schedule that keeps a minimum number of replicas running.
@@ -172,8 +175,9 @@ spec:
                   properties:
                     days:
                       description: 'Days lists the days on which the schedule starts:
-                        Mon, Tue, Wed, Thu, Fri, Sat or Sun. Since: Gangway 0.7.0.
-                        Default: every day. Limits: up to 7 items. Example: ["Mon","Tue","Wed","Thu","Fri"]'
+                        `Mon`, `Tue`, `Wed`, `Thu`, `Fri`, `Sat`, or `Sun`. Since:
+                        Gangway 0.7.0. Default: every day. Limits: up to 7 items.
+                        Example: ["Mon","Tue","Wed","Thu","Fri"]'
                       example:
                       - Mon
                       - Tue
@@ -197,7 +201,7 @@ spec:
                           or leave the field out for every day'
                         rule: size(self) > 0
                     from:
-                      description: 'From is the start time, as HH:MM. Replicas begin
+                      description: 'From is the start time, as `HH:MM`. Replicas begin
                         loading at this time. Since: Gangway 0.7.0. Limits: up to
                         64 characters. Example: 07:30'
                       example: "07:30"
@@ -210,9 +214,9 @@ spec:
                         rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
                     minReplicas:
                       description: 'MinReplicas is the minimum number of replicas
-                        while the schedule is active. It cannot exceed maxReplicas,
-                        and it never lowers spec.minReplicas. Since: Gangway 0.7.0.
-                        Example: 4'
+                        while the schedule is active. The value cannot exceed `maxReplicas`.
+                        A schedule never lowers the minimum below `spec.minReplicas`.
+                        Since: Gangway 0.7.0. Example: 4'
                       example: 4
                       format: int32
                       type: integer
@@ -229,9 +233,9 @@ spec:
                       minLength: 1
                       type: string
                     timeZone:
-                      description: 'TimeZone is UTC or an IANA time zone name in the
-                        form Area/City. The schedule follows daylight saving time
-                        changes. Since: Gangway 0.7.0. Limits: up to 64 characters.
+                      description: 'TimeZone is `UTC` or an IANA time zone name in
+                        the form `Area/City`. The schedule follows daylight saving
+                        time changes. Since: Gangway 0.7.0. Limits: up to 64 characters.
                         Example: Europe/Berlin'
                       example: Europe/Berlin
                       maxLength: 64
@@ -246,10 +250,11 @@ spec:
                         rule: self.matches('^(UTC|[A-Z][A-Za-z]+(/[A-Z][-+_A-Za-z0-9]*)+)$')
                           && timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0
                     to:
-                      description: 'To is the end time, as HH:MM. If it is not after
-                        the start time, the schedule ends the next day. For a full
-                        day, use 00:00 to 24:00. Since: Gangway 0.7.0. Limits: up
-                        to 64 characters. Example: 19:00'
+                      description: 'To is the end time, as `HH:MM`. If the end time
+                        is not later than `from`, the schedule ends the next day.
+                        For a full day, set `from` to `00:00` and `to` to `24:00`.
+                        Since: Gangway 0.7.0. Limits: up to 64 characters. Example:
+                        19:00'
                       example: "19:00"
                       maxLength: 64
                       type: string
@@ -271,12 +276,12 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               targetRequests:
-                description: 'TargetRequests is the desired number of open and waiting
-                  sequences per replica. Most requests count as one sequence. A request
-                  with several prompts, or with n greater than 1, counts once per
-                  completion. If unset, the target is 75% of a replica''s capacity,
-                  which leaves headroom while new replicas load. Limits: 1 or more.
-                  Example: 24'
+                description: 'TargetRequests is the desired number of in-flight and
+                  queued sequences per replica. Most requests count as one sequence.
+                  A request with several prompts, or with `n` greater than 1, counts
+                  once per completion. If unset, the target is 75% of a replica''s
+                  capacity, which leaves headroom while new replicas load. Limits:
+                  1 or more. Example: 24'
                 example: 24
                 format: int32
                 minimum: 1
@@ -311,7 +316,7 @@ spec:
               the control plane has not processed the object yet.
             properties:
               conditions:
-                description: Conditions contains the Ready condition.
+                description: Conditions contains the `Ready` condition.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -375,7 +380,7 @@ spec:
                 x-kubernetes-list-type: map
               desiredReplicas:
                 description: DesiredReplicas is the number of replicas that the autoscaler
-                  requests. It is unset while the autoscaler is inactive.
+                  requests. This field is unset while the autoscaler is inactive.
                 format: int32
                 type: integer
               lastScaleTime:
@@ -389,33 +394,34 @@ spec:
                 format: int64
                 type: integer
               requests:
-                description: Requests is the number of open and waiting requests at
-                  the last status update. Gangway also updates the status if this
-                  number remains inaccurate by a factor of two.
+                description: Requests is the number of in-flight and queued requests
+                  at the last status update. Gangway also updates the status if the
+                  actual number differs from this value by a factor of two for some
+                  time.
                 format: int32
                 type: integer
               schedule:
-                description: 'Schedule reports the active schedule. It is unset while
-                  the autoscaler is inactive. Since: Gangway 0.7.0.'
+                description: 'Schedule reports the active schedule. This field is
+                  unset while the autoscaler is inactive. Since: Gangway 0.7.0.'
                 properties:
                   message:
-                    description: 'Message describes the active schedule, its end time
+                    description: 'Message describes the active schedule, its end time,
                       and the next schedule. Since: Gangway 0.7.0.'
                     type: string
                   minReplicas:
-                    description: 'MinReplicas is the active schedule''s minReplicas.
-                      Since: Gangway 0.7.0.'
+                    description: 'MinReplicas is the minimum number of replicas that
+                      the active schedule requires. Since: Gangway 0.7.0.'
                     format: int32
                     type: integer
                   nextChange:
                     description: 'NextChange is when the active schedule next changes,
-                      in RFC 3339 format with the UTC offset of the schedule that
-                      starts or ends. It is unset if one schedule is always active.
-                      Since: Gangway 0.7.0.'
+                      in RFC 3339 format. The timestamp uses the UTC offset of the
+                      schedule that starts or ends at that time. This field is unset
+                      if the same schedule is always active. Since: Gangway 0.7.0.'
                     type: string
                   window:
                     description: 'Window is the name of the active schedule with the
-                      highest minReplicas, if any. Since: Gangway 0.7.0.'
+                      highest `minReplicas`, if any. Since: Gangway 0.7.0.'
                     type: string
                 type: object
               servingReplicas:
@@ -425,12 +431,12 @@ spec:
                 type: integer
               targetRequests:
                 description: 'TargetRequests is the effective target, in sequences
-                  per replica. It is unset until a replica''s capacity is known. Since:
-                  Gangway 0.4.0.'
+                  per replica. This field is unset until a replica''s capacity is
+                  known. Since: Gangway 0.4.0.'
                 format: int32
                 type: integer
               targetRequestsSource:
-                description: 'TargetRequestsSource describes where targetRequests
+                description: 'TargetRequestsSource describes where `targetRequests`
                   comes from. Since: Gangway 0.4.0.'
                 type: string
             type: object

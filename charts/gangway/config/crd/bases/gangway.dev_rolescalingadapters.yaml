@@ -49,7 +49,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          RoleScalingAdapter lets a HorizontalPodAutoscaler, KEDA or kubectl scale one role of a ModelServing.
+          RoleScalingAdapter lets you scale one role of a ModelServing with a HorizontalPodAutoscaler, KEDA, or `kubectl`.
           Since: Gangway 0.1.0.
         properties:
           apiVersion:
@@ -69,8 +69,8 @@ spec:
             properties:
               modelServing:
                 description: 'ModelServing is the name of a ModelServing in the same
-                  namespace. It cannot be changed. Limits: 1 to 63 characters. Example:
-                  sample'
+                  namespace. This field is immutable. Limits: 1 to 63 characters.
+                  Example: sample'
                 example: sample
                 maxLength: 63
                 minLength: 1
@@ -80,14 +80,15 @@ spec:
                   rule: self == oldSelf
               replicas:
                 description: 'Replicas is the desired total number of role replicas
-                  across all ServingGroups. Gangway rounds it up so that every ServingGroup
-                  has the same number. If unset, Gangway sets it to the current number.
-                  Limits: 0 or more.'
+                  across all ServingGroups. Gangway rounds the value up so that every
+                  ServingGroup has the same number of replicas. If unset, Gangway
+                  sets this field to the current number of role replicas. Limits:
+                  0 or more.'
                 format: int32
                 minimum: 0
                 type: integer
               role:
-                description: 'Role is the name of the role. It cannot be changed.
+                description: 'Role is the name of the role. This field is immutable.
                   Limits: 1 to 12 characters. Example: decode'
                 example: decode
                 maxLength: 12
@@ -103,10 +104,11 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: Status is the observed state.
+            description: Status is the observed state. The default status tells tools
+              such as Flux that Gangway has not processed the object yet.
             properties:
               conditions:
-                description: Conditions contains the Ready condition.
+                description: Conditions contains the `Ready` condition.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
