@@ -4,3 +4,15 @@
 #   reason: Why this changes, and why no user has to act.
 #   differences:     # lines that the test reports; * stands for any text
 #     - 'sglang-pair: objects: Pod *: spec: containers: sglang: args: adds "--enable-metrics"'
+- release: 0.8.0
+  reason: Alert annotations use the standard terms. The names, expressions and labels of the alerts are unchanged.
+  differences:
+    - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: *: annotations: summary: was *'
+    - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: *: annotations: description: was *'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: *: annotations: summary: was *'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: *: annotations: description: was *'
+- release: 0.8.0
+  reason: Dashboard titles, descriptions and legends use the standard terms. The queries are unchanged.
+  differences:
+    - 'chart-everything: ConfigMap gangway-dashboard: data: gangway.json: was "a long text with the hash *'
+    - 'chart-everything: ConfigMap gangway-gateway-dashboard: data: gangway-gateway.json: was "a long text with the hash *'
