@@ -47,7 +47,7 @@ func TestOlderAPI(t *testing.T) {
 		}
 		return nil
 	})
-	run(t, args...).expectError(t, args, 1, `the cluster's API of ModelServings has no field spec.rolloutStrategy.paused`, "upgrade Gangway")
+	run(t, args...).expectError(t, args, 1, `the cluster's API for ModelServings does not have the field spec.rolloutStrategy.paused`, "upgrade Gangway")
 }
 
 func TestClusterWithoutGangway(t *testing.T) {

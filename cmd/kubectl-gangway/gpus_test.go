@@ -59,11 +59,11 @@ func TestGPUsShowsEachUserWhatTheyMayKnow(t *testing.T) {
 		seesOthers     bool
 	}{
 		"":                  {`HBM3 \(nvidia.com/gpu\) 32 20 7 5 4 HELD .* job/finetune research 4 1 .* idle .* ms/secret`, `^$`, true},
-		"tenant":            {`POD nvidia.com/gpu unknown at least 16 unknown unknown HELD .* ` + own, `may not list nodes note: only namespace chat is counted[^:]*$`, false},
-		"tenant-with-nodes": {`HBM3 \(nvidia.com/gpu\) 32 at least 16 unknown unknown HELD .* ` + own + `.* gpu-2 8 unknown gpu-3`, `unknown how many GPUs are free.* only namespace chat`, false},
-		"viewer":            {`nvidia.com/gpu unknown 20 unknown unknown .* job/finetune`, `may not list nodes note: more models may be idle .* modelservings, vllmservices, httproutes$`, true},
-		"only-nodes":        {`HBM3 \(nvidia.com/gpu\) 32 at least 0 unknown unknown NODE`, `no Pod is counted`, false},
-		"nobody":            {`^Nothing is known of the GPUs`, `may not list nodes note: no Pod is counted`, false},
+		"tenant":            {`POD nvidia.com/gpu unknown at least 16 unknown unknown HELD .* ` + own, `do not have permission to list nodes note: only namespace chat is counted[^:]*$`, false},
+		"tenant-with-nodes": {`HBM3 \(nvidia.com/gpu\) 32 at least 16 unknown unknown HELD .* ` + own + `.* gpu-2 8 unknown gpu-3`, `unknown .* only namespace chat`, false},
+		"viewer":            {`nvidia.com/gpu unknown 20 unknown unknown .* job/finetune`, `do not have permission to list nodes note: more models may be idle .* modelservings, vllmservices, httproutes$`, true},
+		"only-nodes":        {`HBM3 \(nvidia.com/gpu\) 32 at least 0 unknown unknown NODE`, `Pods are not counted`, false},
+		"nobody":            {`^No GPU information is available`, `do not have permission to list nodes note: Pods are not counted`, false},
 	} {
 		got := run(t, "gpus", "-n", "chat", "-o", "wide", "--as="+user)
 		matches := func(pattern, text string) bool {

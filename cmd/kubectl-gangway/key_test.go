@@ -154,7 +154,7 @@ func TestKeyNamesTheToolThatWritesTheSecretAgain(t *testing.T) {
 		}
 		got := b.run("revoke alice --secret=" + secret.Name)
 		_, note, _ := strings.Cut(got.Stderr, "comes from ")
-		if source, _, _ := strings.Cut(note, ", which can undo"); source != tc.want || got.Code != 0 {
+		if source, _, _ := strings.Cut(note, ", which can revert"); source != tc.want || got.Code != 0 {
 			t.Errorf("%+v: got %+v", tc, got)
 		}
 	}
@@ -187,7 +187,7 @@ func TestKeysThatWereWrittenByHand(t *testing.T) {
 	if data := b.data(); !strings.HasPrefix(string(data["alice"]), "# laptop\nsha256 ") || string(data["bob"]) != bob {
 		t.Errorf("the Secret has %q", data)
 	}
-	if !strings.Contains(got.Stderr, "comes from Helm, which can undo this change") {
+	if !strings.Contains(got.Stderr, "comes from Helm, which can revert this change") {
 		t.Errorf("stderr: %s", got.Stderr)
 	}
 }
@@ -220,19 +220,19 @@ func TestMistakesWithKeys(t *testing.T) {
 		"rotat alice":                       `did you mean "rotate"?`,
 		"create":                            "CLIENT is missing",
 		"create alice@example.com":          "use up to 253 letters, digits",
-		"create alice --expires=3mo":        "--expires=3mo is invalid: use a time such as 90d",
+		"create alice --expires=3mo":        "--expires=3mo is invalid: use a duration such as 90d",
 		"create alice --expires=90":         "--expires=90 is invalid",
 		"create alice --expires=0":          "is not in the future",
 		"create alice --expires=2020-01-01": "is not in the future",
 		"create alice --expires=999999999d": "is invalid",
 		"rotate alice --overlap=-1h":        "--overlap=-1h is invalid",
 		"rotate alcie":                      `did you mean "alice"?`,
-		"revoke alice --key=sk-of-another":  "--key matches no key of alice",
-		"revoke alice --key=":               "leave the flag out for all keys",
+		"revoke alice --key=sk-of-another":  "--key does not match any key of alice",
+		"revoke alice --key=":               "omit the flag to select all keys",
 		"revoke alice --secret=missing":     "has no key for the client",
 		"list --secret=missing":             "does not exist",
 		"create alice --secret=frozen":      "is immutable",
-		"create alice --secret=release":     "is not one for API keys",
+		"create alice --secret=release":     "cannot hold API keys",
 		"create alice --secret=full":        "is full",
 		"create alice --as=jane":            `cannot list resource "tokenpolicies"`,
 		"list --as=jane --secret=api-keys":  `the ClusterRole "edit"`,
@@ -243,7 +243,7 @@ func TestMistakesWithKeys(t *testing.T) {
 
 	newKeyBed(t).run("create alice").expectError(t, nil, 1, "no TokenPolicy in the namespace", "add --namespace=", "--secret=api-keys")
 	several := newKeyBed(t, "api-keys", "partners")
-	several.run("create alice").expectError(t, nil, 1, "choose with --secret one of api-keys, partners")
+	several.run("create alice").expectError(t, nil, 1, "set --secret to one of api-keys, partners")
 	several.succeed("create alice --secret=api-keys")
 	several.succeed("create acme --secret=partners")
 	if got := several.succeed("list"); !regexp.MustCompile(`\napi-keys +alice .*\npartners +acme `).MatchString(got) {

@@ -39,11 +39,11 @@ func TestTheKeysOfUsers(t *testing.T) {
 	b.says("rotate research", 1, "add --user or --key")
 	bob, team, namesake := b.succeed("create research --user=bob"), b.succeed("create research"), b.succeed("create support --user=alice")
 	b.says("rotate research --user=alise", 1, `did you mean "alice"`)
-	b.says("revoke research --user=alice --key="+bob, 1, `matches no key of the user "alice" of research`)
-	b.says("revoke research --user=", 1, "leave the flag out")
+	b.says("revoke research --user=alice --key="+bob, 1, `does not match any key of the user "alice" of research`)
+	b.says("revoke research --user=", 1, "omit the flag")
 	b.says("create research --user=(others)", 1, "use another name")
 	b.says("create research --user="+strings.Repeat("a", 257), 1, "at most 256")
-	b.says("create research --user=alice --for-users", 1, "exclude each other")
+	b.says("create research --user=alice --for-users", 1, "cannot be used together")
 
 	nextAlice := b.succeed("rotate research --user=alice --overlap=1h")
 	b.expect(map[string]time.Duration{alice: time.Hour, nextAlice: never, bob: never, team: never, namesake: never})
@@ -62,7 +62,7 @@ func TestTheKeysOfUsers(t *testing.T) {
 func TestTheKeyOfAChatPage(t *testing.T) {
 	b := newKeyBed(t, "api-keys")
 	b.says("create page --for-users", 0, "note: .*name: page, userHeader")
-	b.says("create research --user=alice", 0, "note: .*keeps no usage")
+	b.says("create research --user=alice", 0, "note: .*does not track usage")
 	policy := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "api-keys"}}
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"userBudget": {"tokens": 1}, "clients": [{"name": "page", "userHeader": "X-User"}]}}`))
 	if err := server.Client.Patch(t.Context(), policy, patch); err != nil {
@@ -71,12 +71,12 @@ func TestTheKeyOfAChatPage(t *testing.T) {
 	b.says("create page --for-users", 0, "^Created a key for the users of page ")
 	b.expectUser(b.succeed("rotate page"), tokenpolicy.Key{ForUsers: true})
 	b.says("list page", 0, `page +\(for users\) `)
-	b.says("create page", 0, "note: .*userHeader does not count")
+	b.says("create page", 0, "note: .*userHeader is ignored for")
 	b.says("rotate page", 1, "only some keys .* add --key")
-	b.says("create research", 0, "note: .*no userBudget limits it")
+	b.says("create research", 0, "note: .*userBudget does not apply to it")
 	b.succeed("create page --user=carl")
-	b.says("revoke page --user=cana", 1, "lock such a user out in the application")
-	b.says("revoke page --user=carl", 0, "note: .*lock such a user out in the application")
+	b.says("revoke page --user=cana", 1, "block such a user in the application")
+	b.says("revoke page --user=carl", 0, "note: .*block such a user in the application")
 }
 
 func TestAKeyThatTwoUsersHave(t *testing.T) {

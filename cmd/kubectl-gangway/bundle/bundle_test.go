@@ -226,7 +226,7 @@ func TestBundleContainsNoSecrets(t *testing.T) {
 		t.Errorf("the second bundle: %s", out)
 	}
 	_, errOut, code = run(t, server.KubeConfig(t, "admin", "system:masters"), namespace, "--file", "gangway-debug-sample.tar.gz")
-	if want := "error: --file=gangway-debug-sample.tar.gz exists: delete it, or choose another name\n"; errOut != want || code != 1 {
+	if want := "error: --file=gangway-debug-sample.tar.gz already exists: delete it or choose another name\n"; errOut != want || code != 1 {
 		t.Errorf("exit code %d, stderr %q, want %q", code, errOut, want)
 	}
 }
@@ -247,7 +247,7 @@ func TestMissingPermissionsDoNotStopTheBundle(t *testing.T) {
 	t.Chdir(t.TempDir())
 	server.AwaitPermission(t, "reader", namespace, "modelservings.workload.serving.volcano.sh")
 	out, _, code := run(t, server.KubeConfig(t, "reader"), namespace, "ms/sample", "--file", "reader.tar.gz")
-	if code != 0 || !strings.Contains(out, "Not read:") {
+	if code != 0 || !strings.Contains(out, "Not collected:") {
 		t.Fatalf("exit code %d:\n%s", code, out)
 	}
 	_, files := unpack(t, "reader.tar.gz")

@@ -108,7 +108,7 @@ func TestPauseAndResume(t *testing.T) {
 	env := newTestEnv(t)
 	ms := env.create(small())
 	env.expect("resume ms/sample", sample+"not paused\n")
-	env.expect("pause ms/sample", sample+"paused: no Pods are updated until kubectl gangway resume ms/sample\n")
+	env.expect("pause ms/sample", sample+"paused: Pods are not updated until you run kubectl gangway resume ms/sample\n")
 	env.expect("pause ms/sample", sample+"already paused\n")
 	if got := env.run("restart ms/sample"); got.Code != 1 || !strings.Contains(got.Stderr, "run kubectl gangway resume ms/sample first") {
 		t.Errorf("restart of a paused ModelServing: %+v", got)
@@ -124,13 +124,13 @@ func TestRestart(t *testing.T) {
 	env := newTestEnv(t)
 	ms := env.create(small().Rollout(workloadv1alpha1.RoleRollingUpdate))
 	before := env.podUIDs("sample-1")
-	env.expect("restart ms/sample --role=decode", sample+"restarted role decode: Gangway replaces the changed roles, within the limits of each role\n")
+	env.expect("restart ms/sample --role=decode", sample+"restarted role decode: Gangway replaces the changed roles, within each role's rollout limits\n")
 	env.waitForRollout(ms)
 	if diff := cmp.Diff([]string{"sample-1-decode-0-0"}, replaced(before, env.podUIDs("sample-1"))); diff != "" {
 		t.Errorf("replaced Pods after the restart of a role (-want +got):\n%s", diff)
 	}
 	before = env.podUIDs("sample-1")
-	env.expect("restart ms/sample", sample+"restarted: Gangway replaces the changed roles, within the limits of each role\n")
+	env.expect("restart ms/sample", sample+"restarted: Gangway replaces the changed roles, within each role's rollout limits\n")
 	env.waitForRollout(ms)
 	if got := replaced(before, env.podUIDs("sample-1")); len(got) != 3 {
 		t.Errorf("Pods %v were replaced, want all 3 of ServingGroup sample-1", got)
@@ -149,11 +149,11 @@ func TestRestartOfAServingGroup(t *testing.T) {
 			env := newTestEnv(t)
 			ms := env.create(small().RecoveryPolicy(policy))
 			before, others := env.podUIDs("sample-0"), env.podUIDs("sample-1")
-			env.expect("restart ms/sample --group=0 --dry-run=server", sample+"restarted ServingGroup sample-0 (server dry run): Gangway creates its Pods again\n")
+			env.expect("restart ms/sample --group=0 --dry-run=server", sample+"restarted ServingGroup sample-0 (server dry run): Gangway recreates its Pods\n")
 			if diff := cmp.Diff(before, env.podUIDs("sample-0")); diff != "" {
 				t.Errorf("the dry run replaced Pods:\n%s", diff)
 			}
-			env.expect("restart ms/sample --group=0", sample+"restarted ServingGroup sample-0: Gangway creates its Pods again\n")
+			env.expect("restart ms/sample --group=0", sample+"restarted ServingGroup sample-0: Gangway recreates its Pods\n")
 			Eventually(env, "new Pods", func(context.Context) error {
 				if got := replaced(before, env.podUIDs("sample-0")); len(got) != 3 {
 					return fmt.Errorf("replaced: %v", got)

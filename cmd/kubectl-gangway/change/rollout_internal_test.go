@@ -21,17 +21,17 @@ func TestDescribeRollout(t *testing.T) {
 		ms   *ModelServingWrapper
 		want string
 	}{
-		"one ServingGroup":       {Sample(), "Gangway replaces 1 ServingGroup; until then, the model is not available"},
+		"one ServingGroup":       {Sample(), "Gangway replaces 1 ServingGroup; the model is unavailable in the meantime"},
 		"one at a time":          {Sample().Replicas(4), "Gangway replaces 4 ServingGroups; at most 1 unavailable at a time"},
-		"all at once":            {Sample().Replicas(4).MaxUnavailable("100%"), "Gangway replaces 4 ServingGroups; until then, the model is not available"},
+		"all at once":            {Sample().Replicas(4).MaxUnavailable("100%"), "Gangway replaces 4 ServingGroups; the model is unavailable in the meantime"},
 		"additional groups":      {Sample().Replicas(4).MaxUnavailable("0").MaxSurge("1"), "Gangway replaces 4 ServingGroups; all of them stay available"},
 		"a partition":            {Sample().Replicas(4).Partition("1"), "Gangway replaces 3 ServingGroups, and the partition protects 1; at most 1 unavailable at a time"},
 		"a share as partition":   {Sample().Replicas(4).Partition("50%"), "Gangway replaces 2 ServingGroups, and the partition protects 2; at most 1 unavailable at a time"},
 		"a partition of all":     {Sample().Replicas(4).Partition("100%"), "the partition protects all 4 ServingGroups from the rollout"},
 		"no ServingGroups":       {Sample().Replicas(0), "there are no Pods to replace"},
 		"asleep":                 {asleep, "there are no Pods to replace"},
-		"a paused rollout":       {Sample().Paused(true), "the rollout is paused until kubectl gangway resume ms/sample"},
-		"a rollout of the roles": {Sample().Rollout(workloadv1alpha1.RoleRollingUpdate), "Gangway replaces the changed roles, within the limits of each role"},
+		"a paused rollout":       {Sample().Paused(true), "the rollout is paused until you run kubectl gangway resume ms/sample"},
+		"a rollout of the roles": {Sample().Rollout(workloadv1alpha1.RoleRollingUpdate), "Gangway replaces the changed roles, within each role's rollout limits"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -42,7 +42,7 @@ func TestDescribeRollout(t *testing.T) {
 			}
 		})
 	}
-	const withoutNumber = "Gangway replaces the Pods that have another template, within the limits of the rollout"
+	const withoutNumber = "Gangway replaces the Pods whose template differs, within the rollout limits"
 	if got := describeRollout(Sample().Obj(), nil); got != withoutNumber {
 		t.Errorf("without the Pods, describeRollout = %q, want %q", got, withoutNumber)
 	}
@@ -77,7 +77,7 @@ func TestRollbackCountsOnlyTheGroupsThatItReplaces(t *testing.T) {
 		"a share of canaries":         {"50%", "50%", "llm:1", "Gangway replaces 2 ServingGroups; at most 1 unavailable at a time"},
 		"no canary yet":               {"4", "0", "llm:1", "there are no Pods to replace"},
 		"a canary that is protected":  {"2", "3", "llm:1", "Gangway replaces 1 ServingGroup, and the partition protects 1; at most 1 unavailable at a time"},
-		"all canaries are protected":  {"3", "4", "llm:1", "Gangway replaces no ServingGroup, and the partition protects 1"},
+		"all canaries are protected":  {"3", "4", "llm:1", "Gangway does not replace any ServingGroups, and the partition protects 1"},
 		"a third image, no partition": {"3", "0", "llm:3", "Gangway replaces 4 ServingGroups; at most 1 unavailable at a time"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -106,7 +106,7 @@ func TestRollbackDeletesAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 	f.Reconcile()
 	f.Pod("sample-2-prefill-0-0") // It exists, and never becomes Ready.
 	f.SetImage(image)
-	const want = "Gangway deletes 1 surplus ServingGroup, and keeps the others"
+	const want = "Gangway deletes 1 surplus ServingGroup and keeps the others"
 	if got := describeRollout(f.ModelServing, new(countOutdated(f.Snapshot, f.Now))); got != want {
 		t.Errorf("describeRollout = %q, want %q", got, want)
 	}
@@ -115,7 +115,7 @@ func TestRollbackDeletesAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 func TestRestartSaysThatItWaitsForTheWeights(t *testing.T) {
 	ms := Sample().Obj()
 	ms.Status.Conditions = []metav1.Condition{{Type: "WeightsReady", Status: metav1.ConditionFalse}}
-	const want = "no Pod restarts until the weights are on their volume; see kubectl gangway why ms/sample"
+	const want = "Pods are not restarted until the weights are on their volume; see kubectl gangway why ms/sample"
 	if got := describeRestart(ms, nil); got != want {
 		t.Errorf("describeRestart = %q, want %q", got, want)
 	}

@@ -39,7 +39,7 @@ func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
 		"another image":      {short, model(vllm, "new", "chat", ""), short, "rolled back"},
 		"to the plugin":      {short, byHand, short, "rolled back"},
 		"from the plugin":    {byHand, short, byHand, "rolled back"},
-		"an image and names": {short, model(vllm, "new", "talk", ""), model(vllm, "old", "talk", ""), `gatewayRef, which had {"models":["chat"]}`},
+		"an image and names": {short, model(vllm, "new", "talk", ""), model(vllm, "old", "talk", ""), `gatewayRef, which was {"models":["chat"]}`},
 		"only names":         {short, model(vllm, "old", "talk", ""), withAlias, "rolled back"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -69,17 +69,17 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		},
 		"an adapter that is answered": {
 			earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, newerServes: true,
-			refuses: `lacks the adapter "sql"; to give that up, remove it from gatewayRef.models first`,
+			refuses: `that revision does not have the adapter "sql"; to stop serving the adapter, remove it from gatewayRef.models first`,
 		},
-		"a Gateway without aliases": {earlierRef: "models: [first]", ref: "models: [second]", controller: "example.com/other", refuses: "the Gateway has no aliases"},
+		"a Gateway without aliases": {earlierRef: "models: [first]", ref: "models: [second]", controller: "example.com/other", refuses: "the Gateway does not support aliases"},
 		"another holder of the name": {
-			earlierRef: "models: [first]", ref: "models: [second]", rival: true, refuses: "another model holds a name that it needs",
+			earlierRef: "models: [first]", ref: "models: [second]", rival: true, refuses: "another model uses a name that this revision needs",
 		},
 		"a rename beside a shared alias": {
 			earlierRef: "models: [first]", ref: "models: [second], aliases: [chat], weight: 9", shares: "chat", sets: `{"aliases":["chat","second"],"models":["first"]}`,
 		},
 		"the earlier name is a shared alias": {
-			earlierRef: "models: [first]", ref: "models: [second], aliases: [first], weight: 9", shares: "first", refuses: "another model holds a name that it needs",
+			earlierRef: "models: [first]", ref: "models: [second], aliases: [first], weight: 9", shares: "first", refuses: "another model uses a name that this revision needs",
 		},
 		"the default of a host": {earlierRef: "paths: [/v1]", ref: "models: [second]", refuses: "apply the earlier manifest instead"},
 	} {

@@ -72,7 +72,7 @@ func TestDescribeChanges(t *testing.T) {
 		"the order of roles": {
 			MakeModelServing("m").Role(MakeRole("a").Obj()).Role(MakeRole("b").Obj()),
 			MakeModelServing("m").Role(MakeRole("b").Obj()).Role(MakeRole("a").Obj()),
-			[]string{"order of the roles"},
+			[]string{"role order"},
 		},
 	}
 	for name, tc := range cases {

@@ -41,7 +41,7 @@ func TestAppliedBy(t *testing.T) {
 
 func TestUnknownFieldsAreExplained(t *testing.T) {
 	err := explainUnknownField("ModelServing", errors.New(`strict decoding error: unknown field "spec.rolloutStrategy.paused"`))
-	const want = "the cluster's API of ModelServings has no field spec.rolloutStrategy.paused, so nothing was changed: upgrade Gangway with its CRDs"
+	const want = "the cluster's API for ModelServings does not have the field spec.rolloutStrategy.paused, so nothing was changed: upgrade Gangway and its CRDs"
 	if diff := cmp.Diff(want, err.Error()); diff != "" {
 		t.Errorf("error (-want +got):\n%s", diff)
 	}

@@ -148,7 +148,7 @@ func TestDefaultsInAListAreNoConflict(t *testing.T) {
 		namespace, file := c.namespace(t), writeFile(t, manifest)
 		c.kubectl(t, namespace, append(create, "-f", file)...)
 		got := c.plan(t, namespace, "--server-side", "-f", file)
-		if got.code != 0 || !strings.Contains(got.stdout, "spec.plugins: stays as it is, but kubectl apply --server-side needs --force-conflicts") {
+		if got.code != 0 || !strings.Contains(got.stdout, "spec.plugins: unchanged, but kubectl apply --server-side needs --force-conflicts") {
 			t.Errorf("the same manifest after %v:\n%v", create, got)
 		}
 		got = c.plan(t, namespace, "--server-side", "-f", writeFile(t, strings.Replace(manifest, "headless-service", "lws-standard-labels", 1)))
@@ -184,8 +184,8 @@ func TestReviewerWithoutWritePermission(t *testing.T) {
 	}
 	c.AwaitPermission(t, "reviewer", namespace, "pods")
 	got := c.plan(t, namespace, "-f", "testdata/new-image/input.yaml", "--as=reviewer")
-	const note = "note: you may not list nodes, so the plan does not say whether the new Pods have room\n" +
-		"note: you may not apply ModelServing \"llama\", so the webhooks and policies of the cluster did not check it\n"
+	const note = "note: you do not have permission to list nodes, so the plan does not show whether the new Pods fit\n" +
+		"note: you do not have permission to apply ModelServing \"llama\", so the webhooks and policies of the cluster did not check it\n"
 	if got.stderr != note {
 		t.Errorf("stderr: %q, want %q", got.stderr, note)
 	}

@@ -52,10 +52,10 @@ func TestFullQuotaAndQueue(t *testing.T) {
 	c.kubectl(t, namespace, "annotate", "namespace", namespace, "scheduling.volcano.sh/queue-name="+namespace+"-child")
 	got := c.plan(t, namespace, "-f", writeFile(t, modelWithAGPU))
 	for _, want := range []string{
-		"none now for 1 Pod with 1 nvidia.com/gpu",
+		"currently insufficient for 1 Pod with 1 nvidia.com/gpu",
 		"quota gpus has 0 of requests.nvidia.com/gpu left",
-		"queue " + namespace + " has 0 of nvidia.com/gpu left, and 1 is needed; it allows 2, of which pod/train holds 2",
-		"raise the quota and raise the capability of the queue",
+		"queue " + namespace + " has 0 of nvidia.com/gpu left, but 1 is needed; the limit is 2, of which pod/train is using 2",
+		"raise the quota and raise the queue's capability",
 	} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("%q is missing:\n%v", want, got)

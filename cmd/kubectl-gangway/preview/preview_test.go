@@ -84,7 +84,7 @@ func checkGoldens(t *testing.T, pattern string) {
 func TestAutoscalerKeepsItsReplicas(t *testing.T) {
 	withoutCluster(t)
 	got := plan(t.Context(), nil, "-f", "testdata/autoscaler/llama.yaml", "--from-dir=testdata/autoscaler/existing")
-	if got.code != 0 || !strings.Contains(got.stdout, `spec.replicas: stays 4, because ModelAutoscaler "llama" sets it`) {
+	if got.code != 0 || !strings.Contains(got.stdout, `spec.replicas: remains 4, because ModelAutoscaler "llama" sets it`) {
 		t.Error(got)
 	}
 }
@@ -149,9 +149,9 @@ func TestErrors(t *testing.T) {
 		{[]string{"-f", "missing.yaml"}, `the path "missing.yaml" does not exist`},
 		{[]string{"-f", "../../../go.mod"}, `"../../../go.mod" is not a manifest: json: cannot unmarshal string`},
 		{[]string{"-f", "../../../config/rbac/role.yaml"}, `the input contains no ModelServing or VLLMService, only ClusterRole "gangway", Role "gangway"`},
-		{[]string{"-f", canary, "--from-dir=missing"}, "--from-dir=missing: there is no such directory; use an empty one if nothing runs yet"},
+		{[]string{"-f", canary, "--from-dir=missing"}, "--from-dir=missing: there is no such directory; if nothing is deployed yet, use an empty directory"},
 		{[]string{"-f", canary, "--from-dir=preview_test.go"}, "--from-dir=preview_test.go: this is not a directory"},
-		{[]string{"-f", canary, "--from-dir", empty, "--namespace=team-a"}, `ModelServing "rollout-canary" has the namespace "default", and --namespace is "team-a": remove the flag, or correct one of them`},
+		{[]string{"-f", canary, "--from-dir", empty, "--namespace=team-a"}, `ModelServing "rollout-canary" has the namespace "default", but --namespace is "team-a": remove the flag, or correct one of them`},
 	} {
 		got := plan(t.Context(), nil, test.args...)
 		if want := (result{stderr: "error: " + test.want + "\n", code: 1}); got != want {
@@ -172,7 +172,7 @@ func TestEarlierChangeIsNotComplete(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := result{stdout: `ms/llama would be unchanged
-  An earlier change is not complete yet. The controllers continue with it:
+  An earlier change is still in progress. The controllers will continue with it:
   Pods:        8 created
 
   STEP   SERVINGGROUPS      PODS        REASON   SERVING
@@ -230,7 +230,7 @@ func TestOnlyGatewaysOfOtherClassesGetWarningsAboutModels(t *testing.T) {
 func TestInvalidEarlierManifestIsLeftOutWithANote(t *testing.T) {
 	withoutCluster(t)
 	got := planManifests(t, modelWith(`replicas: "2"`), modelWith("replicas: 2"))
-	if got.code != 2 || !strings.Contains(got.stderr, "so the plan leaves it out: spec.replicas: Invalid value") {
+	if got.code != 2 || !strings.Contains(got.stderr, "so the plan ignores it: spec.replicas: Invalid value") {
 		t.Error(got)
 	}
 }

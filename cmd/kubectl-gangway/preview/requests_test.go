@@ -25,7 +25,7 @@ func TestPlanSaysWhatAnEditOfNameOrPortCosts(t *testing.T) {
 	const (
 		own, other = "gangway.dev/gateway-controller", "istio.io/gateway-controller"
 		ref        = "gatewayRef: {name: llm, sectionName: http, host: m.example.com, models: [%s], aliases: [%s]}"
-		none, fail = "Unavailable: none", "Requests:    some can fail"
+		none, fail = "Unavailable: none", "Requests:    some may fail"
 	)
 	type kind func(name, aliases string, port int) string
 	modelServing := func(name, aliases string, port int) string {
@@ -67,7 +67,7 @@ func TestPlanShowsThatPrefillAndDecodeAreReplacedTogether(t *testing.T) {
   template: {roles: [{name: prefill, replicas: 2, entryTemplate: %[1]s}, {name: decode, replicas: 3, entryTemplate: %[1]s}]}`, engineOf(weights, "m", 8000)))
 	}
 	got := planManifests(t, gatewayOf("gangway.dev/gateway-controller")+model("org/old"), model("org/new"), "-o", "wide")
-	for _, want := range []string{"Unavailable: none", "m-0-decode-0-0,m-0-prefill-0-0", "a pair of prefill and decode"} {
+	for _, want := range []string{"Unavailable: none", "m-0-decode-0-0,m-0-prefill-0-0", "a matching prefill and decode pair"} {
 		if !strings.Contains(got.stdout, want) {
 			t.Errorf("want %q in:\n%v", want, got)
 		}

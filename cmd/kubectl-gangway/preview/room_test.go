@@ -56,7 +56,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 	surgingRole := gangwaytesting.MakeRole("a").Request(gpu, "8").MaxUnavailable("0").Obj()
 	surgingRole.MaxSurge = new(intstr.FromInt32(1))
 	const (
-		firstStep = "none now for the first step of the rollout: 1 Pod with 8 nvidia.com/gpu"
+		firstStep = "currently insufficient for the first step of the rollout: 1 Pod with 8 nvidia.com/gpu"
 		noSurge   = "you can set maxSurge to 0 and maxUnavailable to 1, or add 1 node like node-0"
 		addNode   = "you can add 1 node like node-0"
 	)
@@ -75,9 +75,9 @@ func TestRoomOfAModelServing(t *testing.T) {
 		"one old group frees half of each node": {
 			surging(model(2, gangwaytesting.MakeRole("a").Workers(1).Request(gpu, "4").Obj())), []string{"node-0", "node-1", "node-0", "node-1"}, 2, 2, "8", firstStep, addNode,
 		},
-		"a cluster at zero": {model(0, roleWithGPUs("8")), nil, 0, 1, "", "none now for 1 Pod with 8 nvidia.com/gpu", "you can add nodes with 8 nvidia.com/gpu"},
+		"a cluster at zero": {model(0, roleWithGPUs("8")), nil, 0, 1, "", "currently insufficient for 1 Pod with 8 nvidia.com/gpu", "you can add nodes with 8 nvidia.com/gpu"},
 		"a Pod waits already": {
-			model(2, roleWithGPUs("8")), []string{"node-0", ""}, 1, 3, "", "none now for 2 Pods with 8 nvidia.com/gpu each", "you can add 2 nodes like node-0",
+			model(2, roleWithGPUs("8")), []string{"node-0", ""}, 1, 3, "", "currently insufficient for 2 Pods with 8 nvidia.com/gpu each", "you can add 2 nodes like node-0",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -118,7 +118,7 @@ func TestPausedDeploymentAddsPodsLikeThoseThatItHas(t *testing.T) {
 	d := Deployment{Created: 1, Kept: 1, after: &appsv1.DeploymentSpec{Paused: true}}
 	d.after.Template.Spec = roleWithGPUs("8").EntryTemplate.Spec
 	pods := []*corev1.Pod{old}
-	if got := roomOn(t, 1, pods, d.demands("team", pods)); !strings.HasPrefix(got, "the nodes have room") {
+	if got := roomOn(t, 1, pods, d.demands("team", pods)); !strings.HasPrefix(got, "the nodes have enough capacity") {
 		t.Errorf("got:\n%s\nwant room for a second Pod with 4 GPUs", got)
 	}
 }

@@ -59,7 +59,7 @@ func TestAnOpenWindowWakesASleepingModel(t *testing.T) {
 			autoscaler := manifestOf("gangway.dev/v1alpha1", "ModelAutoscaler", fmt.Sprintf(
 				"scaleTargetRef: {apiVersion: %s, kind: %s, name: llm}, maxReplicas: 4, targetRequests: 8, %s", model.apiVersion, kind, tc.limits))
 			got := planManifests(t, sleepingModel(model.apiVersion, kind, fmt.Sprintf("replicas: %d, %s", tc.replicas, model.spec)), autoscaler)
-			wakes := strings.Contains(got.stdout, `the window "always" of ModelAutoscaler "llm" wakes it`)
+			wakes := strings.Contains(got.stdout, `the schedule "always" of ModelAutoscaler "llm" scales it up`)
 			getsPods := regexp.MustCompile(`Pods: +\d+ created`).MatchString(got.stdout)
 			if wakes != tc.wakes || getsPods != tc.wakes || !strings.Contains(got.stdout, tc.want) || strings.Contains(got.stdout, "An earlier change") {
 				t.Errorf("%s, %s: want %q and wakes=%t, got:\n%v", kind, name, tc.want, tc.wakes, got)
@@ -76,11 +76,11 @@ func TestAWindowThatMayNotWakeItsModel(t *testing.T) {
 	hours := manifestOf("gangway.dev/v1alpha1", "ModelAutoscaler", target+`, schedules: [{name: always, from: "00:00", to: "24:00", timeZone: UTC, minReplicas: 1}]`)
 
 	takingTurns := strings.Replace(model, "scaleToZero: {}", "scaleToZero: {yieldSeconds: 60}", 1)
-	if got := planManifests(t, takingTurns, hours); !strings.Contains(got.stdout, "wakes it when it gets its turn") {
+	if got := planManifests(t, takingTurns, hours); !strings.Contains(got.stdout, "scales it up when it can be swapped in") {
 		t.Errorf("with turns, got:\n%v", got)
 	}
 	older := fmt.Sprintf("---\n{apiVersion: gangway.dev/v1alpha1, kind: ModelAutoscaler, metadata: {name: older}, spec: {%s}}\n", target)
-	if got := planManifests(t, model+older, hours); strings.Contains(got.stdout, "wakes it") || !strings.Contains(got.stdout, "modelautoscaler/llm is accepted") {
+	if got := planManifests(t, model+older, hours); strings.Contains(got.stdout, "scales it up") || !strings.Contains(got.stdout, "modelautoscaler/llm is accepted") {
 		t.Errorf("beside an older autoscaler, got:\n%v", got)
 	}
 }

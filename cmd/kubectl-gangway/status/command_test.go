@@ -224,7 +224,7 @@ func TestCommand(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		e.contains(e.permitted(user, "ms/llama"), "ms/llama has been Ready for", "note: the output may be incomplete, because you may not read leases (cluster scope)\n")
+		e.contains(e.permitted(user, "ms/llama"), "ms/llama has been Ready for", "note: the output may be incomplete because you do not have permission to read leases (cluster scope)\n")
 	})
 
 	t.Run("a user who may only read ModelServings", func(t *testing.T) {
@@ -239,7 +239,7 @@ func TestCommand(t *testing.T) {
 		if err := errors.Join(server.Client.Create(t.Context(), role), server.Client.Create(t.Context(), binding)); err != nil {
 			t.Fatal(err)
 		}
-		e.contains(e.permitted(e.kubeconfig("planner")), "ms/llama   Ready", "because you may not read vllmservices\n")
+		e.contains(e.permitted(e.kubeconfig("planner")), "ms/llama   Ready", "because you do not have permission to read vllmservices\n")
 	})
 
 	t.Run("watch", func(t *testing.T) {

@@ -19,7 +19,7 @@ func TestWhySaysThatDataPlanesLagBehind(t *testing.T) {
 	}}
 	model := gangwaytesting.MakeModelServing("sample").Role(gangwaytesting.MakeRole("server").Obj()).GatewayRef("llm", "http", "llm.example.com")
 	create(t, s.namespace, gateway, model.Obj())
-	if out, _, _ := s.run("ms/sample"); strings.Contains(out, "lag behind") {
+	if out, _, _ := s.run("ms/sample"); strings.Contains(out, "outdated configuration") {
 		t.Errorf("without the condition, got:\n%s", out)
 	}
 	meta.SetStatusCondition(&gateway.Status.Conditions, metav1.Condition{
@@ -28,7 +28,7 @@ func TestWhySaysThatDataPlanesLagBehind(t *testing.T) {
 	if err := server.Client.Status().Update(t.Context(), gateway); err != nil {
 		t.Fatal(err)
 	}
-	want := "Gateway " + s.namespace + "/llm: its data planes lag behind\n  Why:     The message\n"
+	want := "Gateway " + s.namespace + "/llm: its proxy Pods have an outdated configuration\n  Why:     The message\n"
 	if out, _, _ := s.run("ms/sample"); !strings.Contains(out, want) {
 		t.Errorf("got:\n%s\nwant:\n%s", out, want)
 	}

@@ -64,8 +64,8 @@ func TestWhyNamesThePoliciesThatDoNotApply(t *testing.T) {
 		"TokenPolicy " + infra + "/keys: applies, but":             1,
 		"BackendLBPolicy of-model: has no effect on this model":    1,
 		"BackendLBPolicy of-model":                                 1,
-		"of-service has precedence":                                1,
-		"ModelAutoscaler mistyped: does nothing":                   1,
+		"of-service takes precedence":                              1,
+		"ModelAutoscaler mistyped: is inactive":                    1,
 		"unmentioned":                                              0,
 	} {
 		if got := strings.Count(out, text); got != want {

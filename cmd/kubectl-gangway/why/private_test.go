@@ -21,7 +21,7 @@ func TestWhyNamesTheRoutesPastAllowedClients(t *testing.T) {
 		spec := fmt.Sprintf("allowedClients: [%s], targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: %s}]", clients, route)
 		withStatus(t, s.namespace, "TokenPolicy", route, spec, "ancestors: []")
 	}
-	const toService, finding = "backendRefs: [{name: sample, port: 80}]", ": can open this private model"
+	const toService, finding = "backendRefs: [{name: sample, port: 80}]", ": can expose this private model"
 	routes := []struct {
 		namespace, name, rule string
 		isNamed               bool
@@ -74,7 +74,7 @@ func TestThePolicyOfAGatewayCoversTheRoutesOfItsListenerSets(t *testing.T) {
 		}
 	}
 	out, _, _ := s.run("ms/sample")
-	if strings.Contains(out, "below-llm") || !strings.Contains(out, "below-other: can open this private model") {
+	if strings.Contains(out, "below-llm") || !strings.Contains(out, "below-other: can expose this private model") {
 		t.Errorf("only the route below the other Gateway should be named:\n%s", out)
 	}
 }

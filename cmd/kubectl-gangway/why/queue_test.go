@@ -24,7 +24,7 @@ func TestWhyNamesTheQueueOfTheModel(t *testing.T) {
 	create(t, s.namespace, newModel(), own, policy("unrelated"))
 	for status, want := range map[metav1.ConditionStatus]string{
 		metav1.ConditionFalse: "BackendLBPolicy sample: its queue has no effect\n  Why:     The message\n",
-		metav1.ConditionTrue:  "BackendLBPolicy sample: each server runs 8 requests; further ones wait in the Gateway for up to 5m\n",
+		metav1.ConditionTrue:  "BackendLBPolicy sample: each server runs 8 requests; additional requests are queued in the Gateway for up to 5m\n",
 	} {
 		own.Status.Ancestors = []gatewayv1.PolicyAncestorStatus{{
 			AncestorRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: "gangway.dev/gateway",

@@ -76,8 +76,8 @@ func TestWhy(t *testing.T) {
 	want := `ModelServing "sample" is not Ready: ServingGroup "sample-0" is being created
 
 Gangway: not running
-  Why:     no replica has a Lease for the leader election, so Gangway changes nothing
-  You can: look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
+  Why:     no manager replica holds the leader election Lease, so Gangway is not making any changes
+  You can: check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway
 
 ServingGroup sample-0: not available
   Why:     some of its Pods do not exist yet
@@ -90,7 +90,7 @@ ServingGroup sample-0: not available
 	out, _, _ = s.run("ms/sample", "sample-3-prefill-0-0")
 	for _, part := range []string{
 		`Pod "sample-3-prefill-0-0" no longer exists, and the spec does not require it`,
-		"spec.replicas is 1, and ServingGroup sample-3 is not one of them", "Evicted", "The node was low on resource: memory.",
+		"spec.replicas is 1, which does not include ServingGroup sample-3", "Evicted", "The node was low on resource: memory.",
 	} {
 		if !strings.Contains(out, part) {
 			t.Errorf("the answer about a deleted Pod does not contain %q:\n%s", part, out)
@@ -154,7 +154,7 @@ func TestMissingPermissionsAreNamed(t *testing.T) {
 	if !strings.Contains(out, "ServingGroup sample-0: not available") || code != 0 {
 		t.Errorf("exit code %d, stdout:\n%s", code, out)
 	}
-	const want = "note: the answer may be incomplete, because you may not read events, leases (cluster scope), namespaces, modelautoscalers\n"
+	const want = "note: the explanation may be incomplete because you do not have permission to read events, leases (cluster scope), namespaces, modelautoscalers\n"
 	if diff := cmp.Diff(want, errOut); diff != "" {
 		t.Errorf("stderr (-want +got):\n%s", diff)
 	}

@@ -181,7 +181,7 @@ func TestTenTabsAskNoMoreThanOne(t *testing.T) {
 	var requests counter
 	c := run(t, requests.start(t, ns+"/llm")...)
 	model := "/models/" + ns + "/ms/llm"
-	views := map[string]string{"/": "correct the image", model: "192.0.2.1:80", "/usage": "alice", "/gpus": "Waiting", "/chat": "give it a gatewayRef"}
+	views := map[string]string{"/": "correct the image", model: "192.0.2.1:80", "/usage": "alice", "/gpus": "Waiting", "/chat": "add a gatewayRef"}
 	views["/usage/users?gateway=ai/llm&client=alice"] = ">ada<"
 	for path, text := range views {
 		c.await(t, path, text)

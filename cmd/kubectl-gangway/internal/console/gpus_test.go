@@ -51,5 +51,5 @@ func TestGPUsThatOnlyDRAOffers(t *testing.T) {
 	server.Store(t, realnodes.Node(t, "dra"))
 	server.Store(t, realnodes.Slice("dra"))
 	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir())
-	c.await(t, "/gpus", "DRA offers the GPUs")
+	c.await(t, "/gpus", "the GPUs are allocated through DRA")
 }

@@ -120,8 +120,8 @@ func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
 		"an adapter":                {change: replica, objects: objects{adapter}, want: "lower replicas of rolescalingadapter/x to 2"},
 		"an adapter's autoscaler":   {change: replica, objects: objects{adapter, autoscaler(role, 1, 8)}, want: "lower maxReplicas of modelautoscaler/x to 2"},
 		"a group beside an adapter": {change: group, objects: objects{adapter}, want: "lower replicas to 1 and lower replicas of rolescalingadapter/x to 2"},
-		"a drain":                   {change: drain, why: "the model is awake.*the drain of node old waits", want: "end the drain with kubectl uncordon old"},
-		"a quota":                   {change: quota, objects: objects{hpa}, why: "it allows 1, of which ms/ms holds 4", want: "lower maxReplicas of hpa/x to 2"},
+		"a drain":                   {change: drain, why: "the model is not scaled to zero.*the drain of node old is waiting", want: "cancel the drain with kubectl uncordon old"},
+		"a quota":                   {change: quota, objects: objects{hpa}, why: "the limit is 1, of which ms/ms is using 4", want: "lower maxReplicas of hpa/x to 2"},
 		"a VLLMService":             {change: replica, isService: true, objects: objects{autoscaler(service, 1, 4)}, want: "lower maxReplicas of modelautoscaler/x to 3"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -51,11 +51,11 @@ func TestAutoscalerWithoutTargetIsShownWhereItMayBelong(t *testing.T) {
 func TestMissedWindowIsOverdue(t *testing.T) {
 	a := &gangwayv1alpha1.ModelAutoscaler{}
 	a.Status.Conditions = []metav1.Condition{{Type: "Ready", Reason: "Asleep"}}
-	a.Status.Schedule = &gangwayv1alpha1.ScheduleStatus{NextChange: "2026-01-05T08:00:00+01:00", Message: "no window holds"}
+	a.Status.Schedule = &gangwayv1alpha1.ScheduleStatus{NextChange: "2026-01-05T08:00:00+01:00", Message: "no schedule is active"}
 	start := time.Date(2026, 1, 5, 7, 0, 0, 0, time.UTC)
 	for late, isOverdue := range map[time.Duration]bool{-time.Hour: false, 5 * time.Second: false, 2 * time.Minute: true} {
 		got := fmt.Sprint(autoscalerFinding(a, "", start.Add(late)))
-		if strings.Contains(got, "check that the control plane") != isOverdue || strings.Contains(got, "no window holds") == isOverdue {
+		if strings.Contains(got, "check that the control plane") != isOverdue || strings.Contains(got, "no schedule is active") == isOverdue {
 			t.Errorf("%s after the start: %s", late, got)
 		}
 	}

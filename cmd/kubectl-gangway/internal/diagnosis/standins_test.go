@@ -57,13 +57,13 @@ func TestWhySaysWhoAnswersMeanwhile(t *testing.T) {
 		ref, status string
 		want        []string
 	}{
-		"a shared alias":            {"weight: 10", holdsChat, []string{`it shares the alias "chat" with ms/stable (1 of 1 available), vllm/spare (asleep)`}},
+		"a shared alias":            {"weight: 10", holdsChat, []string{`it shares the alias "chat" with ms/stable (1 of 1 available), vllm/spare (scaled to zero)`}},
 		"an alias that is not held": {"weight: 10, aliases: [chat]", "host: {claim: a, models: [own]}", nil},
 		"a model that serves":       {"weight: 10, fallback: small", holdsChat + available + resolved, nil},
-		"a fallback":                {"fallback: small", holdsChat + resolved, []string{`its fallback is "small", a name of ms/stable (1 of 1 available)`}},
+		"a fallback":                {"fallback: small", holdsChat + resolved, []string{`its fallback is "small", which is served by ms/stable (1 of 1 available)`}},
 		"an unknown fallback":       {"fallback: smal", holdsChat + `conditions: [{type: FallbackResolved, status: "False"}]`, nil},
 		"a provider, after a cold start": {
-			"fallback: gpt, scaleToZero: {}", holdsChat + resolved, []string{`its fallback is "gpt"; a request first waits for this model to wake`},
+			"fallback: gpt, scaleToZero: {}", holdsChat + resolved, []string{`its fallback is "gpt"; requests first wait for this model to scale up from zero`},
 		},
 	} {
 		for kind, a := range diagnoseBothKinds(t, tc.ref, tc.status, others...) {
@@ -84,7 +84,7 @@ func TestWhyNamesAFallbackThatNothingAnswers(t *testing.T) {
 	for isResolved, want := range map[string]int{"False": 1, "True": 0} {
 		status := fmt.Sprintf("conditions: [{type: FallbackResolved, status: %q, message: No such name}]", isResolved)
 		for kind, a := range diagnoseBothKinds(t, "fallback: small", status) {
-			if got := strings.Count(fmt.Sprint(a.Findings), "its fallback has no effect, so clients get its errors [No such name]"); got != want {
+			if got := strings.Count(fmt.Sprint(a.Findings), "its fallback has no effect, so clients receive the model's errors [No such name]"); got != want {
 				t.Errorf("a %s with %s has the findings %v", kind, status, a.Findings)
 			}
 		}
@@ -94,7 +94,7 @@ func TestWhyNamesAFallbackThatNothingAnswers(t *testing.T) {
 func TestWhyNamesGuardsThatDiffer(t *testing.T) {
 	for status, want := range map[string]int{`conditions: [{type: GuardsDiffer, status: "True", message: Add the route}]`: 1, "conditions: []": 0} {
 		for kind, a := range diagnoseBothKinds(t, "weight: 0", status) {
-			if got := strings.Count(fmt.Sprint(a.Findings), "shares an alias with a model that has other guards [Add the route]"); got != want {
+			if got := strings.Count(fmt.Sprint(a.Findings), "shares an alias with a model that has different access policies [Add the route]"); got != want {
 				t.Errorf("a %s with %s has the findings %v", kind, status, a.Findings)
 			}
 		}

@@ -152,7 +152,7 @@ func TestUsageByUser(t *testing.T) {
 		case "teams/llm":
 			return answerFor(q, rowsOf("research", "")...)
 		}
-		return invalidQuery{Error: `usage cannot be summed up by "user"`}
+		return invalidQuery{Error: `usage cannot be grouped by "user"`}
 	})
 	var out bytes.Buffer
 	for _, line := range []string{

@@ -13,7 +13,7 @@ func TestUsageNamesTheModelsWithoutAPrice(t *testing.T) {
 		usage.Unpriced = []string{"AIService/ai/claude", "ai/coder"}
 		return usage
 	})
-	const want = "These models of Gateway ai/llm have no price, so their requests cost nothing: AIService/ai/claude, ai/coder. Add them"
+	const want = "These models on Gateway ai/llm have no price, so their requests cost nothing: AIService/ai/claude, ai/coder. Add them"
 	for _, flags := range []string{"", "--by=day,client,model -o csv", "-o json"} {
 		var out strings.Builder
 		if code := run(&out, "usage "+flags); code != 0 || strings.Count(out.String(), want) != 1 {

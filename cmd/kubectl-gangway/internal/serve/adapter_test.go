@@ -64,17 +64,17 @@ func TestAdaptersThatCannotBeServed(t *testing.T) {
 		"org/pissa":   "because of init_lora_weights",
 		"org/tokens":  "because of trainable_token_indices",
 		"org/layers":  "because of trainable_token_indices",
-		"org/wide":    "has the rank 1024, and vLLM takes 1 to 512",
-		"org/local":   "names no base model on the hub: add it, as in --base-model=",
+		"org/wide":    "has rank 1024, but vLLM supports ranks 1 to 512",
+		"org/local":   "does not specify a base model on the Hugging Face Hub: add one, as in --base-model=",
 		"org/orphan":  "has no model org/gone",
 		"org/stacked": "the base model of org/stacked: org/sql is a LoRA adapter",
 
 		"org/sql --engine=sglang":            "remove --engine",
-		"org/sql --served-name=a=b":          "cannot name an adapter",
-		"org/sql --served-name=" + qwen:      "cannot name an adapter",
+		"org/sql --served-name=a=b":          "is not a valid adapter name",
+		"org/sql --served-name=" + qwen:      "is not a valid adapter name",
 		"org/sql -- --lora-modules a=/a":     "would replace the adapter org/sql",
-		"org/sql -- --served-model-name=sql": "name the adapter with --served-name",
-		qwen + " --base-model=org/sql":       "is no LoRA adapter on the hub: remove the flag",
+		"org/sql -- --served-model-name=sql": "name the adapter, use --served-name",
+		qwen + " --base-model=org/sql":       "is not a LoRA adapter on the Hugging Face Hub: remove the flag",
 	} {
 		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).fails(want)
 	}
@@ -114,13 +114,13 @@ func TestAdaptersOnOtherBaseModels(t *testing.T) {
 	w.serveAdapter("org/on-experts", map[string]any{base: "org/experts", "r": 256})
 	w.serveAdapter("org/tokens", map[string]any{"target_modules": []string{"q_proj", "lm_head"}})
 	for args, want := range map[string]struct{ has, lacks string }{
-		"org/qlora":                             {"lacks the format bitsandbytes; name the base model without quantization in --base-model", "AWQ"},
+		"org/qlora":                             {"does not support the format bitsandbytes; specify the unquantized base model with --base-model", "AWQ"},
 		"org/qlora --base-model=" + qwen:        {"--enable-lora", "not start"},
-		"org/on-bloom":                          {"loads no adapters for the architecture BloomForCausalLM", "bitsandbytes"},
-		"org/bloom -- --lora-modules=sql=/sql":  {"loads no adapters", "bitsandbytes"},
-		"org/on-bloom --image=example/vllm":     {"--enable-lora", "loads no adapters"},
-		"org/on-mistral":                        {"Mistral's tokenizer takes no chat template", "loads no adapters"},
-		"org/on-mistral -- --tokenizer-mode=hf": {"--chat-template=", "takes no chat template"},
+		"org/on-bloom":                          {"does not support adapters for the architecture BloomForCausalLM", "bitsandbytes"},
+		"org/bloom -- --lora-modules=sql=/sql":  {"does not support adapters", "bitsandbytes"},
+		"org/on-bloom --image=example/vllm":     {"--enable-lora", "does not support adapters"},
+		"org/on-mistral":                        {"Mistral's tokenizer does not accept a chat template", "does not support adapters"},
+		"org/on-mistral -- --tokenizer-mode=hf": {"--chat-template=", "does not accept a chat template"},
 		// The base model alone fits one such GPU. vLLM reserves 25 GiB in its experts.
 		"org/on-experts --node-selector=pool=80": {"nvidia.com/gpu: 2", "not start"},
 		"org/tokens":                             {"- --enable-lora-embedding-modules", "not start"},
@@ -128,5 +128,5 @@ func TestAdaptersOnOtherBaseModels(t *testing.T) {
 	} {
 		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).succeeds(want.has).lacks(want.lacks).admitted()
 	}
-	w.serve("org/sql", "--dry-run", "--", "--max-lora-rank=16").fails("since it needs 32: remove the flag")
+	w.serve("org/sql", "--dry-run", "--", "--max-lora-rank=16").fails("because the adapter needs 32: remove the flag")
 }

@@ -50,11 +50,11 @@ func TestADraftEntersTheEstimate(t *testing.T) {
 	w.serveModel("org/odd", 1, "", "num_attention_heads: 9, num_key_value_heads: 3")
 	const small, own = " -- --spec-model=org/small", "s3://models/tuned --like=" + qwen
 	w.wantOutputs(outputs{
-		qwen + small:                              {"19.3 GiB of weights + 3.3 GiB of cache", "guess"},
+		qwen + small:                              {"19.3 GiB of weights + 3.3 GiB of KV cache", "guess"},
 		qwen + " --claim=models" + small:          {"19.3 GiB, downloaded once", "guess"},
 		qwen + " --node-selector=pool=24" + small: {"gpu: 2", "guess"},
 		qwen + " --cpu" + small:                   {"19.3 GiB of weights", "guess"},
-		qwen + " --nodes=2" + small:               {"can use a draft in a pipeline", "guess"},
+		qwen + " --nodes=2" + small:               {"support a draft model with pipeline", "guess"},
 		qwen + small + " --download-dir=/tmp":     {"hides the downloaded draft", "guess"},
 		own + small:                               {"19.3 GiB of weights", "additional"},
 
@@ -62,10 +62,10 @@ func TestADraftEntersTheEstimate(t *testing.T) {
 		qwen + " -- --spec-model=org/odd -tp=2":                  {"cannot be divided among 2 GPUs", "guess"},
 		qwen + " -- --spec-model=org/eagle":                      {"17.2 GiB of weights", "guess"},
 		qwen + " -- --spec-model=org/gated":                      {"secretName: hugging-face", "envFrom"},
-		qwen + " -- --spec-model=/draft":                         {"the estimate leaves it out", "additional"},
+		qwen + " -- --spec-model=/draft":                         {"the estimate excludes it", "additional"},
 		qwen + " -- --spec-model=ngram":                          {"15.3 GiB of weights", "draft"},
-		own + " -- --spec-model=org/gone":                        {"the estimate leaves out the draft", "additional"},
-		own + " -- --spec-model=org/eagle":                       {"downloads org/eagle at each start", "additional"},
+		own + " -- --spec-model=org/gone":                        {"the estimate excludes the draft", "additional"},
+		own + " -- --spec-model=org/eagle":                       {"downloads org/eagle at every startup", "additional"},
 	})
 }
 
@@ -86,21 +86,21 @@ func TestRepositoriesThatCannotBeAdded(t *testing.T) {
 	w.serveAdapter("org/SQL", nil)
 	w.serveAdapter("org/dora", map[string]any{"use_dora": true})
 	for flags, want := range map[string]string{
-		"--spec-model=org/gated":                     "the download of org/gated needs your access to the hub",
-		"--spec-model=org/sql":                       "the draft in the engine's flags: org/sql is a LoRA adapter",
-		"--spec-model=org/d -sc.model=org/d":         "named twice: remove --spec-model",
-		"--lora-modules a=org/sql b=org/SQL":         "named twice, also as org/SQL: use one spelling",
+		"--spec-model=org/gated":                     "downloading org/gated requires your Hugging Face credentials",
+		"--spec-model=org/sql":                       "the draft model in the engine's flags: org/sql is a LoRA adapter",
+		"--spec-model=org/d -sc.model=org/d":         "specified twice: remove --spec-model",
+		"--lora-modules a=org/sql b=org/SQL":         "also specified as org/SQL: use one spelling",
 		"--lora-modules a=org/d":                     "an adapter in the engine's flags: org/d has no adapter_model.safetensors",
 		"--lora-modules a=org/dora":                  "because of use_dora",
-		"--lora-modules a=org/sql --max-lora-rank=8": "since it needs 32",
+		"--lora-modules a=org/sql --max-lora-rank=8": "because the adapter needs 32",
 	} {
 		w.serve(append([]string{qwen, "--wait=false", "--"}, strings.Fields(flags)...)...).fails(want)
 	}
-	w.serve(qwen, "--dry-run", "--", "--tokenizer="+qwen).succeeds("write $(MODEL_PATH) in place of that name", "HF_HUB_OFFLINE")
+	w.serve(qwen, "--dry-run", "--", "--tokenizer="+qwen).succeeds("replace that name with $(MODEL_PATH)", "HF_HUB_OFFLINE")
 	w.serve("org/d", "--dry-run").fails("is a draft", "-- --spec-model=org/d")
 	w.serve(qwen, "--wait=false", "--", "--spec-model=$(MODEL_PATH)").succeeds("created").lacks("Warning: spec.template")
 	t.Setenv("HF_TOKEN", "another-token")
-	w.serve(qwen, "--dry-run", "--", "--spec-model=org/gated").fails("accept its terms at " + w.hubURL + "/org/gated")
+	w.serve(qwen, "--dry-run", "--", "--spec-model=org/gated").fails("accept the model's terms at " + w.hubURL + "/org/gated")
 }
 
 // The manifest keeps the engine online, as in Gangway 0.6.0, so that the same command does not change a running model.
@@ -115,8 +115,8 @@ func TestARelativeFolderInAnEngineFlag(t *testing.T) {
 		"--engine=sglang -- --lora-paths sql=local/files",
 	} {
 		w.serve(append([]string{qwen, "--dry-run"}, strings.Fields(flags)...)...).
-			succeeds("only if local/files is a folder", "has no model local/files that you may read: correct the name", "HF_HUB_OFFLINE").
-			lacks("additional", "at each start").admitted()
+			succeeds("only if local/files is a directory", "has no model local/files that you can access: correct the name", "HF_HUB_OFFLINE").
+			lacks("additional", "at every startup").admitted()
 	}
 	ms := w.serve(qwen, "--dry-run", "--", "--lora-modules", "a=adapters/sql", "b=org/sql").succeeds("a=adapters/sql").admitted()
 	w.must(gangwaytesting.Equal(1, len(additionalOf(ms))))
@@ -129,5 +129,5 @@ func TestTwoUsesOfARepositoryShareOneEntry(t *testing.T) {
 	w.serveAdapter("org/sql", nil)
 	ms := w.serve(qwen, "--dry-run", "--", "--tokenizer=Qwen/QwQ-32B", "--hf-config-path=Qwen/QwQ-32B").succeeds().admitted()
 	w.must(gangwaytesting.Equal(1, strings.Count(strings.Join(additionalOf(ms)[0].Include, " "), "*.json")))
-	w.serve("org/sql", "--dry-run", "--", "--tokenizer=org/sql", "--tokenizer-revision=v2").fails("org/sql is named with two revisions")
+	w.serve("org/sql", "--dry-run", "--", "--tokenizer=org/sql", "--tokenizer-revision=v2").fails("org/sql is specified with two revisions")
 }

@@ -84,7 +84,7 @@ func TestWaitingEnds(t *testing.T) {
 	c.await("Waiting")
 	version := w.model().ResourceVersion
 	interrupt()
-	c.endsWith(130, "stays as it is", "kubectl gangway status ms/qwen3-8b --watch -n "+w.namespace, "kubectl delete ms/qwen3-8b")
+	c.endsWith(130, "remains in the cluster", "kubectl gangway status ms/qwen3-8b --watch -n "+w.namespace, "kubectl delete ms/qwen3-8b")
 	w.must(gangwaytesting.Equal(version, w.model().ResourceVersion))
 
 	w.serve(qwen, "--timeout=1ns").fails("Gangway has not processed the model yet")
@@ -133,7 +133,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 	w.create(`{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: qwen3-8b}, spec: {}}`)
 	asleep := []string{"Ready/ScaledToZero/the model sleeps", "Asleep/GaveWay/the model sleeps"}
 	w.report(asleep...)
-	w.serve(qwen, "--share-gpus").succeeds("the model sleeps", "Try it")
+	w.serve(qwen, "--share-gpus").succeeds("the model is swapped out", "Try it")
 
 	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
 	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
@@ -141,7 +141,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 	meta.SetStatusCondition(&parent.Conditions, *turn.Turn{Phase: turn.GaveWay, Failure: failure}.Condition())
 	route.Status.Parents = append(route.Status.Parents, parent)
 	w.must(server.Client.Status().Update(t.Context(), route))
-	w.serve(qwen, "--share-gpus").fails("its last start has failed: the engine exits", "kubectl gangway why")
+	w.serve(qwen, "--share-gpus").fails("its last startup failed: the engine exits", "kubectl gangway why")
 
 	mended := w.start(t.Context(), qwen, "--share-gpus", "--context-length=8192", "--overwrite")
 	mended.await("has not processed the model yet")
@@ -151,7 +151,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 
 func TestSecondRun(t *testing.T) {
 	w := newWorld(t)
-	w.serve(qwen, "--wait=false").succeeds("created", "To follow it")
+	w.serve(qwen, "--wait=false").succeeds("created", "To watch it")
 	patch := func(spec string) {
 		w.must(server.Client.Patch(t.Context(), w.model(), client.RawPatch(types.MergePatchType, []byte(`{"spec": `+spec+`}`))))
 	}
@@ -180,7 +180,7 @@ func TestSharedGPUs(t *testing.T) {
 	w.must(server.Client.Get(t.Context(), client.ObjectKey{Namespace: w.namespace, Name: "llm"}, g))
 	meta.SetStatusCondition(&g.Status.Conditions, metav1.Condition{Type: names.ConditionEnvoy, Status: metav1.ConditionTrue, Reason: "Envoy"})
 	w.must(server.Client.Status().Update(t.Context(), g))
-	w.serve(qwen, "--dry-run", "--share-gpus").fails("runs Envoy: set its parameter proxy to gangway")
+	w.serve(qwen, "--dry-run", "--share-gpus").fails("runs Envoy: set its proxy parameter to gangway")
 }
 
 func TestTokenIsStoredOnlyOnRequest(t *testing.T) {
@@ -200,14 +200,14 @@ func TestTokenIsStoredOnlyOnRequest(t *testing.T) {
 	w.serve(llama, "--store-token", "--dry-run").succeeds("secretName: hugging-face")
 	w.must(gangwaytesting.Equal("", stored()))
 
-	w.serve(llama, "--wait=false", "--store-token").succeeds("secret/hugging-face has your token", "created")
+	w.serve(llama, "--wait=false", "--store-token").succeeds("secret/hugging-face contains your token", "created")
 	w.must(gangwaytesting.Equal(fmt.Sprintf("hugging-face map[HF_ENDPOINT:%s HF_TOKEN:%s]", w.hubURL, token), stored()))
-	w.serve(llama, "--wait=false", "--store-token").succeeds("unchanged").lacks("has your token")
+	w.serve(llama, "--wait=false", "--store-token").succeeds("unchanged").lacks("contains your token")
 	w.serve(llama, "--wait=false").succeeds("unchanged")
 
 	t.Setenv("HF_TOKEN", "another-token")
-	w.serve(llama, "--dry-run").fails("accept its terms")
-	w.serve(qwen, "--wait=false", "--store-token").fails("has other credentials")
+	w.serve(llama, "--dry-run").fails("accept the model's terms")
+	w.serve(qwen, "--wait=false", "--store-token").fails("contains different credentials")
 
 	t.Setenv("HF_ENDPOINT", strings.Replace(w.hubURL, "//", "//user:secret-word@", 1))
 	w.serve(qwen, "--dry-run").succeeds(`--from-literal=HF_ENDPOINT="$HF_ENDPOINT"`, "secretName:").lacks("secret-word", "name: HF_ENDPOINT")
@@ -221,7 +221,7 @@ kind: Service
 metadata: {name: public, labels: {gateway.networking.k8s.io/gateway-name: llm}}
 spec: {type: LoadBalancer, ports: [{port: 80}]}`)
 	w.serve(qwen).fails("its Service has the type LoadBalancer", "--allow-unauthenticated")
-	w.serve(qwen, "--dry-run", "--allow-unauthenticated").succeeds("as you have allowed")
+	w.serve(qwen, "--dry-run", "--allow-unauthenticated").succeeds("because you set --allow-unauthenticated")
 	w.create(`
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
@@ -248,6 +248,6 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: jane}]`)
 	gangwaytesting.Eventually(t, "the role is in effect", func(context.Context) error {
 		return gangwaytesting.Equal(0, w.serve(qwen, "--as=jane", "--cpu", "--dry-run").code)
 	})
-	w.serve(qwen, "--as=jane").fails("you may not list the nodes", "--gpu-memory=80Gi")
-	w.serve(qwen, "--as=jane", "--gpu-memory=80GB", "--wait=false").succeeds("1 GPU with 80 GiB", "assumes nodes with", "created")
+	w.serve(qwen, "--as=jane").fails("you do not have permission to list nodes", "--gpu-memory=80Gi")
+	w.serve(qwen, "--as=jane", "--gpu-memory=80GB", "--wait=false").succeeds("1 GPU with 80 GiB", "assumes that an autoscaler adds nodes with", "created")
 }

@@ -26,8 +26,8 @@ func TestCredentialsInFlags(t *testing.T) {
 // Gangway 0.5.0 took such flags, so its commands must still create their models.
 func TestACredentialInAFlagGetsANote(t *testing.T) {
 	w := newWorld(t)
-	w.serve(qwen, "--dry-run", "--", "--hf-token=a").succeeds("--hf-token=... would show a credential", "as HF_TOKEN, and name that with --secret")
-	w.serve(qwen, "--wait=false", "--", "--api-key=b").succeeds("--api-key=... would show a credential", "write $(NAME) for its value", "created")
+	w.serve(qwen, "--dry-run", "--", "--hf-token=a").succeeds("--hf-token=... would expose a credential", "as HF_TOKEN, and specify the Secret with --secret")
+	w.serve(qwen, "--wait=false", "--", "--api-key=b").succeeds("--api-key=... would expose a credential", "use $(NAME) as its value", "created")
 	args := engineOf(w.model()).Args
 	w.must(gangwaytesting.Equal("--api-key=b", args[len(args)-1]))
 }

@@ -24,14 +24,14 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 	w.must(err)
 	ms := w.createAsRecorded(string(record))
 
-	serve(nodes).succeeds("unchanged", "that an earlier serve has chosen")
+	serve(nodes).succeeds("unchanged", "that an earlier version of serve chose")
 	serve("--node-selector=pool=141").fails("differs in", "--overwrite")
 	serve(nodes, "--context-length=8192").fails("differs in", "--overwrite")
 	w.must(gangwaytesting.Equal(ms.ResourceVersion, w.model().ResourceVersion))
 
 	serve(nodes, "--overwrite").succeeds("configured")
 	w.must(gangwaytesting.Equal(workloadv1alpha1.RecoverNone, w.model().Spec.RecoveryPolicy))
-	serve(nodes).succeeds("unchanged").lacks("earlier serve")
+	serve(nodes).succeeds("unchanged").lacks("earlier version of serve")
 }
 
 func TestAnEarlierModelStaysUnchangedBesideAnOldDriver(t *testing.T) {
@@ -97,12 +97,12 @@ func TestOverwriteRemovesTheEarlierDownloads(t *testing.T) {
 			w.must(err)
 			ms := w.createAsRecorded(strings.NewReplacer("team", w.namespace, "https://mirror.example.com", w.hubURL).Replace(string(record)))
 
-			serve("--overwrite=false").succeeds("unchanged", "that an earlier serve has chosen")
+			serve("--overwrite=false").succeeds("unchanged", "that an earlier version of serve chose")
 			serve("--context-length=8192").fails("differs in", "--overwrite")
 			serve("--overwrite").succeeds("configured")
 			w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(ms), ms))
 			w.must(gangwaytesting.Equal(specOf(fresh), specOf(ms)))
-			serve("--overwrite=false").succeeds("unchanged").lacks("earlier serve")
+			serve("--overwrite=false").succeeds("unchanged").lacks("earlier version of serve")
 		})
 	}
 }

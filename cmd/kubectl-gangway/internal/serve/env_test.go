@@ -19,12 +19,12 @@ func TestEnv(t *testing.T) {
 	}, engineOf(ms).Env))
 
 	for assignment, want := range map[string]string{
-		"hunter2":                       "--env number 1 is invalid: write NAME=VALUE",
-		"A B=hunter2":                   "write NAME=VALUE",
-		"VLLM_API_KEY=hunter2":          "the Gateway can require API keys",
-		"HF_TOKEN=hunter2":              "--env=HF_TOKEN=... would show a credential",
-		"AWS_SECRET_ACCESS_KEY=hunter2": "name that with --secret",
-		"https_proxy=http://me:hunter2@proxy.example.com": "name that with --secret",
+		"hunter2":                       "--env number 1 is invalid: use NAME=VALUE",
+		"A B=hunter2":                   "use NAME=VALUE",
+		"VLLM_API_KEY=hunter2":          "require API keys at the Gateway",
+		"HF_TOKEN=hunter2":              "--env=HF_TOKEN=... would expose a credential",
+		"AWS_SECRET_ACCESS_KEY=hunter2": "specify the Secret with --secret",
+		"https_proxy=http://me:hunter2@proxy.example.com": "specify the Secret with --secret",
 	} {
 		c := w.serve(qwen, "--dry-run", "--env="+assignment)
 		c.fails(want)

@@ -120,50 +120,50 @@ func TestNotesAndFlagsOfTheEstimate(t *testing.T) {
 		hybrid:                                                     {"- --max-num-seqs=88\n", "guess"},
 		hybrid + " --engine=sglang":                                {"and the state of 8 sequences", "--max-num-seqs"},
 		hybrid + " -- --max-num-seqs=64":                           {"nvidia.com/gpu: 1", "--max-num-seqs=88"},
-		hybrid + " -- --max-num-seqs=200":                          {"fewer than your 200 will run at once", "will probably not start"},
+		hybrid + " -- --max-num-seqs=200":                          {"fewer than the 200 that you set will run concurrently", "will probably not start"},
 		hybrid + " -- --max_num_seqs 1024":                         {"nvidia.com/gpu: 2", "will probably not start"},
-		hybrid + " --gpus=1 -- --max-num-seqs=1024":                {"will probably not start: 51.8 GiB of weights", "will run at once"},
+		hybrid + " --gpus=1 -- --max-num-seqs=1024":                {"will probably not start: 51.8 GiB of weights", "will run concurrently"},
 		hybrid + " --engine=sglang -- --max-running-requests=1024": {"nvidia.com/gpu: 2", "--max-num-seqs"},
 		"LiquidAI/LFM2.5-1.2B-Thinking --cpu":                      {"- --max-num-seqs=128", "guess"},
-		"deepseek-ai/DeepSeek-V4-Flash":                            {"the size of the cache is a generous guess", "--max-num-seqs"},
+		"deepseek-ai/DeepSeek-V4-Flash":                            {"the KV cache size is a generous guess", "--max-num-seqs"},
 
 		dense: {"nvidia.com/gpu: 1", "--max-num-seqs"},
 		dense + " -- --gpu-memory-utilization 0.5":              {"nvidia.com/gpu: 2", "will probably not start"},
-		dense + " -- --kv-cache-dtype=fp8":                      {"+ 2 GiB of cache for 16384 tokens", "gpu: 2"},
-		dense + " -- --dtype=float32":                           {"122 GiB of weights + 8 GiB of cache", "gpu: 1"},
+		dense + " -- --kv-cache-dtype=fp8":                      {"+ 2 GiB of KV cache for 16384 tokens", "gpu: 2"},
+		dense + " -- --dtype=float32":                           {"122 GiB of weights + 8 GiB of KV cache", "gpu: 1"},
 		dense + " -- -q fp8":                                    {"36.6 GiB of weights", "gpu: 2"},
 		dense + " -- --cpu-offload-gb=10":                       {"51 GiB of weights", "gpu: 2"},
-		dense + " -- --max-model-len=40K":                       {"10 GiB of cache for 40960 tokens", "=auto"},
+		dense + " -- --max-model-len=40K":                       {"10 GiB of KV cache for 40960 tokens", "=auto"},
 		dense + " -- --kv-cache-memory-bytes=20G":               {"nvidia.com/gpu: 2", "will probably not start"},
-		dense + " -- -dp 2":                                     {"122 GiB of weights + 8 GiB of cache for 16384 tokens on each rank", "will probably not start"},
+		dense + " -- -dp 2":                                     {"122 GiB of weights + 8 GiB of KV cache for 16384 tokens on each rank", "will probably not start"},
 		dense + " --gpus=4 -- -tp $(SIZE)":                      {"nvidia.com/gpu: 4", "will probably not start"},
 		dense + " --engine=sglang -- --mem-fraction-static=0.5": {"nvidia.com/gpu: 2", "will probably not start"},
 		experts + " -- -dp 4":                                   {"nvidia.com/gpu: 4", "will probably not start"},
 		experts + " --engine=sglang -- --dp-size=4":             {"will probably not start", "--tensor-parallel-size"},
 		experts + " --engine=sglang -- --tp 4 --attn-dp-size 4": {"on each rank", "will probably not start"},
 		"Qwen/QwQ-32B --node-selector=pool=24 -- -dp 8":         {"will probably not start", "--tensor-parallel-size"},
-		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8":       {"it accepts a tensor size of 1, 2 or 4", "--pipeline-parallel-size"},
-		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8 -ep":   {"nvidia.com/gpu: 8", "will probably refuse"},
+		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8":       {"the engine accepts a tensor-parallel size of 1, 2 or 4", "--pipeline-parallel-size"},
+		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8 -ep":   {"nvidia.com/gpu: 8", "will probably reject"},
 
 		mpnet:                                {"does not list the architecture MPNetForMaskedLM", "dropped"},
 		mpnet + " --image=example/vllm":      {"image: example/vllm", "MPNetForMaskedLM"},
-		mpnet + " --engine=sglang":           {"only if your SGLang knows it", "--image"},
-		"org/dropped":                        {"has dropped the architecture JambaForCausalLM after version 0.34.0", "does not list"},
+		mpnet + " --engine=sglang":           {"only if your SGLang version supports it", "--image"},
+		"org/dropped":                        {"dropped the architecture JambaForCausalLM after version 0.34.0", "does not list"},
 		"org/no-pipeline --gpus=2 --nodes=2": {"- --tensor-parallel-size=2", "--pipeline-parallel-size"},
 		qwen:                                 {"vllm/vllm-openai:v" + model.VLLMVersion(), "architecture"},
 	} {
 		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).succeeds(want.has).lacks(want.lacks).admitted()
 	}
 	for args, want := range map[string]string{
-		"Qwen/Qwen2.5-7B-Instruct -- -tp 8":       "among 8 GPUs: use a tensor size of 1, 2 or 4",
+		"Qwen/Qwen2.5-7B-Instruct -- -tp 8":       "among 8 GPUs: use a tensor-parallel size of 1, 2 or 4",
 		qwen + " --engine=sglang -- --tp-size=3":  "cannot divide the attention heads",
 		qwen + " -- -pp 40":                       "has only 36 layers",
-		qwen + " -- --gpu-memory-utilization=90":  "--gpu-memory-utilization=90: use a part of the GPU's memory above 0 and up to 1",
+		qwen + " -- --gpu-memory-utilization=90":  "--gpu-memory-utilization=90: use a fraction of the GPU's memory above 0 and up to 1",
 		qwen + " -- --gpu-memory-utilization=nan": "--gpu-memory-utilization=nan",
 		qwen + " -- --max-num-seqs=many":          "--max-num-seqs=many: use a whole number",
 		hybrid + " -- --max-num-seqs=900000":      "a lower --context-length or number of sequences",
-		"org/no-pipeline -- -pp 2":                "no pipeline for the architecture Zamba2ForCausalLM",
-		"org/no-pipeline --gpus=3":                "vLLM has no pipeline for it",
+		"org/no-pipeline -- -pp 2":                "does not support pipeline parallelism for the architecture Zamba2ForCausalLM",
+		"org/no-pipeline --gpus=3":                "vLLM does not support pipeline parallelism for it",
 	} {
 		c := w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...)
 		c.fails(want)
@@ -182,7 +182,7 @@ func TestFormatsOfWeights(t *testing.T) {
 	for _, format := range []string{"bitsandbytes", "fbgemm_fp8", "AWQ", "auto-round"} {
 		w.serveQuantized("org/"+format, format)
 	}
-	const lacking, allowing = "lacks the format", "--allow-deprecated-quantization"
+	const lacking, allowing = "does not support the format", "--allow-deprecated-quantization"
 	w.serve("org/bitsandbytes", "--dry-run").succeeds(lacking + " bitsandbytes; serve an FP8 or AWQ version")
 	w.serve(qwen, "--dry-run", "--", "-q", "bitsandbytes").succeeds(lacking)
 	w.serve("org/fbgemm_fp8", "--dry-run").succeeds("- " + allowing).lacks(lacking).admitted()
@@ -200,7 +200,7 @@ func TestSequencesFitAStep(t *testing.T) {
 
 func TestOrdinaryMemory(t *testing.T) {
 	w := newWorld(t)
-	const onCPU, killed = "HuggingFaceTB/SmolLM2-135M-Instruct --cpu", "may be killed"
+	const onCPU, killed = "HuggingFaceTB/SmolLM2-135M-Instruct --cpu", "may be OOM-killed"
 	serve := func(args string) *call { return w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...) }
 	serve(onCPU + " --env=VLLM_CPU_KVCACHE_SPACE=40").succeeds("memory: 44Gi")
 	serve(onCPU + " --env=VLLM_CPU_KVCACHE_SPACE=80").fails("does not fit")
@@ -213,7 +213,7 @@ func TestOrdinaryMemory(t *testing.T) {
 	serve(qwen + " -- -dp 2 --kv_offloading_size 16").succeeds("memory: 44Gi")
 	serve(qwen + " -- -pcp 2 --kv-offloading-size=16").succeeds("memory: 28Gi")
 	serve(qwen + " --gpus=2 -- --kv-offloading-size=16 --kv-offloading-backend=lmcache").succeeds("memory: 12Gi")
-	serve(onCPU + " -- --kv-offloading-size=16").succeeds("offloads only the cache of a GPU")
+	serve(onCPU + " -- --kv-offloading-size=16").succeeds("can offload the KV cache only from a GPU")
 	serve(qwen + " --limits=memory=16Gi -- --kv-offloading-size=16").succeeds(killed)
 	serve(qwen + " -- --kv-offloading-size=16Gi").fails("use a number of GiB")
 }

@@ -132,8 +132,8 @@ spec: {gatewayClassName: %[1]s, listeners: [{name: web, protocol: HTTP, port: 80
 	w.serve(qwen, "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--served-name=qwen").
 		succeeds("host: qwen3-8b."+w.namespace+".internal", "timeouts: {request: 0s}", "- --served-model-name=qwen").lacks("models:").admitted()
 	w.serve("deepseek-ai/DeepSeek-V3.1", "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--expert-parallel", "--gpus=16").
-		succeeds("--data-parallel-size=16", "calls only the entry Pod").lacks("-lb").admitted()
-	w.serve(qwen, "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--share-gpus").fails("needs Gangway's own Gateway", "has the class "+w.namespace)
+		succeeds("--data-parallel-size=16", "sends all requests to the entry Pod").lacks("-lb").admitted()
+	w.serve(qwen, "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--share-gpus").fails("requires Gangway's own Gateway", "has the class "+w.namespace)
 }
 
 func TestNotes(t *testing.T) {
@@ -142,35 +142,35 @@ func TestNotes(t *testing.T) {
 		"model_type": "novel", "architectures": []string{"NovelForCausalLM"}, "auto_map": map[string]string{},
 	}})
 	for args, want := range map[string]struct{ has, lacks string }{
-		"HuggingFaceTB/SmolLM2-135M-Instruct":                      {"requests with tools will fail; if the model has one, name it with --tool-parser", "--tool-call-parser"},
+		"HuggingFaceTB/SmolLM2-135M-Instruct":                      {"requests with tools will fail; if the model supports tool calling, set --tool-parser", "--tool-call-parser"},
 		"HuggingFaceTB/SmolLM2-135M-Instruct --tool-parser=hermes": {"- --tool-call-parser=hermes", "will fail"},
-		"deepseek-ai/DeepSeek-R1-Distill-Qwen-32B":                 {"no parser for the tool calls of the distills", "--enable-auto-tool-choice"},
+		"deepseek-ai/DeepSeek-R1-Distill-Qwen-32B":                 {"no tool-call parser for the distills", "--enable-auto-tool-choice"},
 		"org/own-code":                                                               {"end the command with: -- --trust-remote-code", "\n            - --trust-remote-code"},
-		"org/own-code -- --trust-remote-code":                                        {"the number of GPUs is a guess", "its own Python code"},
+		"org/own-code -- --trust-remote-code":                                        {"the number of GPUs is a guess", "includes custom Python code"},
 		"microsoft/Phi-4-mini-instruct":                                              {"--chat-template=/vllm-workspace/", "trust-remote-code"},
 		"openai/gpt-oss-20b":                                                         {"--tool-call-parser=openai", "TIKTOKEN_ENCODINGS_BASE"},
-		"CohereLabs/North-Mini-Code-1.0":                                             {"the package cohere-melody", "- --tool-call-parser"},
+		"CohereLabs/North-Mini-Code-1.0":                                             {"the cohere-melody", "- --tool-call-parser"},
 		"CohereLabs/North-Mini-Code-1.0 --engine=sglang":                             {"- --tool-call-parser=cohere_command4", "cohere-melody"},
 		"openai/gpt-oss-20b --engine=sglang":                                         {"TIKTOKEN_ENCODINGS_BASE", "each new Pod downloads"},
 		"openai/gpt-oss-120b":                                                        {"each new Pod downloads 60.7 GiB", "claimName"},
 		"openai/gpt-oss-120b --host-path=/var/models":                                {"hostPath: /var/models", "each new Pod downloads"},
-		"deepseek-ai/DeepSeek-V3.2":                                                  {"the weights have 642.1 GiB, and the disk of node gpu-141-0 offers 500 GiB", "each new Pod downloads"},
-		"openai/gpt-oss-120b --share-gpus":                                           {"on the nodes or on a claim, or the model downloads 60.7 GiB each time it wakes", "each new Pod downloads"},
-		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "each time it wakes"},
-		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"give way to only one of the 3 replicas", "maxSurge"},
-		"openai-community/gpt2":                                                      {"only continues text", "parser"},
+		"deepseek-ai/DeepSeek-V3.2":                                                  {"the weights need 642.1 GiB, but node gpu-141-0 has only 500 GiB", "each new Pod downloads"},
+		"openai/gpt-oss-120b --share-gpus":                                           {"on the nodes or on a claim, the model downloads 60.7 GiB at every cold start", "each new Pod downloads"},
+		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "at every cold start"},
+		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"yield their GPUs for only one of the 3 replicas", "maxSurge"},
+		"openai-community/gpt2":                                                      {"only text", "parser"},
 		"meta-llama/Llama-3.3-70B-Instruct":                                          {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="$HF_TOKEN"`, "will fail"},
-		"meta-llama/Llama-3.1-8B-Instruct":                                           {"without a token, only the size of the files is known", "will fail"},
+		"meta-llama/Llama-3.1-8B-Instruct":                                           {"without a token, only the file sizes are known", "will fail"},
 		"Qwen/Qwen3-8B":                                                              {"add --context-length=32768", "secretName"},
 		"Qwen/Qwen3-8B --context-length=32768":                                       {"- --max-model-len=32768", "=auto"},
-		"Qwen/Qwen3-8B --context-length=99999":                                       {"the engine will refuse", "=auto"},
+		"Qwen/Qwen3-8B --context-length=99999":                                       {"the engine will reject", "=auto"},
 		"Qwen/Qwen3-8B --reasoning-parser=none":                                      {"--tool-call-parser=hermes", "--reasoning-parser"},
 		"Qwen/Qwen3-8B -- --tool_call_parser qwen3_xml":                              {"--enable-auto-tool-choice", "=hermes"},
 		"Qwen/Qwen3-8B -- -tp 4 --max-model-len 1000":                                {"nvidia.com/gpu: 4", "--tensor-parallel-size"},
 		"Qwen/Qwen3-8B -- --served-model-name=qwen":                                  {"models: [qwen]", "models: [Qwen"},
 		"Qwen/QwQ-32B --gpus=1 --node-selector=pool=24":                              {"will probably not start", "parallel-size"},
 		"Qwen/Qwen3-8B --gpu-memory=192 --gpu-vendor=amd":                            {"image: vllm/vllm-openai-rocm:", "nvidia"},
-		"Qwen/Qwen3-8B --gpus=2 --nodes=2 --scheduler=default-scheduler":             {"scheduled one by one", "volcano\n"},
+		"Qwen/Qwen3-8B --gpus=2 --nodes=2 --scheduler=default-scheduler":             {"scheduled individually", "volcano\n"},
 		"mistralai/Devstral-Small-2507":                                              {"--load-format=mistral", "87."},
 		"mistralai/Devstral-Small-2507 -- --load-format=hf":                          {"--tool-call-parser=mistral", "--config-format"},
 		"Qwen/Qwen3-30B-A3B-Instruct-2507 --expert-parallel --node-selector=pool=80": {"--data-parallel-size=2", "-lb"},
@@ -197,28 +197,28 @@ func TestRefusals(t *testing.T) {
 	for args, want := range map[string]string{
 		"org/gguf":      "only GGUF files",
 		"org/diffusion": "neither config.json nor params.json",
-		"org/onnx":      "no weights",
-		"org/bert":      "its card says fill-mask, and its architecture is BertForMaskedLM): if the engine can serve it all the same, add --task",
-		"org/t5":        "is no model for chat",
-		"org/huge":      "does not fit: 2794 GiB of weights + 279.4 GiB as a guess for the cache + 24 GiB for the engine = 3097.4 GiB, where 16 x 140.4 GiB give 2066.7 GiB",
+		"org/onnx":      "no safetensors or PyTorch weights",
+		"org/bert":      "its model card lists fill-mask, and its architecture is BertForMaskedLM): if the engine can serve it anyway, add --task",
+		"org/t5":        "is not a model for chat",
+		"org/huge":      "does not fit: 2794 GiB of weights + 279.4 GiB as a guess for the KV cache + 24 GiB for the engine = 3097.4 GiB, where 16 x 140.4 GiB provide 2066.7 GiB",
 		"org/missing":   "has no model org/missing",
 		"":              "MODEL is missing",
 
-		"openai/gpt-oss-120b --cpu":                                        "where the largest node has 64 GiB",
+		"openai/gpt-oss-120b --cpu":                                        "but the largest node has 64 GiB",
 		"Qwen/Qwen3-8B --node-selector=pool=none":                          "no node with pool=none offers nvidia.com/gpu or amd.com/gpu: add --cpu",
-		"Qwen/Qwen3-8B --gpus=100":                                         "cannot give one replica 100 GPUs",
-		"Qwen/Qwen3-8B --expert-parallel":                                  "is no mixture of experts: remove --expert-parallel",
-		"deepseek-ai/DeepSeek-V3.1 --expert-parallel --gpus=1":             "--expert-parallel needs several GPUs",
-		"deepseek-ai/DeepSeek-V3.1 --expert-parallel --gpus=6":             "equal parts of its 256 experts",
-		"deepseek-ai/DeepSeek-V3.1 --expert-parallel -- -tp 2":             "remove it, or --tensor-parallel-size=2",
+		"Qwen/Qwen3-8B --gpus=100":                                         "cannot provide 100 GPUs",
+		"Qwen/Qwen3-8B --expert-parallel":                                  "is not a mixture-of-experts model: remove --expert-parallel",
+		"deepseek-ai/DeepSeek-V3.1 --expert-parallel --gpus=1":             "--expert-parallel requires multiple GPUs",
+		"deepseek-ai/DeepSeek-V3.1 --expert-parallel --gpus=6":             "that evenly divide its 256 experts",
+		"deepseek-ai/DeepSeek-V3.1 --expert-parallel -- -tp 2":             "remove either that flag or --tensor-parallel-size=2",
 		"Qwen/Qwen3-8B --gpus=0":                                           "--gpus=0 is invalid",
 		"Qwen/Qwen3-8B --gpu-memory=lots":                                  "such as 24Gi or 80Gi",
-		"Qwen/Qwen3-8B --claim=a --host-path=/b":                           "use one",
-		"Qwen/Qwen3-8B --share-gpus --cpu":                                 "--cpu uses none: remove one of them",
-		"Qwen/Qwen3-8B --share-gpus --replicas=0":                          "no request wakes a model with --replicas=0",
+		"Qwen/Qwen3-8B --claim=a --host-path=/b":                           "use only one",
+		"Qwen/Qwen3-8B --share-gpus --cpu":                                 "--cpu does not use GPUs: remove one of the flags",
+		"Qwen/Qwen3-8B --share-gpus --replicas=0":                          "a model with --replicas=0",
 		"Qwen/Qwen3-8B --cpu --gpus=1":                                     "--cpu runs one Pod without GPUs",
 		"Qwen/Qwen3-8B --cpu --engine=sglang":                              "only with vLLM",
-		"Qwen/Qwen3-8B --engine=sglang --gpu-vendor=amd --gpu-memory=192":  "name yours with --image",
+		"Qwen/Qwen3-8B --engine=sglang --gpu-vendor=amd --gpu-memory=192":  "specify the image with --image",
 		"Qwen/Qwen3-8B --name=Qwen_3":                                      `rename it, for example to "qwen-3"`,
 		"Qwen/Qwen3-8B --host=https://a.example":                           "spec.gatewayRef.host",
 		"Qwen/Qwen3-8B --requests=cpu=many":                                "--requests=",
@@ -226,7 +226,7 @@ func TestRefusals(t *testing.T) {
 		"Qwen/Qwen3-8B --store-token":                                      "no token to store",
 		"Qwen/Qwen3-8B --gateway=lmm":                                      "there is no Gateway",
 		"Qwen/Qwen3-8B --listener=https --gateway=" + w.namespace + "/llm": `has no listener "https"`,
-		"Qwen/Qwen3-8B -- vllm serve":                                      "write only flags of the engine",
+		"Qwen/Qwen3-8B -- vllm serve":                                      "pass only engine flags",
 		"Qwen/Qwen3-8B 8":                                                  `unexpected argument "8"`,
 	} {
 		c := w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...)
@@ -247,6 +247,6 @@ func TestTextStaysText(t *testing.T) {
 	args := engineOf(ms).Args
 	w.must(gangwaytesting.Equal(own, args[len(args)-len(own):]))
 	w.must(gangwaytesting.Equal([]string{"1e3"}, *ms.Spec.GatewayRef.Models))
-	w.serve(odd, "--dry-run").fails("is no name of a model")
+	w.serve(odd, "--dry-run").fails("is not a valid model name")
 	w.serve("Qwen/Qwen3-8B", "--dry-run", "--revision="+odd).fails("spec.weights.revision")
 }

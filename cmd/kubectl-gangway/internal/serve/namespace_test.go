@@ -59,7 +59,7 @@ func TestRestrictedNamespace(t *testing.T) {
 	w.must(server.Client.Patch(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}}, client.RawPatch(types.MergePatchType,
 		[]byte(`{"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}, "annotations": {"openshift.io/sa.scc.uid-range": "5000/10"}}}`))))
 	w.awaitNote("violates PodSecurity", "--host-path=/mnt/models")
-	w.serve(qwen, "--host-path=/mnt/models").fails("would refuse the model's Pods", "use --claim in place of --host-path")
+	w.serve(qwen, "--host-path=/mnt/models").fails("would reject the model's Pods", "use --claim instead of --host-path")
 
 	// A user who cannot read the namespace learns of its level only from the API server.
 	w.create(`
@@ -91,7 +91,7 @@ apiVersion: v1
 kind: LimitRange
 metadata: {name: small}
 spec: {limits: [{type: Container, default: {memory: 1Gi}, max: {memory: 4Gi}}, {type: Pod, max: {ephemeral-storage: 10Gi}}]}`)
-	w.awaitNote("would refuse the model's Pods")
+	w.awaitNote("would reject the model's Pods")
 	w.serve(qwen).fails("memory", "--limits=")
 	w.serve(qwen, "--limits=memory=8Gi,ephemeral-storage=1Gi", "--claim=models").fails("maximum memory usage per Container is 4Gi", "set --requests and --limits")
 	w.serve(qwen, "--limits=memory=4Gi,ephemeral-storage=1Gi").fails("maximum ephemeral-storage usage per Pod is 10Gi", "add --claim")
@@ -114,9 +114,9 @@ spec: {containers: [{name: main, image: notebook, resources: {limits: {nvidia.co
 	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false", "--limits=cpu=8")...) }
 	w.serve(qwen).fails("must specify limits.cpu", "--limits=cpu=")
 	// Each Pod alone would pass.
-	serve("--gpus=4", "--nodes=2").fails("quota team has 3 of requests.nvidia.com/gpu left, and 2 Pods would take 4", "have the quota raised")
-	serve("--replicas=4").fails("and 4 Pods would take 4")
-	serve("--gpus=8", "--share-gpus").fails("has 4 of requests.nvidia.com/gpu left, and 1 Pod would take 8")
+	serve("--gpus=4", "--nodes=2").fails("quota team has 3 of requests.nvidia.com/gpu left, and 2 Pods would need 4", "ask for a higher quota")
+	serve("--replicas=4").fails("and 4 Pods would need 4")
+	serve("--gpus=8", "--share-gpus").fails("has 4 of requests.nvidia.com/gpu left, and 1 Pod would need 8")
 	w.wantNoModel()
 	serve("--gpus=2").succeeds("created").reads("/apis", 0) // kubectl's cache has all APIs that it needs.
 
@@ -153,8 +153,8 @@ spec: {limits: [{type: Container, default: {cpu: 8}, max: {ephemeral-storage: 20
 	serve := func(args ...string) *call {
 		return w.serve(append(args, qwen, "--wait=false", "--limits=ephemeral-storage=20Gi")...)
 	}
-	serve("--replicas=3").fails("has 20 of limits.cpu left, and 3 Pods would take 24")
-	serve("--replicas=3", "--limits=cpu=2").fails("has 45Gi of limits.ephemeral-storage left, and 3 Pods would take 60Gi")
+	serve("--replicas=3").fails("has 20 of limits.cpu left, and 3 Pods would need 24")
+	serve("--replicas=3", "--limits=cpu=2").fails("has 45Gi of limits.ephemeral-storage left, and 3 Pods would need 60Gi")
 	serve("--replicas=2").succeeds("created").lacks("would re")
 }
 
@@ -190,12 +190,12 @@ func TestAdmissionThatNeverAnswersInTime(t *testing.T) {
 	})
 
 	w.serve(qwen, "--wait=false").succeeds("ms/qwen3-8b created", "gangway why ms/qwen3-8b",
-		"note: it is not known whether namespace "+w.namespace+" accepts the model's Pods: the API server or a webhook for Pods did not respond")
+		"note: could not check whether namespace "+w.namespace+" accepts the model's Pods: the API server or a webhook for Pods did not respond")
 }
 
 func TestADryRunNeedsNoListOfPods(t *testing.T) {
 	w := newWorld(t)
 	w.failingResource = "pods"
-	w.serve(qwen, "--dry-run").succeeds("it is not known whether the nodes have room").admitted()
+	w.serve(qwen, "--dry-run").succeeds("could not check whether the nodes have enough capacity").admitted()
 	w.serve(qwen, "--wait=false").fails("the API server is overloaded")
 }

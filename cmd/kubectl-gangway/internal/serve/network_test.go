@@ -115,16 +115,16 @@ func TestBadFlagsForTheNetwork(t *testing.T) {
 	w := newWorld(t)
 	w.create(`{apiVersion: v1, kind: ConfigMap, metadata: {name: two}, data: {a.der: "0\x82", b.pem: ""}}`)
 	for flags, want := range map[string]string{
-		"--proxy=http://me:hunter2@proxy:3128":              "put the whole URL as HTTPS_PROXY into a Secret",
-		"--proxy=me:hunter2/@proxy:3128":                    "put the whole URL as HTTPS_PROXY into a Secret",
+		"--proxy=http://me:hunter2@proxy:3128":              "store the full URL as HTTPS_PROXY in a Secret",
+		"--proxy=me:hunter2/@proxy:3128":                    "store the full URL as HTTPS_PROXY in a Secret",
 		"--proxy=proxy:3128":                                "as in --proxy=http://proxy.example.com:3128",
 		`--proxy="http://proxy:3128"`:                       "as in --proxy=http://proxy.example.com:3128",
-		"--proxy=http://proxy/proxy.pac":                    "only the scheme, the host and the port",
+		"--proxy=http://proxy/proxy.pac":                    "only the scheme, host and port",
 		"--proxy=http://127.0.0.1:1 --env=https_proxy=else": "remove one of them",
-		"--ca-bundle=./ca.crt":                              "name a ConfigMap of the namespace",
+		"--ca-bundle=./ca.crt":                              "specify a ConfigMap in the namespace",
 		"--ca-bundle=absent":                                `has no ConfigMap "absent"`,
 		"--ca-bundle=two":                                   `has no key "ca.crt", only ["a.der" "b.pem"]`,
-		"--ca-bundle=two/a.der":                             "has no certificate in PEM",
+		"--ca-bundle=two/a.der":                             "does not contain a PEM certificate",
 	} {
 		c := w.serve(append([]string{qwen, "--wait=false"}, strings.Fields(flags)...)...)
 		c.fails(want)
@@ -142,11 +142,11 @@ func TestANearBucketIsReadWithoutTheProxy(t *testing.T) {
 	}
 	const proxy, endpoint = "name: HTTPS_PROXY", "--env=AWS_ENDPOINT_URL=https://"
 	for _, flags := range []string{"--secret=near", endpoint + "minio:9000", endpoint + "10.96.0.7", endpoint + "s3.corp.example --env=NO_PROXY=.corp.example"} {
-		serve(flags).succeeds("the engine gets no proxy").lacks(proxy)
+		serve(flags).succeeds("the engine is configured without a proxy").lacks(proxy)
 	}
 	serve(endpoint + "s3.example.com").succeeds(proxy).lacks("streamer")
 	serve(endpoint + "minio --secret=login").succeeds(proxy + `, value: ""`).lacks("escapes").admitted()
 	serve("--secret=login").succeeds(proxy, "does not decode escapes")
-	serve("--secret=absent").succeeds(proxy, "leave out --proxy")
-	serve("--secret=near -- --tokenizer="+qwen).succeeds(proxy, "the proxy must also reach the bucket")
+	serve("--secret=absent").succeeds(proxy, "omit --proxy")
+	serve("--secret=near -- --tokenizer="+qwen).succeeds(proxy, "the proxy must also be able to reach the bucket")
 }

@@ -34,10 +34,10 @@ func TestPipelinesOfNewArchitectures(t *testing.T) {
 	w.serveModel("org/odd", 620, "", "architectures: [NovelForCausalLM], num_attention_heads: 40")
 	w.wantOutputs(outputs{
 		"org/inkling":              {"--tensor-parallel-size=16", "--pipeline"},
-		"org/dots":                 {"--pipeline-parallel-size=2", "only as a pipeline"},
+		"org/dots":                 {"--pipeline-parallel-size=2", "only with pipeline"},
 		"org/novel":                {"--tensor-parallel-size=16", "--pipeline"},
-		"org/novel -- -tp=8 -pp=2": {"workerReplicas: 1", "only as a pipeline"},
-		"org/odd":                  {"fits only as a pipeline, and it is not known", "size=16"},
+		"org/novel -- -tp=8 -pp=2": {"workerReplicas: 1", "only with pipeline"},
+		"org/odd":                  {"fits only with pipeline parallelism, which vLLM may not support", "size=16"},
 	})
 }
 
@@ -54,16 +54,16 @@ func TestTablesCountInOrdinaryMemory(t *testing.T) {
 		"org/deepseek":    {"memory: 213Gi", "gpu: 8"},
 		"org/qwen":        {"memory: 45Gi", "gpu: 2"},
 		"org/qwen-fp8":    {"needs 20 GiB for them", "gpu: 2"},
-		"org/unclear":     {"needs a guess of 47 GiB", "gpu: 1"},
+		"org/unclear":     {"needs an estimated 47 GiB", "gpu: 1"},
 		"org/hy -- -dp=2": {"needs 36 GiB", "gpu: 1"},
 
 		"org/qwen -- -dp=2":                                 {"needs 39 GiB", "gpu: 1"},
 		"org/qwen --nodes=2 -- -tp=2":                       {"needs 20 GiB", "gpu: 2"},
 		"org/qwen --nodes=2 -- -pp=2":                       {"needs 39 GiB", "gpu: 2"},
 		"org/qwen --image=example/vllm":                     {"needs 39 GiB", "gpu: 1"},
-		"org/qwen --engine=sglang":                          {"gpu: 2", "n-grams"},
-		"org/qwen -- --engram-config.cpu_offload=false":     {"gpu: 2", "n-grams"},
-		`org/qwen -- --engram-config={"disk_offload":true}`: {"memory: 6Gi", "n-grams"},
+		"org/qwen --engine=sglang":                          {"gpu: 2", "n-gram tables"},
+		"org/qwen -- --engram-config.cpu_offload=false":     {"gpu: 2", "n-gram tables"},
+		`org/qwen -- --engram-config={"disk_offload":true}`: {"memory: 6Gi", "n-gram tables"},
 	})
 }
 

@@ -46,7 +46,7 @@ func TestGPUMemoryKeepsPodsOffSmallerGPUs(t *testing.T) {
 	const large = "openai/gpt-oss-120b --gpu-memory=80Gi --dry-run"
 	w := newWorld(t)
 	l4 := w.addNode("l4", "nvidia.com/gpu", 4, "nvidia.com/gpu.memory=23034")
-	atZero := w.onOwnNodes(large).succeeds("as an autoscaler would add them").lacks("must wait")
+	atZero := w.onOwnNodes(large).succeeds("assumes that an autoscaler adds nodes").lacks("must wait")
 	h100 := w.addNode("h100", "nvidia.com/gpu", 8, "nvidia.com/gpu.memory=81559")
 	for _, c := range []*call{atZero, w.onOwnNodes(large).succeeds().lacks("autoscaler")} {
 		if c.admits(l4) || !c.admits(h100) {
@@ -62,9 +62,9 @@ func TestGenerationOfTheGPUs(t *testing.T) {
 		"model_type": "deepseek_v32", "architectures": []string{"DeepseekV32ForCausalLM"}, "index_topk": 2048,
 	}})
 	a100 := w.addNode("a100", "nvidia.com/gpu", 8, "nvidia.com/gpu.memory=81920,nvidia.com/gpu.compute.major=8,nvidia.com/gpu.compute.minor=0")
-	w.onOwnNodes(sparse).succeeds("only from compute capability 9.0 on, and the GPUs have 8.0")
+	w.onOwnNodes(sparse).succeeds("require compute capability 9.0 or higher, but the GPUs have 8.0")
 	w.addNode("silent", "nvidia.com/gpu", 8, "nvidia.com/gpu.memory=81920")
-	if w.onOwnNodes(sparse).succeeds("the nodes do not state theirs").admits(a100) {
+	if w.onOwnNodes(sparse).succeeds("the nodes do not report theirs").admits(a100) {
 		t.Error("the manifest admits the A100")
 	}
 	h200 := w.addNode("h200", "nvidia.com/gpu", 8, "cloud.google.com/gke-accelerator=nvidia-h200-141gb")
@@ -82,13 +82,13 @@ func TestPartsOfGPUs(t *testing.T) {
 	}{
 		"mig":     {"nvidia.com/mig-3g.40gb", "nvidia.com/mig-3g.40gb.memory=40192", []string{"nvidia.com/mig-3g.40gb: 1", "1 x 39.3 GiB", "vllm/vllm-openai:"}, []string{"--gpu-memory-utilization"}},
 		"mps":     {"nvidia.com/gpu", shared + ",nvidia.com/gpu.sharing-strategy=mps", []string{"- --gpu-memory-utilization=0.46", "1 x 39.8 GiB", "maxSurge"}, []string{"time-sliced"}},
-		"renamed": {"nvidia.com/gpu.shared", shared, []string{"nvidia.com/gpu.shared: 1", "does not divide their memory"}, []string{"maxSurge"}},
+		"renamed": {"nvidia.com/gpu.shared", shared, []string{"nvidia.com/gpu.shared: 1", "does not partition their memory"}, []string{"maxSurge"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.addNode(name, tt.resource, 4, tt.labels)
 			w.onOwnNodes(qwen + " --dry-run").succeeds(tt.has...).lacks(tt.lacks...).admitted()
-			w.onOwnNodes(qwen + " --dry-run --gpus=2").fails("cannot be joined")
+			w.onOwnNodes(qwen + " --dry-run --gpus=2").fails("cannot be combined")
 		})
 	}
 }
@@ -96,7 +96,7 @@ func TestPartsOfGPUs(t *testing.T) {
 func TestOwnShareUnderMPS(t *testing.T) {
 	w := newWorld(t)
 	w.addNode("mps", "nvidia.com/gpu", 2, "nvidia.com/gpu.memory=81559,nvidia.com/gpu.replicas=2,nvidia.com/gpu.sharing-strategy=mps")
-	w.onOwnNodes(qwen+" --dry-run --gpu-memory=80Gi").succeeds("- --gpu-memory-utilization=0.46", "1 x 39.8 GiB").lacks("no node with such GPUs")
+	w.onOwnNodes(qwen+" --dry-run --gpu-memory=80Gi").succeeds("- --gpu-memory-utilization=0.46", "1 x 39.8 GiB").lacks("no nodes with such GPUs")
 	w.onOwnNodes(qwen+" --dry-run -- --gpu-memory-utilization=0.4").succeeds().lacks("not start", "=0.46")
 	w.onOwnNodes(qwen + " --dry-run -- --gpu-memory-utilization=0.9").succeeds("lower --gpu-memory-utilization to 0.46")
 }
@@ -119,14 +119,14 @@ func TestFullCluster(t *testing.T) {
 	node := w.addNode("full", "nvidia.com/gpu", 2, "nvidia.com/gpu.memory=81559")
 	w.onOwnNodes(now).succeeds("created").lacks("must wait")
 	w.onOwnNodes(now+" --name=turns --served-name=turns --share-gpus").succeeds("created").lacks("downtime", "maxSurge")
-	w.onOwnNodes(qwen + " --dry-run --name=many --replicas=3").succeeds("the nodes hold only 2 of the 3 replicas").lacks("the model must wait")
+	w.onOwnNodes(qwen + " --dry-run --name=many --replicas=3").succeeds("the nodes have capacity for only 2 of the 3 replicas").lacks("the model must wait")
 	manifest := w.onOwnNodes(qwen + " --dry-run").succeeds("maxSurge: 1").stdout.String()
 
 	w.hold(node, "turns")
 	w.onOwnNodes(now).succeeds("unchanged")
 	w.must(gangwaytesting.Equal(manifest, w.onOwnNodes(qwen+" --dry-run").succeeds("the model must wait for GPUs").stdout.String()))
 	w.onOwnNodes(now+" --name=late --served-name=late").
-		succeeds("note: the model must wait for GPUs", "0 of 2 nvidia.com/gpu free", "ms/turns holds 2", "scale down ms/turns", "ms/late created").lacks("nodeSelector")
+		succeeds("note: the model must wait for GPUs", "0 of 2 nvidia.com/gpu free", "ms/turns is using 2", "scale down ms/turns", "ms/late created").lacks("nodeSelector")
 	w.onOwnNodes(qwen + " --dry-run --name=next --share-gpus").succeeds().lacks("must wait")
 	w.onOwnNodes(qwen + " --dry-run --name=next --cpu").succeeds().lacks("must wait")
 	w.onOwnNodes(qwen + " --dry-run --name=next --cpu --requests=cpu=100").succeeds("must wait for CPU")

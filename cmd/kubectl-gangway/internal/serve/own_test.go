@@ -131,10 +131,10 @@ func TestFolderNeedsNoHub(t *testing.T) {
 	bare := qwenFolder(t)
 	for _, like := range []string{bare, bare + "/", filepath.Join(bare, "config.json"), "~/support-8b"} {
 		t.Setenv("HOME", filepath.Dir(bare))
-		serve(like).succeeds("like support-8b, for chat", "15.6 GiB is an estimate", "parsers are a guess", "--tool-call-parser=hermes").admitted()
+		serve(like).succeeds("like support-8b, for chat", "15.6 GiB is estimated", "parsers are a guess", "--tool-call-parser=hermes").admitted()
 	}
 	serve(qwenFolder(t, "model.safetensors.index.json", `{"metadata": {"total_size": 21474836480}, "weight_map": {"a": "model-00001-of-00004.safetensors"}}`,
-		"chat_template.jinja", "<tool_call> <function= <parameter=")).succeeds("20 GiB, read from the claim", "--tool-call-parser=qwen3_coder").lacks("is an estimate from", "a guess")
+		"chat_template.jinja", "<tool_call> <function= <parameter=")).succeeds("20 GiB, read from the claim", "--tool-call-parser=qwen3_coder").lacks("is estimated from", "a guess")
 	serve(qwenFolder(t, "tokenizer.json", "{}", "tokenizer_config.json", "{}")).succeeds("for completion")
 	serve(bare, "--task=embedding").succeeds("--runner=pooling").lacks("parsers are a guess")
 	serve(qwenFolder(t, "config.json", `{"architectures": ["LlamaForCausalLM"]}`)).fails("add the weights or model.safetensors.index.json")
@@ -147,15 +147,15 @@ func TestOwnWeightsWithOtherFlags(t *testing.T) {
 	t.Setenv("HF_TOKEN", token)
 	serve := func(args ...string) *call { return w.serve(append([]string{"--dry-run", likeQwen}, args...)...) }
 	for _, tt := range []struct{ args, has, lacks []string }{
-		{[]string{"s3://models/Support_8B"}, []string{"name: support-8b\n", "models: [Support_8B]", "have no key for the bucket"}, nil},
+		{[]string{"s3://models/Support_8B"}, []string{"name: support-8b\n", "models: [Support_8B]", "have no credentials for the bucket"}, nil},
 		{[]string{"s3://models/support/v3", "--name=support", "--served-name=acme/support"}, []string{"name: support\n", "models: [acme/support]"}, nil},
 		{[]string{"S3://models/März 2: a, b"}, []string{`- "s3://models/M\u00e4rz 2: a, b"`}, nil},
 		{[]string{"pvc://models"}, []string{"name: models\n", "- /mnt/weights\n"}, nil},
 		{[]string{"oci://registry.example/support@sha256:" + strings.Repeat("a", 64)}, []string{"models: [support]"}, []string{"imagePullSecrets"}},
-		{[]string{"az://models/support", "--service-account=models"}, []string{"--env=AZURE_STORAGE_ACCOUNT_NAME"}, []string{"have no key"}},
+		{[]string{"az://models/support", "--service-account=models"}, []string{"--env=AZURE_STORAGE_ACCOUNT_NAME"}, []string{"have no credentials"}},
 		{[]string{bucketURL, "--cpu"}, []string{"vllm[runai]", "maxSurge: 1"}, nil},
-		{[]string{bucketURL, "--share-gpus"}, []string{"each time it wakes", "yieldSeconds"}, []string{"maxSurge", "--host-path"}},
-		{[]string{"pvc://models/support", "--share-gpus"}, []string{"yieldSeconds"}, []string{"each time it wakes"}},
+		{[]string{bucketURL, "--share-gpus"}, []string{"at every cold start", "yieldSeconds"}, []string{"maxSurge", "--host-path"}},
+		{[]string{"pvc://models/support", "--share-gpus"}, []string{"yieldSeconds"}, []string{"at every cold start"}},
 		{[]string{bucketURL, "--env=RUNAI_STREAMER_MEMORY_LIMIT=-1"}, []string{`value: "-1"`}, []string{"largest tensor"}},
 		{[]string{bucketURL, "--like=meta-llama/Llama-3.1-8B-Instruct"}, []string{"llama3_json"}, []string{"hugging-face", "HF_"}},
 		{[]string{bucketURL, "--like=mistralai/Devstral-Small-2507"}, nil, []string{"--load-format"}},
@@ -179,11 +179,11 @@ func TestClaimThatOneNodeCanMount(t *testing.T) {
 		serve := func(args ...string) *call {
 			return w.serve(append([]string{"pvc://" + name + "/support", likeQwen, "--dry-run"}, args...)...)
 		}
-		serve().succeeds("is " + mode + ", so a change stops the old Pod").lacks("maxSurge")
-		serve("--nodes=2").fails("a replica takes 2 nodes", "ReadOnlyMany")
+		serve().succeeds("is " + mode + ", so an update stops the old Pod").lacks("maxSurge")
+		serve("--nodes=2").fails("a replica spans 2 nodes", "ReadOnlyMany")
 	}
 	w.serve("pvc://pod/support", likeQwen, "--replicas=2").fails("only one of the 2 replicas")
-	w.serve("pvc://node/support", likeQwen, "--replicas=2", "--dry-run").succeeds("replicas on other nodes")
+	w.serve("pvc://node/support", likeQwen, "--replicas=2", "--dry-run").succeeds("replicas can start only on the node")
 	w.serve("pvc://node/support", likeQwen, "--cpu", "--node-selector=kubernetes.io/hostname=a", "--dry-run").succeeds("maxSurge: 1").lacks("ReadWriteOnce")
 }
 
@@ -193,32 +193,32 @@ func TestRefusalsOfOwnWeights(t *testing.T) {
 	adapter := t.TempDir()
 	w.must(os.WriteFile(filepath.Join(adapter, "adapter_config.json"), []byte("{}"), 0o600))
 	for want, args := range map[string][]string{
-		"the scheme ftp:// is unknown: use s3://": {"ftp://user:" + bucketKey + "@host/model", likeQwen},
-		"has quotes":                                  {`"` + bucketURL + `"`, likeQwen},
-		"put the key into a Secret":                   {"s3://id:" + bucketKey + "@models/support", likeQwen},
-		"write the value in its place":                {"pvc://models/$(AWS_SECRET_ACCESS_KEY)", likeQwen},
-		"name its base model, as in --like":           {bucketURL},
-		"--like describes your own weights":           {qwen, likeQwen},
-		"cannot read a folder of this machine":        {"./support-8b"},
-		"has no config.json: copy":                    {bucketURL, "--like=" + t.TempDir()},
-		"no such file or directory; name a folder":    {bucketURL, "--like=./nowhere"},
-		"a local folder is written as":                {bucketURL, "--like=models/support-8b"},
-		"takes a model on Hugging Face or a local":    {bucketURL, "--like=s3://id:" + bucketKey + "@models"},
-		"merge the adapter":                           {bucketURL, "--like=" + adapter},
-		`config.json" is not JSON in line 2`:          {bucketURL, "--like=" + qwenFolder(t, "config.json", "{\n// mine\n}")},
-		"--claim and --host-path keep":                {bucketURL, likeQwen, "--claim=models"},
-		"needs none: remove the flag":                 {"pvc://models", likeQwen, "--host-path=/mnt"},
-		"--like=OWNER/NAME@REVISION":                  {bucketURL, likeQwen, "--revision=v1"},
-		"--store-token is for weights from the hub":   {bucketURL, likeQwen, "--store-token"},
-		"a claim needs none":                          {"pvc://models", likeQwen, "--secret=s3"},
-		"--secret is no name of an object":            {bucketURL, likeQwen, "--secret=" + bucketKey},
-		"name that with --secret":                     {bucketURL, likeQwen, "--env=AWS_SECRET_ACCESS_KEY=" + bucketKey},
-		"flag for the model would replace":            {bucketURL, likeQwen, "--", "--model=other"},
-		`no Secret "other": correct --secret, or run`: {bucketURL, likeQwen, "--secret=other"},
-		`no ServiceAccount "other"`:                   {bucketURL, likeQwen, "--service-account=other"},
-		`no PersistentVolumeClaim "other"`:            {"pvc://other/support", likeQwen},
-		`has no key that gs:// reads`:                 {"gs://models/support", likeQwen, "--secret=s3"},
-		`create secret docker-registry s3 `:           {"oci://registry.example/support:3", likeQwen, "--secret=s3"},
+		"the scheme ftp:// is unknown: use s3://":                                      {"ftp://user:" + bucketKey + "@host/model", likeQwen},
+		"contains quotes":                                                              {`"` + bucketURL + `"`, likeQwen},
+		"store the key in a Secret":                                                    {"s3://id:" + bucketKey + "@models/support", likeQwen},
+		"replace the variable with its value":                                          {"pvc://models/$(AWS_SECRET_ACCESS_KEY)", likeQwen},
+		"specify its base model, as in --like":                                         {bucketURL},
+		"--like applies only to your own weights":                                      {qwen, likeQwen},
+		"cannot read a directory on this machine":                                      {"./support-8b"},
+		"has no config.json: copy":                                                     {bucketURL, "--like=" + t.TempDir()},
+		"no such file or directory; specify a directory that contains":                 {bucketURL, "--like=./nowhere"},
+		"a local directory, use a path, as":                                            {bucketURL, "--like=models/support-8b"},
+		"the value must be a model on Hugging Face or a local":                         {bucketURL, "--like=s3://id:" + bucketKey + "@models"},
+		"merge the adapter":                                                            {bucketURL, "--like=" + adapter},
+		`config.json" is not valid JSON (line 2)`:                                      {bucketURL, "--like=" + qwenFolder(t, "config.json", "{\n// mine\n}")},
+		"--claim and --host-path cache":                                                {bucketURL, likeQwen, "--claim=models"},
+		"does not need a download: remove the flag":                                    {"pvc://models", likeQwen, "--host-path=/mnt"},
+		"--like=OWNER/NAME@REVISION":                                                   {bucketURL, likeQwen, "--revision=v1"},
+		"--store-token applies only to weights from the Hugging Face Hub":              {bucketURL, likeQwen, "--store-token"},
+		"a claim does not need them":                                                   {"pvc://models", likeQwen, "--secret=s3"},
+		"--secret is not a valid object name: specify the lowercase name of an object": {bucketURL, likeQwen, "--secret=" + bucketKey},
+		"specify the Secret with --secret":                                             {bucketURL, likeQwen, "--env=AWS_SECRET_ACCESS_KEY=" + bucketKey},
+		"flag would override":                                                          {bucketURL, likeQwen, "--", "--model=other"},
+		`no Secret "other": correct --secret, or run`:                                  {bucketURL, likeQwen, "--secret=other"},
+		`no ServiceAccount "other"`:                                                    {bucketURL, likeQwen, "--service-account=other"},
+		`no PersistentVolumeClaim "other"`:                                             {"pvc://other/support", likeQwen},
+		`does not contain credentials for gs://`:                                       {"gs://models/support", likeQwen, "--secret=s3"},
+		`create secret docker-registry s3 `:                                            {"oci://registry.example/support:3", likeQwen, "--secret=s3"},
 	} {
 		c := w.serve(append([]string{"--wait=false"}, args...)...)
 		c.fails(want)
@@ -241,6 +241,6 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: identity}`)
 	args := []string{"s3://models/support-8b", "--like=" + qwenFolder(t), "--proxy=http://proxy.example.com:3128", "--secret=way-out", "--wait=false"}
-	w.serve(args...).fails("has no key that s3:// reads")
+	w.serve(args...).fails("does not contain credentials for s3://")
 	w.serve(append(args, "--service-account=identity")...).succeeds("created").lacks("hunter2")
 }

@@ -17,7 +17,7 @@ const (
 )
 
 // warnings has a part of each note on a node.
-var warnings = []string{"not start", "Pending", "the disk of", "boot disk", "RuntimeClass", "NVIDIA's driver"}
+var warnings = []string{"not start", "Pending", "the disk of", "boot disk", "RuntimeClass", "NVIDIA driver"}
 
 func (w *world) addRealNode(node *corev1.Node) *corev1.Node {
 	w.Helper()
@@ -34,18 +34,18 @@ func TestRealNodesGetAManifestOrAWayOut(t *testing.T) {
 	newWorld(t).create(`{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: nvidia}, handler: nvidia}`)
 	for _, tt := range []struct{ node, command, note, wayOut string }{
 		{"gke", quickStart, "", ""},
-		{"gke", quickStart + "--host-path=/mnt/models ", "so /mnt/models is on no writable disk; use --host-path=/var/lib/models", "--host-path=/var/lib/models"},
-		{"gke", largeGuide, "offers 43.8 GiB of ephemeral storage; keep the weights on a volume with --claim", "--claim=models"},
+		{"gke", quickStart + "--host-path=/mnt/models ", "so /mnt/models is not writable; use --host-path=/var/lib/models", "--host-path=/var/lib/models"},
+		{"gke", largeGuide, "has only 43.8 GiB of ephemeral storage; store the weights on a volume with --claim", "--claim=models"},
 		{"gke", largeGuide + "--host-path=/mnt/models ", "use --claim=NAME instead", "--host-path= --claim=models"},
-		{"gke", largeGuide + "--host-path=/var/lib/models ", "131.4 GiB beside about 23.3 GiB for the image", "--host-path= --claim=models"},
-		{"gke", quickStart + "--host-path=/mnt/disks/a ", "is in the memory of node gke", "--host-path=/var/lib/models"},
+		{"gke", largeGuide + "--host-path=/var/lib/models ", "131.4 GiB in addition to about 23.3 GiB for the image", "--host-path= --claim=models"},
+		{"gke", quickStart + "--host-path=/mnt/disks/a ", "is stored in RAM on node gke", "--host-path=/var/lib/models"},
 		{"gke-local-ssd", largeGuide, "", ""},
 		{"gke-local-ssd", largeGuide + "--host-path=/var/lib/models ", localSSD, localSSD},
-		{"gke-mps", quickStart + "--restricted ", "the Pods need hostIPC", "--restricted=false"},
+		{"gke-mps", quickStart + "--restricted ", "requires hostIPC", "--restricted=false"},
 		{"eks", quickStart + "--cpu", "", ""},
 		{"eks", quickStart + "--gpu-memory=45Gi --image=registry.example/llm:v1", "", ""},
 		{"eksctl", quickStart + "--gpu-memory=45Gi", "", ""},
-		{"eksctl", "Qwen/QwQ-32B --dry-run --gpu-memory=45Gi ", "for the image, and the disk of node eksctl has room for 71 GiB", "--claim=models"},
+		{"eksctl", "Qwen/QwQ-32B --dry-run --gpu-memory=45Gi ", "for the image, but the disk of node eksctl has space for only 71 GiB", "--claim=models"},
 		{"eksctl", largeGuide + "--gpu-memory=45Gi ", "--claim=NAME", "--claim=models"},
 		{"aks", largeGuide + "--tolerate=sku --host-path=/mnt/models", "", ""},
 		{"operator-580", largeGuide, "", ""},
@@ -81,8 +81,8 @@ func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
 		bad              *corev1.Node
 		good, flag, note string
 	}{
-		{realnodes.Node(t, "operator-550"), "operator-580", "", "driver 580 or later, and node operator-550 has 550"},
-		{realnodes.Node(t, "eks"), "eksctl", "--gpu-memory=45Gi", "use nodes with a disk that has 38.6 GiB free"},
+		{realnodes.Node(t, "operator-550"), "operator-580", "", "driver 580 or later, but node operator-550 has 550"},
+		{realnodes.Node(t, "eks"), "eksctl", "--gpu-memory=45Gi", "use nodes with 38.6 GiB of free disk space"},
 		{oldGKE, "gke", "", "node old has 535"},
 		{oldTalos, "operator-580", "", "node talos has 570"},
 	} {
@@ -136,11 +136,11 @@ func TestNodesThatOfferNoGPUs(t *testing.T) {
 	w := newWorld(t)
 	w.addRealNode(realnodes.Node(t, "pool-at-zero"))
 	w.onOwnNodes(quickStart).fails("--gpu-memory if an autoscaler")
-	w.onOwnNodes(quickStart + "--gpu-memory=80Gi").succeeds("driver 580 or later, and about 38.6 GiB of free disk").lacks("not start")
+	w.onOwnNodes(quickStart + "--gpu-memory=80Gi").succeeds("driver 580 or later and about 38.6 GiB of free disk").lacks("not start")
 
 	slice := realnodes.Slice(w.addRealNode(realnodes.Node(t, "dra")).Name)
 	w.must(server.Client.Create(t.Context(), slice))
 	t.Cleanup(func() { w.must(server.Client.Delete(context.Background(), slice)) })
-	w.onOwnNodes(quickStart).lacks("--cpu").fails("DRA offers the GPUs", "does not count its devices", "gpus.md#dra")
+	w.onOwnNodes(quickStart).lacks("--cpu").fails("the GPUs are allocated through DRA", "does not count DRA devices", "gpus.md#dra")
 	w.onOwnNodes(quickStart+"--gpu-memory=80Gi").succeeds("extendedResourceName nvidia.com/gpu").lacks("autoscaler", "must wait").admitted()
 }

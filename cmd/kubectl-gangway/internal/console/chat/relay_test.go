@@ -77,7 +77,7 @@ func TestThePageLearnsWhichModelHasAnswered(t *testing.T) {
 	}{
 		{bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
 		{http.TrailerPrefix + bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
-		{bymodel.AnswerHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request has failed at model "small" (status 400): the body`},
+		{bymodel.AnswerHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request failed at model "small" (status 400): the body`},
 	} {
 		r := relayTo(t, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set(tc.header, "small")
@@ -107,7 +107,7 @@ func TestNoRedirectIsFollowed(t *testing.T) {
 		}
 		http.Redirect(w, r, "/elsewhere", http.StatusTemporaryRedirect)
 	})
-	want := `502 text/plain; charset=utf-8: The Gateway redirects to "/elsewhere" (status 307), and the chat follows no redirect.`
+	want := `502 text/plain; charset=utf-8: The Gateway redirected the request to "/elsewhere" (status 307), but the chat does not follow redirects.`
 	if got := ask(r, r.Recipient(target)); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -55,7 +55,7 @@ spec:
 status:
   weights: [{model: Qwen/Qwen3-8B, revision: main, commit: abc}]
 `)})
-	if diff := cmp.Diff(&Weights{"Qwen/Qwen3-8B", "main", "abc", "in /models of each node", nil}, m.Weights); diff != "" || len(m.Servers) != 3 {
+	if diff := cmp.Diff(&Weights{"Qwen/Qwen3-8B", "main", "abc", "in /models on each node", nil}, m.Weights); diff != "" || len(m.Servers) != 3 {
 		t.Fatalf("%s\n%+v", diff, m.Servers)
 	}
 	wantParts(t, m.Servers[0], "Role:router IsWorker:false Pods:1 Engine: Image:router:1 Weights: GPUs:[] Arguments:[[route] [--port 80]] IsCommand:true")

@@ -24,7 +24,7 @@ func TestTheModelsOfAnAliasStandSideBySide(t *testing.T) {
 	s := sceneWithCanary(t)
 	for _, v := range []View{s.models().View(s.frame), s.model("qwen3-coder").View(s.frame)} {
 		s.wantText(t, v, `Alias &lt;b&gt;chat llm.example.com .* llama-70b \S+ 90 80% 0% 0% 200ms 500ms - 8.00 3 qwen3-coder \S+ 10 20% 50% 25% 400ms 2.0s - 2.00 1 `+
-			`ai/unlisted 0 0% - - - - - 0.00 0 \(wakes\) The figures count all requests`)
+			`ai/unlisted 0 0% - - - - - 0.00 0 \(on demand\) These numbers include all requests`)
 	}
 	for _, v := range []View{Models{Traffic: s.traffic, Filter: "embeddings"}.View(s.frame), s.model("embeddings").View(s.frame)} {
 		if strings.Contains(s.html(t, v), "Alias ") {

@@ -22,7 +22,7 @@ func TestGPUsOfFourNodes(t *testing.T) {
 	s.wantText(t, v.View(s.frame), "5 of 32 GPUs free NVIDIA-H100-80GB-HBM3 nvidia.com/gpu on 4 nodes Total 32 Held 20 Unavailable 7 Free 5 Largest Pod that fits 4 ",
 		"A ms/llama-70b chat 12 B job/finetune research 4 C ms/qwen3-coder chat idle 2 D vllm/embeddings chat 2 ",
 		"gpu-0 A llama-70b gpu-1 A llama-70b C qwen3-coder D embeddings 1 free gpu-2 B finetune 4 free gpu-3 cordoned D embeddings 7 unavailable Waiting",
-		"job/sweep research not scheduled · 120m 1 Pod with 6 ", "ms/mistral chat asleep until its turn · 20s", "ms/deepseek chat not scheduled · 5m 3 Pods with 8 nvidia.com/gpu each")
+		"job/sweep research not scheduled · 120m 1 Pod with 6 ", "ms/mistral chat waiting to be swapped in · 20s", "ms/deepseek chat not scheduled · 5m 3 Pods with 8 nvidia.com/gpu each")
 	html := s.html(t, v.View(s.frame))
 	if strings.Count(html, `href="/models/`) != 1 || !strings.Contains(html, `href="/models/chat/ms/llama-70b"`) {
 		t.Errorf("only the model that the console covers should have a link:\n%s", html)
@@ -32,9 +32,9 @@ func TestGPUsOfFourNodes(t *testing.T) {
 	}
 
 	v.Holder = "chat/vllm/embeddings"
-	s.wantText(t, v.View(s.frame), "Only the nodes of chat/vllm/embeddings are shown.* chat 2 gpu-1 .* 1 free gpu-3 ")
+	s.wantText(t, v.View(s.frame), "Showing only the nodes that chat/vllm/embeddings uses.* chat 2 gpu-1 .* 1 free gpu-3 ")
 	v.Holder = "<b>nobody"
-	s.wantText(t, v.View(s.frame), "Only the nodes of &lt;b&gt;nobody are shown.* chat 2 Waiting")
+	s.wantText(t, v.View(s.frame), "Showing only the nodes that &lt;b&gt;nobody uses.* chat 2 Waiting")
 }
 
 func TestGPUsOfAThousandNodes(t *testing.T) {
@@ -52,12 +52,12 @@ func TestGPUsOfAThousandNodes(t *testing.T) {
 func TestGPUsThatAreNotKnown(t *testing.T) {
 	s, in := gpuScene(), gpustest.Small().Input()
 	in.AllPods, in.Namespace = false, "chat"
-	s.wantText(t, GPUs{Census: census.Of(in)}.View(s.frame), "GPUs It is unknown how many GPUs are free.* Only namespace chat is counted",
+	s.wantText(t, GPUs{Census: census.Of(in)}.View(s.frame), "GPUs The number of free GPUs is unknown.* Only namespace chat is counted",
 		"Total 32 Held, at least 20 Free unknown Largest Pod that fits unknown", "D embeddings 1 unknown gpu-2")
 	in.Cluster = nil
 	s.wantText(t, GPUs{Census: census.Of(in)}.View(s.frame), "Total unknown", "D embeddings gpu-2")
 
-	s.wantText(t, GPUs{Census: census.Of((&gpustest.Cluster{}).Input())}.View(s.frame), "No node offers a GPU.* Nothing waits for GPUs")
+	s.wantText(t, GPUs{Census: census.Of((&gpustest.Cluster{}).Input())}.View(s.frame), "No nodes report GPUs.* No workloads are waiting for GPUs")
 	s.wantText(t, GPUs{Err: recent.ErrPending}.View(s.frame), "Counting the GPUs")
-	s.wantText(t, GPUs{Err: errors.New("list nodes: timeout")}.View(s.frame), "cannot be counted List nodes: timeout")
+	s.wantText(t, GPUs{Err: errors.New("list nodes: timeout")}.View(s.frame), " List nodes: timeout")
 }

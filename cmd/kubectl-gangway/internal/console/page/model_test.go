@@ -24,11 +24,11 @@ func TestAModelSaysWhatItIsAndHasALog(t *testing.T) {
 	v := s.model("deepseek-v3")
 	v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, podlog.Wish{Pod: "deepseek-v3-0-decode-0-1"})
 	v.Log.Tail = podlog.Tail{Lines: []podlog.Line{{Text: "<b>loading"}}, HasEarlier: true}
-	s.wantText(t, v.View(s.frame), `For earlier lines: kubectl logs deepseek-v3-0-decode-0-1 -c \S+ -n \S+ &lt;b&gt;loading`,
-		"What it is after the rollout Role prefill 2 Pods in each ServingGroup .* Image registry.example/llm:2 GPUs 4 nvidia.com/gpu for each Pod .*Workers of role decode 3 Pods")
+	s.wantText(t, v.View(s.frame), `To see earlier lines, run: kubectl logs deepseek-v3-0-decode-0-1 -c \S+ -n \S+ &lt;b&gt;loading`,
+		"Configuration after the rollout Role prefill 2 Pods in each ServingGroup .* Image registry.example/llm:2 GPUs 4 nvidia.com/gpu per Pod .*Workers of role decode 3 Pods")
 
 	v.Log.Tail = podlog.Tail{Err: apierrors.NewForbidden(corev1.Resource("pods"), v.Log.Pod, errors.New("no"))}
-	s.wantText(t, v.View(s.frame), "You may not read this log. That takes the right to get pods/log in namespace "+v.Namespace)
+	s.wantText(t, v.View(s.frame), "You do not have permission to read this log. You need get access to pods/log in namespace "+v.Namespace)
 }
 
 func TestEventsThatBeginAlikeStayWhole(t *testing.T) {

@@ -35,7 +35,7 @@ func (s *scene) wantText(t *testing.T, v View, patterns ...string) {
 func TestModels(t *testing.T) {
 	s := newScene(t)
 	s.wantText(t, s.models().View(s.frame), `^\(2\) Models .* 2 of 6 models need attention`, "GPUs 218 serving, of 260 requested",
-		"Cache hits deepseek-v3 .* Rollout stalled 5 /6 240 .* the rollout has made no progress for 30m0s.* ServingGroups have revision \\S+ You can look at the Pods of the new revision",
+		"Cache hits deepseek-v3 .* Rollout stalled 5 /6 240 .* the rollout has made no progress for 30m0s.* ServingGroups are at revision \\S+ You can check the Pods of the new revision",
 		`mistral-small .* Image pull failed 1 /2 4 \d+ \d+ \d+ms \d+% Pod .* You can correct the image or the pull secret embeddings`)
 
 	s.frame.Models = s.frame.Models[2:3]
@@ -44,10 +44,10 @@ func TestModels(t *testing.T) {
 	latest.ErrorsPerSecond = latest.RequestsPerSecond / 4
 	s.wantText(t, s.models().View(s.frame), "All models are ready, but 25% of the requests fail .* Ready 25% fail")
 	latest.RefusedPerSecond = latest.RequestsPerSecond / 2
-	s.wantText(t, s.models().View(s.frame), "Ready 25% fail 50% get 4xx")
+	s.wantText(t, s.models().View(s.frame), "Ready 25% fail 50% return 4xx")
 
 	s.traffic.Err = errors.New("the control plane is gone")
-	s.wantText(t, s.models().View(s.frame), "The traffic is that of "+clock(s.frame.Now)+": the control plane is gone")
+	s.wantText(t, s.models().View(s.frame), "Traffic was last updated at "+clock(s.frame.Now)+": the control plane is gone")
 }
 
 func TestTheGPUsOfAModelIncludeItsSurge(t *testing.T) {
@@ -71,13 +71,13 @@ func TestReadyModelsAreNoComfortWithoutGangway(t *testing.T) {
 	f := fixture.New(t, single("llm", 1)).Converge()
 	f.Leader = &coordinationv1.Lease{Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(f.Now.Add(-time.Hour)))}}
 	s.add(t, f)
-	s.wantText(t, s.models().View(s.frame), "Gangway is not running, so these states may be old No replica has renewed Lease .* kubectl get pods")
+	s.wantText(t, s.models().View(s.frame), "Gangway is not running, so these states may be out of date No manager replica has renewed Lease .* kubectl get pods")
 
 	f.Pod("llm-0-server-0-0").Starting(f.Now).Waiting("ImagePullBackOff", "no such image")
 	f.Reconcile()
 	s.frame.Models = nil
 	s.add(t, f)
-	s.wantText(t, s.models().View(s.frame), "No replica has renewed Lease .* Image pull failed .* You can correct the image")
+	s.wantText(t, s.models().View(s.frame), "No manager replica has renewed Lease .* Image pull failed .* You can correct the image")
 }
 
 func TestAModelInAStalledRollout(t *testing.T) {
@@ -87,7 +87,7 @@ func TestAModelInAStalledRollout(t *testing.T) {
 	for _, sequences := range []int{3, 4} { // It is on two Gateways.
 		v.Backends = append(v.Backends, adminapi.Backend{Load: []adminapi.ServerLoad{{Server: "[fd00::1]:80", Sequences: sequences, Avoided: sequences == 3}}})
 	}
-	s.wantText(t, v.View(s.frame), "Why the rollout has made no progress .* 0 of 6 .* 60 Pods 50 ready, earlier revision 10 without a node deepseek-v3-0", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
+	s.wantText(t, v.View(s.frame), "Why the rollout has made no progress .* 0 of 6 .* 60 Pods 50 ready, earlier revision 10 not scheduled deepseek-v3-0", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
 		"open sequences deepseek-v3-0-decode-0-0 avoided 7 ")
 }
 
@@ -96,7 +96,7 @@ func TestOnlyTheFirstOfManyModelsHaveARow(t *testing.T) {
 	for i := range 500 {
 		s.frame.Models = append(s.frame.Models, fleet.NewModel(single(fmt.Sprintf("model-%03d", i), 1).Obj()))
 	}
-	s.wantText(t, Models{}.View(s.frame), "model-099 [^0-9]* 0 /1 2 [^0-9]* These are the first 100. Show all 500$")
+	s.wantText(t, Models{}.View(s.frame), "model-099 [^0-9]* 0 /1 2 [^0-9]* Showing the first 100. Show all 500$")
 	s.wantText(t, Models{ShowsAll: true}.View(s.frame), "model-499")
 	s.wantText(t, Models{Filter: "499 new"}.View(s.frame), "Cache hits model-499 ")
 }
@@ -112,7 +112,7 @@ func TestUsage(t *testing.T) {
 		gateways = append(gateways, g)
 	}
 	v := Usage{Month: spending.Month.Start(s.frame.Now), Sums: Sums{ByDay: gateways, ByClient: gateways, ByModel: gateways, Failures: errors.New("c/llm is gone")}}
-	s.wantText(t, v.View(s.frame), "Usage in February 2026 ‹ Earlier The sums are not complete: c/llm is gone Cost 2,400.00 .* Requests 3,000 .* 4M 25% from the cache",
+	s.wantText(t, v.View(s.frame), "Usage in February 2026 ‹ Earlier The totals are incomplete: c/llm is gone Cost 2,400.00 .* Requests 3,000 .* 4M 25% from the prefix cache",
 		"Budgets &lt;b&gt;eve spent 1200.00 of 1000 this month · Gateway a/llm", "&lt;b&gt;eve Gateway b/llm 1,500 2M 25% 1M 1,200.00")
 	if html := s.html(t, v.View(s.frame)); !strings.Contains(html, `title="February 3: 2,400.00"`) || strings.Contains(html, "March") {
 		t.Errorf("the days are wrong:\n%s", html)

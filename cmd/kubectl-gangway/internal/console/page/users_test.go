@@ -38,12 +38,12 @@ func TestTheUsersOfAClient(t *testing.T) {
 	}
 
 	v := Users{Usage: usage, Client: ClientOf(link.Query())}
-	s.wantText(t, v.View(s.frame), "Cost 10,062.00 .* Requests 10,001 ", "Budgets &lt;b&gt;eve spent 20.00 of 20 this month .* and 9,992 that are less full",
-		`Cost \(none\) .* 30.00 &lt;b&gt;eve .* &#34;\(none\)&#34; .* &#34;a\\nb&#34; .* and 9,951 that have used less`)
+	s.wantText(t, v.View(s.frame), "Cost 10,062.00 .* Requests 10,001 ", "Budgets &lt;b&gt;eve spent 20.00 of 20 this month .* and 9,992 more with lower utilization",
+		`Cost \(none\) .* 30.00 &lt;b&gt;eve .* &#34;\(none\)&#34; .* &#34;a\\nb&#34; .* and 9,951 more with lower usage`)
 	v.Filter = "USER-9996"
 	s.wantText(t, v.View(s.frame), "Requests 10,001 .* Budgets user-9996 5% 1.00 of 20 this month Users .* Cost user-9996 1 10 0% 0 1.00 [A-Z]")
 	s.frame.Now = s.frame.Now.AddDate(0, 1, 0)
-	s.wantText(t, v.View(s.frame), "for each request Users ") // An earlier month has no budgets.
+	s.wantText(t, v.View(s.frame), "per request Users ") // An earlier month has no budgets.
 	v.Filter = "nobody"
 	s.wantText(t, v.View(s.frame), "No user matches")
 }

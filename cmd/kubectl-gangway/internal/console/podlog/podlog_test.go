@@ -60,16 +60,16 @@ func TestChoose(t *testing.T) {
 		wish Wish
 		want string
 	}{
-		{all, Wish{}, "d-crashed engine once: This run has ended with exit code 1, and the container waits"},
+		{all, Wish{}, "d-crashed engine once: This run exited with code 1, and the container is waiting to"},
 		{append(all[:5:5], job), Wish{}, "job engine follows"},
 		{all[:4], Wish{}, "c-downloading download follows"},
-		{all[:3], Wish{}, "a-ready engine follows: The container has been restarted"},
-		{all, Wish{Pod: "a-ready", Container: "engine", IsPrevious: true}, "a-ready engine previous once: This is the previous run, which has ended with exit code 137"},
-		{all, Wish{Pod: "a-ready", Container: "download", IsPrevious: true}, "a-ready download once: This run has ended with exit code 0."},
+		{all[:3], Wish{}, "a-ready engine follows: The container restarted"},
+		{all, Wish{Pod: "a-ready", Container: "engine", IsPrevious: true}, "a-ready engine previous once: This is the previous run, which exited with code 137"},
+		{all, Wish{Pod: "a-ready", Container: "download", IsPrevious: true}, "a-ready download once: This run exited with code 0."},
 		{all, Wish{Pod: "a-ready", Container: "gone", IsPrevious: true}, "a-ready engine follows"},
-		{all, Wish{Pod: "b-pending"}, "b-pending download none: The Pod has no node yet"},
+		{all, Wish{Pod: "b-pending"}, "b-pending download none: The Pod is not scheduled yet"},
 		{all, Wish{Pod: "c-downloading", Container: "engine"}, "c-downloading engine none: The container has not started yet"},
-		{all[:2], Wish{Pod: "../other"}, `a-ready engine follows: The model has no Pod "../other"`},
+		{all[:2], Wish{Pod: "../other"}, `a-ready engine follows: The model no longer has a Pod named "../other"`},
 	} {
 		c := Choose(tc.pods, tc.wish)
 		got := c.Pod + " " + c.Container

@@ -150,9 +150,9 @@ func TestWaitersForAQuotaOrAQueue(t *testing.T) {
 	}
 	slices.Sort(got)
 	if err := gangwaytesting.Equal([]string{
-		"ms/a waits for its quota: 2 gangs of 1 Pod with 2 nvidia.com/gpu = 4",
-		"ms/b waits for queue default: 1 Pod with 2 nvidia.com/gpu = 2",
-		"vllm/c waits for its quota: 2 Pods with 2 nvidia.com/gpu each = 4",
+		"ms/a waiting for quota: 2 gangs of 1 Pod with 2 nvidia.com/gpu = 4",
+		"ms/b waiting for queue default: 1 Pod with 2 nvidia.com/gpu = 2",
+		"vllm/c waiting for quota: 2 Pods with 2 nvidia.com/gpu each = 4",
 	}, got); err != nil {
 		t.Error(err)
 	}

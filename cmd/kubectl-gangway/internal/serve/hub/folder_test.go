@@ -40,11 +40,11 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"":                     "not JSON in line 1",
-		"{\n\"a\": 1,\n}":      "not JSON in line 3",
-		"{'a': True}":          "not JSON in line 1",
-		"<!doctype html>\x1b[": "not JSON in line 1",
-		"[1]":                  "no JSON object",
+		"":                     "not valid JSON (line 1)",
+		"{\n\"a\": 1,\n}":      "not valid JSON (line 3)",
+		"{'a': True}":          "not valid JSON (line 1)",
+		"<!doctype html>\x1b[": "not valid JSON (line 1)",
+		"[1]":                  "not a JSON object",
 	} {
 		_, err := ReadFolder(folderWith(t, map[string]string{"config.json": text}))
 		wantError(t, err, `config.json" is `+want+": correct it")
@@ -90,7 +90,7 @@ func TestSizesInAFolder(t *testing.T) {
 
 func TestErrorNamesTheFileOfTheHub(t *testing.T) {
 	for _, file := range []string{"config.json", "tokenizer_config.json", "chat_template.jinja"} {
-		for want, status := range map[string]int{"status 500": http.StatusInternalServerError, "accept its terms": http.StatusForbidden, "is not JSON": http.StatusOK} {
+		for want, status := range map[string]int{"status 500": http.StatusInternalServerError, "accept the model's terms": http.StatusForbidden, "is not valid JSON": http.StatusOK} {
 			if status == http.StatusOK && file == TemplateFile {
 				continue // Any text is a template.
 			}

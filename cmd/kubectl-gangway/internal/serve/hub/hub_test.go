@@ -63,9 +63,9 @@ func TestNames(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"org/../api":                      "is no name",
-		"org/'model'\x1b[2J":              "is no name",
-		token:                             "put the token into HF_TOKEN",
+		"org/../api":                      "is not a valid model name",
+		"org/'model'\x1b[2J":              "is not a valid model name",
+		token:                             "put the token in HF_TOKEN",
 		"https://other.example/org/model": "set HF_ENDPOINT",
 		"https://huggingface.co/datasets/org/data": "datasets",
 	} {
@@ -136,17 +136,17 @@ func TestBrokenHubs(t *testing.T) {
 		}
 	}
 	for want, handler := range map[string]http.HandlerFunc{
-		"status 503; try again":      answer(http.StatusServiceUnavailable, "\x1b[2J"+token),
-		"limits your requests":       answer(http.StatusTooManyRequests, ""),
-		"an answer is not JSON":      answer(http.StatusOK, "<html>Sign in"),
-		"is not JSON; try again":     answer(http.StatusOK, strings.Repeat("[", 20000)+strings.Repeat("]", 20000)),
-		"not answer as Hugging Face": answer(http.StatusOK, `{"sha": "../../other"}`),
-		"redirects in a circle":      func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, r.URL.Path, http.StatusFound) },
-		"does not answer as": func(w http.ResponseWriter, _ *http.Request) {
+		"status 503; try again":          answer(http.StatusServiceUnavailable, "\x1b[2J"+token),
+		"is rate limiting your requests": answer(http.StatusTooManyRequests, ""),
+		"a response is not JSON":         answer(http.StatusOK, "<html>Sign in"),
+		"is not JSON; try again":         answer(http.StatusOK, strings.Repeat("[", 20000)+strings.Repeat("]", 20000)),
+		"not match the Hugging Face":     answer(http.StatusOK, `{"sha": "../../other"}`),
+		"redirects in a loop":            func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, r.URL.Path, http.StatusFound) },
+		"does not match the": func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Link", `<?cursor=again>; rel="next"`)
 			fmt.Fprintf(w, `{"sha": "%040d"}`, 0)
 		},
-		"more than 16 MiB": func(w http.ResponseWriter, _ *http.Request) {
+		"larger than 16 MiB": func(w http.ResponseWriter, _ *http.Request) {
 			for range 100 {
 				_, _ = w.Write(bytes.Repeat([]byte(" "), 1<<20))
 			}
@@ -159,7 +159,7 @@ func TestBrokenHubs(t *testing.T) {
 	slow := hubAt(t, serve(t, func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }), token)
 	slow.Timeout = time.Millisecond
 	_, err := slow.Read(t.Context(), name)
-	wantError(t, err, "has not answered within 1ms; try again")
+	wantError(t, err, "did not respond within 1ms; try again")
 
 	_, err = hubAt(t, "http://"+gangwaytesting.FreeAddress(t), token).Read(t.Context(), name)
 	wantError(t, err, "connection refused; try again, or set HF_ENDPOINT")

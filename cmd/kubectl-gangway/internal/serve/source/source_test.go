@@ -35,17 +35,17 @@ func TestURLs(t *testing.T) {
 
 func TestBadURLs(t *testing.T) {
 	for want, texts := range map[string][]string{
-		"is unknown":          {"abfss://SECRET@account/model", "file:///models", "docker://a/b"},
-		"has quotes":          {`"s3://a/b"`, `'pvc://a/b'`, "“s3://a/b”", `s3://a/b"`, `s3://"a"/b`},
-		"two slashes":         {"s3:/id:SECRET@a/b", "pvc:///a"},
-		"key into a Secret":   {"s3://id:SECRET@a/b", "s3://id:SE/CRET+SECRET@a", "gs://SECRET@a", "az://a/b?sig=SECRET", "oci://me:SECRET@registry.example/a" + sum},
-		"stands for a":        {"s3://a/$(SECRET)", "pvc://a/${SECRET}", "oci://a:$SECRET"},
-		"type it again":       {`pvc://a\b`, "s3://a/*", "s3://a/b\x1b[2J", "s3://a/b\nc", "s3://a/\u200bb", "s3://a/\xff"},
-		"name of a bucket":    {"s3://", "s3://id:SECRET/b", "s3://minio:9000/a/b"},
-		"PersistentVolume":    {"pvc://", "pvc://Models/a"},
-		"reference of an":     {"oci://", "oci://registry.example/SECRET:3", "oci://a:3/models/b:4:5"},
-		"plain path":          {"pvc://a/../etc", "s3://a//b", "oci://a:3//./b"},
-		"name the folder tha": {"s3://a/b/model.safetensors", "s3://a/model.tar.gz", "pvc://a/config.json"},
+		"is unknown":            {"abfss://SECRET@account/model", "file:///models", "docker://a/b"},
+		"contains quotes":       {`"s3://a/b"`, `'pvc://a/b'`, "“s3://a/b”", `s3://a/b"`, `s3://"a"/b`},
+		"two slashes":           {"s3:/id:SECRET@a/b", "pvc:///a"},
+		"key in a Secret":       {"s3://id:SECRET@a/b", "s3://id:SE/CRET+SECRET@a", "gs://SECRET@a", "az://a/b?sig=SECRET", "oci://me:SECRET@registry.example/a" + sum},
+		"indicates a":           {"s3://a/$(SECRET)", "pvc://a/${SECRET}", "oci://a:$SECRET"},
+		"type it again":         {`pvc://a\b`, "s3://a/*", "s3://a/b\x1b[2J", "s3://a/b\nc", "s3://a/\u200bb", "s3://a/\xff"},
+		"a bucket name":         {"s3://", "s3://id:SECRET/b", "s3://minio:9000/a/b"},
+		"PersistentVolume":      {"pvc://", "pvc://Models/a"},
+		"valid image reference": {"oci://", "oci://registry.example/SECRET:3", "oci://a:3/models/b:4:5"},
+		"normalized path":       {"pvc://a/../etc", "s3://a//b", "oci://a:3//./b"},
+		"specify the directory": {"s3://a/b/model.safetensors", "s3://a/model.tar.gz", "pvc://a/config.json"},
 	} {
 		for _, text := range texts {
 			if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "SECRET") {

@@ -1,39 +1,39 @@
 # deepseek-ai/DeepSeek-V3.1, for chat. Written by kubectl gangway serve.
-# Note: the experts exchange data between the nodes for each token, which is slow without RDMA: add the resource of your
-# device plugin to the manifest
+# Note: the experts exchange data between nodes for every token, which is slow without RDMA: add your RDMA device
+# plugin's resource to the manifest
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
   name: deepseek-v3-1
   namespace: team
 spec:
-  # The cluster has Volcano.
+  # Volcano is installed in the cluster.
   schedulerName: volcano
-  # The plugin adds the command, the port and the probes.
+  # The Pod plugin adds the engine's command, port, and probes.
   plugins: [{name: sglang}]
   # 641.3 GiB, downloaded once to the claim models.
   weights:
     model: deepseek-ai/DeepSeek-V3.1
-    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the commit that main has now.
+    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the current commit of main.
     claimName: models
-  # Requests need no API key. The Gateway's Service is a ClusterIP.
+  # Requests do not need an API key. The Gateway's Service has the type ClusterIP.
   gatewayRef:
     name: llm
     sectionName: http
     host: llm.team.internal
     models: [deepseek-ai/DeepSeek-V3.1]
-    paths: [/v1] # The engine's other paths stay closed.
+    paths: [/v1] # The engine's other paths are not exposed.
   recoveryPolicy: RoleRecreate # If one Pod fails, all Pods of its replica are recreated.
-  # A rollout lets each new replica serve for this long before it goes on, so that failing requests can show.
+  # Each new replica must serve for this long before a rollout continues, which gives failures time to appear.
   minReadySeconds: 60
   template:
-    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another node.
     roles:
     - name: server
-      workerReplicas: 1 # A replica takes 2 nodes.
+      workerReplicas: 1 # Each replica spans 2 nodes.
       entryTemplate:
         spec:
-          # The estimate holds for these nodes.
+          # The memory estimate applies to these nodes.
           nodeSelector:
             nvidia.com/gpu.memory: "81559"
             pool: "80"
@@ -41,7 +41,7 @@ spec:
           - name: sglang
             image: lmsysorg/sglang:v1.0.1
             args:
-            # Each GPU is a rank with its own requests and cache, and has a part of the experts.
+            # Each GPU is a data-parallel rank with its own requests, its own KV cache, and a subset of the experts.
             - --tensor-parallel-size=16
             - --attn-dp-size=16
             - --ep-size=16
@@ -50,9 +50,9 @@ spec:
             - --tool-call-parser=deepseekv31
             - --reasoning-parser=deepseek-v3
             env:
-            - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
-            # An estimate: 922.4 GiB of weights + 17.2 GiB of cache for 16384 tokens on each rank + 24 GiB for the
-            # engine = 963.6 GiB, where 16 x 79.6 GiB give 1172.4 GiB.
+            - {name: HF_ENDPOINT, value: https://mirror.example.com} # Also used to download the weights.
+            # Estimate: 922.4 GiB of weights + 17.2 GiB of KV cache for 16384 tokens on each rank + 24 GiB for the
+            # engine = 963.6 GiB, where 16 x 79.6 GiB provide 1172.4 GiB.
             resources:
               requests:
                 cpu: "8"

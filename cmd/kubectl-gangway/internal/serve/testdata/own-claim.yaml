@@ -5,26 +5,26 @@ metadata:
   name: support-8b
   namespace: team
 spec:
-  # The cluster has Volcano.
+  # Volcano is installed in the cluster.
   schedulerName: volcano
-  # The plugin adds the command, the port and the probes.
+  # The Pod plugin adds the engine's command, port, and probes.
   plugins: [{name: vllm}]
-  # Requests need no API key. The Gateway's Service is a ClusterIP.
+  # Requests do not need an API key. The Gateway's Service has the type ClusterIP.
   gatewayRef:
     name: llm
     sectionName: http
     host: llm.team.internal
     models: [support-8b]
-    paths: [/v1] # The engine's other paths stay closed.
-  # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
+    paths: [/v1] # The engine's other paths are not exposed.
+  # After a crash, the kubelet restarts the engine in the same Pod, which keeps its files.
   recoveryPolicy: None
-  # After a change, the old Pods serve until the new ones are Ready. That needs room for one more replica.
+  # In a rolling update, old Pods serve until new ones are Ready. This needs capacity for one more replica.
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
-  # A rollout lets each new replica serve for this long before it goes on, so that failing requests can show.
+  # Each new replica must serve for this long before a rollout continues, which gives failures time to appear.
   minReadySeconds: 60
   template:
-    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another node.
     roles:
     - name: server
       entryTemplate:
@@ -32,7 +32,7 @@ spec:
           volumes:
           - name: weights
             persistentVolumeClaim: {claimName: models, readOnly: true}
-          # The estimate holds for these nodes.
+          # The memory estimate applies to these nodes.
           nodeSelector:
             nvidia.com/gpu.memory: "81559"
             pool: "80"
@@ -42,7 +42,7 @@ spec:
             args:
             # 15.3 GiB, read from the claim models.
             - /mnt/weights/tuned/support-8b
-            # vLLM takes the longest context that fits.
+            # vLLM uses the largest context window that fits in memory.
             - --max-model-len=auto
             # The parsers for Qwen3.
             - --enable-auto-tool-choice
@@ -51,9 +51,9 @@ spec:
             volumeMounts:
             - {name: weights, mountPath: /mnt/weights, readOnly: true}
             env:
-            - {name: HF_HUB_OFFLINE, value: "1"} # The engine does not look for a missing file on the hub.
-            # An estimate: 15.3 GiB of weights + 2.3 GiB of cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
-            # where 1 x 79.6 GiB give 73.3 GiB.
+            - {name: HF_HUB_OFFLINE, value: "1"} # Stops the engine from looking for missing files on the Hugging Face Hub.
+            # Estimate: 15.3 GiB of weights + 2.3 GiB of KV cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
+            # where 1 x 79.6 GiB provide 73.3 GiB.
             resources:
               requests:
                 cpu: "1"

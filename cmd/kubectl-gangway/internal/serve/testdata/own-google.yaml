@@ -5,26 +5,26 @@ metadata:
   name: support-8b
   namespace: team
 spec:
-  # The cluster has Volcano.
+  # Volcano is installed in the cluster.
   schedulerName: volcano
-  # The plugin adds the command, the port and the probes.
+  # The Pod plugin adds the engine's command, port, and probes.
   plugins: [{name: vllm}]
-  # Requests need no API key. The Gateway's Service is a ClusterIP.
+  # Requests do not need an API key. The Gateway's Service has the type ClusterIP.
   gatewayRef:
     name: llm
     sectionName: http
     host: llm.team.internal
     models: [support-8b]
-    paths: [/v1] # The engine's other paths stay closed.
-  # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
+    paths: [/v1] # The engine's other paths are not exposed.
+  # After a crash, the kubelet restarts the engine in the same Pod, which keeps its files.
   recoveryPolicy: None
-  # After a change, the old Pods serve until the new ones are Ready. That needs room for one more replica.
+  # In a rolling update, old Pods serve until new ones are Ready. This needs capacity for one more replica.
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
-  # A rollout lets each new replica serve for this long before it goes on, so that failing requests can show.
+  # Each new replica must serve for this long before a rollout continues, which gives failures time to appear.
   minReadySeconds: 60
   template:
-    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another node.
     roles:
     - name: server
       entryTemplate:
@@ -33,7 +33,7 @@ spec:
           volumes:
           - name: bucket-key
             secret: {secretName: google}
-          # The estimate holds for these nodes.
+          # The memory estimate applies to these nodes.
           nodeSelector:
             nvidia.com/gpu.memory: "81559"
             pool: "80"
@@ -41,9 +41,9 @@ spec:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
             args:
-            # 15.3 GiB, streamed from the bucket at each start.
+            # 15.3 GiB, streamed from the bucket at every startup.
             - gs://models/support-8b
-            # vLLM takes the longest context that fits.
+            # vLLM uses the largest context window that fits in memory.
             - --max-model-len=auto
             # The parsers for Qwen3.
             - --enable-auto-tool-choice
@@ -52,10 +52,10 @@ spec:
             volumeMounts:
             - {name: bucket-key, mountPath: /var/run/secrets/bucket, readOnly: true}
             env:
-            - {name: RUNAI_STREAMER_MEMORY_LIMIT, value: "0"} # A buffer for the largest tensor. The default takes up to 40 GB for each GPU.
+            - {name: RUNAI_STREAMER_MEMORY_LIMIT, value: "0"} # Sizes the buffer for the largest tensor. The default uses up to 40 GB per GPU.
             - {name: GOOGLE_APPLICATION_CREDENTIALS, value: /var/run/secrets/bucket/key.json}
-            # An estimate: 15.3 GiB of weights + 2.3 GiB of cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
-            # where 1 x 79.6 GiB give 73.3 GiB.
+            # Estimate: 15.3 GiB of weights + 2.3 GiB of KV cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
+            # where 1 x 79.6 GiB provide 73.3 GiB.
             resources:
               requests:
                 cpu: "1"

@@ -5,35 +5,35 @@ metadata:
   name: qwen3-8b
   namespace: team
 spec:
-  # The cluster has Volcano.
+  # Volcano is installed in the cluster.
   schedulerName: volcano
-  # The plugin adds the command, the port and the probes.
+  # The Pod plugin adds the engine's command, port, and probes.
   plugins: [{name: vllm}]
-  # 15.3 GiB, downloaded once for each node.
+  # 15.3 GiB, downloaded once per node.
   weights:
     model: Qwen/Qwen3-8B
-    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the commit that main has now.
+    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the current commit of main.
     hostPath: /mnt/models
-  # Requests need no API key. The Gateway's Service is a ClusterIP.
+  # Requests do not need an API key. The Gateway's Service has the type ClusterIP.
   gatewayRef:
     name: llm
     sectionName: http
     host: llm.team.internal
     models: [Qwen/Qwen3-8B]
-    paths: [/v1] # The engine's other paths stay closed.
-    # After 30 seconds without a request, the model gives its GPUs to another model with yieldSeconds that needs them.
-    # Otherwise it stays awake for a day. A request waits up to holdSeconds for its turn and the start.
+    paths: [/v1] # The engine's other paths are not exposed.
+    # After 30 seconds without a request, the model yields its GPUs if another model with yieldSeconds needs them.
+    # Otherwise it scales to zero after a day. Requests are buffered for up to holdSeconds while it is swapped in.
     scaleToZero: {idleSeconds: 86400, yieldSeconds: 30, holdSeconds: 600}
-    drainSeconds: 5 # A Pod that stops keeps its GPUs for this long. The default is 30.
-  # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
+    drainSeconds: 5 # A terminating Pod keeps its GPUs for this long. The default is 30.
+  # After a crash, the kubelet restarts the engine in the same Pod, which keeps its files.
   recoveryPolicy: None
   template:
-    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another.
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another node.
     roles:
     - name: server
       entryTemplate:
         spec:
-          # The estimate holds for these nodes.
+          # The memory estimate applies to these nodes.
           nodeSelector:
             nvidia.com/gpu.memory: "81559"
             pool: "80"
@@ -41,16 +41,16 @@ spec:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
             args:
-            # vLLM takes the longest context that fits.
+            # vLLM uses the largest context window that fits in memory.
             - --max-model-len=auto
             # The parsers for Qwen3.
             - --enable-auto-tool-choice
             - --tool-call-parser=hermes
             - --reasoning-parser=qwen3
             env:
-            - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
-            # An estimate: 15.3 GiB of weights + 2.3 GiB of cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
-            # where 1 x 79.6 GiB give 73.3 GiB.
+            - {name: HF_ENDPOINT, value: https://mirror.example.com} # Also used to download the weights.
+            # Estimate: 15.3 GiB of weights + 2.3 GiB of KV cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
+            # where 1 x 79.6 GiB provide 73.3 GiB.
             resources:
               requests:
                 cpu: "1"

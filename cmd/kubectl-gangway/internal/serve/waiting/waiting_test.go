@@ -30,15 +30,15 @@ func TestChangeOfARunningModel(t *testing.T) {
 		note, refusal          string
 	}{
 		"room for the surge":            {held: "0", gpus: "4", replicas: 1},
-		"no room for the surge":         {held: "4", gpus: "4", replicas: 1, refusal: "pod/other holds 4; add --allow-downtime to stop an old replica first"},
+		"no room for the surge":         {held: "4", gpus: "4", replicas: 1, refusal: "pod/other is using 4; add --allow-downtime to stop an old replica first"},
 		"the user accepts a downtime":   {held: "4", gpus: "4", replicas: 1, allowsDowntime: true},
 		"no Pod changes":                {held: "4", replicas: 1},
 		"a further replica":             {held: "4", replicas: 2, note: "the model must wait for GPUs"},
-		"a further replica and a surge": {held: "0", gpus: "4", replicas: 2, refusal: "beside the old Pods"},
-		"no room at the end":            {held: "4", gpus: "8", replicas: 1, refusal: "--allow-downtime to stop the old Pods all the same"},
+		"a further replica and a surge": {held: "0", gpus: "4", replicas: 2, refusal: "in addition to the old Pods"},
+		"no room at the end":            {held: "4", gpus: "8", replicas: 1, refusal: "--allow-downtime to stop the old Pods anyway"},
 		"the user accepts the wait":     {held: "4", gpus: "8", replicas: 1, allowsDowntime: true, note: "the model must wait for GPUs"},
 		"no quota for the surge":        {held: "0", gpus: "4", replicas: 1, quota: "quota team has 0 left", refusal: "quota team has 0 left; add --allow-downtime"},
-		"other namespaces are hidden":   {held: "0", gpus: "4", replicas: 1, hidden: true, note: "if it waits, run the command again with --allow-downtime"},
+		"other namespaces are hidden":   {held: "0", gpus: "4", replicas: 1, hidden: true, note: "rollout stalls, run the command again with --allow-downtime"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			role := func(gpus string) *gangwaytesting.RoleWrapper { return gangwaytesting.MakeRole("a").Request(gpu, gpus) }

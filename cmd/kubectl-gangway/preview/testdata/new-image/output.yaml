@@ -12,7 +12,7 @@ objects:
       availableReplicas: 3
       conditions:
       - lastTransitionTime: "2026-10-01T12:01:00Z"
-        message: no ServingGroup waits for revision llama-7bf9cbdc75
+        message: no ServingGroup is waiting for revision llama-7bf9cbdc75
         observedGeneration: 2
         reason: UpToDate
         status: "False"
