@@ -29,7 +29,7 @@ func TestTokenPolicyValidation(t *testing.T) {
 		{"tokensPerMinute: null, requestsPerMinute: null", valid},
 		{"tokensPerMinute: null, requestsPerMinute: null, apiKeys: null", "has no effect: set apiKeys, jwt, allowedClients,"},
 		{"tokensPerMinute: null, requestsPerMinute: null, apiKeys: null, allowedClients: [support]", valid},
-		{"allowedClients: []", "name a client, or remove this field to allow all"},
+		{"allowedClients: []", "list a client, or remove this field to allow all"},
 		{"allowedClients: ['']", "spec.allowedClients[0]"},
 		{"allowedClients: [a, a]", "Duplicate value"},
 		{"tokensPerMinute: null, requestsPerMinute: null, burst: 2", "needs tokensPerMinute"},
@@ -86,7 +86,7 @@ func TestTokenPolicyValidation(t *testing.T) {
 		{"burst: 5000", "must be a factor"},
 		{"tokensPerHour: 0", "spec.tokensPerHour"},
 		{"queue: {}", "needs onLimit: queue"},
-		{"targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: chat}]", "name its HTTPRoute"},
+		{"targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: chat}]", "target its HTTPRoute"},
 	} {
 		policy := read(t, "../config/samples/policies/tokenpolicy.yaml")
 		policy.SetNamespace(namespace)

@@ -199,7 +199,7 @@ func TestHostOfAnotherObjectIsWarning(t *testing.T) {
 		if err := c.Create(t.Context(), v.DeepCopy(), client.DryRunAll); err != nil {
 			return err
 		}
-		want := []string{`spec.gatewayRef.host: another object has the same host on the same listener; the first on the host gets the traffic; "shared.example.com" is the host of an object in another namespace: use another host or listener, or set models and ask its owner to add "` + infra + `" to gatewayRef.allowedNamespaces`}
+		want := []string{`spec.gatewayRef.host: another object uses the same host and listener, and the first to claim the host receives the traffic; "shared.example.com" is already used by an object in another namespace: use another host or listener, or set models and ask its owner to add "` + infra + `" to gatewayRef.allowedNamespaces`}
 		if diff := cmp.Diff(want, warnings.take()); diff != "" {
 			return errors.New(diff)
 		}
@@ -349,8 +349,8 @@ func TestOptionalAPIs(t *testing.T) {
 	c, warnings := cluster.recordingClient(t, "")
 	ms := routed(ns, "", "http", "llm.example.com")
 	want := []string{
-		"spec.schedulerName: Volcano is not installed, so that the Pods stay Pending; install Volcano, or set the name of another scheduler",
-		"spec.gatewayRef: the Gateway API is not installed, so that Gangway creates no HTTPRoute; install it: Gangway then creates the HTTPRoute",
+		"spec.schedulerName: Volcano is not installed, so the Pods stay Pending; install Volcano, or specify another scheduler",
+		"spec.gatewayRef: the Gateway API is not installed, so Gangway cannot create an HTTPRoute; install it: Gangway then creates the HTTPRoute",
 	}
 	// The first request starts informers, and leaves out what it does not know in time.
 	gangwaytesting.Eventually(t, "both warnings", func(ctx context.Context) error {
@@ -401,7 +401,7 @@ func TestTheHTTPRouteOfAUserMakesAFallbackKnown(t *testing.T) {
 		for _, model := range []client.Object{ms, v} {
 			err := warnings.dryRunInTime(t, c, model)
 			got := strings.Join(warnings.take(), "\n")
-			if err != nil || strings.Contains(got, "there is no fallback") == tc.isKnown {
+			if err != nil || strings.Contains(got, "the fallback has no effect") == tc.isKnown {
 				t.Errorf("%s: a %T gets %v and the warnings %q", tc.name, model, err, got)
 			}
 		}

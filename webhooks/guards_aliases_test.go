@@ -46,7 +46,7 @@ func TestSharersWithOtherGuardsGetAWarningInAnyOrder(t *testing.T) {
 		objects, others []string
 		want            []string
 	}{
-		"a private model":   {objects: []string{stable, canary, onlyBob}, want: []string{`ModelServing "canary" answers clients that TokenPolicy "only-bob" keeps from VLLMService "stable"`, addCanary}},
+		"a private model":   {objects: []string{stable, canary, onlyBob}, want: []string{`ModelServing "canary" serves clients that TokenPolicy "only-bob" blocks from VLLMService "stable"`, addCanary}},
 		"keys of one route": {objects: []string{stable, canary, policyOnRoutes("own", "apiKeys: {secret: own}", "stable")}, want: []string{addCanary}},
 		"a client's models": {objects: []string{stable, canary, policyOnRoutes("own", "clients: [{name: bob, models: [m]}]", "stable")}, want: []string{addCanary}},
 		"a canary with limits": {

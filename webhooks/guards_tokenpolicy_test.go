@@ -48,12 +48,12 @@ func TestPricesAndClientsThatDoNotFitGetAWarning(t *testing.T) {
 	}
 	for _, test := range []struct{ ns, user, target, spec, want string }{
 		{platform, "", listener, "prices: [{model: chat, input: '1'}, {model: coder, input: '1'}, {model: claude, input: '1'}]", ""},
-		{platform, "", listener, "prices: [{model: fast, input: '1'}]", `"fast" is a name for VLLMService ` + platform + "/chat"},
+		{platform, "", listener, "prices: [{model: fast, input: '1'}]", `"fast" refers to VLLMService ` + platform + "/chat"},
 		{platform, "", listener, "prices: [{model: m, input: '1'}]", "VLLMService " + team + "/coder"},
 		{platform, "", listener, "prices: [{model: smart, input: '1'}]", `write "claude"`},
-		{platform, "", chat, "prices: [{model: coder, input: '1'}]", `applies to no model with the name "coder"`},
+		{platform, "", chat, "prices: [{model: coder, input: '1'}]", `does not apply to any model named "coder"`},
 		{team, "member", "HTTPRoute, name: coder", "prices: [{model: m, input: '1'}]", `write "coder"`},
-		{open, "", "Gateway, name: llm", "prices: [{model: smart, input: '1'}]", `applies to no model with the name "smart"`},
+		{open, "", "Gateway, name: llm", "prices: [{model: smart, input: '1'}]", `does not apply to any model named "smart"`},
 		{open, "", "Gateway, name: empty", "prices: [{model: later, input: '1'}]", ""},
 
 		{platform, "", chat, "allowedClients: [staff]", ""},
@@ -62,19 +62,19 @@ func TestPricesAndClientsThatDoNotFitGetAWarning(t *testing.T) {
 		{team, "", "HTTPRoute, name: api", "allowedClients: [/staff]", "ask the owner of that policy"},
 		{team, "member", "HTTPRoute, name: api", "allowedClients: [/staff]", ""},
 		{keyed, "", chat, "allowedClients: [may-be-in-the-secret]", ""},
-		{keyed, "", chat, "allowedClients: ['alice, bob']", "a name that is no client"},
-		{open, "", chat, "allowedClients: [alice]", "closes its targets"},
-		{keyed, "", "Gateway, name: llm, sectionName: https", "allowedClients: [alice]", "closes its targets"},
+		{keyed, "", chat, "allowedClients: ['alice, bob']", "the name does not match any client"},
+		{open, "", chat, "allowedClients: [alice]", "blocks all requests"},
+		{keyed, "", "Gateway, name: llm, sectionName: https", "allowedClients: [alice]", "blocks all requests"},
 		{open, "", "HTTPRoute, name: in-set", "allowedClients: [alice]", ""},
 
 		{team, "", "HTTPRoute, name: in-set", "allowedClients: [staff]", ""},
-		{team, "", "HTTPRoute, name: in-set", "allowedClients: [/staff]", "TokenPolicy " + platform + "/top finds the clients"},
+		{team, "", "HTTPRoute, name: in-set", "allowedClients: [/staff]", "TokenPolicy " + platform + "/top identifies the clients"},
 		{team, "", "ListenerSet, name: set, sectionName: web", "apiKeys: {secret: own}", "also passes TokenPolicy " + platform + "/top"},
 		{team, "member", "HTTPRoute, name: in-set", "allowedClients: [/staff]", ""},
 
-		{platform, "", chat, "apiKeys: {secret: own}", "no key or token of this policy also passes TokenPolicy " + platform + "/top"},
+		{platform, "", chat, "apiKeys: {secret: own}", "no key or token that this policy accepts also passes TokenPolicy " + platform + "/top"},
 		{keyed, "", chat, "apiKeys: {secret: own}", ""},
-		{keyed, "", chat, "clients: [{name: alice, models: [m, fast]}]", "stays open to all others"},
+		{keyed, "", chat, "clients: [{name: alice, models: [m, fast]}]", "other clients can still use the model"},
 		{keyed, "", chat, "clients: [{name: alice, models: [fast]}, {name: bob, priority: 1}]", ""},
 	} {
 		user, recorder := c.recordingClient(t, test.user)

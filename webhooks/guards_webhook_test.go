@@ -17,10 +17,10 @@ import (
 )
 
 const (
-	challengeWarning = "the challenges of Let's Encrypt have no key"
-	openModelWarning = "the keys of a listener do not guard"
-	noStoreWarning   = "each data plane grants the whole budget"
-	aliasWarning     = "models that share an alias should have the same guards"
+	challengeWarning = "Let's Encrypt challenges do not send an API key"
+	openModelWarning = "one listener's API keys do not protect"
+	noStoreWarning   = "each proxy Pod grants the full budget"
+	aliasWarning     = "models that share an alias should have the same access policies"
 
 	twoListeners = `{name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}},
 		{name: https, port: 443, protocol: HTTPS, hostname: llm.example.com, tls: {certificateRefs: [{name: tls}]}}`
@@ -69,7 +69,7 @@ func TestKeysThatGuardTooMuchOrTooLittleGetAWarningInAnyOrder(t *testing.T) {
 		redirect = manifests("gateway.networking.k8s.io/v1", "HTTPRoute",
 			"rules: [{filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]}], parentRefs: [%s]")("redirect", "{name: llm, sectionName: http}")
 		otherClass = manifests("gateway.networking.k8s.io/v1", "GatewayClass", "controllerName: %s")("guards-other", "example.com/other")
-		refused    = []string{challengeWarning, `TokenPolicy "keys" answers them with 401 on listener "http"`}
+		refused    = []string{challengeWarning, `TokenPolicy "keys" rejects them with 401 on listener "http"`}
 	)
 	c := sharedCluster(t)
 	installIssuers(t, c)
@@ -91,7 +91,7 @@ func TestKeysThatGuardTooMuchOrTooLittleGetAWarningInAnyOrder(t *testing.T) {
 
 		"a VLLMService on the open listener": {
 			objects: []string{gateway, keysForHTTPS, vllmOn("chat", "sectionName: http")},
-			want:    []string{openModelWarning, `VLLMService "chat" answers without a key on listener "http": give it sectionName: https`},
+			want:    []string{openModelWarning, `VLLMService "chat" is accessible without an API key on listener "http": give it sectionName: https`},
 		},
 		"a ModelServing on the open listener": {objects: []string{gateway, keysForHTTPS, serving("chat", "http")}, want: []string{`ModelServing "chat"`}},
 		"a route on all listeners":            {objects: []string{gateway, keysForHTTPS, provider("api", "{name: llm}")}, want: []string{`HTTPRoute "api"`}},
@@ -152,7 +152,7 @@ func TestWarningsAboutKeysTellNothingOfOtherNamespaces(t *testing.T) {
 		}
 	}
 	keys := manifestOf(t, platform, keysForHTTPS)
-	expectGuardWarning(t, c, "", keys, "a model in another namespace answers without a key")
+	expectGuardWarning(t, c, "", keys, "a model in another namespace is accessible without an API key")
 	if err := c.Client.Create(t.Context(), keys); err != nil {
 		t.Fatal(err)
 	}

@@ -21,10 +21,10 @@ import (
 func TestGuidesCauseNoWarnings(t *testing.T) {
 	cluster := sharedCluster(t)
 	expected := []string{
-		"create it, or correct gatewayRef",      // The test has no Gateway.
-		"has no effect without its target",      // Each object is alone in its namespace.
-		"or give that name to a model",          // So a model has no fallback there.
-		"create the claim, or name another one", // It has no claim for weights.
+		"create it, or correct gatewayRef",             // The test has no Gateway.
+		"this object has no effect without its target", // Each object is alone in its namespace.
+		"or add that name to a model",                  // So a model has no fallback there.
+		"create the claim, or specify another one",     // It has no claim for weights.
 		// The pages explain these.
 		"spec.plugins",
 		"a rollout that stops all replicas",

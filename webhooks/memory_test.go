@@ -39,7 +39,7 @@ func TestMemoryIsCheckedForAllModels(t *testing.T) {
 		"it grows too much":      {sized("llm", 12_000), sized("llm", 5000), true},
 		"it shrinks too little":  {sized("llm", 12_000), sized("llm", 13_000), false},
 	} {
-		if errs := c.checkMemory(t.Context(), tc.ms, tc.old); strings.Contains(fmt.Sprint(errs), "beside those of the other models") != tc.rejected {
+		if errs := c.checkMemory(t.Context(), tc.ms, tc.old); strings.Contains(fmt.Sprint(errs), "in addition to those of the other models") != tc.rejected {
 			t.Errorf("%s: got %v", name, errs)
 		}
 	}

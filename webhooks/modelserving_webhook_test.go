@@ -63,9 +63,9 @@ func TestModelServingWarnings(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"spec.replicas: a rollout that stops all replicas at once causes downtime; in rolloutStrategy.rollingUpdateConfiguration, set maxSurge: 1 and maxUnavailable: 0 if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1",
-		`spec.plugins[0]: Gangway ignores plugins, settings and roles that it does not know; remove it and put the changes of "gang" into the templates, ` +
-			`or use type BuiltIn with one of "vllm", "sglang", "headless-service", "lws-standard-labels", "demo-pod-tweaks"`,
+		"spec.replicas: a rollout that stops all replicas simultaneously causes downtime; in rolloutStrategy.rollingUpdateConfiguration, set maxSurge: 1 and maxUnavailable: 0 if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1",
+		`spec.plugins[0]: Gangway ignores unknown plugins, settings and roles; remove "gang" and make its changes in the templates, or ` +
+			`use type BuiltIn with one of "vllm", "sglang", "headless-service", "lws-standard-labels", "demo-pod-tweaks"`,
 	}
 	if diff := cmp.Diff(want, warnings.take()); diff != "" {
 		t.Errorf("warnings (-want +got):\n%s", diff)
@@ -158,7 +158,7 @@ func TestInvalidOldObjectCanBeUpdated(t *testing.T) {
 	}
 	want := []string{
 		"spec.template.gangPolicy.minRoleReplicas[prefill]: Invalid value: 5: a gang must not require more replicas of a role than the role has; decrease it to 2 or less, or increase spec.template.roles[0].replicas from 2 to 5 (accepted, since the update does not change it)",
-		`spec.gatewayRef.host: Required value: host must be a DNS name in lower case, and may start with "*."; add the host name of the model, for example "llm.example.com" (accepted, since the update does not change it)`,
+		`spec.gatewayRef.host: Required value: host must be a lowercase DNS name, optionally starting with "*."; add the model's hostname, for example "llm.example.com" (accepted, since the update does not change it)`,
 	}
 	if diff := cmp.Diff(want, warnings.take()); diff != "" {
 		t.Errorf("warnings (-want +got):\n%s", diff)

@@ -75,7 +75,7 @@ func (r *warningRecorder) dryRunInTime(t *testing.T, c client.Client, object cli
 // on a busy machine.
 func timedOut(warnings []string) bool {
 	text := strings.Join(warnings, "\n")
-	return strings.Contains(text, "did not respond within") || strings.Contains(text, "could not be read in time")
+	return strings.Contains(text, "did not respond within") || strings.Contains(text, "could not read the Gateway in time")
 }
 
 func expectPrefixes(t *testing.T, want, got []string) {
@@ -140,8 +140,8 @@ func TestPolicyThatMakesPodInvalidIsWarning(t *testing.T) {
 		return `[{"op": "add", "path": "/spec/containers/-", "value": {"name": "Invalid", "image": "a"}}]`
 	})
 	gangwaytesting.Eventually(t, "the policy applies", func(ctx context.Context) error { return expectAffected(ctx, cluster, ns) })
-	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": the API server would reject a Pod of this template now: "+
-		`it is invalid after policies or defaults of the namespace changed it: spec.containers[1].name: Invalid value: "Invalid"`)
+	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": the API server would currently reject Pods from this template: the Pod is invalid after the "+
+		`namespace's policies or defaults are applied: spec.containers[1].name: Invalid value: "Invalid"`)
 	expectInvalid(t, cluster.Client.Create(t.Context(), withPort(oneRole(ns), 0)), entryTemplate+".spec.containers[0].ports[0].containerPort")
 }
 
@@ -159,8 +159,8 @@ func TestWebhookWithSideEffectsIsWarning(t *testing.T) {
 	podWebhook(t, cluster, ns, admissionregistrationv1.SideEffectClassNone, func(*http.Request) string { return "" })
 	setSideEffects(t, cluster, ns, admissionregistrationv1.SideEffectClassUnknown)
 	gangwaytesting.Eventually(t, "the webhook applies", func(ctx context.Context) error { return expectAffected(ctx, cluster, ns) })
-	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": it is not known whether the API server would create a Pod of this template now: "+
-		`admission webhook "pods.example.com" does not support dry run`)
+	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": Gangway could not check whether the API server would accept Pods from this "+
+		`template: admission webhook "pods.example.com" does not support dry run`)
 	expectInvalid(t, cluster.Client.Create(t.Context(), withPort(oneRole(ns), 0)), entryTemplate+".spec.containers[0].ports[0].containerPort")
 }
 
@@ -190,8 +190,8 @@ func TestWebhookThatDoesNotRespondIsWarning(t *testing.T) {
 	gangwaytesting.Eventually(t, "the webhook applies", func(ctx context.Context) error { return expectAffected(ctx, cluster, ns) })
 	blocked.Store(true)
 	// The API server rejects the request if Gangway waits for the blocked webhook.
-	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": it is not known whether the API server would create a Pod of this template now: "+
-		"the API server or a webhook for Pods did not respond within 1 s")
+	expectWarnings(t, cluster, oneRole(ns), entryTemplate+": Gangway could not check whether the API server would accept Pods from this "+
+		"template: the API server or a webhook for Pods did not respond within 1 s")
 	expectInvalid(t, cluster.Client.Create(t.Context(), withPort(oneRole(ns), 0)), entryTemplate+".spec.containers[0].ports[0].containerPort")
 }
 
@@ -217,8 +217,8 @@ func TestLimitRangeThatMakesPodInvalidIsWarning(t *testing.T) {
 		}
 		return nil
 	})
-	expectWarnings(t, cluster, ms, entryTemplate+": the API server would reject a Pod of this template now: "+
-		`it is invalid after policies or defaults of the namespace changed it: spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1`)
+	expectWarnings(t, cluster, ms, entryTemplate+": the API server would currently reject Pods from this template: the Pod is invalid after the namespace's policies or defaults are "+
+		`applied: spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1`)
 }
 
 func TestPodSecurityIsWarning(t *testing.T) {
@@ -228,7 +228,7 @@ func TestPodSecurityIsWarning(t *testing.T) {
 	t.Run("enforce", func(t *testing.T) {
 		ns := cluster.Namespace(t, map[string]string{"pod-security.kubernetes.io/enforce": "restricted"})
 		expectWarnings(t, cluster, in(ns, valid("sample")),
-			entryTemplate+": the API server would reject a Pod of this template now: violates PodSecurity "+violation)
+			entryTemplate+": the API server would currently reject Pods from this template: violates PodSecurity "+violation)
 	})
 	t.Run("warn", func(t *testing.T) {
 		ns := cluster.Namespace(t, map[string]string{"pod-security.kubernetes.io/warn": "restricted"})
@@ -242,7 +242,7 @@ func TestMissingPriorityClassIsWarning(t *testing.T) {
 	ms := oneRole(ns)
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.PriorityClassName = "missing"
 	ms.Spec.SchedulerName = "default-scheduler" // Volcano has warnings of its own.
-	expectWarnings(t, cluster, ms, entryTemplate+": the API server would reject a Pod of this template now: no PriorityClass with name missing was found")
+	expectWarnings(t, cluster, ms, entryTemplate+": the API server would currently reject Pods from this template: no PriorityClass with name missing was found")
 	// The error is found although the Pod is rejected for another reason.
 	expectInvalid(t, cluster.Client.Create(t.Context(), withPort(ms, 0)), entryTemplate+".spec.containers[0].ports[0].containerPort")
 }
@@ -266,7 +266,7 @@ func TestExceededQuotaIsWarning(t *testing.T) {
 		return nil
 	})
 	const exceeded = "exceeded quota: pods, requested: pods=1, used: pods=0, limited: pods=0"
-	expectWarnings(t, cluster, in(ns, valid("sample")), entryTemplate+": the API server would reject a Pod of this template now: "+exceeded)
+	expectWarnings(t, cluster, in(ns, valid("sample")), entryTemplate+": the API server would currently reject Pods from this template: "+exceeded)
 
 	t.Run("without permission to create Pods", func(t *testing.T) {
 		allow(t, cluster, ns, "modeller", rbacv1.PolicyRule{
@@ -274,7 +274,7 @@ func TestExceededQuotaIsWarning(t *testing.T) {
 		})
 		c, warnings := cluster.recordingClient(t, "modeller")
 		gangwaytesting.Eventually(t, "the model is admitted", func(ctx context.Context) error { return c.Create(ctx, oneRole(ns), client.DryRunAll) })
-		expectPrefixes(t, []string{entryTemplate + ": the API server would reject a Pod of this template now: you are not allowed to create Pods in this namespace"}, warnings.take())
+		expectPrefixes(t, []string{entryTemplate + ": the API server would currently reject Pods from this template: you are not allowed to create Pods in this namespace"}, warnings.take())
 	})
 
 	t.Run("update", func(t *testing.T) {
@@ -286,8 +286,8 @@ func TestExceededQuotaIsWarning(t *testing.T) {
 		if err := c.Update(t.Context(), withPort(ms, 9000)); err != nil {
 			t.Fatal(err)
 		}
-		expectPrefixes(t, []string{entryTemplate + ": the API server would reject a Pod of this template now: " + exceeded +
-			"; Pods that the update replaces release their quota, unless maxSurge is set"}, warnings.take())
+		expectPrefixes(t, []string{entryTemplate + ": the API server would currently reject Pods from this template: " + exceeded +
+			"; replaced Pods release their quota during the update, unless maxSurge is set"}, warnings.take())
 	})
 }
 
@@ -330,7 +330,7 @@ func TestTerminatingNamespace(t *testing.T) {
 	if err := c.Update(t.Context(), withPort(ms, 9000)); err != nil {
 		t.Error(err)
 	}
-	expectPrefixes(t, []string{entryTemplate + ": the API server would reject a Pod of this template now: unable to create new content in namespace " + ns}, warnings.take())
+	expectPrefixes(t, []string{entryTemplate + ": the API server would currently reject Pods from this template: unable to create new content in namespace " + ns}, warnings.take())
 }
 
 // TestOnlyChangedTemplatesAreValidated counts the dry runs that reach another webhook.

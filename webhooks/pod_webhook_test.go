@@ -115,7 +115,7 @@ func TestPodOfAnotherOwnerIsRejected(t *testing.T) {
 		{"owner of another kind", func(p *corev1.Pod) {
 			p.OwnerReferences[0].APIVersion, p.OwnerReferences[0].Kind = "apps/v1", "ReplicaSet"
 		}, "must be controlled by its ModelServing"},
-		{"label of another ModelServing's group", func(p *corev1.Pod) { p.Labels[names.LabelGroup] = "other-0" }, `use for example "sample-0"`},
+		{"label of another ModelServing's group", func(p *corev1.Pod) { p.Labels[names.LabelGroup] = "other-0" }, `use a value such as "sample-0"`},
 		{"owner that does not match the labels", func(p *corev1.Pod) {
 			p.OwnerReferences[0].Name, p.OwnerReferences[0].UID = other.Name, other.UID
 		}, `use "other"`},

@@ -64,7 +64,7 @@ func TestManifestKeepsTheReplicasOfAnAutoscaler(t *testing.T) {
 			for _, replicas := range []any{int64(1), nil, int64(0), int64(7)} {
 				warnings.take()
 				apply(replicas, 5)
-				if got := warnings.take(); !slices.ContainsFunc(got, func(w string) bool { return strings.Contains(w, `stays 5, because ModelAutoscaler "a"`) }) {
+				if got := warnings.take(); !slices.ContainsFunc(got, func(w string) bool { return strings.Contains(w, `remains 5, because ModelAutoscaler "a"`) }) {
 					t.Errorf("warnings for %v: %q", replicas, got)
 				}
 			}

@@ -67,39 +67,39 @@ func TestForPod(t *testing.T) {
 		{name: "keeps the scheduler of the Pod if the ModelServing has none", pod: member(), ms: MakeModelServing("sample").SchedulerName("")},
 		{
 			name: "Pod without owner", pod: member(func(p *corev1.Pod) { p.OwnerReferences = nil }),
-			wantErr: `metadata.ownerReferences: Required value: a Pod with labels modelserving.volcano.sh/name and modelserving.volcano.sh/group-name must be controlled by its ModelServing; remove the labels, or let the ModelServing create the Pod`,
+			wantErr: `metadata.ownerReferences: Required value: a Pod with the modelserving.volcano.sh/name and modelserving.volcano.sh/group-name labels must be controlled by its ModelServing; remove the labels, or let the ModelServing create the Pod`,
 		},
 		{
 			name: "owner reference without controller flag", pod: member(func(p *corev1.Pod) { p.OwnerReferences[0].Controller = nil }),
-			wantErr: `metadata.ownerReferences: Required value: a Pod with labels modelserving.volcano.sh/name and modelserving.volcano.sh/group-name must be controlled by its ModelServing; remove the labels, or let the ModelServing create the Pod`,
+			wantErr: `metadata.ownerReferences: Required value: a Pod with the modelserving.volcano.sh/name and modelserving.volcano.sh/group-name labels must be controlled by its ModelServing; remove the labels, or let the ModelServing create the Pod`,
 		},
 		{name: "Pod of a ReplicaSet", pod: member(func(p *corev1.Pod) {
 			p.OwnerReferences[0].APIVersion, p.OwnerReferences[0].Kind = "apps/v1", "ReplicaSet"
-		}), wantErr: `metadata.ownerReferences: Invalid value: "ReplicaSet/sample": a Pod with labels modelserving.volcano.sh/name and modelserving.volcano.sh/group-name must be controlled by its ModelServing; remove the labels from the Pod or its template`},
+		}), wantErr: `metadata.ownerReferences: Invalid value: "ReplicaSet/sample": a Pod with the modelserving.volcano.sh/name and modelserving.volcano.sh/group-name labels must be controlled by its ModelServing; remove the labels from the Pod or its template`},
 		{
 			name: "ModelServing of another API group", pod: member(func(p *corev1.Pod) { p.OwnerReferences[0].APIVersion = "example.com/v1" }),
-			wantErr: `metadata.ownerReferences: Invalid value: "ModelServing/sample": a Pod with labels modelserving.volcano.sh/name and modelserving.volcano.sh/group-name must be controlled by its ModelServing; remove the labels from the Pod or its template`,
+			wantErr: `metadata.ownerReferences: Invalid value: "ModelServing/sample": a Pod with the modelserving.volcano.sh/name and modelserving.volcano.sh/group-name labels must be controlled by its ModelServing; remove the labels from the Pod or its template`,
 		},
 		{
 			name: "owner reference with another UID", pod: member(func(p *corev1.Pod) { p.OwnerReferences[0].UID = "forged" }),
-			wantErr: `metadata.ownerReferences: Invalid value: "sample": the ModelServing that controls a Pod must exist and have the UID of the owner reference; ModelServing default/sample with UID "forged" does not exist: use the UID of the current ModelServing, or let the ModelServing create its Pods`,
+			wantErr: `metadata.ownerReferences: Invalid value: "sample": the ModelServing that controls a Pod must exist and match the owner reference's UID; ModelServing default/sample with UID "forged" does not exist: use the UID of the current ModelServing, or let the ModelServing create its Pods`,
 		},
 		{
 			name: "owner reference without UID", pod: member(func(p *corev1.Pod) { p.OwnerReferences[0].UID = "" }),
 			ms:      func() *ModelServingWrapper { w := MakeModelServing("sample"); w.ObjectMeta.UID = ""; return w }(),
-			wantErr: `metadata.ownerReferences: Invalid value: "sample": the ModelServing that controls a Pod must exist and have the UID of the owner reference; ModelServing default/sample with UID "" does not exist: use the UID of the current ModelServing, or let the ModelServing create its Pods`,
+			wantErr: `metadata.ownerReferences: Invalid value: "sample": the ModelServing that controls a Pod must exist and match the owner reference's UID; ModelServing default/sample with UID "" does not exist: use the UID of the current ModelServing, or let the ModelServing create its Pods`,
 		},
 		{
 			name: "label of another ModelServing", pod: member(func(p *corev1.Pod) { p.Labels[names.LabelModelServing] = "other" }),
-			wantErr: `metadata.labels[modelserving.volcano.sh/name]: Invalid value: "other": the labels of a Pod must name its ModelServing, its ServingGroup and its role; use "sample"`,
+			wantErr: `metadata.labels[modelserving.volcano.sh/name]: Invalid value: "other": a Pod's labels must identify its ModelServing, ServingGroup and role; use "sample"`,
 		},
 		{
 			name: "label of another ModelServing's group", pod: member(func(p *corev1.Pod) { p.Labels[names.LabelGroup] = "other-0" }),
-			wantErr: `metadata.labels[modelserving.volcano.sh/group-name]: Invalid value: "other-0": the labels of a Pod must name its ModelServing, its ServingGroup and its role; use for example "sample-0"`,
+			wantErr: `metadata.labels[modelserving.volcano.sh/group-name]: Invalid value: "other-0": a Pod's labels must identify its ModelServing, ServingGroup and role; use a value such as "sample-0"`,
 		},
 		{
 			name: "no role label", pod: member(func(p *corev1.Pod) { delete(p.Labels, names.LabelRole) }),
-			wantErr: `metadata.labels[modelserving.volcano.sh/role]: Required value: the labels of a Pod must name its ModelServing, its ServingGroup and its role; add the role that the Pod belongs to`,
+			wantErr: `metadata.labels[modelserving.volcano.sh/role]: Required value: a Pod's labels must identify its ModelServing, ServingGroup and role; add the role that the Pod belongs to`,
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -89,7 +89,7 @@ func TestOperatorPathsBelowAPrefixAreWarnedOf(t *testing.T) {
 		"an empty prefix":        {engine(nil, "llama-server", "LLAMA_ARG_API_PREFIX="), 0},
 	} {
 		errs, warnings := createdIn(name, c.model, controlledBy(names.GatewayController)).validate()
-		if len(errs) > 0 || len(warnings) != c.want || strings.Count(fmt.Sprint(warnings), "below a prefix") != c.want {
+		if len(errs) > 0 || len(warnings) != c.want || strings.Count(fmt.Sprint(warnings), "under a prefix") != c.want {
 			t.Errorf("%s: got %v and %v, want %d warnings", name, errs, warnings, c.want)
 		}
 	}

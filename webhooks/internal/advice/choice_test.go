@@ -29,20 +29,20 @@ var choiceEntries = []entry{
 	},
 	{
 		rule: "model-claimed", given: given(modelServing, twoModels, sharesHere, `other.spec.gatewayRef.aliases: [chat]`), harm: chatIsNotShared, because: "already served",
-		advice: ways{`set gatewayRef.weight there too`: sharesThere},
+		advice: ways{`also set gatewayRef.weight on the other model`: sharesThere},
 	},
 	{
 		rule: "model-claimed", given: given(vllmService, twoModels, sharesThere, `ref.aliases: [chat]`), harm: chatIsNotShared, because: "already served",
-		advice: ways{`set gatewayRef.weight here too`: sharesHere},
+		advice: ways{`also set gatewayRef.weight on this model`: sharesHere},
 	},
 	{
 		rule: "model-claimed", given: given(modelServing, twoModels, sharesHere, `other.spec.gatewayRef.models: [chat]`), harm: chatIsNotShared, because: "already served",
-		advice: ways{`make it an alias there, with a weight and another name in models`: sharesThere + `, other.spec.gatewayRef.models: [llama]`},
+		advice: ways{`make it an alias on the other model, set a weight, and use a different name in models`: sharesThere + `, other.spec.gatewayRef.models: [llama]`},
 	},
 	{
 		rule: "alias-not-shared", given: given(vllmService, twoModels, sharesHere, sharesThere, `other.metadata.creationTimestamp: "2026-01-01T00:00:01Z"`),
 		update: `ref.weight: null`, harm: hasConflict, because: "already served",
-		advice: ways{`set gatewayRef.weight here too`: `ref.weight: 20`, `remove it from one`: `other.spec.gatewayRef.aliases: null`},
+		advice: ways{`also set gatewayRef.weight on this model`: `ref.weight: 20`, `remove it from one`: `other.spec.gatewayRef.aliases: null`},
 	},
 	{
 		rule: "fallback-name", given: given(modelServing, twoModels, `ref.fallback: "llama*"`), harm: lacksFallback, because: "has exactly that name",
@@ -54,11 +54,11 @@ var choiceEntries = []entry{
 	},
 	{
 		rule: "fallback-unknown", given: given(modelServing, twoModels, `ref.fallback: gpt`), harm: lacksFallback, because: "has exactly that name",
-		advice: ways{`correct "gpt"`: `ref.fallback: llama`, `give that name to a model`: `other.spec.gatewayRef.aliases: [gpt]`, `or an HTTPRoute here`: routeOfGPT},
+		advice: ways{`correct "gpt"`: `ref.fallback: llama`, `add that name to a model`: `other.spec.gatewayRef.aliases: [gpt]`, `or an HTTPRoute in this namespace`: routeOfGPT},
 	},
 	{
 		rule: "gateway-ignores-weight-and-fallback", given: given(modelServing, twoModels, sharesHere, sharesThere, otherGateway),
-		harm: chatIsNotShared, because: "needs Gangway's own Gateway",
+		harm: chatIsNotShared, because: "requires Gangway's own Gateway",
 		advice: ways{`use Gangway's own Gateway`: ownGateway},
 	},
 }

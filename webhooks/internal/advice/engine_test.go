@@ -57,7 +57,7 @@ var engineEntries = []entry{
 	{
 		rule: "engine-port-taken", given: given(modelServing, plugin, `container.ports: null, pod.containers.+: {name: proxy, image: proxy, ports: [{containerPort: 8000}]}`),
 		harm: doesNotRun, because: "address already in use",
-		advice: ways{`give the engine another one with --port`: `container.args.+: --port=8001`},
+		advice: ways{`use --port to give the engine another port`: `container.args.+: --port=8001`},
 	},
 	{
 		rule: "engine-probe", given: given(modelServing, plugin, `container.args.+: --host=127.0.0.1, container.ports: null, pod.containers.+: {name: proxy, image: proxy, ports: [{containerPort: 8080}]}`),
@@ -70,7 +70,7 @@ var engineEntries = []entry{
 	},
 	{
 		rule: "engine-idle-gpus", given: given(modelServing, plugin, gpus(8), `role.workerReplicas: 1, container.args.+: --tensor-parallel-size=8`), harm: devicesAreIdle, because: "4 of 8",
-		advice: ways{`raise that from 8 to 16`: `container.args.2: --tensor-parallel-size=16`, `request 4 in each Pod`: gpus(4)},
+		advice: ways{`raise the product from 8 to 16`: `container.args.2: --tensor-parallel-size=16`, `request 4 in each Pod`: gpus(4)},
 	},
 	{
 		rule: "engine-ranks", given: given(modelServing, plugin, gpus(8), `role.workerReplicas: 1`), harm: doesNotRun, because: "cannot be divided",

@@ -20,11 +20,11 @@ const (
 var gatewayEntries = []entry{
 	{
 		rule: "gateway-name", given: given(modelServing, `ref.name: LLM`), harm: requestFails(), because: "GatewayNotFound",
-		advice: ways{`use lower case`: `ref.name: llm`},
+		advice: ways{`use lowercase letters`: `ref.name: llm`},
 	},
 	{
 		rule: "gateway-name", given: given(vllmService, `gateway.metadata.namespace: infra, ref.name: infra/llm`), harm: requestFails(), because: "GatewayNotFound",
-		advice: ways{`set name to "llm", and the field namespace to "infra"`: `ref.name: llm, ref.namespace: infra`},
+		advice: ways{`set name to "llm" and namespace to "infra"`: `ref.name: llm, ref.namespace: infra`},
 	},
 	{
 		rule: "gateway-section", given: given(vllmService, `ref.sectionName: null`), harm: requestFails(), because: "must set sectionName",
@@ -36,7 +36,7 @@ var gatewayEntries = []entry{
 	},
 	{
 		rule: "gateway-role", given: given(modelServing, twoRoles, `role.name: server, ref.role: decod`), harm: requestFails(), because: "is not a role",
-		advice: ways{`remove it for "server"`: `ref.role: null`, `did you mean "decode"?`: `ref.role: decode`},
+		advice: ways{`remove it to use "server"`: `ref.role: null`, `did you mean "decode"?`: `ref.role: decode`},
 	},
 	{
 		rule: "gateway-port", given: given(modelServing, `ref.port: 9000`), harm: requestFails(), because: "9000",
@@ -97,7 +97,7 @@ var gatewayEntries = []entry{
 	},
 	{
 		rule: "gateway-aliases", given: given(modelServing, `ref.aliases: [chat]`), harm: requestFails("chat"), because: "404",
-		advice: ways{`list the name that the server knows`: `ref.models: [qwen]`},
+		advice: ways{`list the engine's served model name`: `ref.models: [qwen]`},
 	},
 	{
 		rule: "model-not-served", given: given(vllmService, `ref.models: [chat]`), harm: requestFails("chat"), because: "the engine answers 404",
@@ -112,7 +112,7 @@ var gatewayEntries = []entry{
 	},
 	{
 		rule: "list-in-one-string", given: given(vllmService, `spec.modelName: qwen chat`), harm: requestFails("qwen", "chat"), because: "the engine answers 404",
-		advice: ways{`keep one name, list it in gatewayRef.models, and the others in gatewayRef.aliases`: `spec.modelName: qwen, ref.models: [qwen], ref.aliases: [chat]`},
+		advice: ways{`keep one name, list it in gatewayRef.models, and list the others in gatewayRef.aliases`: `spec.modelName: qwen, ref.models: [qwen], ref.aliases: [chat]`},
 	},
 	{
 		rule: "gateway-path", given: given(modelServing, `ref.paths: ["/v1/*"]`), harm: requestFails(), because: "does not serve this path",
@@ -141,7 +141,7 @@ var gatewayEntries = []entry{
 	},
 	{
 		rule: "max-drain", given: given(vllmService, `ref.drainSeconds: 30, ref.maxDrainSeconds: 10`), harm: drainsTooLong, because: "30 s",
-		advice: ways{`raise this`: `ref.maxDrainSeconds: 30`, `lower that`: `ref.drainSeconds: 10`, `use 0`: `ref.maxDrainSeconds: 0`},
+		advice: ways{`raise maxDrainSeconds`: `ref.maxDrainSeconds: 30`, `lower drainSeconds`: `ref.drainSeconds: 10`, `use 0`: `ref.maxDrainSeconds: 0`},
 	},
 	{
 		rule: "engine-key-bypassed", given: given(vllmService, `spec.extraArgs: [--api-key=secret]`), harm: isOpen("/invocations", chatPath), because: "clients reach",
@@ -159,14 +159,14 @@ var gatewayEntries = []entry{
 
 	{
 		rule: "gateway-body-routing", given: given(modelServing, otherGateway, `ref.models: [qwen]`), harm: requestFails(), because: "the Gateway answers 404",
-		stays: ways{`set up its body-based routing`: `cluster.gatewayReadsBodies: true`, `let clients send the header`: `cluster.clientsSendHeader: true`},
+		stays: ways{`set up its body-based routing`: `cluster.gatewayReadsBodies: true`, `have clients send the X-Gateway-Model-Name header`: `cluster.clientsSendHeader: true`},
 	},
 	{
 		rule: "gateway-aliases-not-rewritten", given: given(modelServing, otherGateway, `cluster.gatewayReadsBodies: true, ref.models: [qwen], ref.aliases: [chat]`),
 		harm: requestFails("chat"), because: "the engine answers 404",
 		advice: ways{
-			`use Gangway's own Gateway`:                          ownGateway,
-			`teach the server the names and move them to models`: `container.args: [Qwen/Qwen3-8B, --served-model-name, qwen, chat], ref.models: [qwen, chat], ref.aliases: null`,
+			`use Gangway's own Gateway`:                                       ownGateway,
+			`configure the engine to serve the names and move them to models`: `container.args: [Qwen/Qwen3-8B, --served-model-name, qwen, chat], ref.models: [qwen, chat], ref.aliases: null`,
 		},
 	},
 	{

@@ -32,8 +32,8 @@ var guardEntries = []entry{
 	{
 		rule: "challenge-needs-key", given: given(vllmService, secureListener, solver, `policy: `+aKeyPolicy), harm: challengeNeedsKey, because: "asks the challenge for a key",
 		advice: ways{
-			`let the policy name only the HTTPS listener in sectionName and move the models there`: `policy.spec.targetRefs.0.sectionName: https, ref.sectionName: https`,
-			`give the issuer a solver for dns01`:                                                   `issuer.spec.acme.solvers: [{dns01: {}}], route: null`,
+			`restrict the policy to the HTTPS listener with sectionName and move the models there`: `policy.spec.targetRefs.0.sectionName: https, ref.sectionName: https`,
+			`add a dns01 solver to the issuer`: `issuer.spec.acme.solvers: [{dns01: {}}], route: null`,
 		},
 	},
 	{

@@ -75,7 +75,7 @@ var modelServingEntries = []entry{
 	},
 	{
 		rule: "requests", given: given(modelServing, `container.resources.requests.cpu: "9223372036854775807"`), harm: gangOverflows, because: "cpu",
-		advice: ways{`decrease the requests of cpu`: `container.resources.requests.cpu: "8"`},
+		advice: ways{`decrease the requests for cpu`: `container.resources.requests.cpu: "8"`},
 	},
 	{
 		rule: "service-links", given: given(modelServing, `metadata.name: vllm`), harm: doesNotRun, because: "VLLM_PORT",
@@ -88,7 +88,7 @@ var modelServingEntries = []entry{
 	{
 		rule: "plugins", given: given(modelServing, `spec.plugins: [{name: tweaks, config: {env: [{name: LEVEL, value: "1"}]}}]`), harm: lacksVariable("LEVEL", "1"), because: "LEVEL",
 		advice: ways{
-			`remove it and put the changes of "tweaks" into the templates`: `spec.plugins: null, container.env: [{name: LEVEL, value: "1"}]`,
+			`remove "tweaks" and make its changes in the templates`: `spec.plugins: null, container.env: [{name: LEVEL, value: "1"}]`,
 			`"demo-pod-tweaks"`: `spec.plugins.0.name: demo-pod-tweaks`,
 		},
 	},
@@ -127,7 +127,7 @@ var modelServingEntries = []entry{
 	},
 	{
 		rule: "volcano-not-installed", given: given(modelServing, `cluster.noVolcano: true`), harm: doesNotRun, because: `no scheduler "volcano"`,
-		advice: ways{`install Volcano`: `cluster.noVolcano: null`, `set the name of another scheduler`: `spec.schedulerName: default-scheduler`},
+		advice: ways{`install Volcano`: `cluster.noVolcano: null`, `specify another scheduler`: `spec.schedulerName: default-scheduler`},
 	},
 	{
 		rule: "gang-queue", given: given(modelServing, queueAnnotation+`Team A}`), harm: doesNotRun, because: "QueueNotFound",
@@ -147,7 +147,7 @@ var modelServingEntries = []entry{
 	},
 	{
 		rule: "topology-tier", given: given(modelServing, topology+`{highestTierAllowed: 1, highestTierName: rack}`), harm: topologyHasNoEffect, because: "one tier",
-		advice: ways{`remove highestTierName`: topology + `{highestTierAllowed: 1}`, `or highestTierAllowed: 1`: topology + `{highestTierName: rack}`},
+		advice: ways{`remove either highestTierName`: topology + `{highestTierAllowed: 1}`, `or highestTierAllowed: 1`: topology + `{highestTierName: rack}`},
 	},
 	{
 		rule: "scheduler-ignores", given: given(modelServing, topology+`{mode: hard}`), harm: topologyHasNoEffect, because: "one tier",
@@ -155,7 +155,7 @@ var modelServingEntries = []entry{
 	},
 	{
 		rule: "scheduler-ignores", given: given(modelServing, topology+`{highestTierAllowed: 1}, cluster.volcanoPlugins: [priority, gang]`), harm: topologyHasNoEffect, because: "plugin",
-		advice: ways{`without the plugin network-topology-aware; add that`: `cluster.volcanoPlugins.+: network-topology-aware`},
+		advice: ways{`without the network-topology-aware plugin; add that`: `cluster.volcanoPlugins.+: network-topology-aware`},
 	},
 	{
 		rule: "scheduler-ignores", given: given(modelServing, withWorkers, worker, `role.workerTemplate.spec.containers.0.resources.requests.cpu: "1"`), harm: isBackfilled, because: "no requests",

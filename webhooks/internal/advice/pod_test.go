@@ -69,7 +69,7 @@ var podEntries = []entry{
 	},
 	{
 		rule: "pod-hostname", given: given(modelServing, `pod.hostname: server`), harm: podsShareAName, because: "server",
-		advice: ways{`remove it; for a DNS name of each Pod, use that plugin and give the role a workerTemplate`: `pod.hostname: null, spec.plugins: [{name: headless-service}], ` + worker},
+		advice: ways{`remove it; to give each Pod a DNS name, use that plugin and give the role a workerTemplate`: `pod.hostname: null, spec.plugins: [{name: headless-service}], ` + worker},
 	},
 	{
 		rule: "pod-restart-policy", given: given(modelServing, `pod.restartPolicy: Never, rollout.updateMethod: InPlace`), harm: isNotUpdatedInPlace, because: "restartPolicy",
@@ -99,7 +99,7 @@ var podEntries = []entry{
 	{
 		rule: "pod-labels", harm: strangerInGang, because: "other-0",
 		given:  given(modelServing, member, `member.metadata.labels: {modelserving.volcano.sh/name: chat, modelserving.volcano.sh/group-name: other-0, modelserving.volcano.sh/role: server}`),
-		advice: ways{`use for example "chat-0"`: member},
+		advice: ways{`use a value such as "chat-0"`: member},
 	},
 }
 

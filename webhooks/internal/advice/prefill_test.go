@@ -62,14 +62,14 @@ var prefillEntries = []entry{
 	{
 		rule: "prefill-idle-role", given: given(modelServing, twoRoles, sglang, `role2.name: decoder, ref.role: prefill`), harm: engineIdles, because: "role decoder",
 		advice: ways{
-			`set prefillDecode: {protocol: SGLang, decodeRole: decoder} in place of gatewayRef.role`: `ref.prefillDecode: {protocol: SGLang, decodeRole: decoder}, ref.role: null`,
+			`set prefillDecode: {protocol: SGLang, decodeRole: decoder} instead of gatewayRef.role`: `ref.prefillDecode: {protocol: SGLang, decodeRole: decoder}, ref.role: null`,
 		},
 	},
 	{
 		rule: "prefill-idle-role", given: given(modelServing, twoRoles), harm: engineIdles, because: "role decode",
 		advice: ways{
 			`set prefillDecode: {protocol: vLLM} and add the plugin vllm`: prefillDecode + `, ` + plugin,
-			`name the role of a router in gatewayRef.role`:                `roles.+: ` + routerRole + `, ref.role: router`,
+			`set gatewayRef.role to a router role`:                        `roles.+: ` + routerRole + `, ref.role: router`,
 		},
 	},
 	{

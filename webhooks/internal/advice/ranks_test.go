@@ -58,7 +58,7 @@ var rankEntries = []entry{
 	},
 	{
 		rule: "other-gateway-ranks", given: given(inTwoPods(2, `--data-parallel-size=4, `+hybrid, otherGateway)...), harm: ranksStayIdle, because: "2 of 4 ranks",
-		advice: ways{`use a Gateway of Gangway's class`: `class.spec.controllerName: ` + string(names.GatewayController), `remove ` + hybrid: `container.args.3: null`},
+		advice: ways{`use Gangway's own Gateway`: `class.spec.controllerName: ` + string(names.GatewayController), `remove ` + hybrid: `container.args.3: null`},
 	},
 }
 

@@ -48,7 +48,7 @@ var rolloutEntries = []entry{
 	},
 	{
 		rule: "rollout-budget", given: given(modelServing, `limits: {maxUnavailable: 0, maxSurge: 0}`), harm: rolloutExceedsBudget, because: "1 ServingGroups are unavailable",
-		advice: ways{`increase it`: `limits.maxUnavailable: 1`, `or maxSurge, to 1`: `limits.maxSurge: 1`},
+		advice: ways{`increase this field`: `limits.maxUnavailable: 1`, `or maxSurge to 1`: `limits.maxSurge: 1`},
 	},
 	{
 		rule: "recovery-undoes-rollout", given: given(modelServing, twoRoles, byRoles, `spec.recoveryPolicy: ServingGroupRecreate`), harm: recoveryRecreatesKeptPods, because: "prefill",
@@ -87,7 +87,7 @@ var rolloutEntries = []entry{
 	},
 	{
 		rule: "coordination-one-replica", given: given(modelServing, twoRoles, coordinated, `role2.replicas: 1`), harm: callsOtherVersion, because: "an old prefill",
-		advice: ways{`set maxSurge of the role to 1`: `role2.maxSurge: 1`, `use more replicas`: `role2.replicas: 2`},
+		advice: ways{`set the role's maxSurge to 1`: `role2.maxSurge: 1`, `use more replicas`: `role2.replicas: 2`},
 	},
 }
 

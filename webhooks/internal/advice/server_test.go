@@ -9,11 +9,11 @@ const (
 var serverEntries = []entry{
 	{
 		rule: "variable-not-replaced", given: given(modelServing, plugin, twoNodes, gpus(1), lwsRank), harm: doesNotRun, because: "$(LWS_WORKER_INDEX)",
-		advice: ways{`use WORKER_INDEX in its place`: `container.args.3: --node-rank=$(WORKER_INDEX)`},
+		advice: ways{`use WORKER_INDEX instead`: `container.args.3: --node-rank=$(WORKER_INDEX)`},
 	},
 	{
 		rule: "variable-not-replaced", given: given(vllmService, `spec.extraArgs: [-pp=$(SIZE)]`), harm: doesNotRun, because: "$(SIZE)",
-		advice: ways{`set it in env`: `spec.env: [{name: SIZE, value: "1"}]`, `write the value`: `spec.extraArgs: [-pp=1]`},
+		advice: ways{`set it in env`: `spec.env: [{name: SIZE, value: "1"}]`, `specify the value`: `spec.extraArgs: [-pp=1]`},
 	},
 	{
 		rule: "variable-not-replaced", given: given(modelServing, `container.args.+: -pp=$SIZE`), harm: doesNotRun, because: "$SIZE",
@@ -21,7 +21,7 @@ var serverEntries = []entry{
 	},
 	{
 		rule: "engine-flag-number", given: given(modelServing, `container.args.+: -tp=auto`), harm: doesNotRun, because: `invalid value "auto"`,
-		advice: ways{`write a number`: `container.args.2: -tp=1`},
+		advice: ways{`use a number`: `container.args.2: -tp=1`},
 	},
 	{
 		rule: "engine-command", given: given(modelServing, `container.command: [vllm], container.args.0: --model=Qwen/Qwen3-8B`), harm: doesNotRun, because: "starts no engine",
@@ -54,7 +54,7 @@ var serverEntries = []entry{
 	},
 	{
 		rule: "edit-cannot-start", given: given(modelServing), update: lwsRank, harm: doesNotRun, because: "$(LWS_WORKER_INDEX)",
-		advice: ways{`use WORKER_INDEX in its place`: `container.args.2: --node-rank=$(WORKER_INDEX)`},
+		advice: ways{`use WORKER_INDEX instead`: `container.args.2: --node-rank=$(WORKER_INDEX)`},
 	},
 	{
 		rule: "edit-cannot-start", given: given(modelServing, plugin, ownEntrypoint, `container.args: null`), update: `container.image: "llm:2"`,
@@ -64,6 +64,6 @@ var serverEntries = []entry{
 	{
 		rule: "engine-plugin-begins", given: given(modelServing, plugin, ownEntrypoint, `cluster.ignoredPlugins: true`), update: `container.image: "llm:2"`,
 		harm: doesNotRun, because: "executable file not found",
-		advice: ways{`remove the plugin`: `spec.plugins: null`, `write the entrypoint as the command`: `container.command: [/start, --served-model-name=qwen]`},
+		advice: ways{`remove the plugin`: `spec.plugins: null`, `set the command to the entrypoint`: `container.command: [/start, --served-model-name=qwen]`},
 	},
 }

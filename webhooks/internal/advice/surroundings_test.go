@@ -41,12 +41,12 @@ var surroundingsEntries = []entry{
 	},
 	{
 		rule: "common-credential", given: given(vllmService, tokenPolicy, onRoute, signInAbove, `policy.spec.apiKeys.secret: api-keys`), harm: admitsOthersThan("staff"), because: "admits []",
-		advice: ways{`remove apiKeys and jwt from this policy, and name clients of the policy above it in allowedClients`: `policy.spec.apiKeys: null, policy.spec.allowedClients: [staff]`},
+		advice: ways{`remove apiKeys and jwt from this policy, and list clients of the policy above it in allowedClients`: `policy.spec.apiKeys: null, policy.spec.allowedClients: [staff]`},
 	},
 	{
 		rule: "clients-not-private", harm: admitsOthersThan("staff"), because: "admits [alice staff]",
 		given:  given(vllmService, tokenPolicy, onRoute, signInAbove, `otherPolicy.spec.apiKeys.secret: api-keys, ref.models: [qwen], policy.spec.clients: [{name: staff, models: [qwen]}]`),
-		advice: ways{`name its clients in allowedClients`: `policy.spec.allowedClients: [staff]`},
+		advice: ways{`list its clients in allowedClients`: `policy.spec.allowedClients: [staff]`},
 	},
 }
 

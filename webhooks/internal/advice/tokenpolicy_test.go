@@ -42,7 +42,7 @@ var tokenPolicyEntries = []entry{
 		advice: ways{`remove it from one of the two`: `policy.spec.clients.0.claimValues: [/research]`},
 	},
 	{
-		rule: "issuer-authority", harm: issuerIsUnavailable, because: "tokens get status 401",
+		rule: "issuer-authority", harm: issuerIsUnavailable, because: "tokens are rejected with status 401",
 		given: given(vllmService, tokenPolicy, `policy.spec.jwt: [{issuer: "http://login.example.com", audiences: [llm], allowUnlisted: true, caConfigMap: ca}]`),
 		advice: ways{
 			`set jwksURL to an https URL`: `policy.spec.jwt.0.jwksURL: "https://login.example.com/keys"`,
@@ -66,11 +66,11 @@ var tokenPolicyEntries = []entry{
 	},
 	{
 		rule: "budget-prices", given: given(vllmService, tokenPolicy, gatewayStore, `policy.spec.budget.cost: "500"`), harm: policyHas(conditions.UnpricedModels), because: "chat",
-		advice: ways{`add prices`: `policy.spec.prices: [{model: chat, input: "1"}]`, `give the budget in tokens`: `policy.spec.budget: {tokens: 1000}`},
+		advice: ways{`add prices`: `policy.spec.prices: [{model: chat, input: "1"}]`, `set the budget in tokens`: `policy.spec.budget: {tokens: 1000}`},
 	},
 	{
-		rule: "budget-store", given: given(vllmService, tokenPolicy, `policy.spec.budget.tokens: 1000`), harm: policyHas(conditions.UsageAtRisk), because: "the whole budget",
-		advice: ways{`set the Gateway's parameter rateLimitStore`: gatewayStore, `the chart's value gateway.store.enabled`: classStore},
+		rule: "budget-store", given: given(vllmService, tokenPolicy, `policy.spec.budget.tokens: 1000`), harm: policyHas(conditions.UsageAtRisk), because: "the full budget",
+		advice: ways{`set the Gateway parameter rateLimitStore`: gatewayStore, `the chart value gateway.store.enabled`: classStore},
 	},
 }
 

@@ -34,11 +34,11 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "mount-path", given: given(vllmService, `spec.storage.mountPath: /`), harm: doesNotRun, because: "cannot mount",
-		advice: ways{`use for example "/data"`: `spec.storage.mountPath: /data`},
+		advice: ways{`use a path such as "/data"`: `spec.storage.mountPath: /data`},
 	},
 	{
 		rule: "model-path", given: given(vllmService, `spec.modelPath: /models/qwen`), harm: doesNotRun, because: "no files in /models/qwen",
-		advice: ways{`use for example "/data/qwen"`: `spec.modelPath: /data/qwen`, `change storage.mountPath`: `spec.storage.mountPath: /models`},
+		advice: ways{`use a path such as "/data/qwen"`: `spec.modelPath: /data/qwen`, `change storage.mountPath`: `spec.storage.mountPath: /models`},
 	},
 	{
 		rule: "claim-name", given: given(vllmService, `spec.storage.pvcName: My Models`), harm: doesNotRun, because: `claim "My Models": not found`,
@@ -51,7 +51,7 @@ var vllmServiceEntries = []entry{
 	{
 		rule: "model-url", given: given(vllmService, `spec.modelPath: "oci://registry.example/qwen:1", spec.storage: null`), harm: doesNotRun, because: "neither a folder nor a model",
 		advice: ways{
-			`name a model on Hugging Face as OWNER/NAME and add weights`: vllmWeights,
+			`specify a Hugging Face model as OWNER/NAME and add weights`: vllmWeights,
 			`mount an OCI image as an image volume and use its path`: `spec.modelPath: /model,
 				spec.volumes: [{name: model, image: {reference: "registry.example/qwen:1"}}], spec.volumeMounts: [{name: model, mountPath: /model}]`,
 		},
@@ -70,7 +70,7 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "gpu-missing", given: given(vllmService, fourRanks), harm: doesNotRun, because: "need more than the 0 devices",
-		advice: ways{`add for example nvidia.com/gpu: 4`: `spec.resources.limits: {nvidia.com/gpu: 4}`},
+		advice: ways{`add a limit such as nvidia.com/gpu: 4`: `spec.resources.limits: {nvidia.com/gpu: 4}`},
 	},
 	{
 		rule: "device-count", given: given(vllmService, fourRanks, `spec.resources.limits: {habana.ai/gaudi: 2}`), harm: doesNotRun, because: "need more than the 2 devices",
@@ -83,7 +83,7 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "gpu-memory", given: given(vllmService, `spec.engineArgs.gpuMemoryUtilization: 90%`), harm: doesNotRun, because: "argument --gpu-memory-utilization",
-		advice: ways{`use for example "0.9"`: `spec.engineArgs.gpuMemoryUtilization: "0.9"`},
+		advice: ways{`use a value such as "0.9"`: `spec.engineArgs.gpuMemoryUtilization: "0.9"`},
 	},
 	{
 		rule: "engine-number", given: given(vllmService, `spec.engineArgs.tensorParallelSize: 0`), harm: doesNotRun, because: "argument --tensor-parallel-size",
@@ -114,7 +114,7 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "config-joined", given: given(vllmService, configFile, `spec.engineArgs.omit: [maxModelLen], spec.extraArgs: [--config=/data/vllm.yaml]`), harm: lacksFlag("--max-model-len", "32768"), because: `is ""`,
-		advice: ways{`write --config and the file as two elements`: `spec.extraArgs: [--config, /data/vllm.yaml]`},
+		advice: ways{`write --config and the file as two separate entries`: `spec.extraArgs: [--config, /data/vllm.yaml]`},
 	},
 	{
 		rule: "vllm-command", given: given(vllmService, `spec.command: [sh, -c, vllm serve Qwen/Qwen3-8B]`), harm: requestFails(), because: "the engine answers 404",
@@ -134,7 +134,7 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "shutdown-old-version", given: given(vllmService, `spec.image: "vllm/vllm-openai:v0.17.1", spec.shutdownTimeoutSeconds: 120`), harm: abortsRequestOf(120), because: "unrecognized arguments",
-		advice: ways{`use a later image`: `spec.image: ` + vllmImage, `gatewayRef.drainSeconds instead of the timeout`: `spec.shutdownTimeoutSeconds: null, ref.drainSeconds: 120`},
+		advice: ways{`use a newer image`: `spec.image: ` + vllmImage, `gatewayRef.drainSeconds instead of the timeout`: `spec.shutdownTimeoutSeconds: null, ref.drainSeconds: 120`},
 	},
 	{
 		rule: "shutdown-unknown-version", given: given(vllmService, `spec.image: "vllm/vllm-openai:latest", ref.maxDrainSeconds: 0`), harm: abortsRequestOf(120), because: "after 30 s",
@@ -151,7 +151,7 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "monitoring", given: given(vllmService, `spec.monitoring: {enabled: true, interval: 30 seconds}`), harm: prometheusRefuses, because: "30 seconds",
-		advice: ways{`use for example "30s"`: `spec.monitoring.interval: 30s`},
+		advice: ways{`use a value such as "30s"`: `spec.monitoring.interval: 30s`},
 	},
 	{
 		rule: "vllm-strategy", given: given(vllmService, `spec.strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}`), harm: doesNotRun, because: "may not be specified",
@@ -159,11 +159,11 @@ var vllmServiceEntries = []entry{
 	},
 	{
 		rule: "vllm-strategy", given: given(vllmService, `spec.strategy.rollingUpdate: {maxUnavailable: 0, maxSurge: 0}`), harm: doesNotRun, because: "may not be 0",
-		advice: ways{`increase it`: `spec.strategy.rollingUpdate.maxUnavailable: 1`, `or maxSurge, to 1`: `spec.strategy.rollingUpdate.maxSurge: 1`},
+		advice: ways{`increase this field`: `spec.strategy.rollingUpdate.maxUnavailable: 1`, `or maxSurge to 1`: `spec.strategy.rollingUpdate.maxSurge: 1`},
 	},
 	{
 		rule: "shm-size", given: given(vllmService, `spec.shmSize: "0"`), harm: sharedMemoryHasNoLimit, because: "no limit",
-		advice: ways{`use for example 8Gi`: `spec.shmSize: 8Gi`, `remove it`: `spec.shmSize: null`},
+		advice: ways{`use a value such as 8Gi`: `spec.shmSize: 8Gi`, `remove it`: `spec.shmSize: null`},
 	},
 }
 

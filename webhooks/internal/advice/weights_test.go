@@ -20,7 +20,7 @@ var weightsEntries = []entry{
 	},
 	{
 		rule: "weights-revision", given: given(modelServing, weights, `spec.weights.revision: main~1`), harm: doesNotRun, because: "no revision",
-		advice: ways{`use for example main`: `spec.weights.revision: main`},
+		advice: ways{`use a value such as main`: `spec.weights.revision: main`},
 	},
 	{
 		rule: "weights-include", given: given(modelServing, weights, `spec.weights.include: [./config.json, "*.safetensors"]`), harm: doesNotRun, because: "no file matches",
@@ -40,16 +40,16 @@ var weightsEntries = []entry{
 	},
 	{
 		rule: "weights-claim", given: given(modelServing, weights, `spec.weights.claimName: weights`), harm: doesNotRun, because: "Claim",
-		advice: ways{`create the claim`: `claim.metadata.name: weights`, `name another one`: `spec.weights.claimName: models`},
+		advice: ways{`create the claim`: `claim.metadata.name: weights`, `specify another one`: `spec.weights.claimName: models`},
 	},
 	{
 		rule: "weights-claim", given: given(vllmService, vllmWeights, `claim.spec.accessModes: [ReadOnlyMany]`), harm: doesNotRun, because: "read-only",
-		advice: ways{`use a claim with the access mode ReadWriteMany`: `claim.spec.accessModes: [ReadWriteMany]`},
+		advice: ways{`use a claim with the ReadWriteMany access mode`: `claim.spec.accessModes: [ReadWriteMany]`},
 	},
 	{
 		rule: "weights-access-mode", given: given(modelServing, weights, `claim.spec.accessModes: [ReadWriteOnce]`), harm: doesNotRun, because: "attached elsewhere",
 		advice: ways{
-			`use a claim with the access mode ReadWriteMany`:        `claim.spec.accessModes: [ReadWriteMany]`,
+			`use a claim with the ReadWriteMany access mode`:        `claim.spec.accessModes: [ReadWriteMany]`,
 			`select one node with the label kubernetes.io/hostname`: `pod.nodeSelector: {kubernetes.io/hostname: a}`,
 		},
 	},
@@ -59,7 +59,7 @@ var weightsEntries = []entry{
 	},
 	{
 		rule: "weights-host-path", given: given(modelServing, weights, weightsOnNodes, `spec.weights.hostPath: /mnt/../etc`), harm: doesNotRun, because: "must not contain '..'",
-		advice: ways{`use for example /var/lib/models`: `spec.weights.hostPath: /var/lib/models`, `/var/lib/gangway`: `spec.weights.hostPath: /var/lib/gangway`},
+		advice: ways{`use a path such as /var/lib/models`: `spec.weights.hostPath: /var/lib/models`, `/var/lib/gangway`: `spec.weights.hostPath: /var/lib/gangway`},
 	},
 	{
 		rule: "weights-pod-security", given: given(modelServing, weights, weightsOnNodes, dryRunsOn, `cluster.enforcesBaseline: true`), harm: doesNotRun, because: "PodSecurity",
@@ -115,7 +115,7 @@ var weightsEntries = []entry{
 	},
 	{
 		rule: "weights-model-path", given: given(vllmService, vllmWeights, `spec.weights.model: Qwen/Qwen3-4B`), harm: loadsOtherThanModelPath, because: "Qwen3-4B",
-		advice: ways{`name the model only in modelPath, and remove weights.model`: `spec.weights.model: null`},
+		advice: ways{`specify the model only in modelPath, and remove weights.model`: `spec.weights.model: null`},
 	},
 }
 
