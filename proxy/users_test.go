@@ -235,8 +235,8 @@ func TestAnInvalidNameGets400OnASharedHost(t *testing.T) {
 	b := newBed(t, h.snapshotWith(countingEngines))
 	for want, headers := range map[string][]string{
 		"is 257 bytes long, but at most 256": {asPage, forUser(strings.Repeat("x", 257))},
-		"use another name":               {asPage, forUser(spending.OtherUsers)},
-		"2 times; send it once":          {asPage, forUser("a"), forUser("b")},
+		"use another name":                   {asPage, forUser(spending.OtherUsers)},
+		"2 times; send it once":              {asPage, forUser("a"), forUser("b")},
 	} {
 		for _, request := range []string{chatOf("big"), chatOf("small"), chatOf("unknown"), "GET /v1/models", getStatement} {
 			b.expectAnswers(t, map[string]string{request: "^400 .*invalid_user.*" + userHeader + ".*" + want}, headers...)

@@ -76,7 +76,7 @@ func TestOpenRequestsAreCompletedBeforeTheProcessExits(t *testing.T) {
 		if c, err := (&net.Dialer{}).DialContext(ctx, "tcp", listener); err == nil {
 			return errors.Join(errors.New("the listener is open"), c.Close())
 		}
-		return returns("http://"+p.admin+"/readyz", http.StatusServiceUnavailable, "stops")(ctx)
+		return returns("http://"+p.admin+"/readyz", http.StatusServiceUnavailable, "shutting down")(ctx)
 	})
 	next <- "second"
 	close(next)
@@ -103,7 +103,7 @@ func TestAStoppingProcessLearnsTheServersForItsHeldRequests(t *testing.T) {
 	gangwaytesting.Eventually(t, "the request waits", returns("http://"+p.admin+"/metrics", http.StatusOK, "gangway_proxy_active_requests 1"))
 
 	p.terminate(t)
-	gangwaytesting.Eventually(t, "the process stops", returns("http://"+p.admin+"/readyz", http.StatusServiceUnavailable, "stops"))
+	gangwaytesting.Eventually(t, "the process stops", returns("http://"+p.admin+"/readyz", http.StatusServiceUnavailable, "shutting down"))
 	asleep = false
 	c.publish(t, listener, backend.Listener.Addr())
 	if err := <-answer; err != nil {

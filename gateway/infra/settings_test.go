@@ -166,7 +166,7 @@ func TestStalledUpdateIsReported(t *testing.T) {
 	f.create(f.gateway())
 	for want, condition := range map[string]appsv1.DeploymentCondition{
 		"cannot create Pods: no PriorityClass": {Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Message: "no PriorityClass"},
-		"are not becoming ready":                  {Type: appsv1.DeploymentProgressing, Status: corev1.ConditionFalse},
+		"are not becoming ready":               {Type: appsv1.DeploymentProgressing, Status: corev1.ConditionFalse},
 	} {
 		d := f.running()
 		d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation, Replicas: 2, Conditions: []appsv1.DeploymentCondition{condition}}

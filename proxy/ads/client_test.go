@@ -220,7 +220,7 @@ func TestTheLastGoodConfigurationRemainsInForce(t *testing.T) {
 		t.Errorf("status %d, refused: %s", d.status(), refused)
 	}
 	for name, r := range map[string]*discoveryv3.DeltaDiscoveryResponse{
-		"was not requested": {TypeUrl: "type.googleapis.com/other", Nonce: "1"},
+		"was not requested":            {TypeUrl: "type.googleapis.com/other", Nonce: "1"},
 		"must match the response type": {TypeUrl: types[0], Nonce: "2", Resources: []*discoveryv3.Resource{{Name: "a"}}},
 	} {
 		if refused := s.respond(r); !strings.Contains(refused, name) {

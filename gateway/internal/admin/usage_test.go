@@ -118,8 +118,8 @@ func TestUsersWhileDataPlanesAreUpgraded(t *testing.T) {
 	}
 	earlier, earlierStored := answer(false, ""), answer(true, "")
 	for want, planes := range map[string][]http.HandlerFunc{
-		`^{"rows":.{"client":"research","user":"alice","requests":1}.}$`:                          {earlierStored, answer(true, "alice")},
-		`^{"error":".*plane-0.*before 0.7.0`:                                                      {earlierStored},
+		`^{"rows":.{"client":"research","user":"alice","requests":1}.}$`:                             {earlierStored, answer(true, "alice")},
+		`^{"error":".*plane-0.*before 0.7.0`:                                                         {earlierStored},
 		`"research","requests":1,.*"alice","requests":2,.*plane-0 appear in the rows without a user`: {earlier, answer(false, "alice"), answer(false, "alice")},
 	} {
 		got := call(serverWithPlanes(t, planes...), usageOfDecember+",user").Body.String()

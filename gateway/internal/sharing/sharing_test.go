@@ -75,12 +75,12 @@ func TestTurnsGoInTheOrderOfWaiting(t *testing.T) {
 
 func TestWhoKeepsItsGPUs(t *testing.T) {
 	for why, keep := range map[string]func(holder, waiter *simulated){
-		"a busy model: ms/holder":                 func(holder, _ *simulated) { holder.isAlwaysBusy = true },
+		"a busy model: ms/holder":                   func(holder, _ *simulated) { holder.isAlwaysBusy = true },
 		"in use by a busy model":                    func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
 		"a model with a higher priority: ms/holder": func(holder, _ *simulated) { holder.Priority = 1 },
-		"for example during a rollout: ms/holder":          func(holder, _ *simulated) { holder.CannotSleep = true },
-		whyMissing:                                func(holder, _ *simulated) { holder.AreMissing = true },
-		"an earlier release":                      func(_, waiter *simulated) { waiter.AreMissing = true },
+		"for example during a rollout: ms/holder":   func(holder, _ *simulated) { holder.CannotSleep = true },
+		whyMissing:           func(holder, _ *simulated) { holder.AreMissing = true },
+		"an earlier release": func(_, waiter *simulated) { waiter.AreMissing = true },
 	} {
 		t.Run(why, func(t *testing.T) {
 			j := judge(t, newWorld(1, 1))

@@ -147,16 +147,16 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   AIService demo/unlabelled:
     demo/llm:
-    - 'Accepted=False Invalid: spec.auth.secret: Secret certificate does not exist,
-      or lacks the label gangway.dev/ai-service; create it, and label it with the
-      host of the endpoint or with true'
+    - 'Accepted=False Invalid: spec.auth.secret: Secret certificate does not exist
+      or is missing the label gangway.dev/ai-service; create it, and set the label
+      to the endpoint''s host or to true'
     - 'ResolvedRefs=False InvalidSecretRef: spec.auth.secret: Secret certificate does
-      not exist, or lacks the label gangway.dev/ai-service; create it, and label it
-      with the host of the endpoint or with true'
+      not exist or is missing the label gangway.dev/ai-service; create it, and set
+      the label to the endpoint''s host or to true'
   AIService demo/unused:
     demo/unused:
     - 'Accepted=False TargetNotFound: No route of a Gateway refers to the AIService;
-      add it to the backendRefs of one'
+      add it to a route''s backendRefs'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
 routes:
   demo/chat:
@@ -165,7 +165,7 @@ routes:
     - 'ResolvedRefs=False BackendNotFound: spec.rules[1].backendRefs[0]: Service demo/deleted
       does not exist; spec.rules[4].backendRefs[0]: AIService other/claude is in another
       namespace; a ReferenceGrant there must allow HTTPRoutes of namespace demo; spec.rules[5].filters[0].requestMirror.backendRef:
-      an AIService gets no copies of requests; give it a weight in backendRefs; spec.rules[5].backendRefs[1]:
-      AIService demo/deleted does not exist'
+      requests cannot be mirrored to an AIService; give it a weight in backendRefs;
+      spec.rules[5].backendRefs[1]: AIService demo/deleted does not exist'
     parentRef:
       name: llm

@@ -81,8 +81,8 @@ policies:
     - 'Accepted=True Accepted: The BackendLBPolicy is accepted. spec.healthCheck.replaceAfter
       has no effect for VLLMService b; give it a gatewayRef'
     - 'ResolvedRefs=False InvalidSecretRef: spec.healthCheck.apiKeySecret: Secret
-      other does not exist, or lacks the label gangway.dev/health-check=true; create
-      and label it'
+      other does not exist or is missing the label gangway.dev/health-check=true;
+      create and label it'
 routes:
   demo/route:
   - conditions:

@@ -122,8 +122,8 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   BackendLBPolicy demo/second:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendLBPolicy model has precedence
-      for the same target; merge the two, or delete one'
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendLBPolicy model takes
+      precedence for the same target; merge the two, or delete one'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
 routes:
   demo/route:

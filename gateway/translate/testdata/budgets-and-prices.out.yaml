@@ -179,36 +179,38 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/gateway:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each data plane counts
-      usage from its start; set the Gateway''s parameter rateLimitStore to keep it.
-      All requests share one budget, unless a TokenPolicy above this one has apiKeys
-      or jwt.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each proxy Pod counts
+      usage only since it started; set the Gateway''s parameter rateLimitStore to
+      persist usage. All requests share one budget, unless a higher-level TokenPolicy
+      has apiKeys or jwt.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     - 'gangway.dev/UsageAtRisk=True NoStore: The Gateway has no rateLimitStore, so
-      each data plane grants each client the whole budget, and forgets what was spent
-      when it restarts; set the Gateway''s parameter rateLimitStore, or the chart''s
-      value gateway.store.enabled'
-    - 'gangway.dev/UnpricedModels=True NoPrice: These models have no price, so no
-      budget in money counts them: AIService/demo/priced-below, AIService/demo/reserve,
+      each proxy Pod grants each client the full budget and resets the amount spent
+      when it restarts; set the Gateway parameter rateLimitStore, or the chart value
+      gateway.store.enabled'
+    - 'gangway.dev/UnpricedModels=True NoPrice: These models have no price, so they
+      do not count toward cost budgets: AIService/demo/priced-below, AIService/demo/reserve,
       demo/engine. Add them to spec.prices, with input: "0" if they are free'
   TokenPolicy demo/only-usage:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each data plane counts
-      usage from its start; set the Gateway''s parameter rateLimitStore to keep it.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each proxy Pod counts
+      usage only since it started; set the Gateway''s parameter rateLimitStore to
+      persist usage.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/providers:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each data plane counts
-      usage from its start; set the Gateway''s parameter rateLimitStore to keep it.'
-    - 'ResolvedRefs=False UnknownClient: spec.clients: no request is from "alice",
-      because no policy asks for a key or a token; add apiKeys or jwt to this policy,
-      or to a policy above it'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Each proxy Pod counts
+      usage only since it started; set the Gateway''s parameter rateLimitStore to
+      persist usage.'
+    - 'ResolvedRefs=False UnknownClient: spec.clients: no request can be attributed
+      to "alice", because no policy requires an API key or a token; add apiKeys or
+      jwt to this policy, or to a policy above it'
     - 'gangway.dev/UsageAtRisk=True NoStore: The Gateway has no rateLimitStore, so
-      each data plane grants each client the whole budget, and forgets what was spent
-      when it restarts; set the Gateway''s parameter rateLimitStore, or the chart''s
-      value gateway.store.enabled'
-    - 'gangway.dev/UnpricedModels=True NoPrice: These models have no price, so no
-      budget in money counts them: AIService/demo/reserve. Add them to spec.prices,
+      each proxy Pod grants each client the full budget and resets the amount spent
+      when it restarts; set the Gateway parameter rateLimitStore, or the chart value
+      gateway.store.enabled'
+    - 'gangway.dev/UnpricedModels=True NoPrice: These models have no price, so they
+      do not count toward cost budgets: AIService/demo/reserve. Add them to spec.prices,
       with input: "0" if they are free'
 routes:
   demo/chat:

@@ -37,6 +37,6 @@ routes:
     - 'Accepted=True Accepted: The TCPRoute is accepted'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.rules[1] has no effect,
-      the first rule gets all connections; move its backendRefs there'
+      because the first rule receives all connections; move its backendRefs there'
     parentRef:
       name: llm

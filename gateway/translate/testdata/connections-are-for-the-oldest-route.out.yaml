@@ -34,8 +34,8 @@ gateways:
 routes:
   TCPRoute demo/newer:
   - conditions:
-    - 'Accepted=True Accepted: The TCPRoute is accepted, but older ones get connections
-      of these listeners: "tcp"'
+    - 'Accepted=True Accepted: The TCPRoute is accepted, but older routes receive
+      the connections to these listeners: "tcp"'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     parentRef:
       name: gateway

@@ -28,8 +28,8 @@ gateways:
 routes:
   demo/a:
   - conditions:
-    - 'Accepted=False NoMatchingListenerHostname: No hostname matches one of the listeners;
-      they have "http" (port 80, hostname "*.example.com")'
+    - 'Accepted=False NoMatchingListenerHostname: No hostname matches a listener;
+      the listeners are "http" (port 80, hostname "*.example.com")'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     parentRef:
       name: gateway

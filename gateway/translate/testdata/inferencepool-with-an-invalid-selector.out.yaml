@@ -46,7 +46,7 @@ inferencePools:
   demo/pool:
   - conditions:
     - 'Accepted=False InvalidSelector: spec.selector.matchLabels: "app=vllm,model"
-      is not a valid key of a label; use one that the Pods have, such as app'
+      is not a valid label key; use a label that the Pods have, such as app'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     parentRef:
       group: gateway.networking.k8s.io

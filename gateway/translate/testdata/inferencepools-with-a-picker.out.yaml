@@ -102,7 +102,7 @@ gateways:
 inferencePools:
   demo/plain:
   - conditions:
-    - 'Accepted=True Accepted: The endpoint picker selects the server of each request'
+    - 'Accepted=True Accepted: The endpoint picker selects the server for each request'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     parentRef:
       group: gateway.networking.k8s.io
@@ -111,7 +111,7 @@ inferencePools:
       namespace: demo
   demo/secure:
   - conditions:
-    - 'Accepted=True Accepted: The endpoint picker selects the server of each request'
+    - 'Accepted=True Accepted: The endpoint picker selects the server for each request'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     parentRef:
       group: gateway.networking.k8s.io

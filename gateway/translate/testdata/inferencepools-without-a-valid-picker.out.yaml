@@ -85,8 +85,8 @@ gateways:
 inferencePools:
   demo/fail-close:
   - conditions:
-    - 'Accepted=True Accepted: Requests get status 503 until the reference to the
-      endpoint picker is valid, because endpointPickerRef.failureMode is FailClose'
+    - 'Accepted=True Accepted: Requests fail with status 503 until the reference to
+      the endpoint picker is valid, because endpointPickerRef.failureMode is FailClose'
     - 'ResolvedRefs=False InvalidExtensionRef: spec.endpointPickerRef: Service demo/picker
       does not exist'
     parentRef:

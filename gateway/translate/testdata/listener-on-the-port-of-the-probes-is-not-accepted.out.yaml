@@ -20,7 +20,7 @@ gateways:
         attachedRoutes: 0
         conditions:
         - 'Conflicted=False NoConflicts: No other listener conflicts'
-        - 'Accepted=False PortUnavailable: Data planes use port 18083 for their probes
+        - 'Accepted=False PortUnavailable: Proxy Pods use port 18083 for their probes
           and metrics; use another port'
         - 'Programmed=False Invalid: The listener is not accepted'
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'

@@ -181,9 +181,9 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p1:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them. All requests
-      share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them. All
+      requests share one counter, unless a higher-level TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p2:
     demo/gateway:
@@ -191,24 +191,24 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p3:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy p4 has precedence
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy p4 takes precedence
       for the same target; merge the two, or delete one'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p4:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them. All requests
-      share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them. All
+      requests share one counter, unless a higher-level TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p5:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them. All requests
-      share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them. All
+      requests share one counter, unless a higher-level TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/p6:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy p5 has precedence
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy p5 takes precedence
       for the same target; merge the two, or delete one. Until then, its routes respond
       with status 503'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'

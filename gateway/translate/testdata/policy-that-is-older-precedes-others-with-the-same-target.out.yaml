@@ -77,13 +77,13 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   BackendTLSPolicy demo/y-port:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendTLSPolicy x-port has
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendTLSPolicy x-port takes
       precedence for the same target; merge the two, or delete one'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   BackendTLSPolicy demo/younger:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendTLSPolicy older has precedence
-      for the same target; merge the two, or delete one'
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: BackendTLSPolicy older takes
+      precedence for the same target; merge the two, or delete one'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
 routes:
   demo/route:

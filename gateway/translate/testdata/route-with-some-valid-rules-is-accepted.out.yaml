@@ -55,8 +55,8 @@ routes:
   - conditions:
     - 'Accepted=True Accepted: The HTTPRoute is accepted'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
-    - 'PartiallyInvalid=True UnsupportedValue: Dropped Rule 0 (requests that match
-      get status 500): spec.rules[0].filters[0].type: "ExternalAuth" is not supported;
+    - 'PartiallyInvalid=True UnsupportedValue: Dropped Rule 0 (matching requests fail
+      with status 500): spec.rules[0].filters[0].type: "ExternalAuth" is not supported;
       remove the filter'
     parentRef:
       name: gateway

@@ -31,8 +31,8 @@ gateways:
     conditions:
     - 'Accepted=True Accepted: The Gateway is accepted'
     - 'ResolvedRefs=False InvalidClientCertificateRef: spec.tls.backend.clientCertificateRef:
-      ConfigMap demo/certificate is of the group "", which is not supported with this
-      kind; use a Secret'
+      ConfigMap demo/certificate is in the API group "", which is not supported for
+      this kind; use a Secret'
     listeners:
       http:
         attachedRoutes: 0

@@ -11,8 +11,8 @@ gateways:
         - 'Accepted=True Accepted: The listener is accepted'
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
         - 'OverlappingTLSConfig=True OverlappingHostnames: Listener "rest" has an
-          overlapping hostname: requests on a connection for another listener get
-          status 421'
+          overlapping hostname: requests on a connection for another listener fail
+          with status 421'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute
@@ -25,7 +25,8 @@ gateways:
         - 'Accepted=True Accepted: The listener is accepted'
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
         - 'OverlappingTLSConfig=True OverlappingHostnames: Listener "a" has an overlapping
-          hostname: requests on a connection for another listener get status 421'
+          hostname: requests on a connection for another listener fail with status
+          421'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute

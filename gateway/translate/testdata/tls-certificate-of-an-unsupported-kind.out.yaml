@@ -12,8 +12,8 @@ gateways:
         - 'Accepted=True Accepted: The listener is accepted'
         - 'Programmed=False Invalid: The listener has no valid certificate'
         - 'ResolvedRefs=False InvalidCertificateRef: tls.certificateRefs[0]: Vault
-          demo/certificate is of the group "example.com", which is not supported with
-          this kind; use a Secret'
+          demo/certificate is in the API group "example.com", which is not supported
+          for this kind; use a Secret'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute

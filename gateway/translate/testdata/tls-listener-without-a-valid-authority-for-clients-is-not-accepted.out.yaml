@@ -11,10 +11,10 @@ gateways:
         attachedRoutes: 0
         conditions:
         - 'Conflicted=False NoConflicts: No other listener conflicts'
-        - 'Accepted=False NoValidCACertificate: The certificates of clients cannot
-          be validated: spec.tls.frontend of the Gateway: caCertificateRefs[0]: ConfigMap
-          other/ca is in another namespace; a ReferenceGrant there must allow Gateways
-          of namespace demo'
+        - 'Accepted=False NoValidCACertificate: Client certificates cannot be validated:
+          spec.tls.frontend of the Gateway: caCertificateRefs[0]: ConfigMap other/ca
+          is in another namespace; a ReferenceGrant there must allow Gateways of namespace
+          demo'
         - 'Programmed=False Invalid: The listener is not accepted'
         - 'ResolvedRefs=False RefNotPermitted: spec.tls.frontend of the Gateway: caCertificateRefs[0]:
           ConfigMap other/ca is in another namespace; a ReferenceGrant there must
@@ -39,9 +39,9 @@ gateways:
         attachedRoutes: 0
         conditions:
         - 'Conflicted=False NoConflicts: No other listener conflicts'
-        - 'Accepted=False NoValidCACertificate: The certificates of clients cannot
-          be validated: spec.tls.frontend of the Gateway: caCertificateRefs[0]: The
-          kind "Service" of group "" is not supported; use a ConfigMap or Secret'
+        - 'Accepted=False NoValidCACertificate: Client certificates cannot be validated:
+          spec.tls.frontend of the Gateway: caCertificateRefs[0]: The kind "Service"
+          of group "" is not supported; use a ConfigMap or Secret'
         - 'Programmed=False Invalid: The listener is not accepted'
         - 'ResolvedRefs=False InvalidCACertificateKind: spec.tls.frontend of the Gateway:
           caCertificateRefs[0]: The kind "Service" of group "" is not supported; use
@@ -55,14 +55,13 @@ gateways:
         attachedRoutes: 0
         conditions:
         - 'Conflicted=False NoConflicts: No other listener conflicts'
-        - 'Accepted=False NoValidCACertificate: The certificates of clients cannot
-          be validated: spec.tls.frontend of the Gateway: caCertificateRefs[0]: Secret
-          demo/malformed must have certificates of authorities in ca.crt: it has no
-          certificate in PEM'
+        - 'Accepted=False NoValidCACertificate: Client certificates cannot be validated:
+          spec.tls.frontend of the Gateway: caCertificateRefs[0]: Secret demo/malformed
+          must contain CA certificates in ca.crt: it contains no PEM certificate'
         - 'Programmed=False Invalid: The listener is not accepted'
         - 'ResolvedRefs=False InvalidCACertificateRef: spec.tls.frontend of the Gateway:
-          caCertificateRefs[0]: Secret demo/malformed must have certificates of authorities
-          in ca.crt: it has no certificate in PEM'
+          caCertificateRefs[0]: Secret demo/malformed must contain CA certificates
+          in ca.crt: it contains no PEM certificate'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute
@@ -72,9 +71,9 @@ gateways:
         attachedRoutes: 0
         conditions:
         - 'Conflicted=False NoConflicts: No other listener conflicts'
-        - 'Accepted=False NoValidCACertificate: The certificates of clients cannot
-          be validated: spec.tls.frontend of the Gateway: caCertificateRefs[0]: ConfigMap
-          demo/missing does not exist'
+        - 'Accepted=False NoValidCACertificate: Client certificates cannot be validated:
+          spec.tls.frontend of the Gateway: caCertificateRefs[0]: ConfigMap demo/missing
+          does not exist'
         - 'Programmed=False Invalid: The listener is not accepted'
         - 'ResolvedRefs=False InvalidCACertificateRef: spec.tls.frontend of the Gateway:
           caCertificateRefs[0]: ConfigMap demo/missing does not exist'

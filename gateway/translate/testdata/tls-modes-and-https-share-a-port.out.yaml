@@ -13,7 +13,7 @@ gateways:
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
         - 'OverlappingTLSConfig=True OverlappingHostnames: Listener "passthrough"
           has an overlapping hostname: requests on a connection for another listener
-          get status 421'
+          fail with status 421'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute

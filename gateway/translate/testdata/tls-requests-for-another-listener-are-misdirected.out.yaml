@@ -11,8 +11,8 @@ gateways:
         - 'Accepted=True Accepted: The listener is accepted'
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
         - 'OverlappingTLSConfig=True OverlappingHostnames: Listener "wildcard" has
-          an overlapping hostname: requests on a connection for another listener get
-          status 421'
+          an overlapping hostname: requests on a connection for another listener fail
+          with status 421'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute
@@ -25,8 +25,8 @@ gateways:
         - 'Accepted=True Accepted: The listener is accepted'
         - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
         - 'OverlappingTLSConfig=True OverlappingHostnames: Listener "exact" has an
-          overlapping hostname: requests on a connection for another listener get
-          status 421'
+          overlapping hostname: requests on a connection for another listener fail
+          with status 421'
         supportedKinds:
         - group: gateway.networking.k8s.io
           kind: HTTPRoute

@@ -117,31 +117,31 @@ gateways:
 policies:
   TokenPolicy demo/keys:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests holds
-      for each data plane.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests applies
+      to each proxy Pod separately.'
     - 'ResolvedRefs=False UnknownClient: spec.clients[1].name: the Secret demo/keys
       has no entry "typo"; add it there, or correct the name'
   TokenPolicy demo/listener:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them. All requests
-      share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them. All
+      requests share one counter, unless a higher-level TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/open:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests holds
-      for each data plane. All requests share one counter, unless a TokenPolicy above
-      this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests applies
+      to each proxy Pod separately. All requests share one counter, unless a higher-level
+      TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/route:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/rule:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
 routes:
   demo/chat:

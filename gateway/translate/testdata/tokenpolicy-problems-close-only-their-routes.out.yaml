@@ -101,8 +101,8 @@ policies:
     demo/gateway:
     - 'Accepted=True Accepted: The TokenPolicy is accepted'
     - 'ResolvedRefs=False InvalidKeys: spec.apiKeys.secret: the Secret demo/bad-entry
-      has keys that get status 401 (1 of 1): the entry "bob" is empty; give it a key,
-      or remove it'
+      contains keys that are rejected with status 401 (1 of 1): the entry "bob" is
+      empty; give it a key, or remove it'
   TokenPolicy demo/no-secret:
     demo/gateway:
     - 'Accepted=False Invalid: spec.apiKeys.secret: the Secret demo/missing does not
@@ -118,13 +118,13 @@ policies:
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/older:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
-      plane; set the Gateway''s parameter rateLimitStore to share them. All requests
-      share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits apply to each proxy
+      Pod separately; set the Gateway''s parameter rateLimitStore to share them. All
+      requests share one counter, unless a higher-level TokenPolicy has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/younger:
     demo/gateway:
-    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy older has precedence
+    - 'Accepted=False Conflicted: spec.targetRefs[0]: TokenPolicy older takes precedence
       for the same target; merge the two, or delete one. Until then, its routes respond
       with status 503'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'

@@ -7,9 +7,9 @@ gateways:
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.listeners[0].tls.options
       is not supported; remove it; spec.listeners[1].tls.certificateRefs has no effect
       with the mode Passthrough; remove it, or use Terminate; spec.tls.frontend of
-      the Gateway has no effect on spec.listeners[2], whose clients need no certificate;
-      use the protocol HTTPS; spec.defaultScope is not supported; routes must name
-      the Gateway in spec.parentRefs'
+      the Gateway has no effect on spec.listeners[2], so its clients do not need a
+      certificate; use the protocol HTTPS; spec.defaultScope is not supported; routes
+      must list the Gateway in spec.parentRefs'
     listeners:
       https:
         attachedRoutes: 2
@@ -199,7 +199,7 @@ policies:
       supported'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.targetRefs[0]: the kind
-      VLLMService is not supported, connections to qwen have no TLS; use a Service'
+      VLLMService is not supported, so connections to qwen do not use TLS; use a Service'
   BackendTLSPolicy demo/options:
     demo/gateway:
     - 'Accepted=True Accepted: The BackendTLSPolicy is accepted'
@@ -211,19 +211,19 @@ routes:
   - conditions:
     - 'Accepted=True Accepted: The GRPCRoute is accepted'
     - 'ResolvedRefs=False InvalidKind: spec.rules[1].filters[0].extensionRef: filters
-      of the kind Filter in group example.com are not supported, requests get status
-      500; remove the filter; spec.rules[2].backendRefs[0].filters[0].extensionRef:
-      filters of the kind Filter in group example.com are not supported, requests
-      get status 500; remove the filter'
+      of the kind Filter in group example.com are not supported, so requests fail
+      with status 500; remove the filter; spec.rules[2].backendRefs[0].filters[0].extensionRef:
+      filters of the kind Filter in group example.com are not supported, so requests
+      fail with status 500; remove the filter'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.useDefaultGateways is
-      not supported; name each Gateway in spec.parentRefs'
+      not supported; list each Gateway in spec.parentRefs'
     parentRef:
       name: gateway
       sectionName: https
   TCPRoute demo/route:
   - conditions:
     - 'Accepted=False UnsupportedValue: spec.useDefaultGateways is not supported;
-      name each Gateway in spec.parentRefs'
+      list each Gateway in spec.parentRefs'
     parentRef:
       group: gateway.networking.k8s.io
       kind: Gateway
@@ -232,7 +232,7 @@ routes:
   TLSRoute demo/route:
   - conditions:
     - 'Accepted=False UnsupportedValue: spec.useDefaultGateways is not supported;
-      name each Gateway in spec.parentRefs'
+      list each Gateway in spec.parentRefs'
     parentRef:
       group: gateway.networking.k8s.io
       kind: Gateway
@@ -241,7 +241,7 @@ routes:
   UDPRoute demo/route:
   - conditions:
     - 'Accepted=False UnsupportedValue: spec.useDefaultGateways is not supported;
-      name each Gateway in spec.parentRefs'
+      list each Gateway in spec.parentRefs'
     parentRef:
       group: gateway.networking.k8s.io
       kind: Gateway
@@ -251,19 +251,19 @@ routes:
   - conditions:
     - 'Accepted=True Accepted: The HTTPRoute is accepted'
     - 'ResolvedRefs=False InvalidKind: spec.rules[1].filters[0].extensionRef: filters
-      of the kind Filter in group example.com are not supported, requests get status
-      500; remove the filter; spec.rules[2].backendRefs[0].filters[0].extensionRef:
-      filters of the kind Filter in group example.com are not supported, requests
-      get status 500; remove the filter'
-    - 'PartiallyInvalid=True UnsupportedValue: Dropped Rule 3, 4, 5, 6 (requests that
-      match get status 500): spec.rules[3].filters[0].type: "ExternalAuth" is not
+      of the kind Filter in group example.com are not supported, so requests fail
+      with status 500; remove the filter; spec.rules[2].backendRefs[0].filters[0].extensionRef:
+      filters of the kind Filter in group example.com are not supported, so requests
+      fail with status 500; remove the filter'
+    - 'PartiallyInvalid=True UnsupportedValue: Dropped Rule 3, 4, 5, 6 (matching requests
+      fail with status 500): spec.rules[3].filters[0].type: "ExternalAuth" is not
       supported; remove the filter; spec.rules[4].backendRefs[0].filters[0].type:
       "ExternalAuth" is not supported; remove the filter; spec.rules[5].backendRefs[0].filters:
       CORS is not supported in backendRefs; use the filters of the rule; spec.rules[6].backendRefs[0].filters:
       RequestRedirect is not supported in backendRefs; use the filters of a rule without
       backendRefs'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.useDefaultGateways is
-      not supported; name each Gateway in spec.parentRefs'
+      not supported; list each Gateway in spec.parentRefs'
     parentRef:
       name: gateway
       sectionName: https

@@ -11,12 +11,11 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 2, 3, 4 (requests that match get status 500): spec.rules[2].backendRefs[0].filters:
+  message: 'Dropped Rule 2, 3, 4 (matching requests fail with status 500): spec.rules[2].backendRefs[0].filters:
     URLRewrite and RequestMirror are supported only in the filters of the rule if
-    it has several backendRefs; spec.rules[3].backendRefs[0].filters: the rule has
-    a URLRewrite filter already; use one of them; spec.rules[4].backendRefs[0].filters:
-    RequestRedirect is not supported in backendRefs; use the filters of a rule without
-    backendRefs'
+    it has several backendRefs; spec.rules[3].backendRefs[0].filters: the rule already
+    has a URLRewrite filter; use only one; spec.rules[4].backendRefs[0].filters: RequestRedirect
+    is not supported in backendRefs; use the filters of a rule without backendRefs'
   observedGeneration: 3
   reason: IncompatibleFilters
   status: "True"

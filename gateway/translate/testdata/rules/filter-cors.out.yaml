@@ -9,7 +9,7 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 2 (requests that match get status 500): spec.rules[2].backendRefs[0].filters:
+  message: 'Dropped Rule 2 (matching requests fail with status 500): spec.rules[2].backendRefs[0].filters:
     CORS is not supported in backendRefs; use the filters of the rule'
   observedGeneration: 3
   reason: IncompatibleFilters

@@ -4,9 +4,10 @@ backends:
 conditions:
 - lastTransitionTime: null
   message: 'spec.rules[0].filters[0].extensionRef: filters of the kind Authentication
-    in group example.com are not supported, requests get status 500; remove the filter;
-    spec.rules[1].backendRefs[1].filters[0].extensionRef: filters of the kind Authentication
-    in group example.com are not supported, requests get status 500; remove the filter'
+    in group example.com are not supported, so requests fail with status 500; remove
+    the filter; spec.rules[1].backendRefs[1].filters[0].extensionRef: filters of the
+    kind Authentication in group example.com are not supported, so requests fail with
+    status 500; remove the filter'
   observedGeneration: 3
   reason: InvalidKind
   status: "False"

@@ -9,12 +9,12 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 0, 1, 2, 3 (requests that match get status 500): spec.rules[0].filters[0].requestHeaderModifier.remove[0]:
-    header "x-a" is also in set; only one change of each header is permitted; spec.rules[1].filters[0].requestHeaderModifier.set[0]:
+  message: 'Dropped Rule 0, 1, 2, 3 (matching requests fail with status 500): spec.rules[0].filters[0].requestHeaderModifier.remove[0]:
+    header "x-a" is also in set; each header can be changed only once; spec.rules[1].filters[0].requestHeaderModifier.set[0]:
     header "host" cannot be changed by this filter; use the hostname of a URLRewrite
     filter; spec.rules[2].filters[0].responseHeaderModifier.remove[0]: "x-a " is not
-    the name of a header; spec.rules[3].filters[0].responseHeaderModifier.add[0]:
-    the value "1\r\nx-b: 2" of header "x-a" has control characters; remove them'
+    a valid header name; spec.rules[3].filters[0].responseHeaderModifier.add[0]: the
+    value "1\r\nx-b: 2" of header "x-a" contains control characters; remove them'
   observedGeneration: 3
   reason: UnsupportedValue
   status: "True"

@@ -9,7 +9,7 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 3 (requests that match get status 500): spec.rules[3].filters[0].urlRewrite.path.replaceFullPath:
+  message: 'Dropped Rule 3 (matching requests fail with status 500): spec.rules[3].filters[0].urlRewrite.path.replaceFullPath:
     "/a b" is not a path; encode other characters with %'
   observedGeneration: 3
   reason: UnsupportedValue

@@ -9,7 +9,7 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 0 (requests that match get status 500): spec.rules[0].filters[0].type:
+  message: 'Dropped Rule 0 (matching requests fail with status 500): spec.rules[0].filters[0].type:
     "ExternalAuth" is not supported; remove the filter'
   observedGeneration: 3
   reason: UnsupportedValue

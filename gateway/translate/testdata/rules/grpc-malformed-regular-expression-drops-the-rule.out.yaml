@@ -9,8 +9,8 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 0 (requests that match get status 503): spec.rules[0].matches[0].method.service:
-    "chat(" is not a regular expression in the syntax of RE2: missing closing )'
+  message: 'Dropped Rule 0 (matching requests fail with status 503): spec.rules[0].matches[0].method.service:
+    "chat(" is not a valid RE2 regular expression: missing closing )'
   observedGeneration: 3
   reason: UnsupportedValue
   status: "True"

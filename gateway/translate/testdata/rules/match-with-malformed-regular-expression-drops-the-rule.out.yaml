@@ -9,10 +9,9 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 0, 1 (requests that match get status 500): spec.rules[0].matches[0].path.value:
-    "/v1/(chat" is not a regular expression in the syntax of RE2: missing closing
-    ); spec.rules[1].matches[0].headers[0].value: "(?=a)" is not a regular expression
-    in the syntax of RE2: invalid or unsupported Perl syntax'
+  message: 'Dropped Rule 0, 1 (matching requests fail with status 500): spec.rules[0].matches[0].path.value:
+    "/v1/(chat" is not a valid RE2 regular expression: missing closing ); spec.rules[1].matches[0].headers[0].value:
+    "(?=a)" is not a valid RE2 regular expression: invalid or unsupported Perl syntax'
   observedGeneration: 3
   reason: UnsupportedValue
   status: "True"

@@ -6,8 +6,8 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'spec.rules[0].matches[0].path.value: "" is not a regular expression in
-    the syntax of RE2: it is empty'
+  message: 'spec.rules[0].matches[0].path.value: "" is not a valid RE2 regular expression:
+    it is empty'
   observedGeneration: 3
   reason: UnsupportedValue
   status: "False"

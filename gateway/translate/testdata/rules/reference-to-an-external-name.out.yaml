@@ -1,6 +1,6 @@
 conditions:
 - lastTransitionTime: null
-  message: 'spec.rules[0].backendRefs[0]: Service demo/external has the type ExternalName,
+  message: 'spec.rules[0].backendRefs[0]: Service demo/external is of type ExternalName,
     which is not supported; use a Service with EndpointSlices'
   observedGeneration: 3
   reason: InvalidKind

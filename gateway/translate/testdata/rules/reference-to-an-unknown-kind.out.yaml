@@ -1,10 +1,10 @@
 conditions:
 - lastTransitionTime: null
-  message: 'spec.rules[0].backendRefs[0]: Service demo/a is of the group "example.com",
-    which is not supported with this kind; use a Service, ServiceImport.multicluster.x-k8s.io,
+  message: 'spec.rules[0].backendRefs[0]: Service demo/a is in the API group "example.com",
+    which is not supported for this kind; use a Service, ServiceImport.multicluster.x-k8s.io,
     ModelServing.workload.serving.volcano.sh, VLLMService.aiinfra.example.com, AIService.gangway.dev
     or InferencePool.inference.networking.k8s.io; spec.rules[1].backendRefs[0]: ConfigMap
-    demo/a is of the group "", which is not supported with this kind; use a Service,
+    demo/a is in the API group "", which is not supported for this kind; use a Service,
     ServiceImport.multicluster.x-k8s.io, ModelServing.workload.serving.volcano.sh,
     VLLMService.aiinfra.example.com, AIService.gangway.dev or InferencePool.inference.networking.k8s.io'
   observedGeneration: 3

@@ -14,7 +14,7 @@ backends:
 conditions:
 - lastTransitionTime: null
   message: 'spec.rules[4].backendRefs[0]: ModelServing demo/llm has no port 80 in
-    the template of its entry Pods; add it there, or omit the port to use 8080; spec.rules[5].backendRefs[0]:
+    its entry Pod template; add it there, or omit the port to use 8080; spec.rules[5].backendRefs[0]:
     ModelServing demo/unknown-role is not valid: gatewayRef.role "encode" is not a
     role of the ModelServing; use one of "decode", or omit it to use the first role;
     spec.rules[6].backendRefs[0]: VLLMService demo/missing does not exist; spec.rules[7].backendRefs[0]:

@@ -9,7 +9,7 @@ conditions:
   status: "True"
   type: ResolvedRefs
 - lastTransitionTime: null
-  message: 'Dropped Rule 0, 1, 2, 3, 4 (requests that match get status 500): spec.rules[0].matches[0].path.type:
+  message: 'Dropped Rule 0, 1, 2, 3, 4 (matching requests fail with status 500): spec.rules[0].matches[0].path.type:
     "Glob" is not supported; use Exact, PathPrefix (paths only) or RegularExpression;
     spec.rules[1].matches[0].headers[0].type: "Absent" is not supported; use Exact,
     PathPrefix (paths only) or RegularExpression; spec.rules[2].filters[0].requestRedirect.path.type:
