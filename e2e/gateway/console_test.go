@@ -154,7 +154,7 @@ spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: cl
 	})
 	p := openConsole(t, "--namespace="+ns)
 
-	p.await(t, ".models .phase", "^Closed by policy Crash looping Not scheduled Asleep$")
+	p.await(t, ".models .phase", "^Closed by policy Crash looping Not scheduled Scaled to zero$")
 	p.await(t, rowOf(ns, "ms/asleep"), "the model is scaled to zero: it received no requests for 1s")
 	problems := []string{"ms/closed", "vllm/crashing", "ms/too-large"}
 	for _, model := range problems {
@@ -210,7 +210,7 @@ func TestConsoleLeavesTheUserInPeace(t *testing.T) {
 	p.do(t, "evaluate", fmt.Sprintf("%[1]s.focus(); getSelection().selectAllChildren(%[1]s); scrollTo(0, 60)", link))
 	// Its row moves from the top of the table to the end.
 	edit(t, last, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(0)) })
-	p.await(t, ".models tbody:last-child", "^last .* Scaled to zero")
+	p.await(t, ".models tbody:last-child", "^last .* Stopped")
 	p.awaitTrue(t, "document.activeElement === "+link+" && getSelection().toString() === 'last' && scrollY > 0")
 
 	p.do(t, "fill", "#filter", "IDLE-1")

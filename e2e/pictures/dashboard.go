@@ -16,7 +16,7 @@ import (
 )
 
 // shownPanels are the titles of the panels in the picture, two in each row.
-var shownPanels = []string{"Requests to models", "Open and waiting requests", "Tokens", "Cached input", "Time to first token", "Duration of answers"}
+var shownPanels = []string{"Requests to models", "Open and waiting requests", "Tokens", "Cached input", "Time to first token", "Response duration"}
 
 // grafanaVariables fills in a query as Grafana does for all Gateways.
 var grafanaVariables = strings.NewReplacer("$namespace", ".*", "$gateway", ".*", "$__rate_interval", "20s")

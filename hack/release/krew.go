@@ -21,7 +21,7 @@ func krewManifest(repository, version string, archives []archive) ([]byte, error
 		Spec: index.PluginSpec{
 			Version:          version,
 			Homepage:         repository,
-			ShortDescription: "Show and change models that Gangway runs",
+			ShortDescription: "Deploy and manage LLM inference with Gangway",
 			Description: "Shows the state of models that Gangway runs on the cluster, explains why a Pod is missing,\n" +
 				"previews what a change does to running Pods, and restarts, scales and reverts models.\n",
 			Caveats: "To complete arguments with the Tab key, link the plugin once more:\n" +

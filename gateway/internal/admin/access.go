@@ -86,7 +86,7 @@ func (a Access) review(ctx context.Context, token, path, owner string) error {
 		return nil
 	}
 	if path == adminapi.UsagePath {
-		return fail(http.StatusForbidden, "user %q is not allowed to get this usage; use a ServiceAccount token of the proxy Pods of that Gateway, which must exist", user.Username)
+		return fail(http.StatusForbidden, "user %q is not allowed to get this usage; check that the Gateway exists, and use a token for its proxy Pods' ServiceAccount", user.Username)
 	}
 	role := "gangway-gateway-api-read-only"
 	if path == snapshotPath {

@@ -73,7 +73,7 @@ func (p *pass) ask(m *member, chosen []*member) {
 		p.enter(other, phase)
 	}
 	if phase == turn.Asked {
-		m.next.Why = "other models are being swapped out"
+		m.next.Why = "other models have been asked to yield their GPUs"
 		return
 	}
 	for _, other := range chosen {

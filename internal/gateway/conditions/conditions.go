@@ -66,7 +66,7 @@ const (
 	// False if that is a guess, and Unknown until a server runs.
 	Slots = "gangway.dev/Slots"
 	// SharedLimitsNote is in the message of Accepted of a TokenPolicy that uses a store, unless it has StoreUnavailable.
-	SharedLimitsNote = "Limits hold for all data planes together while the rateLimitStore is available."
+	SharedLimitsNote = "Limits apply across all proxy Pods while the rateLimitStore is available."
 	// StoredUsageNote is the same for a TokenPolicy that keeps usage in a store.
 	StoredUsageNote = "Usage is kept in the rateLimitStore."
 	// StoreAdvice says how a Gateway gets a store.

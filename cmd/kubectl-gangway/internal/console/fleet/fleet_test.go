@@ -24,7 +24,7 @@ func TestPhases(t *testing.T) {
 	for want, conditions := range map[string][]metav1.Condition{
 		"changing, New, Gangway has not processed it yet": nil,
 		"serving, Ready, of Ready":                        {ready},
-		"resting, Asleep, of Ready":                       {ready, condition("Asleep", true, "Idle")},
+		"resting, Scaled to zero, of Ready":               {ready, condition("Asleep", true, "Idle")},
 		"changing, Updating, of UpdateInProgress":         {condition("Ready", false, "PodsNotReady"), updating},
 		"changing, Downloading, of Ready":                 {condition("Ready", false, "WeightsPending"), updating},
 		"failing, Crash looping, of Ready":                {condition("Ready", false, "CrashLooping"), updating},

@@ -60,9 +60,9 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 	case !isReady && !modelstatus.IsPassing(modelstatus.State(reason)) && !slices.Contains(passing, reason):
 		return Phase{Tone: Failing, Word: Words(reason), Message: message}
 	case isReady && meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionAsleep):
-		return Phase{Tone: Resting, Word: "Asleep", Message: message, IsAsleep: true}
+		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message, IsAsleep: true}
 	case isReady && m.Replicas == 0:
-		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message}
+		return Phase{Tone: Resting, Word: "Stopped", Message: message}
 	case meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress) && reason != workloadv1alpha1.ReasonWeightsPending:
 		return Phase{Tone: Changing, Word: "Updating", Message: meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionUpdateInProgress).Message}
 	case isReady:
