@@ -200,7 +200,7 @@ func TestUnknownGatewayIsNotTakenForAnotherImplementation(t *testing.T) {
 	}
 	manifest = bytes.ReplaceAll(manifest, []byte("sectionName: http"), []byte("sectionName: http, transferParams: Remove, scaleToZero: {}"))
 	got := plan(t.Context(), bytes.NewReader(manifest), "-f", "-", "--from-dir", t.TempDir())
-	if got.code != 2 || strings.Contains(got.stdout, "data plane") {
+	if got.code != 2 || strings.Contains(got.stdout, "data plane") || strings.Contains(got.stdout, "this Gateway") {
 		t.Error(got)
 	}
 }
