@@ -11,6 +11,9 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
+// In these failures, Kubernetes takes minutes to detect a lost node, and the scheduler prefers the node with the broken GPU.
+// Request retries are mocked. In a prefill/decode pair, only the decode server fails requests.
+
 // This file has the scripts for failures that a probe does not see.
 
 // failureFeatures add to the features of a model, and come after them.

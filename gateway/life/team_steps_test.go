@@ -14,6 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
+// The real swapping logic runs on reports from two proxy Pods, and the checker counts free GPUs independently. The mock
+// scheduler counts only GPUs.
+
 // This file has the scripts of teams. A line that begins with the name of a model creates that model, or is a step for it:
 //
 //	team nodes=2+1 quota=2

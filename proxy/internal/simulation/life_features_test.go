@@ -7,6 +7,8 @@ import (
 	"time"
 )
 
+// A shared alias or a fallback adds models that have the same features as the first model.
+
 // feature is something that a life can have. Any features can be combined. An API is a further kind of request that the clients
 // send, so that the APIs meet each other too.
 type feature struct {

@@ -40,4 +40,6 @@
 //   - Package load has the record of each piece of work. The sums of these records say which slots are taken, and which
 //     prompts are in a window. load/backlog.go divides the windows among the data planes.
 //   - Package hold tracks the demand for models that scale to zero.
+//
+// The queue calls package picking only to find usable servers, measure the uncached part of a prompt, and select a server.
 package waiting

@@ -121,7 +121,7 @@ func TestARelativeFolderInAnEngineFlag(t *testing.T) {
 	ms := w.serve(qwen, "--dry-run", "--", "--lora-modules", "a=adapters/sql", "b=org/sql").succeeds("a=adapters/sql").admitted()
 	w.must(gangwaytesting.Equal(1, len(additionalOf(ms))))
 	w.serve(qwen, "--dry-run", "--", "--tokenizer=./files").succeeds().lacks("HF_HUB_OFFLINE")
-	w.serve(qwen, "--wait=false", "--", "--enable-lora", "--lora-modules", "sql=adapters/sql").succeeds("created").lacks("cannot get")
+	w.serve(qwen, "--wait=false", "--", "--enable-lora", "--lora-modules", "sql=adapters/sql").succeeds("created").lacks("the engine cannot download")
 }
 
 func TestTwoUsesOfARepositoryShareOneEntry(t *testing.T) {

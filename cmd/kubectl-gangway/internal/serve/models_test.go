@@ -158,7 +158,7 @@ func TestNotes(t *testing.T) {
 		"openai/gpt-oss-120b --share-gpus":                                           {"on the nodes or on a claim, the model downloads 60.7 GiB at every cold start", "each new Pod downloads"},
 		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "at every cold start"},
 		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"yield their GPUs for only one of the 3 replicas", "maxSurge"},
-		"openai-community/gpt2":                                                      {"only text", "parser"},
+		"openai-community/gpt2":                                                      {"supports only text completion", "parser"},
 		"meta-llama/Llama-3.3-70B-Instruct":                                          {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="$HF_TOKEN"`, "will fail"},
 		"meta-llama/Llama-3.1-8B-Instruct":                                           {"without a token, only the file sizes are known", "will fail"},
 		"Qwen/Qwen3-8B":                                                              {"add --context-length=32768", "secretName"},

@@ -59,5 +59,5 @@ func TestGPUsThatAreNotKnown(t *testing.T) {
 
 	s.wantText(t, GPUs{Census: census.Of((&gpustest.Cluster{}).Input())}.View(s.frame), "No nodes report GPUs.* No workloads are waiting for GPUs")
 	s.wantText(t, GPUs{Err: recent.ErrPending}.View(s.frame), "Counting the GPUs")
-	s.wantText(t, GPUs{Err: errors.New("list nodes: timeout")}.View(s.frame), " List nodes: timeout")
+	s.wantText(t, GPUs{Err: errors.New("list nodes: timeout")}.View(s.frame), "Cannot count the GPUs List nodes: timeout")
 }
