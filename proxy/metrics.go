@@ -15,7 +15,7 @@ import (
 )
 
 const requestsHelp = "Number of finished requests, by HTTPRoute (NAMESPACE/NAME) and status code class. " +
-	"A route's series appear with its first request and expire after an idle hour."
+	"A route's series appear at its first request and expire after one hour without requests."
 
 const connectionsHelp = "Number of finished non-HTTP connections and UDP sessions, by listener and result: " +
 	"forwarded, or rejected if no server was available."
@@ -40,11 +40,11 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 	m := &metrics{
 		requests: &requestCounter{description: prometheus.NewDesc("gangway_proxy_requests_total", requestsHelp, []string{"route", "code"}, nil)},
 		duration: factory.NewHistogram(prometheus.HistogramOpts{
-			Name: "gangway_proxy_request_duration_seconds", Help: "Time from receiving the request headers until the response ends.",
+			Name: "gangway_proxy_request_duration_seconds", Help: "Time between receiving the request headers and completing the response.",
 			Buckets: buckets,
 		}),
 		firstByte: factory.NewHistogram(prometheus.HistogramOpts{
-			Name: "gangway_proxy_time_to_first_byte_seconds", Help: "Time from receiving the request headers until the first byte of the server's response body.",
+			Name: "gangway_proxy_time_to_first_byte_seconds", Help: "Time between receiving the request headers and receiving the first byte of the server's response body.",
 			Buckets: buckets,
 		}),
 		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of access log entries dropped because stdout was blocked."}),

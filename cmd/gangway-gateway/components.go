@@ -82,7 +82,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	}
 	promauto.With(metrics.Registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_gateway_stale_seconds",
-		Help: "If this replica is not ready because it lost its API server connection, the time since the connection was lost. Otherwise, the value is 0.",
+		Help: "Time since this replica lost its API server connection. The value is 0 unless the loss made the replica unready.",
 	}, monitor.StaleSeconds)
 	gate.stale = monitor.Err
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}

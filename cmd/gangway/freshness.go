@@ -17,7 +17,7 @@ var measured atomic.Pointer[freshness.Monitor]
 func init() {
 	metrics.Registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_stale_seconds",
-		Help: "If this replica is not ready because it lost its API server connection, the time since the connection was lost. Otherwise, the value is 0.",
+		Help: "Time since this replica lost its API server connection. The value is 0 unless the loss made the replica unready.",
 	}, func() float64 {
 		if monitor := measured.Load(); monitor != nil {
 			return monitor.StaleSeconds()

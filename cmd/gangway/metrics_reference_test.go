@@ -20,7 +20,7 @@ var libraryMetrics = map[string]string{
 	"controller_runtime_webhook_latency_seconds":    "Time to process an admission request. The API server waits at most 5 seconds.",
 	"controller_runtime_webhook_panics_total":       "Number of admission requests that caused a panic. Any panic indicates a bug.",
 	"controller_runtime_webhook_requests_in_flight": "Number of admission requests being processed.",
-	"controller_runtime_webhook_requests_total":     "Number of admission requests. The `code` is always 200, even for failed requests.",
+	"controller_runtime_webhook_requests_total":     "Number of admission requests. The `code` label is always 200, even for failed requests.",
 	"leader_election_master_status":                 "1 if the replica is the leader, otherwise 0. The `name` label is the Lease name, `gangway`.",
 	"rest_client_requests_total":                    "Number of requests to the API server, including reads.",
 	"workqueue_depth":                               "Number of objects waiting for reconciliation.",

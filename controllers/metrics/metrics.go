@@ -81,7 +81,7 @@ var (
 
 	writeFailures = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "write_failures_total",
-		Help: "Number of failed writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.",
+		Help: "Number of failed API server writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.",
 	}, []string{"verb", "kind", "fault"})
 
 	planDuration = prometheus.NewHistogramVec(prometheus.HistogramOpts{

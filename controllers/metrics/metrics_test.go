@@ -109,7 +109,7 @@ func TestWritesAreCountedByVerbKindAndReason(t *testing.T) {
 	metrics.RecordWrite(a, "Pod")
 	metrics.RecordWriteFailure(action.Fault{Action: a, Kind: action.QuotaExceeded}, "Pod")
 	collected(t, `
-# HELP gangway_write_failures_total Number of failed writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.
+# HELP gangway_write_failures_total Number of failed API server writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.
 # TYPE gangway_write_failures_total counter
 gangway_write_failures_total{fault="QuotaExceeded",kind="Pod",verb="Create"} 1
 # HELP gangway_writes_total Number of objects created, updated or deleted. The counter does not increase in a steady state.

@@ -25,12 +25,12 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	}
 	return &metrics{
 		streams:        factory.NewGauge(prometheus.GaugeOpts{Name: prefix + "streams", Help: "Number of connected proxy Pods."}),
-		terminations:   counter("stream_terminations_total", "Number of streams that ended, by reason.", "reason"),
+		terminations:   counter("stream_terminations_total", "Number of terminated xDS streams, by reason.", "reason"),
 		resources:      counter("resources_sent_total", "Number of resources sent to proxy Pods, by type.", "type"),
 		bytes:          counter("sent_bytes_total", "Total size of the responses sent to proxy Pods, by type.", "type"),
 		refused:        counter("responses_refused_total", "Number of responses that proxy Pods rejected (NACK), by type.", "type"),
 		refusedReports: counter("reports_refused_total", "Number of rejected reports from proxy Pods, by reason.", "reason"),
-		sendDuration:   histogram("send_duration_seconds", "Time to write a response to a stream."),
-		lag:            histogram("ack_lag_seconds", "Time from publishing a snapshot until a proxy Pod acknowledges or rejects all of it."),
+		sendDuration:   histogram("send_duration_seconds", "Time to write a response to an xDS stream."),
+		lag:            histogram("ack_lag_seconds", "Time that a proxy Pod takes to acknowledge or reject an entire published snapshot."),
 	}
 }

@@ -19,14 +19,14 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 			Name: prefix + "queue_depth", Help: "Number of proxy Pods queued for a Lease update.",
 		}),
 		pending: factory.NewGauge(prometheus.GaugeOpts{
-			Name: prefix + "pending", Help: "Number of proxy Pods with a pending Lease update, either in the queue or waiting to enter it.",
+			Name: prefix + "pending", Help: "Number of proxy Pods whose Lease update is queued or waiting to be queued.",
 		}),
 		enqueued: factory.NewCounter(prometheus.CounterOpts{
 			Name: prefix + "enqueued_total", Help: "Number of times a proxy Pod was queued for a Lease update.",
 		}),
 		dropped: factory.NewCounter(prometheus.CounterOpts{
 			Name: prefix + "dropped_total",
-			Help: "Number of proxy Pod changes dropped because the queue was full. The latest state is written later.",
+			Help: "Number of proxy Pod state changes dropped because the Lease queue was full. The latest state is written later.",
 		}),
 		flush: factory.NewHistogram(prometheus.HistogramOpts{
 			Name: prefix + "flush_duration_seconds", Help: "Time to write a proxy Pod's state to its Lease.",

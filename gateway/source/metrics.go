@@ -30,7 +30,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 			Name: "gangway_gateway_triggers_total", Help: "Number of changes that required translation, by object kind.",
 		}, []string{"kind"}),
 		merged:   counter("merged_triggers_total", "Number of changes translated together with an earlier change."),
-		wait:     histogram("settle_duration_seconds", "Time from a change until its translation starts."),
+		wait:     histogram("settle_duration_seconds", "Time that a change waits before translation starts."),
 		duration: histogram("build_duration_seconds", "Time to translate changes and publish the result."),
 		objects: factory.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "gangway_gateway_objects", Help: "Number of objects in the last translation, by kind.",

@@ -46,8 +46,8 @@ type GatewayReference struct {
 	Models *[]string `json:"models,omitempty"`
 
 	// Aliases are additional names for the first entry in `models`. Gangway's Gateway rewrites the `model` field in
-	// requests and responses, so the engine does not need to accept aliases. Aliases follow the same rules as `models`,
-	// and the two lists together can contain up to 64 names.
+	// requests and responses, so the engine does not need to accept aliases. Aliases follow the same rules as `models`.
+	// Together, the two lists can contain up to 64 names.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -56,10 +56,10 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Aliases *[]string `json:"aliases,omitempty"`
 
-	// Weight is the model's traffic weight for its aliases. Models in the same namespace split an alias's traffic if
-	// they all list the alias and set a weight. All requests in a conversation go to the same model. A model with a
-	// weight of 0 receives requests only if none of the other models has an available server. This field requires
-	// Gangway's data plane.
+	// Weight sets the relative portion of each alias's traffic that this model receives. Models in the same namespace
+	// split an alias's traffic if they all list the alias and set a weight. All requests in a conversation go to the
+	// same model. A model with a weight of 0 receives requests only if none of the other models has an available
+	// server. This field requires Gangway's data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example=90
@@ -67,10 +67,9 @@ type GatewayReference struct {
 	// +kubebuilder:validation:Maximum=1000000
 	Weight *int32 `json:"weight,omitempty"`
 
-	// Fallback is the name of the model that serves a request when this model cannot. The fallback is used if this
-	// model has no available server, fails before producing output, or cannot admit the request from its queue in time.
-	// Specify a name that a model or HTTPRoute in this namespace serves on the same host. This field requires Gangway's
-	// data plane.
+	// Fallback is the model that serves a request if this model has no available server, fails before producing output,
+	// or cannot dequeue the request in time. Specify a name that a model or HTTPRoute in this namespace serves on the
+	// same host. This field requires Gangway's data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="small"
@@ -78,18 +77,18 @@ type GatewayReference struct {
 	Fallback string `json:"fallback,omitempty"`
 
 	// HoldRolloutOn selects which errors cause Gangway to report a new revision as failing. The Deployment's rollout
-	// continues regardless. An error counts only if an old Pod then serves the same request successfully.
-	// `ServerErrors` counts 500 and 502 responses, and error events before the first token. `AllErrors` also counts
-	// 400, 404, and 422 responses, and retries those requests once on an old Pod. `Never` disables the check. This
-	// field requires Gangway's data plane.
+	// continues regardless. An error counts only if an old Pod then serves the same request successfully. The
+	// `ServerErrors` value counts 500 and 502 responses, and error events before the first token. The `AllErrors` value
+	// also counts 400, 404, and 422 responses, and retries those requests once on an old Pod. Use `Never` to disable
+	// the check. This field requires Gangway's data plane.
 	// Since: Gangway 0.7.0.
 	// Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
 
-	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. In the
-	// namespace that owns the host, only the first object's list takes effect.
+	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. Gangway
+	// uses only the list from the first model in the namespace that owns the host.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -109,8 +108,8 @@ type GatewayReference struct {
 	Paths *[]string `json:"paths,omitempty"`
 
 	// TransferParams determines whether the Gateway forwards or removes request fields that make an engine connect to
-	// another engine, such as `kv_transfer_params` and `bootstrap_host`. Use `Remove` unless the client is a router.
-	// This field requires Gangway's Gateway.
+	// another engine, such as `kv_transfer_params` and `bootstrap_host`. Use `Remove` unless a router sends the
+	// requests. This field requires Gangway's Gateway.
 	// Since: Gangway 0.3.0.
 	// Default: Forward.
 	// +optional
@@ -123,8 +122,8 @@ type GatewayReference struct {
 	// +optional
 	CORS *GatewayCORS `json:"cors,omitempty"`
 
-	// Timeouts sets the timeouts of the HTTPRoute. Gangway's Gateway has no timeout of its own, and Envoy Gateway ends
-	// a response after 15 seconds.
+	// Timeouts configures the HTTPRoute's timeouts. By default, Gangway's Gateway has no timeout, whereas Envoy Gateway
+	// ends responses after 15 seconds.
 	// Since: Gangway 0.2.0.
 	// Default: the Gateway's timeouts.
 	// +optional
@@ -167,8 +166,9 @@ const (
 
 // HostStatus records an object's claim on a hostname, so that newer objects cannot take over the hostname.
 type HostStatus struct {
-	// Claim identifies the host that this status and the `HostClaimed` condition describe, as
-	// `NAMESPACE/GATEWAY/LISTENER/HOST`.
+	// This status and the HostClaimed condition are valid only for this claim.
+
+	// Claim identifies the claimed host, in the form `NAMESPACE/GATEWAY/LISTENER/HOST`.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Claim string `json:"claim,omitempty"`
@@ -178,15 +178,16 @@ type HostStatus struct {
 	// +optional
 	Admitted bool `json:"admitted"`
 
-	// AdmittedBy lists the UIDs of the objects that granted this object access to the host and can revoke that access.
-	// The list is empty for objects in the namespace that owns the host.
+	// These objects can revoke the access. The list is empty for objects in the namespace that owns the host.
+
+	// AdmittedBy lists the UIDs of the objects that granted this object access to the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
 	AdmittedBy []types.UID `json:"admittedBy,omitempty"`
 
-	// Models lists the models and aliases that the object serves. The value `*` means that the object is the default
-	// for the host.
+	// Models lists the model names and aliases that the object serves. The value `*` means that the object is the
+	// default for the host.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic

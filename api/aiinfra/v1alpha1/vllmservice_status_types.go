@@ -28,7 +28,7 @@ type VLLMServiceStatus struct {
 	// +optional
 	Phase VLLMServicePhase `json:"phase,omitempty"`
 
-	// Message is the message of the `Ready` condition.
+	// Message repeats the `Ready` condition's message.
 	// +optional
 	Message string `json:"message,omitempty"`
 
@@ -84,8 +84,9 @@ type VLLMServiceStatus struct {
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
-	// JudgedRevisions lists the revisions whose responses the Gateway checks for errors. The list contains the revision
-	// being rolled out and any failed revisions that are still relevant.
+	// The list contains the revision being rolled out and any failed revisions that are still relevant.
+
+	// JudgedRevisions lists the new revisions that the Gateway is checking for errors or has marked as failing.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -112,13 +113,14 @@ type VLLMServiceStatus struct {
 
 // PodDefaultsStatus identifies Gangway's defaults in a Pod template.
 type PodDefaultsStatus struct {
-	// Version is the version of the defaults. Gangway 0.1.0 uses version 0.
+	// Version identifies the set of Pod defaults. Gangway 0.1.0 uses version 0.
 	// Since: Gangway 0.2.0.
 	// +optional
 	Version int32 `json:"version,omitempty"`
 
-	// TemplateHash is the hash of the Pod template, and is set only while newer defaults are pending. The newer
-	// defaults take effect when the hash changes.
+	// The newer defaults take effect when the hash changes.
+
+	// TemplateHash is the hash of the Pod template. This field is set only while newer defaults are pending.
 	// Since: Gangway 0.2.0.
 	// +optional
 	TemplateHash string `json:"templateHash,omitempty"`

@@ -335,7 +335,7 @@ type EngineArgs struct {
 
 	// Omit lists the fields whose default values Gangway does not pass to vLLM. You can list `dtype`, `maxModelLen`,
 	// and `maxNumSeqs`. vLLM then takes the value from `extraArgs`, the `--config` file, or the model. The VLLMService
-	// still shows the default value.
+	// spec still shows the default value.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=set

@@ -69,7 +69,7 @@ type AIServiceSpec struct {
 	Model string `json:"model"`
 
 	// Format is the provider's API format. If unset, the `anthropic` and `ollama` providers use their native formats.
-	// The host `api.openai.com` uses `openai`, and all other endpoints use `openai-compat`.
+	// The host `api.openai.com` uses the `openai` format, and all other endpoints use `openai-compat`.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`
@@ -161,7 +161,7 @@ type AIServiceParameter struct {
 	// +kubebuilder:example=reasoning_effort
 	Name AIServiceParameterName `json:"name"`
 
-	// Value replaces the field's entire value and can be of any type.
+	// Value is the field's new value, of any type. It replaces the existing value entirely.
 	// +kubebuilder:example=low
 	Value apiextensionsv1.JSON `json:"value"`
 }
@@ -171,8 +171,8 @@ type AIServiceParameter struct {
 // +kubebuilder:validation:XValidation:rule="has(self.header) || !has(self.type) || self.type != 'Custom'",message="is required with the type Custom: specify the header",fieldPath=".header"
 // +kubebuilder:validation:XValidation:rule="!has(self.header) || has(self.type) && self.type in ['ApiKey', 'Custom']",message="needs the type ApiKey or Custom: set the type, or remove this field",fieldPath=".header"
 type AIServiceAuth struct {
-	// Type is the authentication scheme. `Bearer` sends a token and `Basic` sends `USER:PASSWORD`, both in the
-	// `Authorization` header. `ApiKey` and `Custom` send the credential unchanged.
+	// Type is the authentication scheme. The `Authorization` header carries a token for `Bearer`, or `USER:PASSWORD`
+	// for `Basic`. The `ApiKey` and `Custom` schemes send the credential unchanged.
 	// Default: `ApiKey` for the `anthropic` format, otherwise `Bearer`.
 	// +optional
 	// +kubebuilder:validation:Enum=Bearer;Basic;ApiKey;Custom
@@ -211,8 +211,8 @@ type AIServiceRetry struct {
 	MaxRetries *int32 `json:"maxRetries,omitempty"`
 
 	// Backoff is the delay before the first retry. The delay doubles with each retry, up to 30 seconds. A longer
-	// `Retry-After` value from the provider takes precedence. If `Retry-After` exceeds 30 seconds, the client receives
-	// the provider's response.
+	// `Retry-After` value from the provider takes precedence. If `Retry-After` exceeds 30 seconds, the Gateway returns
+	// the provider's response instead of retrying.
 	// +optional
 	// +kubebuilder:default="500ms"
 	// +kubebuilder:validation:MaxLength=28

@@ -94,7 +94,7 @@ type BackendLBPolicySpec struct {
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`
 
-	// KeepAlive sends empty events on idle streams, so that load balancers do not close the connection. The first
+	// KeepAlive sends empty events on idle streams so that load balancers do not close the connection. The first
 	// keep-alive sets the response status to 200, so a later rejection arrives as an error event. Non-streaming
 	// requests do not receive keep-alives.
 	// Since: Gangway 0.5.0.
@@ -104,8 +104,8 @@ type BackendLBPolicySpec struct {
 
 // StreamKeepAlive configures keep-alive events, which clients ignore.
 type StreamKeepAlive struct {
-	// Interval is how long a stream can be idle before a keep-alive is sent. Use at most half the shortest idle timeout
-	// between clients and the Gateway.
+	// Interval is how long a stream can be idle before a keep-alive is sent. Set this value to at most half of the
+	// shortest idle timeout between clients and the Gateway.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms: use half of your load balancer's idle timeout, such as 30s, or remove keepAlive to send none"
@@ -118,9 +118,8 @@ type StreamKeepAlive struct {
 type BackendQueue struct {
 	// RequestsPerServer sets a fixed number of slots (concurrent requests) per server, shared among the proxy Pods. If
 	// unset, Gangway uses the container's `--max-num-seqs`, `--max-running-requests`, or `--parallel` flag. If none of
-	// these flags is set, Gangway uses the concurrency that the engine reports or is known to use. When Gangway
-	// determines the number automatically, it reduces the number while the KV cache is full. The `gangway.dev/Slots`
-	// condition reports the automatic value.
+	// these flags is set, Gangway uses the engine's reported or default concurrency. Gangway lowers an automatically
+	// detected value while the KV cache is full, and reports the value in the `gangway.dev/Slots` condition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000

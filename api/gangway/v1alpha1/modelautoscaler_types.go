@@ -82,8 +82,8 @@ type ModelAutoscalerSpec struct {
 	// +kubebuilder:default="5m"
 	ScaleDownDelay PositiveDuration `json:"scaleDownDelay,omitempty"`
 
-	// Schedules lists the schedules that raise `minReplicas` at certain times, such as working hours. If schedules
-	// overlap, the highest value applies. An active schedule also scales a model up from zero and keeps it running.
+	// Schedules raises `minReplicas` at certain times, such as working hours. If schedules overlap, the highest value
+	// applies. An active schedule also scales a model up from zero and keeps it running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=map
@@ -92,7 +92,7 @@ type ModelAutoscalerSpec struct {
 	Schedules *[]ScheduleWindow `json:"schedules,omitempty"` // A pointer keeps the type comparable.
 }
 
-// ScaleTargetRef references an object. The object must be in the ModelAutoscaler's namespace.
+// ScaleTargetRef references the object to scale. The object must be in the ModelAutoscaler's namespace.
 //
 // +kubebuilder:validation:XValidation:rule="self.kind != 'ModelServing' || self.apiVersion == 'workload.serving.volcano.sh/v1alpha1'",fieldPath=".apiVersion",message="must be workload.serving.volcano.sh/v1alpha1 for a ModelServing"
 // +kubebuilder:validation:XValidation:rule="self.kind != 'VLLMService' || self.apiVersion == 'aiinfra.example.com/v1alpha1'",fieldPath=".apiVersion",message="must be aiinfra.example.com/v1alpha1 for a VLLMService"
@@ -123,8 +123,9 @@ type ModelAutoscalerStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Requests is the number of in-flight and queued requests at the last status update. Gangway also updates the
-	// status if the actual number differs from this value by a factor of two for some time.
+	// The status is also updated if the actual number differs from this value by a factor of two for some time.
+
+	// Requests is the number of in-flight and queued requests at the last status update.
 	// +optional
 	Requests int32 `json:"requests"`
 

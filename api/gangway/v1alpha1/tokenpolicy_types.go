@@ -132,14 +132,15 @@ type TokenPolicySpec struct {
 	// +optional
 	Queue *TokenPolicyQueue `json:"queue,omitempty"`
 
-	// ReservedOutputTokens is the number of tokens reserved for each completion, unless the request sets a lower maximum.
+	// ReservedOutputTokens is the number of tokens that each completion reserves against the limits, unless the request
+	// sets a lower maximum.
 	// Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReservedOutputTokens int32 `json:"reservedOutputTokens,omitempty"`
 
-	// Priority orders the requests that are waiting for a model, highest first. If several of a route's policies set a
-	// client's priority, the lowest value applies. If no policy sets one, the priority is 0.
+	// Priority determines which waiting requests a model serves first. Higher values take precedence. If several of a
+	// route's policies set a client's priority, the lowest value applies. If no policy sets one, the priority is 0.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
@@ -175,7 +176,7 @@ type TokenPolicySpec struct {
 	UserBudget *TokenPolicyBudget `json:"userBudget,omitempty"`
 
 	// Usage records each client's usage per model if you set this field to `{}`. Setting `prices` or a budget also
-	// enables recording.
+	// enables usage recording.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Usage *TokenPolicyUsage `json:"usage,omitempty"`
@@ -325,8 +326,8 @@ type TokenPolicyIssuer struct {
 	ClientClaim string `json:"clientClaim,omitempty"`
 
 	// UserClaim is the claim that identifies the user for usage records and `userBudget`. Choose a claim that users
-	// cannot edit. If a token omits the claim, Gangway uses the `sub` claim. Gangway stores a token's user only if an
-	// applicable policy sets `userClaim` or `userBudget`.
+	// cannot edit. If a token omits the claim, Gangway uses the `sub` claim. Gangway stores the user's identity only if
+	// an applicable policy sets `userClaim` or `userBudget`.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=preferred_username
@@ -334,9 +335,9 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:MaxLength=256
 	UserClaim string `json:"userClaim,omitempty"`
 
-	// AllowUnlisted specifies whether to accept valid tokens that do not match any client. Gangway derives the client
-	// name for such a token from the issuer and the value of the claim specified by `clientClaim`. With a public
-	// issuer, this setting grants access to anyone who can obtain a token for the audience.
+	// AllowUnlisted specifies whether to accept valid tokens that do not match any client. For such a token, Gangway
+	// derives the client name from the issuer and the claim specified by `clientClaim`. With a public issuer, this
+	// setting grants access to anyone who can obtain a token for the audience.
 	// +optional
 	AllowUnlisted bool `json:"allowUnlisted,omitempty"`
 
@@ -379,7 +380,7 @@ type TokenPolicyIssuerService struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace,omitempty"`
 
-	// Port is the port of the Service.
+	// Port is the Service port to connect to.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
@@ -462,8 +463,8 @@ type TokenPolicyUsage struct{}
 
 // TokenPolicyKeys specifies where API keys are stored.
 type TokenPolicyKeys struct {
-	// Secret is the name of a Secret in the same namespace. Each entry maps a client name to its API keys, one per
-	// line. The `kubectl gangway key` command stores only hashes of the keys.
+	// Secret is the name of a Secret in the same namespace. Each entry in the Secret maps a client name to its API
+	// keys, one per line. The `kubectl gangway key` command stores only hashes of the keys.
 	// +kubebuilder:example=api-keys
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

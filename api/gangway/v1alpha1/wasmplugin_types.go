@@ -142,8 +142,8 @@ type WasmConfigMapReference struct {
 
 // WasmSandbox limits a plugin's resources.
 type WasmSandbox struct {
-	// MaxMemoryBytes limits each instance's memory and the data that instances share. If unset, the limit increases for
-	// requests with a body larger than 512 KiB.
+	// MaxMemoryBytes limits each module instance's memory and the size of the data that instances share. If unset, the
+	// limit increases for requests with a body larger than 512 KiB.
 	// Default: 16777216.
 	// +optional
 	// +kubebuilder:validation:Minimum=65536

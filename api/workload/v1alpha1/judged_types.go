@@ -26,19 +26,23 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	HoldRolloutOn string `json:"holdRolloutOn"`
 
-	// Since is when the comparison began. Earlier requests do not count.
+	// Earlier requests do not count.
+
+	// Since is when the Gateway began checking the revision for errors.
 	// Since: Gangway 0.7.0.
 	Since metav1.Time `json:"since"`
 
-	// Failure is set if the revision is found to be failing, which ends the comparison. The revision's Pods then
-	// receive requests only if no other Pod can serve those requests.
+	// A failure ends the comparison with the old Pods.
+
+	// Failure is set if Gangway marks the revision as failing. The revision's Pods then receive requests only if no
+	// other Pod can serve those requests.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`
 }
 
-// RevisionFailure is the evidence that a new revision fails requests that the old revision can serve. The record
-// omits engine error messages, which can contain prompts.
+// RevisionFailure describes the requests that failed on a new revision but succeeded on the old one. The record omits
+// engine error messages, which can contain prompts.
 type RevisionFailure struct {
 	// Time is when Gangway marked the revision as failing.
 	// Since: Gangway 0.7.0.

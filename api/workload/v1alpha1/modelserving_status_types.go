@@ -34,13 +34,13 @@ type ModelServingStatus struct {
 	// +optional
 	ServingReplicas int32 `json:"servingReplicas"`
 
-	// CurrentRevision is the name of the ControllerRevision of the ServingGroups that are not yet updated. With
-	// `--status-revision=hash`, this field contains only the hash.
+	// CurrentRevision identifies the ControllerRevision used by ServingGroups that are not yet updated. With the
+	// `--status-revision=hash` flag, this field contains only the hash.
 	// +optional
 	CurrentRevision string `json:"currentRevision,omitempty"`
 
-	// UpdateRevision is the name of the ControllerRevision of the current spec. With `--status-revision=hash`, this
-	// field contains only the hash.
+	// UpdateRevision identifies the ControllerRevision that matches the current spec. With the `--status-revision=hash`
+	// flag, this field contains only the hash.
 	// +optional
 	UpdateRevision string `json:"updateRevision,omitempty"`
 
@@ -50,15 +50,17 @@ type ModelServingStatus struct {
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
 
+	// With RoleRollingUpdate, each RoleStatus tracks this revision separately.
+
 	// LastServedRevision is the name of the most recent ControllerRevision on which a ServingGroup served for
 	// `minReadySeconds`. This revision becomes the fallback revision if the template changes while no ServingGroup is
-	// serving. With `RoleRollingUpdate`, Gangway tracks this revision separately for each role.
+	// serving.
 	// Since: Gangway 0.4.0.
 	// +optional
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
 
-	// RolloutResumeTime is when the current rollout resumed after it was paused, the model was scaled to zero, or the
-	// template changed. Time that elapsed before then does not count toward `progressDeadlineSeconds`.
+	// RolloutResumeTime is when the current rollout resumed after being paused, after the model scaled to zero, or
+	// after a template change. The `progressDeadlineSeconds` period restarts at this time.
 	// Since: Gangway 0.4.0.
 	// +optional
 	RolloutResumeTime *metav1.Time `json:"rolloutResumeTime,omitempty"`
@@ -66,8 +68,7 @@ type ModelServingStatus struct {
 	// Keeping the old meaning prevents an upgrade from replacing Pods.
 
 	// OrdinalPartitions lists the percentage partitions that still protect the lowest ordinals, as they did in Gangway
-	// 0.2.0. These entries prevent a Gangway upgrade from replacing Pods. Gangway removes an entry when its partition
-	// or template changes.
+	// 0.2.0. Gangway removes an entry when its partition or template changes.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -76,13 +77,14 @@ type ModelServingStatus struct {
 	// Until then, revisions from Kthena or an earlier release are assumed to have the plugins in the spec, so that Pods do
 	// not restart.
 
-	// PluginsRecorded is `true` once the ControllerRevisions include `spec.plugins`. Until then, Gangway assumes that
-	// revisions created by Kthena or earlier Gangway versions use the plugins in the spec, so that Pods do not restart.
+	// PluginsRecorded is `true` once the ControllerRevisions include `spec.plugins`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PluginsRecorded bool `json:"pluginsRecorded,omitempty"`
 
-	// CollisionCount counts revision hash collisions. Gangway includes this count when it computes the hash.
+	// The count is an input to the revision hash.
+
+	// CollisionCount counts revision hash collisions.
 	// +optional
 	CollisionCount *int32 `json:"collisionCount,omitempty"`
 
@@ -118,8 +120,7 @@ type ModelServingStatus struct {
 
 	// The list distinguishes Gangway's own deletions from those made by other clients.
 
-	// Removals lists the deletions that Gangway has started but not finished. Gangway uses this list to distinguish its
-	// own deletions from those made by other clients.
+	// Removals lists the deletions that Gangway has started but not finished.
 	// +optional
 	// +listType=atomic
 	Removals []RemovalStatus `json:"removals,omitempty"`
@@ -138,8 +139,8 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	OpenRequests []OpenRequestsStatus `json:"openRequests,omitempty"`
 
-	// UndrainablePods lists the Pods that still receive requests because a policy prevents Gangway from removing their
-	// label. Gangway deletes these Pods without waiting for in-flight requests.
+	// UndrainablePods lists the Pods that still receive requests because a policy prevents Gangway from removing the
+	// label that routes traffic to them. Gangway deletes these Pods without waiting for in-flight requests.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -154,15 +155,14 @@ type ModelServingStatus struct {
 
 	// The list keeps a retried eviction from removing a replacement Pod.
 
-	// Drains lists the nodes that are being drained. Gangway uses this list to keep a repeated eviction from removing a
-	// replacement Pod.
+	// Drains lists the nodes that are being drained.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
 	Drains []DrainStatus `json:"drains,omitempty"`
 
-	// StandIns lists the ServingGroups and role replicas that were created to replace a replica that has a different
-	// ordinal. Gangway creates these replacements when a node is drained or disrupted, or when a Pod cannot terminate.
+	// StandIns lists the replacement ServingGroups and role replicas whose ordinals differ from those of the originals.
+	// Gangway creates these replacements when a node is drained or disrupted, or when a Pod cannot terminate.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -200,8 +200,9 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Weights []WeightsStatus `json:"weights,omitempty"`
 
-	// JudgedRevisions lists the revisions whose responses the Gateway checks for errors. The list contains the revision
-	// being rolled out and any failed revisions that are still relevant.
+	// The list contains the revision being rolled out and any failed revisions that are still relevant.
+
+	// JudgedRevisions lists the new revisions that the Gateway is checking for errors or has marked as failing.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -222,12 +223,12 @@ type ModelServingStatus struct {
 
 // NameSplitStatus lists the routed model names that only some of the model's revisions serve.
 type NameSplitStatus struct {
-	// Earlier lists the names that only earlier revisions serve.
+	// Earlier lists the model names that only earlier revisions serve.
 	// +optional
 	// +listType=atomic
 	Earlier []string `json:"earlier,omitempty"`
 
-	// Update lists the names that the update revision serves but an earlier revision does not.
+	// Update lists the model names that the update revision serves but an earlier revision does not.
 	// +optional
 	// +listType=atomic
 	Update []string `json:"update,omitempty"`
@@ -295,8 +296,8 @@ type RoleStatus struct {
 	// UpdatedReplicas is the number of role replicas that use the current template.
 	UpdatedReplicas int32 `json:"updatedReplicas"`
 
-	// CurrentRevision is the name of the ControllerRevision used for new replicas that are created while the rollout is
-	// paused or that the partition protects. This field is set only with `RoleRollingUpdate`.
+	// CurrentRevision is the name of the ControllerRevision for new replicas that the partition protects or that are
+	// created during a pause. This field is set only with `RoleRollingUpdate`.
 	// Since: Gangway 0.3.0.
 	// +optional
 	CurrentRevision string `json:"currentRevision,omitempty"`
@@ -320,7 +321,7 @@ type OrdinalPartitionStatus struct {
 	// +optional
 	Role string `json:"role,omitempty"`
 
-	// Partition is the percentage at the time of the Gangway upgrade.
+	// Partition is the partition percentage at the time of the Gangway upgrade.
 	Partition string `json:"partition"`
 
 	// TemplateHash identifies the update revision, or the role's template, at the time of the Gangway upgrade.
@@ -386,7 +387,9 @@ type RemovalStatus struct {
 	// +optional
 	Pod string `json:"pod,omitempty"`
 
-	// CreatedUntil is the `creationTimestamp` of the newest object to delete. Objects created after this time are kept.
+	// Objects created after this time are kept.
+
+	// CreatedUntil is the `creationTimestamp` of the newest object to delete.
 	CreatedUntil metav1.Time `json:"createdUntil"`
 
 	// Reason explains the deletion, for example `Rollout`, `ScaleDown`, or `Recovery`.
@@ -424,7 +427,7 @@ type InPlaceUpdateStatus struct {
 	// Revision is the ControllerRevision with the new images.
 	Revision string `json:"revision"`
 
-	// Time is when the step started, after any wait for in-flight requests.
+	// Time is when this update step started, after any wait for in-flight requests.
 	Time metav1.Time `json:"time"`
 
 	// TimedOut is `true` once `rolloutStrategy.progressDeadlineSeconds` has elapsed.
@@ -442,8 +445,7 @@ type EvictionStatus struct {
 
 	// The record must expire because the API server might reject the eviction for another reason.
 
-	// Time is when the eviction was admitted. The record expires after 2 minutes, because the API server might have
-	// rejected the eviction for another reason.
+	// Time is when the eviction was admitted. The record expires after 2 minutes.
 	Time metav1.Time `json:"time"`
 }
 
@@ -452,7 +454,7 @@ type DrainStatus struct {
 	// Node is the name of the node.
 	Node string `json:"node"`
 
-	// Pods lists the names of the Pods.
+	// Pods lists the Pods that are being evicted from the node.
 	// +listType=atomic
 	Pods []string `json:"pods"`
 
@@ -471,7 +473,9 @@ type DrainStatus struct {
 	// +listType=atomic
 	Admitted []AdmittedEviction `json:"admitted,omitempty"`
 
-	// Time is the time of a recent request to evict one of the Pods. The record expires 2 minutes after this time.
+	// The record expires 2 minutes after this time.
+
+	// Time is when an eviction of one of the Pods was recently requested.
 	Time metav1.Time `json:"time"`
 }
 
@@ -480,7 +484,9 @@ type AdmittedEviction struct {
 	// Pod is the name of the Pod.
 	Pod string `json:"pod"`
 
-	// Time is when the eviction was last admitted. The record expires when the Pod is evicted, or after 12 seconds.
+	// The record expires when the Pod is evicted, or after 12 seconds.
+
+	// Time is when the eviction was last admitted.
 	Time metav1.Time `json:"time"`
 }
 
@@ -526,11 +532,11 @@ type ReplacementStatus struct {
 	// Revision is the ControllerRevision of the new Pods.
 	Revision string `json:"revision"`
 
-	// Time is when the step started.
+	// Time is when this rollout step started.
 	Time metav1.Time `json:"time"`
 
-	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. The capacity that
-	// these replicas used is reserved for the new Pods.
+	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. Gangway reserves their
+	// capacity for the new Pods.
 	// +optional
 	ScheduledReplicas map[string]int32 `json:"scheduledReplicas,omitempty"`
 }

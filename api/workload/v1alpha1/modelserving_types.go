@@ -103,10 +103,10 @@ type ModelServingSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
 
-	// MinReadySeconds is how long a ServingGroup or role replica must serve before rollouts, evictions, and scale-down
-	// treat it as stable. The replica receives requests immediately, but Gangway does not consider a new revision to be
-	// working until this time has passed. Use this field if your load balancer registers Pods slowly, or if new
-	// versions might fail on their first requests.
+	// MinReadySeconds is how long a ServingGroup or role replica must serve requests before rollouts, evictions, and
+	// scale-down treat it as stable. The replica receives requests immediately, but Gangway does not consider a new
+	// revision to be working until this time has passed. Use this field if your load balancer registers Pods slowly, or
+	// if new versions might fail on their first requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example=60
@@ -307,8 +307,8 @@ type RolloutStrategy struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// UpdateMethod determines how Pods are updated. With `InPlace`, Gangway keeps the Pods and restarts their
-	// containers if only images change. In all other cases, Gangway deletes and recreates the Pods.
+	// UpdateMethod determines how Pods are updated. If you use `InPlace` and only images change, Gangway keeps the Pods
+	// and restarts their containers. In all other cases, Gangway deletes and recreates the Pods.
 	// Default: Recreate.
 	// +optional
 	// +kubebuilder:validation:Enum=Recreate;InPlace
@@ -322,15 +322,15 @@ type RolloutStrategy struct {
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
 	// RoleCoordination keeps the progress of roles aligned during a `RoleRollingUpdate`. Coordination applies to all
-	// roles unless you list specific ones in `roles`. The `maxSkew` field is the percentage by which a role can be
-	// ahead of the slowest role. Each entry in `dependencies` specifies a role and, in `dependsOn`, the roles that it
-	// calls. Gangway creates a new replica of a called role before it updates the callers. The called role keeps an old
-	// replica until its callers have no old replicas left.
+	// roles unless you list specific roles in the `roles` field. The `maxSkew` field is the percentage by which a role
+	// can be ahead of the slowest role. Each entry in `dependencies` specifies a role and, in `dependsOn`, the roles
+	// that it calls. Gangway creates a new replica of a called role before it updates the callers. The called role
+	// keeps an old replica until its callers have no old replicas left.
 	// +kubebuilder:example={maxSkew:"25%"}
 	// +optional
 	RoleCoordination *apiextensionsv1.JSON `json:"roleCoordination,omitempty"`
 
-	// EvictionStrategy delays evictions, such as those from a node drain, to maintain a minimum availability. If
+	// EvictionStrategy delays evictions, such as those from a node drain, to keep enough replicas available. If
 	// `protectionLevel` is `ServingGroup` (the default), `minAvailable` is the number of ServingGroups that must keep
 	// serving. If `protectionLevel` is `Role`, `roleMinAvailable` sets the minimum number of Ready replicas per role in
 	// each ServingGroup. Both fields also accept percentages, which are rounded up.
@@ -386,7 +386,7 @@ type PluginSpec struct {
 	// +kubebuilder:example=headless-service
 	Name string `json:"name"`
 
-	// Type is the type of the plugin.
+	// Type specifies how the plugin is provided.
 	// +optional
 	// +kubebuilder:default=BuiltIn
 	Type string `json:"type,omitempty"`

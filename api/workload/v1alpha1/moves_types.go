@@ -21,8 +21,8 @@ const (
 	ReasonRevisionUnproven = "RevisionUnproven"
 )
 
-// FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. Gangway
-// keeps the record until the replica serves requests or its revision changes.
+// FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. The record
+// remains until the replica serves requests or its revision changes.
 type FailedStartsStatus struct {
 	// Group is the name of the ServingGroup.
 	// Since: Gangway 0.7.0.
@@ -36,8 +36,9 @@ type FailedStartsStatus struct {
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// Nodes lists the number of failed startups on each node since the replica was last moved. The nodes are listed in
-	// the order of their first failure.
+	// The nodes are listed in the order of their first failure.
+
+	// Nodes counts the failed startups on each node since the replica was last moved.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic

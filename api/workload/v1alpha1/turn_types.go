@@ -17,21 +17,24 @@ type TurnStatus struct {
 	// +optional
 	PlacedReplicas int32 `json:"placedReplicas,omitempty"`
 
-	// UrgentReplicas is the number of Pods that a VLLMService requests even while another model is swapped in.
+	// UrgentReplicas is the number of VLLMService replicas that are not withheld while another model is swapped in.
 	// +optional
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
 }
 
 // StartStatus tracks a model's startup attempts across Pod replacements.
 type StartStatus struct {
-	// Time is when the model last scaled up from zero or served requests, or when its Pod template last changed.
 	// Earlier startup attempts do not count.
+
+	// Time is when the model last scaled up from zero or served requests, or when its Pod template last changed.
 	Time metav1.Time `json:"time"`
 
 	// TemplateHash identifies the Pod template.
 	TemplateHash string `json:"templateHash"`
 
-	// LoadingSince is when a replica was scheduled. The progress deadline is measured from this time.
+	// The progress deadline is measured from this time.
+
+	// LoadingSince is when a replica was scheduled.
 	// +optional
 	LoadingSince *metav1.Time `json:"loadingSince,omitempty"`
 

@@ -16,7 +16,7 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model,omitempty"`
 
-	// Revision is a branch, tag, or commit. Gangway resolves the revision once and records the commit in
+	// Revision is the branch, tag, or commit to download. Gangway resolves the revision once and records the commit in
 	// `status.weights`.
 	// Since: Gangway 0.4.0.
 	// Default: main.
@@ -43,8 +43,8 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the name of a Secret that contains `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
-	// uses this Secret.
+	// SecretName is the name of a Secret that contains `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
+	// download uses this Secret.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=hugging-face
@@ -92,7 +92,7 @@ type AdditionalWeights struct {
 	// +kubebuilder:validation:MaxLength=255
 	Model string `json:"model"`
 
-	// Revision is a branch, tag, or commit. Gangway resolves the revision once and records the commit in
+	// Revision is the branch, tag, or commit to download. Gangway resolves the revision once and records the commit in
 	// `status.weights`.
 	// Since: Gangway 0.7.0.
 	// Default: main.
@@ -127,8 +127,8 @@ type WeightsJobPod struct {
 	// +kubebuilder:example={"karpenter.sh/do-not-disrupt":"true"}
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// Resources sets the download container's requests and limits. If you specify a resource here, Gangway applies
-	// neither a default request nor a default limit for that resource.
+	// Resources sets the download container's requests and limits. Specifying a resource here disables both its default
+	// request and its default limit.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
@@ -177,7 +177,7 @@ type WeightsStatus struct {
 	// +optional
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the requested image that Pods use to download the files when no PVC is used.
+	// Image is the image from the spec that Pods use to download the files when no PVC is used.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Image string `json:"image,omitempty"`
@@ -198,14 +198,16 @@ type WeightsStatus struct {
 	// +optional
 	Format string `json:"format,omitempty"`
 
-	// Commit is the commit that the revision resolved to. This field is set once Pods can use the commit. If you use a
-	// PVC, the field is set when the download completes.
+	// With a PVC, Pods can use the commit when the download completes.
+
+	// Commit is the commit that the revision resolved to. This field is set once Pods can use the commit.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Commit string `json:"commit,omitempty"`
 
-	// PendingCommit is a commit that the model's nodes are downloading to `hostPath`. When those nodes have the files,
-	// Gangway records the value in `commit`.
+	// When the nodes have the files, the value moves to Commit.
+
+	// PendingCommit is a commit that the model's nodes are downloading to `hostPath`.
 	// Since: Gangway 0.5.0.
 	// +optional
 	PendingCommit string `json:"pendingCommit,omitempty"`
@@ -233,7 +235,9 @@ type WeightsStatus struct {
 	// +optional
 	Failures int32 `json:"failures,omitempty"`
 
-	// JobRemoved is `true` if Gangway deleted the finished download Job because the Job was blocking further progress.
+	// A finished Job is deleted if a quota is full, or if its Pod could block evictions.
+
+	// JobRemoved is `true` if Gangway deleted the finished download Job.
 	// Since: Gangway 0.5.0.
 	// +optional
 	JobRemoved bool `json:"jobRemoved,omitempty"`

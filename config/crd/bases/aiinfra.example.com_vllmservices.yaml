@@ -1121,9 +1121,9 @@ spec:
                     description: 'Omit lists the fields whose default values Gangway
                       does not pass to vLLM. You can list `dtype`, `maxModelLen`,
                       and `maxNumSeqs`. vLLM then takes the value from `extraArgs`,
-                      the `--config` file, or the model. The VLLMService still shows
-                      the default value. Since: Gangway 0.3.0. Limits: up to 3 items.
-                      Example: ["maxModelLen","maxNumSeqs"]'
+                      the `--config` file, or the model. The VLLMService spec still
+                      shows the default value. Since: Gangway 0.3.0. Limits: up to
+                      3 items. Example: ["maxModelLen","maxNumSeqs"]'
                     example:
                     - maxModelLen
                     - maxNumSeqs
@@ -1375,9 +1375,9 @@ spec:
                     description: 'Aliases are additional names for the first entry
                       in `models`. Gangway''s Gateway rewrites the `model` field in
                       requests and responses, so the engine does not need to accept
-                      aliases. Aliases follow the same rules as `models`, and the
-                      two lists together can contain up to 64 names. Since: Gangway
-                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
+                      aliases. Aliases follow the same rules as `models`. Together,
+                      the two lists can contain up to 64 names. Since: Gangway 0.3.0.
+                      Limits: up to 63 items. Example: ["chat"]'
                     example:
                     - chat
                     items:
@@ -1388,9 +1388,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use `*` to allow all namespaces. In the
-                      namespace that owns the host, only the first object''s list
-                      takes effect. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      can share the host. Use `*` to allow all namespaces. Gangway
+                      uses only the list from the first model in the namespace that
+                      owns the host. Since: Gangway 0.2.0. Limits: up to 64 items.
                       Example: ["team-b"]'
                     example:
                     - team-b
@@ -1476,13 +1476,12 @@ spec:
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the name of the model that serves a
-                      request when this model cannot. The fallback is used if this
+                    description: 'Fallback is the model that serves a request if this
                       model has no available server, fails before producing output,
-                      or cannot admit the request from its queue in time. Specify
-                      a name that a model or HTTPRoute in this namespace serves on
-                      the same host. This field requires Gangway''s data plane. Since:
-                      Gangway 0.6.0. Limits: up to 256 characters. Example: small'
+                      or cannot dequeue the request in time. Specify a name that a
+                      model or HTTPRoute in this namespace serves on the same host.
+                      This field requires Gangway''s data plane. Since: Gangway 0.6.0.
+                      Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
@@ -1490,12 +1489,12 @@ spec:
                     description: 'HoldRolloutOn selects which errors cause Gangway
                       to report a new revision as failing. The Deployment''s rollout
                       continues regardless. An error counts only if an old Pod then
-                      serves the same request successfully. `ServerErrors` counts
-                      500 and 502 responses, and error events before the first token.
-                      `AllErrors` also counts 400, 404, and 422 responses, and retries
-                      those requests once on an old Pod. `Never` disables the check.
-                      This field requires Gangway''s data plane. Since: Gangway 0.7.0.
-                      Default: ServerErrors.'
+                      serves the same request successfully. The `ServerErrors` value
+                      counts 500 and 502 responses, and error events before the first
+                      token. The `AllErrors` value also counts 400, 404, and 422 responses,
+                      and retries those requests once on an old Pod. Use `Never` to
+                      disable the check. This field requires Gangway''s data plane.
+                      Since: Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
@@ -1608,10 +1607,10 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts sets the timeouts of the HTTPRoute. Gangway''s
-                      Gateway has no timeout of its own, and Envoy Gateway ends a
-                      response after 15 seconds. Since: Gangway 0.2.0. Default: the
-                      Gateway''s timeouts.'
+                    description: 'Timeouts configures the HTTPRoute''s timeouts. By
+                      default, Gangway''s Gateway has no timeout, whereas Envoy Gateway
+                      ends responses after 15 seconds. Since: Gangway 0.2.0. Default:
+                      the Gateway''s timeouts.'
                     properties:
                       backendRequest:
                         description: 'BackendRequest is the maximum time for a single
@@ -1632,7 +1631,7 @@ spec:
                     description: 'TransferParams determines whether the Gateway forwards
                       or removes request fields that make an engine connect to another
                       engine, such as `kv_transfer_params` and `bootstrap_host`. Use
-                      `Remove` unless the client is a router. This field requires
+                      `Remove` unless a router sends the requests. This field requires
                       Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
                       Example: Remove'
                     enum:
@@ -1641,13 +1640,14 @@ spec:
                     example: Remove
                     type: string
                   weight:
-                    description: 'Weight is the model''s traffic weight for its aliases.
-                      Models in the same namespace split an alias''s traffic if they
-                      all list the alias and set a weight. All requests in a conversation
-                      go to the same model. A model with a weight of 0 receives requests
-                      only if none of the other models has an available server. This
-                      field requires Gangway''s data plane. Since: Gangway 0.6.0.
-                      Limits: 0 to 1000000. Example: 90'
+                    description: 'Weight sets the relative portion of each alias''s
+                      traffic that this model receives. Models in the same namespace
+                      split an alias''s traffic if they all list the alias and set
+                      a weight. All requests in a conversation go to the same model.
+                      A model with a weight of 0 receives requests only if none of
+                      the other models has an available server. This field requires
+                      Gangway''s data plane. Since: Gangway 0.6.0. Limits: 0 to 1000000.
+                      Example: 90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -4344,10 +4344,11 @@ spec:
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, tag, or commit. Gangway
-                            resolves the revision once and records the commit in `status.weights`.
-                            Since: Gangway 0.7.0. Default: main. Limits: up to 255
-                            characters. Example: main'
+                          description: 'Revision is the branch, tag, or commit to
+                            download. Gangway resolves the revision once and records
+                            the commit in `status.weights`. Since: Gangway 0.7.0.
+                            Default: main. Limits: up to 255 characters. Example:
+                            main'
                           example: main
                           maxLength: 255
                           type: string
@@ -5176,9 +5177,8 @@ spec:
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. If you specify a resource here, Gangway applies
-                          neither a default request nor a default limit for that resource.
-                          Since: Gangway 0.5.0.'
+                          and limits. Specifying a resource here disables both its
+                          default request and its default limit. Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -5289,18 +5289,18 @@ spec:
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, tag, or commit. Gangway resolves
-                      the revision once and records the commit in `status.weights`.
-                      Since: Gangway 0.4.0. Default: main. Limits: up to 255 characters.
-                      Example: main'
+                    description: 'Revision is the branch, tag, or commit to download.
+                      Gangway resolves the revision once and records the commit in
+                      `status.weights`. Since: Gangway 0.4.0. Default: main. Limits:
+                      up to 255 characters. Example: main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
-                      uses this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
-                      Example: hugging-face'
+                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
+                      download uses this Secret. Since: Gangway 0.4.0. Limits: up
+                      to 253 characters. Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -5407,9 +5407,7 @@ spec:
                     type: boolean
                   admittedBy:
                     description: 'AdmittedBy lists the UIDs of the objects that granted
-                      this object access to the host and can revoke that access. The
-                      list is empty for objects in the namespace that owns the host.
-                      Since: Gangway 0.3.0.'
+                      this object access to the host. Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -5419,14 +5417,13 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   claim:
-                    description: 'Claim identifies the host that this status and the
-                      `HostClaimed` condition describe, as `NAMESPACE/GATEWAY/LISTENER/HOST`.
+                    description: 'Claim identifies the claimed host, in the form `NAMESPACE/GATEWAY/LISTENER/HOST`.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
-                    description: 'Models lists the models and aliases that the object
-                      serves. The value `*` means that the object is the default for
-                      the host. Since: Gangway 0.3.0.'
+                    description: 'Models lists the model names and aliases that the
+                      object serves. The value `*` means that the object is the default
+                      for the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -5444,19 +5441,17 @@ spec:
                 description: HTTPRouteName is the name of the HTTPRoute, once it exists.
                 type: string
               judgedRevisions:
-                description: 'JudgedRevisions lists the revisions whose responses
-                  the Gateway checks for errors. The list contains the revision being
-                  rolled out and any failed revisions that are still relevant. Since:
-                  Gangway 0.7.0.'
+                description: 'JudgedRevisions lists the new revisions that the Gateway
+                  is checking for errors or has marked as failing. Since: Gangway
+                  0.7.0.'
                 items:
                   description: JudgedRevision is a new revision whose responses the
                     Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure is set if the revision is found to be
-                        failing, which ends the comparison. The revision''s Pods then
-                        receive requests only if no other Pod can serve those requests.
-                        Since: Gangway 0.7.0.'
+                      description: 'Failure is set if Gangway marks the revision as
+                        failing. The revision''s Pods then receive requests only if
+                        no other Pod can serve those requests. Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -5516,8 +5511,8 @@ spec:
                         0.7.0.'
                       type: string
                     since:
-                      description: 'Since is when the comparison began. Earlier requests
-                        do not count. Since: Gangway 0.7.0.'
+                      description: 'Since is when the Gateway began checking the revision
+                        for errors. Since: Gangway 0.7.0.'
                       format: date-time
                       type: string
                   required:
@@ -5533,7 +5528,7 @@ spec:
                   scale subresource reports this selector.
                 type: string
               message:
-                description: Message is the message of the `Ready` condition.
+                description: Message repeats the `Ready` condition's message.
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
@@ -5550,12 +5545,12 @@ spec:
                   that a change to the spec replaces the Pods. Since: Gangway 0.2.0.'
                 properties:
                   templateHash:
-                    description: 'TemplateHash is the hash of the Pod template, and
-                      is set only while newer defaults are pending. The newer defaults
-                      take effect when the hash changes. Since: Gangway 0.2.0.'
+                    description: 'TemplateHash is the hash of the Pod template. This
+                      field is set only while newer defaults are pending. Since: Gangway
+                      0.2.0.'
                     type: string
                   version:
-                    description: 'Version is the version of the defaults. Gangway
+                    description: 'Version identifies the set of Pod defaults. Gangway
                       0.1.0 uses version 0. Since: Gangway 0.2.0.'
                     format: int32
                     type: integer
@@ -5605,7 +5600,6 @@ spec:
                         type: boolean
                       loadingSince:
                         description: LoadingSince is when a replica was scheduled.
-                          The progress deadline is measured from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
@@ -5619,7 +5613,6 @@ spec:
                       time:
                         description: Time is when the model last scaled up from zero
                           or served requests, or when its Pod template last changed.
-                          Earlier startup attempts do not count.
                         format: date-time
                         type: string
                     required:
@@ -5627,8 +5620,8 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is the number of Pods that a VLLMService
-                      requests even while another model is swapped in.
+                    description: UrgentReplicas is the number of VLLMService replicas
+                      that are not withheld while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
@@ -5694,8 +5687,7 @@ spec:
                       type: string
                     commit:
                       description: 'Commit is the commit that the revision resolved
-                        to. This field is set once Pods can use the commit. If you
-                        use a PVC, the field is set when the download completes. Since:
+                        to. This field is set once Pods can use the commit. Since:
                         Gangway 0.4.0.'
                       type: string
                     engineFormat:
@@ -5719,8 +5711,9 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the requested image that Pods use to
-                        download the files when no PVC is used. Since: Gangway 0.5.0.'
+                      description: 'Image is the image from the spec that Pods use
+                        to download the files when no PVC is used. Since: Gangway
+                        0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -5731,8 +5724,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     jobRemoved:
                       description: 'JobRemoved is `true` if Gangway deleted the finished
-                        download Job because the Job was blocking further progress.
-                        Since: Gangway 0.5.0.'
+                        download Job. Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -5752,8 +5744,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     pendingCommit:
                       description: 'PendingCommit is a commit that the model''s nodes
-                        are downloading to `hostPath`. When those nodes have the files,
-                        Gangway records the value in `commit`. Since: Gangway 0.5.0.'
+                        are downloading to `hostPath`. Since: Gangway 0.5.0.'
                       type: string
                     revision:
                       description: 'Revision is the requested branch, tag, or commit.

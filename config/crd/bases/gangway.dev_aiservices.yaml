@@ -98,10 +98,11 @@ spec:
                     minLength: 1
                     type: string
                   type:
-                    description: 'Type is the authentication scheme. `Bearer` sends
-                      a token and `Basic` sends `USER:PASSWORD`, both in the `Authorization`
-                      header. `ApiKey` and `Custom` send the credential unchanged.
-                      Default: `ApiKey` for the `anthropic` format, otherwise `Bearer`.'
+                    description: 'Type is the authentication scheme. The `Authorization`
+                      header carries a token for `Bearer`, or `USER:PASSWORD` for
+                      `Basic`. The `ApiKey` and `Custom` schemes send the credential
+                      unchanged. Default: `ApiKey` for the `anthropic` format, otherwise
+                      `Bearer`.'
                     enum:
                     - Bearer
                     - Basic
@@ -156,7 +157,7 @@ spec:
               format:
                 description: Format is the provider's API format. If unset, the `anthropic`
                   and `ollama` providers use their native formats. The host `api.openai.com`
-                  uses `openai`, and all other endpoints use `openai-compat`.
+                  uses the `openai` format, and all other endpoints use `openai-compat`.
                 enum:
                 - openai
                 - openai-compat
@@ -221,8 +222,8 @@ spec:
                               the model'
                             rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
                         value:
-                          description: 'Value replaces the field''s entire value and
-                            can be of any type. Example: low'
+                          description: 'Value is the field''s new value, of any type.
+                            It replaces the existing value entirely. Example: low'
                           example: low
                           x-kubernetes-preserve-unknown-fields: true
                       required:
@@ -259,8 +260,8 @@ spec:
                     description: 'Backoff is the delay before the first retry. The
                       delay doubles with each retry, up to 30 seconds. A longer `Retry-After`
                       value from the provider takes precedence. If `Retry-After` exceeds
-                      30 seconds, the client receives the provider''s response. Default:
-                      500ms. Limits: up to 28 characters.'
+                      30 seconds, the Gateway returns the provider''s response instead
+                      of retrying. Default: 500ms. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:

@@ -163,11 +163,10 @@ spec:
                   message: must be gangway.dev/v1alpha1 for a RoleScalingAdapter
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               schedules:
-                description: 'Schedules lists the schedules that raise `minReplicas`
-                  at certain times, such as working hours. If schedules overlap, the
-                  highest value applies. An active schedule also scales a model up
-                  from zero and keeps it running. Since: Gangway 0.7.0. Limits: up
-                  to 32 items.'
+                description: 'Schedules raises `minReplicas` at certain times, such
+                  as working hours. If schedules overlap, the highest value applies.
+                  An active schedule also scales a model up from zero and keeps it
+                  running. Since: Gangway 0.7.0. Limits: up to 32 items.'
                 items:
                   description: |-
                     ScheduleWindow is a weekly schedule that keeps a minimum number of replicas running.
@@ -395,9 +394,7 @@ spec:
                 type: integer
               requests:
                 description: Requests is the number of in-flight and queued requests
-                  at the last status update. Gangway also updates the status if the
-                  actual number differs from this value by a factor of two for some
-                  time.
+                  at the last status update.
                 format: int32
                 type: integer
               schedule:

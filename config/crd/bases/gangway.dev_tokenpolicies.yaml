@@ -94,9 +94,9 @@ spec:
                 properties:
                   secret:
                     description: 'Secret is the name of a Secret in the same namespace.
-                      Each entry maps a client name to its API keys, one per line.
-                      The `kubectl gangway key` command stores only hashes of the
-                      keys. Limits: 1 to 253 characters. Example: api-keys'
+                      Each entry in the Secret maps a client name to its API keys,
+                      one per line. The `kubectl gangway key` command stores only
+                      hashes of the keys. Limits: 1 to 253 characters. Example: api-keys'
                     example: api-keys
                     maxLength: 253
                     minLength: 1
@@ -387,11 +387,10 @@ spec:
                   properties:
                     allowUnlisted:
                       description: AllowUnlisted specifies whether to accept valid
-                        tokens that do not match any client. Gangway derives the client
-                        name for such a token from the issuer and the value of the
-                        claim specified by `clientClaim`. With a public issuer, this
-                        setting grants access to anyone who can obtain a token for
-                        the audience.
+                        tokens that do not match any client. For such a token, Gangway
+                        derives the client name from the issuer and the claim specified
+                        by `clientClaim`. With a public issuer, this setting grants
+                        access to anyone who can obtain a token for the audience.
                       type: boolean
                     audienceClaim:
                       description: 'AudienceClaim is the claim that contains the audience,
@@ -494,8 +493,8 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         port:
-                          description: 'Port is the port of the Service. Limits: 1
-                            to 65535.'
+                          description: 'Port is the Service port to connect to. Limits:
+                            1 to 65535.'
                           format: int32
                           maximum: 65535
                           minimum: 1
@@ -516,9 +515,9 @@ spec:
                       description: 'UserClaim is the claim that identifies the user
                         for usage records and `userBudget`. Choose a claim that users
                         cannot edit. If a token omits the claim, Gangway uses the
-                        `sub` claim. Gangway stores a token''s user only if an applicable
-                        policy sets `userClaim` or `userBudget`. Since: Gangway 0.7.0.
-                        Limits: 1 to 256 characters. Example: preferred_username'
+                        `sub` claim. Gangway stores the user''s identity only if an
+                        applicable policy sets `userClaim` or `userBudget`. Since:
+                        Gangway 0.7.0. Limits: 1 to 256 characters. Example: preferred_username'
                       example: preferred_username
                       maxLength: 256
                       minLength: 1
@@ -645,10 +644,11 @@ spec:
                 - model
                 x-kubernetes-list-type: map
               priority:
-                description: 'Priority orders the requests that are waiting for a
-                  model, highest first. If several of a route''s policies set a client''s
-                  priority, the lowest value applies. If no policy sets one, the priority
-                  is 0. Since: Gangway 0.3.0. Limits: -1000 to 1000.'
+                description: 'Priority determines which waiting requests a model serves
+                  first. Higher values take precedence. If several of a route''s policies
+                  set a client''s priority, the lowest value applies. If no policy
+                  sets one, the priority is 0. Since: Gangway 0.3.0. Limits: -1000
+                  to 1000.'
                 format: int32
                 maximum: 1000
                 minimum: -1000
@@ -679,9 +679,9 @@ spec:
                 minimum: 1
                 type: integer
               reservedOutputTokens:
-                description: 'ReservedOutputTokens is the number of tokens reserved
-                  for each completion, unless the request sets a lower maximum. Default:
-                  4096. Limits: 1 or more.'
+                description: 'ReservedOutputTokens is the number of tokens that each
+                  completion reserves against the limits, unless the request sets
+                  a lower maximum. Default: 4096. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
@@ -776,7 +776,7 @@ spec:
               usage:
                 description: 'Usage records each client''s usage per model if you
                   set this field to `{}`. Setting `prices` or a budget also enables
-                  recording. Since: Gangway 0.5.0.'
+                  usage recording. Since: Gangway 0.5.0.'
                 type: object
               userBudget:
                 description: 'UserBudget limits each user''s daily or monthly usage.

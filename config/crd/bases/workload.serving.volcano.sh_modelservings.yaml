@@ -86,9 +86,9 @@ spec:
                     description: 'Aliases are additional names for the first entry
                       in `models`. Gangway''s Gateway rewrites the `model` field in
                       requests and responses, so the engine does not need to accept
-                      aliases. Aliases follow the same rules as `models`, and the
-                      two lists together can contain up to 64 names. Since: Gangway
-                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
+                      aliases. Aliases follow the same rules as `models`. Together,
+                      the two lists can contain up to 64 names. Since: Gangway 0.3.0.
+                      Limits: up to 63 items. Example: ["chat"]'
                     example:
                     - chat
                     items:
@@ -99,9 +99,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use `*` to allow all namespaces. In the
-                      namespace that owns the host, only the first object''s list
-                      takes effect. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      can share the host. Use `*` to allow all namespaces. Gangway
+                      uses only the list from the first model in the namespace that
+                      owns the host. Since: Gangway 0.2.0. Limits: up to 64 items.
                       Example: ["team-b"]'
                     example:
                     - team-b
@@ -189,25 +189,24 @@ spec:
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the name of the model that serves a
-                      request when this model cannot. The fallback is used if this
+                    description: 'Fallback is the model that serves a request if this
                       model has no available server, fails before producing output,
-                      or cannot admit the request from its queue in time. Specify
-                      a name that a model or HTTPRoute in this namespace serves on
-                      the same host. This field requires Gangway''s data plane. Since:
-                      Gangway 0.6.0. Limits: up to 256 characters. Example: small'
+                      or cannot dequeue the request in time. Specify a name that a
+                      model or HTTPRoute in this namespace serves on the same host.
+                      This field requires Gangway''s data plane. Since: Gangway 0.6.0.
+                      Limits: up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
                     description: 'HoldRolloutOn selects which errors from a new revision
                       cause Gangway to hold the rollout. An error counts only if an
-                      old Pod then serves the same request successfully. `ServerErrors`
-                      counts 500 and 502 responses, and error events before the first
-                      token. `AllErrors` also counts 400, 404, and 422 responses,
-                      and retries those requests once on an old Pod. `Never` disables
-                      the check. This field requires Gangway''s data plane. Since:
-                      Gangway 0.7.0. Default: ServerErrors.'
+                      old Pod then serves the same request successfully. The `ServerErrors`
+                      value counts 500 and 502 responses, and error events before
+                      the first token. The `AllErrors` value also counts 400, 404,
+                      and 422 responses, and retries those requests once on an old
+                      Pod. Use `Never` to disable the check. This field requires Gangway''s
+                      data plane. Since: Gangway 0.7.0. Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
@@ -377,10 +376,10 @@ spec:
                     maxLength: 253
                     type: string
                   timeouts:
-                    description: 'Timeouts sets the timeouts of the HTTPRoute. Gangway''s
-                      Gateway has no timeout of its own, and Envoy Gateway ends a
-                      response after 15 seconds. Since: Gangway 0.2.0. Default: the
-                      Gateway''s timeouts.'
+                    description: 'Timeouts configures the HTTPRoute''s timeouts. By
+                      default, Gangway''s Gateway has no timeout, whereas Envoy Gateway
+                      ends responses after 15 seconds. Since: Gangway 0.2.0. Default:
+                      the Gateway''s timeouts.'
                     properties:
                       backendRequest:
                         description: 'BackendRequest is the maximum time for a single
@@ -401,7 +400,7 @@ spec:
                     description: 'TransferParams determines whether the Gateway forwards
                       or removes request fields that make an engine connect to another
                       engine, such as `kv_transfer_params` and `bootstrap_host`. Use
-                      `Remove` unless the client is a router. This field requires
+                      `Remove` unless a router sends the requests. This field requires
                       Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
                       Example: Remove'
                     enum:
@@ -410,13 +409,14 @@ spec:
                     example: Remove
                     type: string
                   weight:
-                    description: 'Weight is the model''s traffic weight for its aliases.
-                      Models in the same namespace split an alias''s traffic if they
-                      all list the alias and set a weight. All requests in a conversation
-                      go to the same model. A model with a weight of 0 receives requests
-                      only if none of the other models has an available server. This
-                      field requires Gangway''s data plane. Since: Gangway 0.6.0.
-                      Limits: 0 to 1000000. Example: 90'
+                    description: 'Weight sets the relative portion of each alias''s
+                      traffic that this model receives. Models in the same namespace
+                      split an alias''s traffic if they all list the alias and set
+                      a weight. All requests in a conversation go to the same model.
+                      A model with a weight of 0 receives requests only if none of
+                      the other models has an available server. This field requires
+                      Gangway''s data plane. Since: Gangway 0.6.0. Limits: 0 to 1000000.
+                      Example: 90'
                     example: 90
                     format: int32
                     maximum: 1000000
@@ -425,11 +425,11 @@ spec:
                 type: object
               minReadySeconds:
                 description: 'MinReadySeconds is how long a ServingGroup or role replica
-                  must serve before rollouts, evictions, and scale-down treat it as
-                  stable. The replica receives requests immediately, but Gangway does
-                  not consider a new revision to be working until this time has passed.
-                  Use this field if your load balancer registers Pods slowly, or if
-                  new versions might fail on their first requests. Since: Gangway
+                  must serve requests before rollouts, evictions, and scale-down treat
+                  it as stable. The replica receives requests immediately, but Gangway
+                  does not consider a new revision to be working until this time has
+                  passed. Use this field if your load balancer registers Pods slowly,
+                  or if new versions might fail on their first requests. Since: Gangway
                   0.3.0. Limits: 0 or more. Example: 60'
                 example: 60
                 format: int32
@@ -472,7 +472,8 @@ spec:
                       type: object
                     type:
                       default: BuiltIn
-                      description: 'Type is the type of the plugin. Default: BuiltIn.'
+                      description: 'Type specifies how the plugin is provided. Default:
+                        BuiltIn.'
                       type: string
                   required:
                   - name
@@ -510,7 +511,7 @@ spec:
                 properties:
                   evictionStrategy:
                     description: 'EvictionStrategy delays evictions, such as those
-                      from a node drain, to maintain a minimum availability. If `protectionLevel`
+                      from a node drain, to keep enough replicas available. If `protectionLevel`
                       is `ServingGroup` (the default), `minAvailable` is the number
                       of ServingGroups that must keep serving. If `protectionLevel`
                       is `Role`, `roleMinAvailable` sets the minimum number of Ready
@@ -533,13 +534,13 @@ spec:
                   roleCoordination:
                     description: 'RoleCoordination keeps the progress of roles aligned
                       during a `RoleRollingUpdate`. Coordination applies to all roles
-                      unless you list specific ones in `roles`. The `maxSkew` field
-                      is the percentage by which a role can be ahead of the slowest
-                      role. Each entry in `dependencies` specifies a role and, in
-                      `dependsOn`, the roles that it calls. Gangway creates a new
-                      replica of a called role before it updates the callers. The
-                      called role keeps an old replica until its callers have no old
-                      replicas left. Example: {"maxSkew":"25%"}'
+                      unless you list specific roles in the `roles` field. The `maxSkew`
+                      field is the percentage by which a role can be ahead of the
+                      slowest role. Each entry in `dependencies` specifies a role
+                      and, in `dependsOn`, the roles that it calls. Gangway creates
+                      a new replica of a called role before it updates the callers.
+                      The called role keeps an old replica until its callers have
+                      no old replicas left. Example: {"maxSkew":"25%"}'
                     example:
                       maxSkew: 25%
                     x-kubernetes-preserve-unknown-fields: true
@@ -589,10 +590,10 @@ spec:
                     - RoleRollingUpdate
                     type: string
                   updateMethod:
-                    description: 'UpdateMethod determines how Pods are updated. With
-                      `InPlace`, Gangway keeps the Pods and restarts their containers
-                      if only images change. In all other cases, Gangway deletes and
-                      recreates the Pods. Default: Recreate.'
+                    description: 'UpdateMethod determines how Pods are updated. If
+                      you use `InPlace` and only images change, Gangway keeps the
+                      Pods and restarts their containers. In all other cases, Gangway
+                      deletes and recreates the Pods. Default: Recreate.'
                     enum:
                     - Recreate
                     - InPlace
@@ -8688,10 +8689,11 @@ spec:
                           maxLength: 255
                           type: string
                         revision:
-                          description: 'Revision is a branch, tag, or commit. Gangway
-                            resolves the revision once and records the commit in `status.weights`.
-                            Since: Gangway 0.7.0. Default: main. Limits: up to 255
-                            characters. Example: main'
+                          description: 'Revision is the branch, tag, or commit to
+                            download. Gangway resolves the revision once and records
+                            the commit in `status.weights`. Since: Gangway 0.7.0.
+                            Default: main. Limits: up to 255 characters. Example:
+                            main'
                           example: main
                           maxLength: 255
                           type: string
@@ -9520,9 +9522,8 @@ spec:
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. If you specify a resource here, Gangway applies
-                          neither a default request nor a default limit for that resource.
-                          Since: Gangway 0.5.0.'
+                          and limits. Specifying a resource here disables both its
+                          default request and its default limit. Since: Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -9633,18 +9634,18 @@ spec:
                     maxLength: 255
                     type: string
                   revision:
-                    description: 'Revision is a branch, tag, or commit. Gangway resolves
-                      the revision once and records the commit in `status.weights`.
-                      Since: Gangway 0.4.0. Default: main. Limits: up to 255 characters.
-                      Example: main'
+                    description: 'Revision is the branch, tag, or commit to download.
+                      Gangway resolves the revision once and records the commit in
+                      `status.weights`. Since: Gangway 0.4.0. Default: main. Limits:
+                      up to 255 characters. Example: main'
                     example: main
                     maxLength: 255
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      `HF_TOKEN` and, for a mirror, `HF_ENDPOINT`. Only the download
-                      uses this Secret. Since: Gangway 0.4.0. Limits: up to 253 characters.
-                      Example: hugging-face'
+                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
+                      download uses this Secret. Since: Gangway 0.4.0. Limits: up
+                      to 253 characters. Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -9690,8 +9691,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               collisionCount:
-                description: CollisionCount counts revision hash collisions. Gangway
-                  includes this count when it computes the hash.
+                description: CollisionCount counts revision hash collisions.
                 format: int32
                 type: integer
               conditions:
@@ -9765,14 +9765,13 @@ spec:
                 format: int32
                 type: integer
               currentRevision:
-                description: CurrentRevision is the name of the ControllerRevision
-                  of the ServingGroups that are not yet updated. With `--status-revision=hash`,
-                  this field contains only the hash.
+                description: CurrentRevision identifies the ControllerRevision used
+                  by ServingGroups that are not yet updated. With the `--status-revision=hash`
+                  flag, this field contains only the hash.
                 type: string
               drains:
-                description: 'Drains lists the nodes that are being drained. Gangway
-                  uses this list to keep a repeated eviction from removing a replacement
-                  Pod. Since: Gangway 0.2.0.'
+                description: 'Drains lists the nodes that are being drained. Since:
+                  Gangway 0.2.0.'
                 items:
                   description: DrainStatus records the Pods that were on a node when
                     it was drained.
@@ -9790,8 +9789,6 @@ spec:
                             type: string
                           time:
                             description: Time is when the eviction was last admitted.
-                              The record expires when the Pod is evicted, or after
-                              12 seconds.
                             format: date-time
                             type: string
                         required:
@@ -9804,7 +9801,8 @@ spec:
                       description: Node is the name of the node.
                       type: string
                     pods:
-                      description: Pods lists the names of the Pods.
+                      description: Pods lists the Pods that are being evicted from
+                        the node.
                       items:
                         type: string
                       type: array
@@ -9818,8 +9816,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is the time of a recent request to evict one
-                        of the Pods. The record expires 2 minutes after this time.
+                      description: Time is when an eviction of one of the Pods was
+                        recently requested.
                       format: date-time
                       type: string
                   required:
@@ -9842,8 +9840,7 @@ spec:
                       type: string
                     time:
                       description: Time is when the eviction was admitted. The record
-                        expires after 2 minutes, because the API server might have
-                        rejected the eviction for another reason.
+                        expires after 2 minutes.
                       format: date-time
                       type: string
                     uid:
@@ -9863,8 +9860,8 @@ spec:
                   is in effect. Since: Gangway 0.7.0.'
                 items:
                   description: |-
-                    FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. Gangway
-                    keeps the record until the replica serves requests or its revision changes.
+                    FailedStartsStatus records when a role replica fails to start and when Gangway moves it to another node. The record
+                    remains until the replica serves requests or its revision changes.
                   properties:
                     group:
                       description: 'Group is the name of the ServingGroup. Since:
@@ -9893,9 +9890,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     nodes:
-                      description: 'Nodes lists the number of failed startups on each
-                        node since the replica was last moved. The nodes are listed
-                        in the order of their first failure. Since: Gangway 0.7.0.'
+                      description: 'Nodes counts the failed startups on each node
+                        since the replica was last moved. Since: Gangway 0.7.0.'
                       items:
                         description: NodeFailuresStatus counts a role replica's failed
                           startups on one node.
@@ -9983,11 +9979,11 @@ spec:
                             format: int32
                             type: integer
                           description: ScheduledReplicas is the number of replicas
-                            per role that were scheduled before this step. The capacity
-                            that these replicas used is reserved for the new Pods.
+                            per role that were scheduled before this step. Gangway
+                            reserves their capacity for the new Pods.
                           type: object
                         time:
-                          description: Time is when the step started.
+                          description: Time is when this rollout step started.
                           format: date-time
                           type: string
                       required:
@@ -10016,9 +10012,7 @@ spec:
                     type: boolean
                   admittedBy:
                     description: 'AdmittedBy lists the UIDs of the objects that granted
-                      this object access to the host and can revoke that access. The
-                      list is empty for objects in the namespace that owns the host.
-                      Since: Gangway 0.3.0.'
+                      this object access to the host. Since: Gangway 0.3.0.'
                     items:
                       description: |-
                         UID is a type that holds unique ID values, including UUIDs.  Because we
@@ -10028,14 +10022,13 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   claim:
-                    description: 'Claim identifies the host that this status and the
-                      `HostClaimed` condition describe, as `NAMESPACE/GATEWAY/LISTENER/HOST`.
+                    description: 'Claim identifies the claimed host, in the form `NAMESPACE/GATEWAY/LISTENER/HOST`.
                       Since: Gangway 0.4.0.'
                     type: string
                   models:
-                    description: 'Models lists the models and aliases that the object
-                      serves. The value `*` means that the object is the default for
-                      the host. Since: Gangway 0.3.0.'
+                    description: 'Models lists the model names and aliases that the
+                      object serves. The value `*` means that the object is the default
+                      for the host. Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -10072,8 +10065,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is when the step started, after any wait for
-                        in-flight requests.
+                      description: Time is when this update step started, after any
+                        wait for in-flight requests.
                       format: date-time
                       type: string
                     timedOut:
@@ -10089,19 +10082,17 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               judgedRevisions:
-                description: 'JudgedRevisions lists the revisions whose responses
-                  the Gateway checks for errors. The list contains the revision being
-                  rolled out and any failed revisions that are still relevant. Since:
-                  Gangway 0.7.0.'
+                description: 'JudgedRevisions lists the new revisions that the Gateway
+                  is checking for errors or has marked as failing. Since: Gangway
+                  0.7.0.'
                 items:
                   description: JudgedRevision is a new revision whose responses the
                     Gateway compares with responses from the old Pods.
                   properties:
                     failure:
-                      description: 'Failure is set if the revision is found to be
-                        failing, which ends the comparison. The revision''s Pods then
-                        receive requests only if no other Pod can serve those requests.
-                        Since: Gangway 0.7.0.'
+                      description: 'Failure is set if Gangway marks the revision as
+                        failing. The revision''s Pods then receive requests only if
+                        no other Pod can serve those requests. Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -10161,8 +10152,8 @@ spec:
                         0.7.0.'
                       type: string
                     since:
-                      description: 'Since is when the comparison began. Earlier requests
-                        do not count. Since: Gangway 0.7.0.'
+                      description: 'Since is when the Gateway began checking the revision
+                        for errors. Since: Gangway 0.7.0.'
                       format: date-time
                       type: string
                   required:
@@ -10181,8 +10172,7 @@ spec:
                 description: 'LastServedRevision is the name of the most recent ControllerRevision
                   on which a ServingGroup served for `minReadySeconds`. This revision
                   becomes the fallback revision if the template changes while no ServingGroup
-                  is serving. With `RoleRollingUpdate`, Gangway tracks this revision
-                  separately for each role. Since: Gangway 0.4.0.'
+                  is serving. Since: Gangway 0.4.0.'
                 type: string
               nameSplit:
                 description: 'NameSplit is set while the revisions in use serve different
@@ -10241,15 +10231,15 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   earlier:
-                    description: Earlier lists the names that only earlier revisions
+                    description: Earlier lists the model names that only earlier revisions
                       serve.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   update:
-                    description: Update lists the names that the update revision serves
-                      but an earlier revision does not.
+                    description: Update lists the model names that the update revision
+                      serves but an earlier revision does not.
                     items:
                       type: string
                     type: array
@@ -10294,16 +10284,15 @@ spec:
               ordinalPartitions:
                 description: 'OrdinalPartitions lists the percentage partitions that
                   still protect the lowest ordinals, as they did in Gangway 0.2.0.
-                  These entries prevent a Gangway upgrade from replacing Pods. Gangway
-                  removes an entry when its partition or template changes. Since:
-                  Gangway 0.4.0.'
+                  Gangway removes an entry when its partition or template changes.
+                  Since: Gangway 0.4.0.'
                 items:
                   description: OrdinalPartitionStatus records a percentage partition
                     that behaves as in Gangway 0.2.0.
                   properties:
                     partition:
-                      description: Partition is the percentage at the time of the
-                        Gangway upgrade.
+                      description: Partition is the partition percentage at the time
+                        of the Gangway upgrade.
                       type: string
                     role:
                       description: Role is the role that the partition applies to.
@@ -10321,9 +10310,7 @@ spec:
                 x-kubernetes-list-type: atomic
               pluginsRecorded:
                 description: 'PluginsRecorded is `true` once the ControllerRevisions
-                  include `spec.plugins`. Until then, Gangway assumes that revisions
-                  created by Kthena or earlier Gangway versions use the plugins in
-                  the spec, so that Pods do not restart. Since: Gangway 0.2.0.'
+                  include `spec.plugins`. Since: Gangway 0.2.0.'
                 type: boolean
               recoveries:
                 description: Recoveries lists the ServingGroups and role replicas
@@ -10385,15 +10372,13 @@ spec:
                 x-kubernetes-list-type: atomic
               removals:
                 description: Removals lists the deletions that Gangway has started
-                  but not finished. Gangway uses this list to distinguish its own
-                  deletions from those made by other clients.
+                  but not finished.
                 items:
                   description: RemovalStatus records a deletion in progress.
                   properties:
                     createdUntil:
                       description: CreatedUntil is the `creationTimestamp` of the
-                        newest object to delete. Objects created after this time are
-                        kept.
+                        newest object to delete.
                       format: date-time
                       type: string
                     group:
@@ -10429,9 +10414,9 @@ spec:
                   properties:
                     currentRevision:
                       description: 'CurrentRevision is the name of the ControllerRevision
-                        used for new replicas that are created while the rollout is
-                        paused or that the partition protects. This field is set only
-                        with `RoleRollingUpdate`. Since: Gangway 0.3.0.'
+                        for new replicas that the partition protects or that are created
+                        during a pause. This field is set only with `RoleRollingUpdate`.
+                        Since: Gangway 0.3.0.'
                       type: string
                     fallbackRevision:
                       description: 'FallbackRevision is the name of a known working
@@ -10476,8 +10461,8 @@ spec:
                 x-kubernetes-list-type: map
               rolloutResumeTime:
                 description: 'RolloutResumeTime is when the current rollout resumed
-                  after it was paused, the model was scaled to zero, or the template
-                  changed. Time that elapsed before then does not count toward `progressDeadlineSeconds`.
+                  after being paused, after the model scaled to zero, or after a template
+                  change. The `progressDeadlineSeconds` period restarts at this time.
                   Since: Gangway 0.4.0.'
                 format: date-time
                 type: string
@@ -10488,9 +10473,9 @@ spec:
                 format: int32
                 type: integer
               standIns:
-                description: 'StandIns lists the ServingGroups and role replicas that
-                  were created to replace a replica that has a different ordinal.
-                  Gangway creates these replacements when a node is drained or disrupted,
+                description: 'StandIns lists the replacement ServingGroups and role
+                  replicas whose ordinals differ from those of the originals. Gangway
+                  creates these replacements when a node is drained or disrupted,
                   or when a Pod cannot terminate. Since: Gangway 0.3.0.'
                 items:
                   description: StandInStatus records a replacement ServingGroup or
@@ -10553,7 +10538,6 @@ spec:
                         type: boolean
                       loadingSince:
                         description: LoadingSince is when a replica was scheduled.
-                          The progress deadline is measured from this time.
                         format: date-time
                         type: string
                       roomFreedTime:
@@ -10567,7 +10551,6 @@ spec:
                       time:
                         description: Time is when the model last scaled up from zero
                           or served requests, or when its Pod template last changed.
-                          Earlier startup attempts do not count.
                         format: date-time
                         type: string
                     required:
@@ -10575,8 +10558,8 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is the number of Pods that a VLLMService
-                      requests even while another model is swapped in.
+                    description: UrgentReplicas is the number of VLLMService replicas
+                      that are not withheld while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
@@ -10589,17 +10572,17 @@ spec:
                 type: object
               undrainablePods:
                 description: 'UndrainablePods lists the Pods that still receive requests
-                  because a policy prevents Gangway from removing their label. Gangway
-                  deletes these Pods without waiting for in-flight requests. Since:
-                  Gangway 0.4.0.'
+                  because a policy prevents Gangway from removing the label that routes
+                  traffic to them. Gangway deletes these Pods without waiting for
+                  in-flight requests. Since: Gangway 0.4.0.'
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               updateRevision:
-                description: UpdateRevision is the name of the ControllerRevision
-                  of the current spec. With `--status-revision=hash`, this field contains
-                  only the hash.
+                description: UpdateRevision identifies the ControllerRevision that
+                  matches the current spec. With the `--status-revision=hash` flag,
+                  this field contains only the hash.
                 type: string
               updatedReplicas:
                 description: UpdatedReplicas is the number of ServingGroups at the
@@ -10661,8 +10644,7 @@ spec:
                       type: string
                     commit:
                       description: 'Commit is the commit that the revision resolved
-                        to. This field is set once Pods can use the commit. If you
-                        use a PVC, the field is set when the download completes. Since:
+                        to. This field is set once Pods can use the commit. Since:
                         Gangway 0.4.0.'
                       type: string
                     engineFormat:
@@ -10686,8 +10668,9 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the requested image that Pods use to
-                        download the files when no PVC is used. Since: Gangway 0.5.0.'
+                      description: 'Image is the image from the spec that Pods use
+                        to download the files when no PVC is used. Since: Gangway
+                        0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -10698,8 +10681,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     jobRemoved:
                       description: 'JobRemoved is `true` if Gangway deleted the finished
-                        download Job because the Job was blocking further progress.
-                        Since: Gangway 0.5.0.'
+                        download Job. Since: Gangway 0.5.0.'
                       type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
@@ -10719,8 +10701,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     pendingCommit:
                       description: 'PendingCommit is a commit that the model''s nodes
-                        are downloading to `hostPath`. When those nodes have the files,
-                        Gangway records the value in `commit`. Since: Gangway 0.5.0.'
+                        are downloading to `hostPath`. Since: Gangway 0.5.0.'
                       type: string
                     revision:
                       description: 'Revision is the requested branch, tag, or commit.

@@ -25,7 +25,7 @@ var (
 		Name: prefix + "retries_total", Help: "Number of failed reconciliations. The retry delay starts at 100 ms and doubles up to one minute.",
 	}, labels)
 	settling = factory.NewHistogramVec(prometheus.HistogramOpts{
-		Name: prefix + "settle_duration_seconds", Help: "Time from a change until its reconciliation starts.", Buckets: prometheus.ExponentialBuckets(0.001, 4, 9),
+		Name: prefix + "settle_duration_seconds", Help: "Time that a change waits before reconciliation starts.", Buckets: prometheus.ExponentialBuckets(0.001, 4, 9),
 	}, labels)
 )
 

@@ -42,7 +42,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	m := &Metrics{
 		connectionFailures: counter("upstream_connection_failures_total", "Number of failed attempts to connect to backend servers."),
 		Journal:            health.NewJournal(registry),
-		resends:            counter("upstream_resends_total", "Number of requests resent because a server closed a keep-alive connection during reuse."),
+		resends:            counter("upstream_resends_total", "Number of requests resent because a server closed a reused keep-alive connection."),
 	}
 	m.clusters.Store(new(map[string]*Cluster))
 	m.peers = peers.NewExchange(m)

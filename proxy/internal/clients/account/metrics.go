@@ -30,7 +30,7 @@ func newMetrics(registry prometheus.Registerer) *Metrics {
 		chargeback: newChargeback(factory),
 		Actions: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_actions_total",
-			Help: "Number of requests on which a TokenPolicy took action: unauthorized, rejected, queued or warned.",
+			Help: "Number of requests that a TokenPolicy acted on, by action: unauthorized, rejected, queued or warned.",
 		}, []string{"policy", "client", "action"}),
 		Tokens: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_tokens_total",

@@ -11,7 +11,7 @@ import (
 
 var (
 	spentRatio = prometheus.NewDesc("gangway_proxy_budget_spent_ratio",
-		"Fraction of a client's daily or monthly budget that has been spent, where 1 is the full budget.", []string{"policy", "client"}, nil)
+		"Fraction of its daily or monthly budget that a client has spent.", []string{"policy", "client"}, nil)
 	storeDown = prometheus.NewDesc("gangway_proxy_usage_store_down",
 		"1 while the proxy Pod buffers usage because writes to the rateLimitStore fail, otherwise 0.", nil, nil)
 )

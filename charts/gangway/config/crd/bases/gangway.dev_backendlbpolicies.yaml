@@ -201,7 +201,7 @@ spec:
                   rule: has(self.generate) && self.generate || !has(self.replaceAfter)
                     && !has(self.model) && !has(self.apiKeySecret)
               keepAlive:
-                description: 'KeepAlive sends empty events on idle streams, so that
+                description: 'KeepAlive sends empty events on idle streams so that
                   load balancers do not close the connection. The first keep-alive
                   sets the response status to 200, so a later rejection arrives as
                   an error event. Non-streaming requests do not receive keep-alives.
@@ -210,9 +210,9 @@ spec:
                   interval:
                     default: 30s
                     description: 'Interval is how long a stream can be idle before
-                      a keep-alive is sent. Use at most half the shortest idle timeout
-                      between clients and the Gateway. Default: 30s. Limits: up to
-                      28 characters.'
+                      a keep-alive is sent. Set this value to at most half of the
+                      shortest idle timeout between clients and the Gateway. Default:
+                      30s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -361,11 +361,10 @@ spec:
                       requests) per server, shared among the proxy Pods. If unset,
                       Gangway uses the container''s `--max-num-seqs`, `--max-running-requests`,
                       or `--parallel` flag. If none of these flags is set, Gangway
-                      uses the concurrency that the engine reports or is known to
-                      use. When Gangway determines the number automatically, it reduces
-                      the number while the KV cache is full. The `gangway.dev/Slots`
-                      condition reports the automatic value. Limits: 1 to 100000.
-                      Example: 32'
+                      uses the engine''s reported or default concurrency. Gangway
+                      lowers an automatically detected value while the KV cache is
+                      full, and reports the value in the `gangway.dev/Slots` condition.
+                      Limits: 1 to 100000. Example: 32'
                     example: 32
                     format: int32
                     maximum: 100000

@@ -102,10 +102,10 @@ spec:
                     minimum: 1
                     type: integer
                   maxMemoryBytes:
-                    description: 'MaxMemoryBytes limits each instance''s memory and
-                      the data that instances share. If unset, the limit increases
-                      for requests with a body larger than 512 KiB. Default: 16777216.
-                      Limits: 65536 to 268435456.'
+                    description: 'MaxMemoryBytes limits each module instance''s memory
+                      and the size of the data that instances share. If unset, the
+                      limit increases for requests with a body larger than 512 KiB.
+                      Default: 16777216. Limits: 65536 to 268435456.'
                     format: int64
                     maximum: 268435456
                     minimum: 65536
