@@ -14,11 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
 )
 
-const requestsHelp = "Number of finished requests, by HTTPRoute (NAMESPACE/NAME) and status code class. " +
-	"A route's series appear at its first request and expire after one hour without requests."
+const requestsHelp = "Number of finished requests, by HTTPRoute (`NAMESPACE/NAME`) and status code class. " +
+	"A route's series appear after the first request and expire after one hour without requests."
 
 const connectionsHelp = "Number of finished non-HTTP connections and UDP sessions, by listener and result: " +
-	"forwarded, or rejected if no server was available."
+	"`forwarded` or `rejected` (no server was available)."
 
 type metrics struct {
 	requests  *requestCounter
@@ -47,7 +47,8 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 			Name: "gangway_proxy_time_to_first_byte_seconds", Help: "Time between receiving the request headers and receiving the first byte of the server's response body.",
 			Buckets: buckets,
 		}),
-		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of access log entries dropped because stdout was blocked."}),
+		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of " +
+			"access log entries dropped because standard output was blocked."}),
 	}
 	m.connections.total = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_connections_total",
@@ -67,7 +68,8 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 	m.refused = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_refused_total",
-		Help: "Number of requests and connections rejected or terminated at a limit, by reason: " + strings.Join(request.Limits, ", ") + ".",
+		Help: "Number of requests and connections rejected or terminated because of a limit. The `reason` label is one of the following: `" +
+			strings.Join(request.Limits, "`, `") + "`.",
 	}, []string{"reason"})
 	for _, limit := range request.Limits {
 		m.refused.WithLabelValues(limit)

@@ -98,7 +98,7 @@ gangway_proxy_requests_total{code="5xx",route="ai/old"} 1
 # HELP gangway_proxy_upstream_connection_failures_total Number of failed attempts to connect to backend servers.
 # TYPE gangway_proxy_upstream_connection_failures_total counter
 gangway_proxy_upstream_connection_failures_total 1
-# HELP gangway_proxy_upstream_ejections_total Number of times a server was temporarily ejected because it was unreachable or failed several consecutive requests.
+# HELP gangway_proxy_upstream_ejections_total Number of times a server was temporarily ejected because it was unreachable or returned consecutive errors.
 # TYPE gangway_proxy_upstream_ejections_total counter
 gangway_proxy_upstream_ejections_total 1
 `), "gangway_proxy_active_requests", "gangway_proxy_requests_total", "gangway_proxy_upstream_connection_failures_total", "gangway_proxy_upstream_ejections_total"); err != nil {

@@ -82,7 +82,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	}
 	promauto.With(metrics.Registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_gateway_stale_seconds",
-		Help: "Time since this replica lost its API server connection. The value is 0 unless the loss made the replica unready.",
+		Help: "Time since this replica lost its API server connection. The value is 0 unless the replica is unready because of the lost connection.",
 	}, monitor.StaleSeconds)
 	gate.stale = monitor.Err
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}

@@ -17,7 +17,7 @@ var measured atomic.Pointer[freshness.Monitor]
 func init() {
 	metrics.Registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_stale_seconds",
-		Help: "Time since this replica lost its API server connection. The value is 0 unless the loss made the replica unready.",
+		Help: "Time since this replica lost its API server connection. The value is 0 unless the replica is unready because of the lost connection.",
 	}, func() float64 {
 		if monitor := measured.Load(); monitor != nil {
 			return monitor.StaleSeconds()

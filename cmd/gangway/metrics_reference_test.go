@@ -13,15 +13,15 @@ import (
 
 // libraryMetrics are the useful metrics of the libraries, with their meaning for Gangway.
 var libraryMetrics = map[string]string{
-	"controller_runtime_reconcile_errors_total":     "Number of failed reconciliations, which are retried.",
+	"controller_runtime_reconcile_errors_total":     "Number of failed reconciliations. The manager retries each one.",
 	"controller_runtime_reconcile_panics_total":     "Number of reconciliations that panicked. Any panic indicates a bug.",
 	"controller_runtime_reconcile_time_seconds":     "Duration of one reconciliation.",
 	"controller_runtime_reconcile_total":            "Number of reconciliations.",
 	"controller_runtime_webhook_latency_seconds":    "Time to process an admission request. The API server waits at most 5 seconds.",
 	"controller_runtime_webhook_panics_total":       "Number of admission requests that caused a panic. Any panic indicates a bug.",
 	"controller_runtime_webhook_requests_in_flight": "Number of admission requests being processed.",
-	"controller_runtime_webhook_requests_total":     "Number of admission requests. The `code` label is always 200, even for failed requests.",
-	"leader_election_master_status":                 "1 if the replica is the leader, otherwise 0. The `name` label is the Lease name, `gangway`.",
+	"controller_runtime_webhook_requests_total":     "Number of admission requests. The `code` label is always `200`, even for failed requests.",
+	"leader_election_master_status":                 "Equals 1 if the replica is the leader, and 0 otherwise. The `name` label is the Lease name, `gangway`.",
 	"rest_client_requests_total":                    "Number of requests to the API server, including reads.",
 	"workqueue_depth":                               "Number of objects waiting for reconciliation.",
 	"workqueue_longest_running_processor_seconds":   "Elapsed time of the longest-running reconciliation.",

@@ -7,7 +7,8 @@ import (
 
 var injections = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: prefix + "pod_injections_total",
-	Help: "Number of Pods created, by Pod webhook result: Injected, NotCalled or Failed. In the last two cases, the manager sets the scheduling fields.",
+	Help: "Number of Pods created, by Pod webhook result: `Injected`, `NotCalled`, or `Failed`. For `NotCalled` and `Failed`, " +
+		"the manager sets the scheduling fields.",
 }, []string{"result"})
 
 func init() { crmetrics.Registry.MustRegister(injections) }

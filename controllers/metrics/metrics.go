@@ -27,7 +27,7 @@ var (
 
 	groupsWanted = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_groups_wanted",
-		Help: "Deprecated: use gangway_modelserving_groups_desired, which has the same value.",
+		Help: "Deprecated: use `gangway_modelserving_groups_desired`, which has the same value.",
 	}, byModelServing)
 
 	groupsAvailable = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -47,17 +47,17 @@ var (
 
 	rolloutInProgress = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_rollout_in_progress",
-		Help: "1 while a rollout is in progress or paused, otherwise 0.",
+		Help: "Equals 1 while a rollout is in progress or paused, and 0 otherwise.",
 	}, byModelServing)
 
 	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_new_revision_fails",
-		Help: "1 while the rollout is held because its new Pods fail requests, otherwise 0.",
+		Help: "Equals 1 while the rollout is held because its new Pods return errors, and 0 otherwise.",
 	}, byModelServing)
 
 	gangPendingSince = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_gang_pending_since_timestamp_seconds",
-		Help: "Unix time at which a gang became unschedulable. Absent if no gang is pending.",
+		Help: "Unix time at which a gang became unschedulable. The series is absent if no gang is pending.",
 	}, byModelServing)
 
 	drainingRequests = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -67,7 +67,7 @@ var (
 
 	drainTimeouts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "modelserving_drain_timeouts_total",
-		Help: "Number of Pods that still had open requests when maxDrainSeconds expired.",
+		Help: "Number of Pods that still had open requests when `maxDrainSeconds` expired.",
 	}, []string{"namespace", "name"})
 	recoveries = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "recoveries_total",
@@ -76,12 +76,12 @@ var (
 
 	writes = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "writes_total",
-		Help: "Number of objects created, updated or deleted. The counter does not increase in a steady state.",
+		Help: "Number of objects created, updated, or deleted. The counter does not increase while the cluster is unchanged.",
 	}, []string{"verb", "kind", "reason"})
 
 	writeFailures = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "write_failures_total",
-		Help: "Number of failed API server writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.",
+		Help: "Number of failed API server writes. The `fault=Overwritten` label means that an admission webhook or policy reverted the write.",
 	}, []string{"verb", "kind", "fault"})
 
 	planDuration = prometheus.NewHistogramVec(prometheus.HistogramOpts{

@@ -46,13 +46,13 @@ func TestSeriesAreDeletedWithTheModelServing(t *testing.T) {
 	}
 	metrics.ReportStatus(ms, status)
 	collected(t, `
-# HELP gangway_modelserving_drain_timeouts_total Number of Pods that still had open requests when maxDrainSeconds expired.
+# HELP gangway_modelserving_drain_timeouts_total Number of Pods that still had open requests when `+"`maxDrainSeconds`"+` expired.
 # TYPE gangway_modelserving_drain_timeouts_total counter
 gangway_modelserving_drain_timeouts_total{name="ms",namespace="default"} 0
 # HELP gangway_modelserving_draining_requests Number of open requests that are delaying deletions and in-place updates.
 # TYPE gangway_modelserving_draining_requests gauge
 gangway_modelserving_draining_requests{name="ms",namespace="default"} 5
-# HELP gangway_modelserving_gang_pending_since_timestamp_seconds Unix time at which a gang became unschedulable. Absent if no gang is pending.
+# HELP gangway_modelserving_gang_pending_since_timestamp_seconds Unix time at which a gang became unschedulable. The series is absent if no gang is pending.
 # TYPE gangway_modelserving_gang_pending_since_timestamp_seconds gauge
 gangway_modelserving_gang_pending_since_timestamp_seconds{name="ms",namespace="default"} 1.8e+09
 # HELP gangway_modelserving_groups_available Number of ServingGroups whose Pods all exist and are Ready.
@@ -64,10 +64,10 @@ gangway_modelserving_groups_updated{name="ms",namespace="default"} 2
 # HELP gangway_modelserving_groups_desired Number of ServingGroups that the spec requires.
 # TYPE gangway_modelserving_groups_desired gauge
 gangway_modelserving_groups_desired{name="ms",namespace="default"} 4
-# HELP gangway_modelserving_groups_wanted Deprecated: use gangway_modelserving_groups_desired, which has the same value.
+# HELP gangway_modelserving_groups_wanted Deprecated: use `+"`gangway_modelserving_groups_desired`"+`, which has the same value.
 # TYPE gangway_modelserving_groups_wanted gauge
 gangway_modelserving_groups_wanted{name="ms",namespace="default"} 4
-# HELP gangway_modelserving_rollout_in_progress 1 while a rollout is in progress or paused, otherwise 0.
+# HELP gangway_modelserving_rollout_in_progress Equals 1 while a rollout is in progress or paused, and 0 otherwise.
 # TYPE gangway_modelserving_rollout_in_progress gauge
 gangway_modelserving_rollout_in_progress{name="ms",namespace="default"} 1
 `, names...)
@@ -109,10 +109,10 @@ func TestWritesAreCountedByVerbKindAndReason(t *testing.T) {
 	metrics.RecordWrite(a, "Pod")
 	metrics.RecordWriteFailure(action.Fault{Action: a, Kind: action.QuotaExceeded}, "Pod")
 	collected(t, `
-# HELP gangway_write_failures_total Number of failed API server writes. The label fault=Overwritten means that an admission webhook or policy reverted the write.
+# HELP gangway_write_failures_total Number of failed API server writes. The `+"`fault=Overwritten`"+` label means that an admission webhook or policy reverted the write.
 # TYPE gangway_write_failures_total counter
 gangway_write_failures_total{fault="QuotaExceeded",kind="Pod",verb="Create"} 1
-# HELP gangway_writes_total Number of objects created, updated or deleted. The counter does not increase in a steady state.
+# HELP gangway_writes_total Number of objects created, updated, or deleted. The counter does not increase while the cluster is unchanged.
 # TYPE gangway_writes_total counter
 gangway_writes_total{kind="Pod",reason="ScaleUp",verb="Create"} 2
 `, "gangway_writes_total", "gangway_write_failures_total")
@@ -125,7 +125,7 @@ func TestOnlyAFailedDownloadCountsAsARollout(t *testing.T) {
 			Conditions: []metav1.Condition{{Type: workloadv1alpha1.ConditionUpdateInProgress, Status: metav1.ConditionTrue, Reason: reason}},
 		})
 		collected(t, `
-# HELP gangway_modelserving_rollout_in_progress 1 while a rollout is in progress or paused, otherwise 0.
+# HELP gangway_modelserving_rollout_in_progress Equals 1 while a rollout is in progress or paused, and 0 otherwise.
 # TYPE gangway_modelserving_rollout_in_progress gauge
 gangway_modelserving_rollout_in_progress{name="ms",namespace="default"} `+want+"\n", "gangway_modelserving_rollout_in_progress")
 	}

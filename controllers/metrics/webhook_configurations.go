@@ -7,7 +7,7 @@ import (
 
 var configurationDrift = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Name: prefix + "webhook_configuration_drift",
-	Help: "1 while a webhook configuration is missing or differs from the manifests, which can cause API servers to skip webhooks.",
+	Help: "Equals 1 while a webhook configuration is missing or differs from the manifests. In this state, API servers might skip webhooks.",
 }, []string{"configuration"})
 
 func init() { crmetrics.Registry.MustRegister(configurationDrift) }

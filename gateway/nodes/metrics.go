@@ -26,7 +26,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		}),
 		dropped: factory.NewCounter(prometheus.CounterOpts{
 			Name: prefix + "dropped_total",
-			Help: "Number of proxy Pod state changes dropped because the Lease queue was full. The latest state is written later.",
+			Help: "Number of proxy Pod state changes dropped because the Lease queue was full. The control plane writes the latest state later.",
 		}),
 		flush: factory.NewHistogram(prometheus.HistogramOpts{
 			Name: prefix + "flush_duration_seconds", Help: "Time to write a proxy Pod's state to its Lease.",

@@ -38,6 +38,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		published: counter("published_snapshots_total", "Number of Gateway configurations published to proxy Pods."),
 		failures:  counter("build_failures_total", "Number of configurations that failed to build. Any failure indicates a bug. Proxy Pods keep the previous configuration."),
 		limited:   counter("limited_routes_total", "Number of HTTPRoutes rejected because of a limit."),
-		faulty:    counter("invalid_routes_total", "Number of routes that return status 500 because proxy Pods would reject them."),
+		faulty: counter("invalid_routes_total", "Number of routes that return a 500 response because proxy Pods would reject "+
+			"the route's configuration."),
 	}
 }

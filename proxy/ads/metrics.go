@@ -21,13 +21,16 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 	factory := promauto.With(registry)
 	m := &metrics{
 		connected: factory.NewGauge(prometheus.GaugeOpts{
-			Name: "gangway_proxy_control_plane_connected", Help: "1 while the proxy Pod is receiving configuration from the control plane, otherwise 0.",
+			Name: "gangway_proxy_control_plane_connected", Help: "Equals 1 while the proxy Pod is receiving configuration from the " +
+				"control plane, and 0 otherwise.",
 		}),
 		version: factory.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "gangway_proxy_configuration_info", Help: "1 for the active version of each resource type. A configuration restored from disk has no version.",
+			Name: "gangway_proxy_configuration_info", Help: "Equals 1 for the active version of each resource type. A configuration " +
+				"restored from disk has no version.",
 		}, []string{"type", "version"}),
 		updates: factory.NewCounterVec(prometheus.CounterOpts{
-			Name: "gangway_proxy_configuration_updates_total", Help: "Number of control plane responses, by type and result: accepted, or refused if a resource is invalid.",
+			Name: "gangway_proxy_configuration_updates_total", Help: "Number of control plane responses, by type and result: " +
+				"`accepted` or `refused` (a resource is invalid).",
 		}, []string{"type", "result"}),
 	}
 	m.setDisconnected()

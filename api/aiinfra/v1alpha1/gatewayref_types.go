@@ -34,9 +34,9 @@ type GatewayReference struct {
 
 	// The lists are pointers, so that a GatewayReference can be compared with ==.
 
-	// Models lists the values of a request's `model` field that route the request to this object. The engine must
-	// accept these names. Objects that list different models can share a host. An object that omits this field receives
-	// all other requests for the host.
+	// Models lists the names that select this object in a request's `model` field. The engine must accept these names.
+	// Objects that list different models can share a host. An object that omits this field receives all other requests for
+	// the host.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -46,8 +46,8 @@ type GatewayReference struct {
 	Models *[]string `json:"models,omitempty"`
 
 	// Aliases are additional names for the first entry in `models`. Gangway's Gateway rewrites the `model` field in
-	// requests and responses, so the engine does not need to accept aliases. Aliases follow the same rules as `models`.
-	// Together, the two lists can contain up to 64 names.
+	// requests and responses, so the engine does not need to accept aliases.
+	// Together, `models` and `aliases` can contain up to 64 names.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -67,28 +67,28 @@ type GatewayReference struct {
 	// +kubebuilder:validation:Maximum=1000000
 	Weight *int32 `json:"weight,omitempty"`
 
-	// Fallback is the model that serves a request if this model has no available server, fails before producing output,
-	// or cannot dequeue the request in time. Specify a name that a model or HTTPRoute in this namespace serves on the
-	// same host. This field requires Gangway's data plane.
+	// Fallback is the model that serves a request when this model cannot. The fallback applies if no server is available,
+	// the request fails before producing output, or a queue slot does not become available in time. Specify a name that a
+	// model or HTTPRoute in this namespace serves on the same host. This field requires Gangway's data plane.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="small"
 	// +kubebuilder:validation:MaxLength=256
 	Fallback string `json:"fallback,omitempty"`
 
-	// HoldRolloutOn selects which errors cause Gangway to report a new revision as failing. The Deployment's rollout
-	// continues regardless. An error counts only if an old Pod then serves the same request successfully. The
-	// `ServerErrors` value counts 500 and 502 responses, and error events before the first token. The `AllErrors` value
-	// also counts 400, 404, and 422 responses, and retries those requests once on an old Pod. Use `Never` to disable
-	// the check. This field requires Gangway's data plane.
+	// HoldRolloutOn selects which errors cause Gangway to report a new revision as failing. These errors do not stop the
+	// Deployment's rollout. An error counts only if an old Pod then serves the same request successfully. With
+	// `ServerErrors`, Gangway counts 500 responses, 502 responses, and error events that precede the first token. With
+	// `AllErrors`, Gangway also counts 400, 404, and 422 responses. The Gateway retries those requests once on an old Pod.
+	// Use `Never` to disable the check. This field requires Gangway's data plane.
 	// Since: Gangway 0.7.0.
 	// Default: ServerErrors.
 	// +optional
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
 
-	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. Gangway
-	// uses only the list from the first model in the namespace that owns the host.
+	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. One namespace
+	// owns the host, and only the list in that namespace's first model applies.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -97,7 +97,7 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	AllowedNamespaces *[]string `json:"allowedNamespaces,omitempty"`
 
-	// Paths lists the path prefixes to forward. All other paths are blocked. Operator paths, such as `/metrics` and
+	// Paths lists the path prefixes to forward. The Gateway blocks all other paths. Operator paths, such as `/metrics` and
 	// `/v1/load_lora_adapter`, control or inspect the engine. Gangway's Gateway exposes an operator path only if you
 	// list that path or `/`. The number of paths multiplied by the number of models and aliases must not exceed 128.
 	// Since: Gangway 0.3.0.
@@ -107,8 +107,8 @@ type GatewayReference struct {
 	// +kubebuilder:example={"/v1"}
 	Paths *[]string `json:"paths,omitempty"`
 
-	// TransferParams determines whether the Gateway forwards or removes request fields that make an engine connect to
-	// another engine, such as `kv_transfer_params` and `bootstrap_host`. Use `Remove` unless a router sends the
+	// TransferParams determines whether the Gateway forwards or removes request fields such as `kv_transfer_params` and
+	// `bootstrap_host`. These fields make an engine connect to another engine. Use `Remove` unless a router sends the
 	// requests. This field requires Gangway's Gateway.
 	// Since: Gangway 0.3.0.
 	// Default: Forward.
@@ -129,8 +129,8 @@ type GatewayReference struct {
 	// +optional
 	Timeouts *GatewayTimeouts `json:"timeouts,omitempty"`
 
-	// DrainSeconds is how long a terminating Pod keeps serving before vLLM receives SIGTERM. Changing the value
-	// replaces the Pods.
+	// DrainSeconds is how long a terminating Pod keeps serving before vLLM receives SIGTERM. If you change the value,
+	// Gangway replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// Default: 5 if vLLM has a shutdown timeout, otherwise 30.
 	// +optional
@@ -138,8 +138,8 @@ type GatewayReference struct {
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
 	// MaxDrainSeconds is the maximum time that a terminating Pod keeps serving in-flight requests. This time includes
-	// `drainSeconds`. The image must include `python3`. Changing the value replaces the Pods. Use 0 to disable the
-	// wait.
+	// `drainSeconds`. The image must include `python3`. If you change the value, Gangway replaces the Pods. Use 0 to
+	// disable the wait.
 	// Since: Gangway 0.4.0.
 	// Default: 600 if the model uses Gangway's Gateway and `drainSeconds` is not 0, otherwise 0.
 	// +optional
@@ -193,7 +193,7 @@ type HostStatus struct {
 	// +listType=atomic
 	Models []string `json:"models,omitempty"`
 
-	// Standby lists the model names that the object takes over if another object in its namespace releases them.
+	// Standby lists the model names that this object serves only after another object in the same namespace releases them.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic

@@ -92,7 +92,7 @@ type VLLMServiceStatus struct {
 	// +listType=atomic
 	JudgedRevisions []workloadv1alpha1.JudgedRevision `json:"judgedRevisions,omitempty"`
 
-	// Turn is the state of model swapping. This field is set only while a model that sets `yieldSeconds` is running.
+	// Turn is the state of model swapping. This field is present only while a model with `yieldSeconds` is running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Turn *workloadv1alpha1.TurnStatus `json:"turn,omitempty"`

@@ -59,8 +59,7 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	Image string `json:"image"`
 
-	// ModelPath is either the path to the model's directory, in a volume or in the image, or the model's ID on a model
-	// hub.
+	// ModelPath is the model's directory or its ID on a model hub. The directory can be in a volume or in the image.
 	// +kubebuilder:example=/data/models/Qwen2.5-1.5B-Instruct
 	// +kubebuilder:validation:MinLength=1
 	ModelPath string `json:"modelPath"`
@@ -95,7 +94,7 @@ type VLLMServiceSpec struct {
 	// +optional
 	Storage Storage `json:"storage,omitzero"`
 
-	// Weights configures Gangway to download the model from the Hugging Face Hub, pinned to one commit. vLLM serves the
+	// Weights configures Gangway to download one commit of the model from the Hugging Face Hub. vLLM serves the
 	// downloaded files instead of `modelPath`.
 	// Since: Gangway 0.4.0.
 	// +optional
@@ -114,8 +113,8 @@ type VLLMServiceSpec struct {
 	// +listType=atomic
 	VolumeMounts []corev1.VolumeMount `json:"volumeMounts,omitempty"`
 
-	// InitContainers lists containers that run before vLLM starts. These containers can mount the PVC from `storage` by
-	// using the volume name `model`.
+	// InitContainers lists containers that run before vLLM starts. To mount the PVC that `storage` specifies, use the
+	// volume name `model`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -128,7 +127,7 @@ type VLLMServiceSpec struct {
 	// +listType=atomic
 	ResourceClaims []corev1.PodResourceClaim `json:"resourceClaims,omitempty"`
 
-	// PodAnnotations are added to the Pods. Changing the annotations replaces the Pods.
+	// PodAnnotations are added to the Pods. If you change the annotations, Gangway replaces the Pods.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +kubebuilder:example={"prometheus.io/scrape":"true"}
@@ -172,7 +171,7 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:example={vllm,serve}
 	Command []string `json:"command,omitempty"`
 
-	// ExtraArgs are appended to the vLLM arguments unchanged.
+	// ExtraArgs lists arguments that Gangway appends to the vLLM command without modification.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"--enable-prefix-caching"}
@@ -371,7 +370,7 @@ type Monitoring struct {
 	// +kubebuilder:default="30s"
 	Interval string `json:"interval,omitempty"`
 
-	// Labels are added to the ServiceMonitor. Prometheus selects ServiceMonitors by their labels.
+	// Labels are added to the ServiceMonitor.
 	// +optional
 	// +kubebuilder:example={release:prometheus}
 	Labels map[string]string `json:"labels,omitempty"`
@@ -403,7 +402,7 @@ type Probe struct {
 	// +kubebuilder:validation:Minimum=1
 	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
 
-	// FailureThreshold is the number of consecutive failures before the probe is considered failed.
+	// FailureThreshold is the number of consecutive failures after which Kubernetes considers the probe failed.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	FailureThreshold *int32 `json:"failureThreshold,omitempty"`

@@ -69,12 +69,12 @@ type AIServiceSpec struct {
 	Model string `json:"model"`
 
 	// Format is the provider's API format. If unset, the `anthropic` and `ollama` providers use their native formats.
-	// The host `api.openai.com` uses the `openai` format, and all other endpoints use `openai-compat`.
+	// For other providers, the default is `openai` if the host is `api.openai.com`, and `openai-compat` otherwise.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`
 
-	// Endpoint is the API's base URL, as used by the provider's SDK. If the URL has no path, Gangway uses `/v1`.
+	// Endpoint is the base URL that you would pass to the provider's SDK. If the URL has no path, Gangway uses `/v1`.
 	// +kubebuilder:example="https://api.anthropic.com"
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user, password and fragment, such as https://api.openai.com/v1"
@@ -104,9 +104,9 @@ type AIServiceSpec struct {
 	// +optional
 	Retry *AIServiceRetry `json:"retry,omitempty"`
 
-	// Fallback makes the AIService the fallback backend in every route rule that references it, regardless of its
-	// weight. The AIService receives a request only if the selected backend has no available server, fails, or returns
-	// a 429 or 5xx response.
+	// Fallback makes the AIService the fallback backend in every route rule that references the AIService. The backend's
+	// weight is ignored. The AIService receives a request only if the selected backend has no available server, fails, or
+	// returns a 429 or 5xx response.
 	// +optional
 	Fallback bool `json:"fallback,omitempty"`
 
@@ -117,9 +117,8 @@ type AIServiceSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	DefaultMaxTokens int32 `json:"defaultMaxTokens,omitempty"`
 
-	// PromptCache is how long Anthropic caches prompts, unless a request sets its own `cache_control` field. Cache
-	// writes cost more than regular input, and cache reads cost much less. This field applies only to the `anthropic`
-	// format.
+	// PromptCache is how long Anthropic caches prompts, unless a request sets its own `cache_control` field. Cache writes
+	// cost more than regular input tokens, and cache reads cost less. This field applies only to the `anthropic` format.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Enum="5m";"1h"
@@ -161,7 +160,7 @@ type AIServiceParameter struct {
 	// +kubebuilder:example=reasoning_effort
 	Name AIServiceParameterName `json:"name"`
 
-	// Value is the field's new value, of any type. It replaces the existing value entirely.
+	// Value is the field's new value, of any type. The new value completely replaces the existing value.
 	// +kubebuilder:example=low
 	Value apiextensionsv1.JSON `json:"value"`
 }
@@ -171,8 +170,8 @@ type AIServiceParameter struct {
 // +kubebuilder:validation:XValidation:rule="has(self.header) || !has(self.type) || self.type != 'Custom'",message="is required with the type Custom: specify the header",fieldPath=".header"
 // +kubebuilder:validation:XValidation:rule="!has(self.header) || has(self.type) && self.type in ['ApiKey', 'Custom']",message="needs the type ApiKey or Custom: set the type, or remove this field",fieldPath=".header"
 type AIServiceAuth struct {
-	// Type is the authentication scheme. The `Authorization` header carries a token for `Bearer`, or `USER:PASSWORD`
-	// for `Basic`. The `ApiKey` and `Custom` schemes send the credential unchanged.
+	// Type is the authentication scheme. The `Bearer` scheme sends a token in the `Authorization` header, and the `Basic`
+	// scheme sends `USER:PASSWORD`. The `ApiKey` and `Custom` schemes send the credential unchanged.
 	// Default: `ApiKey` for the `anthropic` format, otherwise `Bearer`.
 	// +optional
 	// +kubebuilder:validation:Enum=Bearer;Basic;ApiKey;Custom
@@ -185,15 +184,16 @@ type AIServiceAuth struct {
 	// +kubebuilder:validation:MaxLength=253
 	Secret string `json:"secret"`
 
-	// Key is the Secret key that contains the credential. Leading and trailing whitespace is ignored.
+	// Key is the Secret key that contains the credential. Gangway ignores leading and trailing whitespace in the
+	// credential.
 	// +optional
 	// +kubebuilder:default=apiKey
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key,omitempty"`
 
-	// Header is the name of the header that carries the credential. This field is required if `type` is `Custom`, and
-	// defaults to `X-Api-Key` if `type` is `ApiKey`.
+	// Header is the name of the header that carries the credential. This field is required if `type` is `Custom`. If
+	// `type` is `ApiKey`, the default is `X-Api-Key`.
 	// +optional
 	// +kubebuilder:example=api-key
 	// +kubebuilder:validation:MaxLength=256
@@ -210,9 +210,9 @@ type AIServiceRetry struct {
 	// +kubebuilder:validation:Maximum=10
 	MaxRetries *int32 `json:"maxRetries,omitempty"`
 
-	// Backoff is the delay before the first retry. The delay doubles with each retry, up to 30 seconds. A longer
-	// `Retry-After` value from the provider takes precedence. If `Retry-After` exceeds 30 seconds, the Gateway returns
-	// the provider's response instead of retrying.
+	// Backoff is the delay before the first retry. The delay doubles with each retry, up to 30 seconds. If the provider's
+	// `Retry-After` header specifies a longer delay, the Gateway uses that delay. If `Retry-After` exceeds 30 seconds, the
+	// Gateway returns the provider's response instead of retrying.
 	// +optional
 	// +kubebuilder:default="500ms"
 	// +kubebuilder:validation:MaxLength=28

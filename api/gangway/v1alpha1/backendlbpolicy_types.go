@@ -88,15 +88,15 @@ type BackendLBPolicySpec struct {
 	// +optional
 	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
 
-	// Queue holds requests in the proxy Pods while the servers are at capacity. Queued requests are ordered by priority
-	// and client. If unset, requests wait in the engine in order of arrival.
+	// Queue holds requests in the proxy Pods while the servers are at capacity. The proxy Pods order queued requests by
+	// priority and client. If unset, requests wait in the engine in order of arrival.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`
 
 	// KeepAlive sends empty events on idle streams so that load balancers do not close the connection. The first
-	// keep-alive sets the response status to 200, so a later rejection arrives as an error event. Non-streaming
-	// requests do not receive keep-alives.
+	// keep-alive event sets the response status to 200, so the client receives any later rejection as an error event.
+	// Non-streaming requests do not receive keep-alive events.
 	// Since: Gangway 0.5.0.
 	// +optional
 	KeepAlive *StreamKeepAlive `json:"keepAlive,omitempty"`
@@ -104,8 +104,8 @@ type BackendLBPolicySpec struct {
 
 // StreamKeepAlive configures keep-alive events, which clients ignore.
 type StreamKeepAlive struct {
-	// Interval is how long a stream can be idle before a keep-alive is sent. Set this value to at most half of the
-	// shortest idle timeout between clients and the Gateway.
+	// Interval is how long a stream can be idle before the Gateway sends a keep-alive event. Set this value to at most
+	// half of the shortest idle timeout between clients and the Gateway.
 	// +optional
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms: use half of your load balancer's idle timeout, such as 30s, or remove keepAlive to send none"
@@ -116,10 +116,10 @@ type StreamKeepAlive struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set it, or remove this field",fieldPath=".reservedForPriority"
 type BackendQueue struct {
-	// RequestsPerServer sets a fixed number of slots (concurrent requests) per server, shared among the proxy Pods. If
-	// unset, Gangway uses the container's `--max-num-seqs`, `--max-running-requests`, or `--parallel` flag. If none of
+	// RequestsPerServer sets a fixed number of slots (concurrent requests) per server. The proxy Pods share these slots.
+	// If unset, Gangway uses the container's `--max-num-seqs`, `--max-running-requests`, or `--parallel` flag. If none of
 	// these flags is set, Gangway uses the engine's reported or default concurrency. Gangway lowers an automatically
-	// detected value while the KV cache is full, and reports the value in the `gangway.dev/Slots` condition.
+	// detected value while the KV cache is full. The `gangway.dev/Slots` condition reports the detected value.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
@@ -127,8 +127,8 @@ type BackendQueue struct {
 	RequestsPerServer int32 `json:"requestsPerServer,omitempty"`
 
 	// MaxWaiting is the maximum number of requests that each proxy Pod can queue. When the queue is full, the proxy Pod
-	// rejects one of the lowest-priority requests with a 429 response. The rejected request is the newest one from the
-	// client that has the most queued requests at that priority.
+	// rejects one of the lowest-priority requests with a 429 response. The proxy Pod finds the client with the most queued
+	// requests at that priority and rejects that client's newest request.
 	// +optional
 	// +kubebuilder:default=2000
 	// +kubebuilder:validation:Minimum=1
@@ -161,8 +161,8 @@ type BackendQueue struct {
 // TokenTimeouts limits how long a stream waits for tokens. A timeout counts as a server failure. These timeouts are
 // disabled by default and apply only to streamed responses.
 type TokenTimeouts struct {
-	// FirstToken limits the time to first token (TTFT), including time in the engine's queue. A request that times out
-	// is retried on another server if possible, and otherwise receives a 504 response.
+	// FirstToken limits the time to first token (TTFT), including time in the engine's queue. If a request times out, the
+	// Gateway retries it on another server. If a retry is not possible, the Gateway returns a 504 response.
 	// +optional
 	// +kubebuilder:example="60s"
 	FirstToken PositiveDuration `json:"firstToken,omitempty"`
@@ -206,7 +206,8 @@ type ConsistentHash struct {
 	// +kubebuilder:validation:Enum=SourceIP;Header;Hostname
 	KeyType string `json:"keyType"`
 
-	// HeaderName is the header that contains the key. Requests without this header are spread across all servers.
+	// HeaderName is the header that contains the key. The Gateway distributes requests without this header across all
+	// servers.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:Pattern=`^[-A-Za-z0-9_.]+$`
@@ -256,8 +257,8 @@ type BackendHealthCheck struct {
 	// +kubebuilder:example="qwen"
 	Model string `json:"model,omitempty"`
 
-	// APIKeySecret is the name of a Secret in the same namespace that stores the engine's API key in its `apiKey`
-	// entry. The Secret must have the `gangway.dev/health-check=true` label.
+	// APIKeySecret is the name of a Secret in the same namespace. The Secret's `apiKey` entry contains the engine's API
+	// key. The Secret must have the `gangway.dev/health-check=true` label.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -300,14 +301,14 @@ type BackendHealthCheck struct {
 
 // OutlierDetection controls when a failing server is ejected.
 type OutlierDetection struct {
-	// Consecutive5xx is the number of consecutive failed requests before a server is ejected.
+	// Consecutive5xx is the number of consecutive failed requests after which the Gateway ejects a server.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=1
 	Consecutive5xx int32 `json:"consecutive5xx,omitempty"`
 
-	// Interval is how long the Gateway waits for the result of a probe to an ejected server before sending another
-	// probe. With Envoy, this field sets how often ejected servers are reevaluated.
+	// Interval is how long the Gateway waits for an ejected server to respond to a probe before sending another probe.
+	// With Envoy, this field sets how often Envoy reevaluates ejected servers.
 	// +optional
 	// +kubebuilder:default="6s"
 	Interval PositiveDuration `json:"interval,omitempty"`
@@ -317,8 +318,8 @@ type OutlierDetection struct {
 	// +kubebuilder:default="2s"
 	BaseEjectionTime PositiveDuration `json:"baseEjectionTime,omitempty"`
 
-	// MaxEjectionPercent is the maximum percentage of servers that can be ejected. Use 0 to prevent failed requests
-	// from ejecting servers.
+	// MaxEjectionPercent is the maximum percentage of servers that can be ejected. Use 0 to disable ejection after failed
+	// requests.
 	// +optional
 	// +kubebuilder:default=50
 	// +kubebuilder:validation:Minimum=0

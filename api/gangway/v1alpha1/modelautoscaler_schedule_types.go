@@ -22,7 +22,7 @@ type ScheduleWindow struct {
 	// +kubebuilder:validation:items:XValidation:rule="self in ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']",messageExpression="'\"%s\" must be one of Mon, Tue, Wed, Thu, Fri, Sat and Sun: list each day, such as [Mon, Tue, Wed]'.format([self])"
 	Days []string `json:"days,omitempty"`
 
-	// From is the start time, as `HH:MM`. Replicas begin loading at this time.
+	// From is the start time, as `HH:MM`. Replicas begin loading the model at this time.
 	// Since: Gangway 0.7.0.
 	// +kubebuilder:example="07:30"
 	// +kubebuilder:validation:MaxLength=64
@@ -66,7 +66,7 @@ type ScheduleStatus struct {
 	// +optional
 	MinReplicas int32 `json:"minReplicas,omitempty"`
 
-	// NextChange is when the active schedule next changes, in RFC 3339 format. The timestamp uses the UTC offset of the
+	// NextChange is the time of the next schedule change, in RFC 3339 format. The timestamp uses the UTC offset of the
 	// schedule that starts or ends at that time. This field is unset if the same schedule is always active.
 	// Since: Gangway 0.7.0.
 	// +optional

@@ -68,22 +68,22 @@ type ModelAutoscalerSpec struct {
 	MaxReplicas int32 `json:"maxReplicas"`
 
 	// TargetRequests is the desired number of in-flight and queued sequences per replica. Most requests count as one
-	// sequence. A request with several prompts, or with `n` greater than 1, counts once per completion. If unset, the
-	// target is 75% of a replica's capacity, which leaves headroom while new replicas load.
+	// sequence. A request that has several prompts or sets `n` above 1 counts as one sequence per completion. If unset,
+	// the target is 75% of a replica's capacity, which leaves spare capacity while new replicas start.
 	// +optional
 	// +kubebuilder:example=24
 	// +kubebuilder:validation:Minimum=1
 	TargetRequests int32 `json:"targetRequests,omitempty"`
 
-	// ScaleDownDelay is how long the load must stay low before the autoscaler removes replicas. The autoscaler removes
-	// at most half of the replicas within each delay period. Replicas that were added for a traffic burst are removed
-	// sooner if they are still loading when the burst ends.
+	// ScaleDownDelay is how long the autoscaler waits after a sustained drop in load before removing replicas. The
+	// autoscaler removes at most half of the replicas within each delay period. If a traffic burst ends while the replicas
+	// added for it are still loading, the autoscaler removes those replicas before the delay ends.
 	// +optional
 	// +kubebuilder:default="5m"
 	ScaleDownDelay PositiveDuration `json:"scaleDownDelay,omitempty"`
 
-	// Schedules raises `minReplicas` at certain times, such as working hours. If schedules overlap, the highest value
-	// applies. An active schedule also scales a model up from zero and keeps it running.
+	// Schedules raises `minReplicas` at certain times, such as working hours. If schedules overlap, the highest
+	// `minReplicas` value applies. An active schedule also scales a model up from zero and keeps it running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=map
@@ -116,8 +116,8 @@ type ScaleTargetRef struct {
 	Name string `json:"name"`
 }
 
-// ModelAutoscalerStatus is the observed state of a ModelAutoscaler. The status is not updated while the load is
-// steady.
+// ModelAutoscalerStatus is the observed state of a ModelAutoscaler. Gangway does not update the status while the load
+// is constant.
 type ModelAutoscalerStatus struct {
 	// ObservedGeneration is the most recent generation that Gangway has processed.
 	// +optional
@@ -135,7 +135,7 @@ type ModelAutoscalerStatus struct {
 	// +optional
 	TargetRequests int32 `json:"targetRequests,omitempty"`
 
-	// TargetRequestsSource describes where `targetRequests` comes from.
+	// TargetRequestsSource describes the source of the `targetRequests` value.
 	// Since: Gangway 0.4.0.
 	// +optional
 	TargetRequestsSource string `json:"targetRequestsSource,omitempty"`

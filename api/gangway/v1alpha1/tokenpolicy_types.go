@@ -79,9 +79,9 @@ type TokenPolicySpec struct {
 	JWT []TokenPolicyIssuer `json:"jwt,omitempty"`
 
 	// AllowedClients lists the only clients that can access the targets. Other clients receive a 404 response and do
-	// not see the models in `/v1/models`. If this policy sets `apiKeys` or `jwt`, the names refer to its clients.
-	// Otherwise, the names refer to the clients of the nearest parent policy that sets either field. If no such policy
-	// exists, all requests are rejected.
+	// not see the models in `/v1/models`. If this policy sets `apiKeys` or `jwt`, the names refer to this policy's
+	// clients. Otherwise, the names refer to the clients of the nearest parent policy that sets either field. If no such
+	// policy exists, the Gateway rejects all requests.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +listType=set
@@ -107,7 +107,7 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:Minimum=1
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 
-	// Burst is a multiplier from 0.01 to 60 for the per-minute limits. For example, with a value of 1.5, a client that
+	// Burst multiplies the per-minute limits by a factor from 0.01 to 60. For example, with a value of 1.5, a client that
 	// was idle can immediately use 1.5 times its per-minute limit.
 	// Default: 1.
 	// +optional
@@ -115,13 +115,14 @@ type TokenPolicySpec struct {
 	Burst float64 `json:"burst,omitempty"`
 
 	// Scope determines whether limits apply per client, per model, or per end user of a client. If none of a route's
-	// policies sets `apiKeys` or `jwt`, all requests count as coming from one client.
+	// policies sets `apiKeys` or `jwt`, the Gateway attributes all requests to one client.
 	// +optional
 	// +kubebuilder:default=apiKey
 	// +kubebuilder:validation:Enum=apiKey;model;user
 	Scope string `json:"scope,omitempty"`
 
-	// OnLimit determines whether a request that exceeds a limit is rejected with a 429 response, queued, or only reported.
+	// OnLimit determines how the Gateway handles a request that exceeds a limit: return a 429 response, queue the request,
+	// or only report it.
 	// +optional
 	// +kubebuilder:default=reject
 	// +kubebuilder:validation:Enum=reject;queue;warn
@@ -132,15 +133,15 @@ type TokenPolicySpec struct {
 	// +optional
 	Queue *TokenPolicyQueue `json:"queue,omitempty"`
 
-	// ReservedOutputTokens is the number of tokens that each completion reserves against the limits, unless the request
-	// sets a lower maximum.
+	// ReservedOutputTokens is the number of tokens that the Gateway reserves for each completion, unless the request sets
+	// a lower maximum.
 	// Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReservedOutputTokens int32 `json:"reservedOutputTokens,omitempty"`
 
 	// Priority determines which waiting requests a model serves first. Higher values take precedence. If several of a
-	// route's policies set a client's priority, the lowest value applies. If no policy sets one, the priority is 0.
+	// route's policies set a client's priority, the lowest value applies. If no policy sets a priority, the default is 0.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1000
@@ -148,8 +149,8 @@ type TokenPolicySpec struct {
 	Priority *int32 `json:"priority,omitempty"`
 
 	// MaxOpenRequests is the maximum number of in-flight and queued inference requests for each client, model, or user,
-	// depending on `scope`. Each proxy Pod enforces the limit separately. The `onLimit` field determines what happens
-	// to additional requests.
+	// depending on `scope`. Each proxy Pod enforces the limit separately. The `onLimit` field determines how the Gateway
+	// handles additional requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -175,8 +176,8 @@ type TokenPolicySpec struct {
 	// +optional
 	UserBudget *TokenPolicyBudget `json:"userBudget,omitempty"`
 
-	// Usage records each client's usage per model if you set this field to `{}`. Setting `prices` or a budget also
-	// enables usage recording.
+	// Usage enables usage recording for each client and model when set to `{}`. Setting
+	// `prices` or a budget also enables usage recording.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Usage *TokenPolicyUsage `json:"usage,omitempty"`
@@ -233,8 +234,8 @@ type TokenPolicyClient struct {
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 
 	// ClaimValues maps OIDC tokens to this client. A token matches if the claim specified by `clientClaim` contains one
-	// of these values. If a token matches several clients, Gangway uses the first one. For a named issuer, use the form
-	// `NAME:VALUE`, which matches only that issuer's tokens.
+	// of these values. If a token matches several clients, Gangway uses the first matching client. For a named issuer, use
+	// the form `NAME:VALUE`, which matches only that issuer's tokens.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=set
@@ -267,9 +268,9 @@ type TokenPolicyClient struct {
 	// +optional
 	UserBudget *TokenPolicyBudget `json:"userBudget,omitempty"`
 
-	// UserHeader is the header that an application, such as a chat UI, uses to identify each request's user. The header
-	// is honored only for this policy's API keys that were created with `--for-users`. The header is not forwarded to
-	// the engine.
+	// UserHeader is the header that an application, such as a chat UI, uses to identify each request's user. The Gateway
+	// accepts the header only with API keys that you created for this policy by using `--for-users`. The Gateway does not
+	// forward the header to the engine.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=X-OpenWebUI-User-Email
@@ -316,8 +317,8 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:MaxLength=256
 	AudienceClaim string `json:"audienceClaim,omitempty"`
 
-	// ClientClaim is the claim that is matched against each client's `claimValues`. The claim can contain a string or a
-	// list of strings.
+	// ClientClaim is the claim that Gangway compares with each client's `claimValues` list. The claim can contain a string
+	// or a list of strings.
 	// +optional
 	// +kubebuilder:default=sub
 	// +kubebuilder:example=groups
@@ -342,7 +343,7 @@ type TokenPolicyIssuer struct {
 	AllowUnlisted bool `json:"allowUnlisted,omitempty"`
 
 	// JWKSURL is the URL of the issuer's signing keys. Set this field if the issuer does not publish a discovery
-	// document under its URL, as is the case for AD FS access tokens.
+	// document under its URL.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:example="https://login.example.com/adfs/discovery/keys"
@@ -350,8 +351,8 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user and fragment: copy jwks_uri from the issuer's metadata"
 	JWKSURL string `json:"jwksURL,omitempty"`
 
-	// Service references the Service from which Gangway fetches the issuer's signing keys, instead of using the host in
-	// `jwksURL` or `issuer`.
+	// Service references the Service from which Gangway fetches the issuer's signing keys. The Service overrides the host
+	// in `jwksURL` or `issuer`.
 	// +optional
 	Service *TokenPolicyIssuerService `json:"service,omitempty"`
 
@@ -385,8 +386,8 @@ type TokenPolicyIssuerService struct {
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
 
-	// Scheme is the protocol that the port uses. If unset, Gangway uses the scheme of `jwksURL`, or the scheme of
-	// `issuer` if `jwksURL` is also unset.
+	// Scheme is the protocol that the port uses. If unset, Gangway uses the scheme of `jwksURL`. If both fields are unset,
+	// Gangway uses the scheme of `issuer`.
 	// +optional
 	// +kubebuilder:validation:Enum=http;https
 	Scheme string `json:"scheme,omitempty"`
@@ -395,8 +396,8 @@ type TokenPolicyIssuerService struct {
 // TokenPolicyPrice is a model's price per million tokens. All prices and budgets in a policy use the same currency.
 type TokenPolicyPrice struct {
 	// Model is the name of the Kubernetes object for the model or AIService, not the model name that clients send in
-	// requests. The price applies to all of the model's names, aliases, and adapters. An entry in the form `NAME`
-	// matches in every namespace, but an entry in the form `NAMESPACE/NAME` takes precedence.
+	// requests. The price applies to all of the model's names, aliases, and adapters. An entry in the form `NAME` matches
+	// models in every namespace. An entry in the form `NAMESPACE/NAME` takes precedence.
 	// +kubebuilder:example=coder
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=317
@@ -451,7 +452,7 @@ type TokenPolicyBudget struct {
 	// +kubebuilder:validation:Minimum=1
 	Tokens int64 `json:"tokens,omitempty"`
 
-	// OnLimit determines whether a request that exceeds the budget is rejected or only reported.
+	// OnLimit determines whether the Gateway rejects or only reports a request that exceeds the budget.
 	// +optional
 	// +kubebuilder:default=reject
 	// +kubebuilder:validation:Enum=reject;warn

@@ -94,7 +94,7 @@ const (
 	WasmHookOnStreamChunk WasmHook = "onStreamChunk"
 )
 
-// WasmSource locates a module. The module can be up to 32 MiB and can be compressed with gzip.
+// WasmSource locates a module. The maximum module size is 32 MiB. You can compress the module with gzip.
 // +kubebuilder:validation:XValidation:rule="[has(self.url), has(self.configMap), has(self.inline)].exists_one(x, x)",message="set exactly one of url, configMap and inline"
 // +kubebuilder:validation:XValidation:rule="!has(self.url) || has(self.sha256)",message="sha256 is required with url; add the file's checksum from sha256sum"
 type WasmSource struct {
@@ -105,7 +105,7 @@ type WasmSource struct {
 	// +kubebuilder:validation:XValidation:rule="self.startsWith('https://')",message="must begin with https://; for other sources, put the module into a ConfigMap"
 	URL string `json:"url,omitempty"`
 
-	// ConfigMap references a ConfigMap in the same namespace that contains the module.
+	// ConfigMap references the ConfigMap that contains the module, in the WasmPlugin's namespace.
 	// +optional
 	ConfigMap *WasmConfigMapReference `json:"configMap,omitempty"`
 
@@ -150,8 +150,8 @@ type WasmSandbox struct {
 	// +kubebuilder:validation:Maximum=268435456
 	MaxMemoryBytes int64 `json:"maxMemoryBytes,omitempty"`
 
-	// MaxExecutionTimeMs limits the CPU time per plugin call, in milliseconds. Each call receives extra time based on the
-	// size of the body and the instance's memory.
+	// MaxExecutionTimeMs limits the CPU time per plugin call, in milliseconds. Each call receives an additional 1
+	// microsecond per body byte and 2 milliseconds per MiB of instance memory.
 	// Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

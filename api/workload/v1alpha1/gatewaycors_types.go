@@ -1,6 +1,6 @@
 package v1alpha1
 
-// GatewayCORS mirrors the Gateway API CORS filter, with defaults suited to LLM clients.
+// GatewayCORS corresponds to the Gateway API CORS filter but has defaults for LLM clients.
 // Since: Gangway 0.3.0.
 type GatewayCORS struct {
 	// AllowOrigins lists the allowed origins. Use `*` to allow all origins. The hostname in an origin can start with
@@ -45,7 +45,7 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	ExposeHeaders []string `json:"exposeHeaders,omitempty"`
 
-	// MaxAge is how long a browser can cache a preflight response, in seconds.
+	// MaxAge is the number of seconds that a browser can cache a preflight response.
 	// Default: 5.
 	// +optional
 	// +kubebuilder:example=600

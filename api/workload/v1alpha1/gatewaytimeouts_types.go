@@ -10,7 +10,7 @@ type GatewayTimeouts struct {
 	// +kubebuilder:validation:MaxLength=32
 	Request string `json:"request,omitempty"`
 
-	// BackendRequest is the maximum time for a single attempt to a backend. The value must not exceed `request`.
+	// BackendRequest is the maximum time for a single request to a backend. The value must not exceed `request`.
 	// +optional
 	// +kubebuilder:example="5m"
 	// +kubebuilder:validation:MaxLength=32

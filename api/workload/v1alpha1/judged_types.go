@@ -34,8 +34,8 @@ type JudgedRevision struct {
 
 	// A failure ends the comparison with the old Pods.
 
-	// Failure is set if Gangway marks the revision as failing. The revision's Pods then receive requests only if no
-	// other Pod can serve those requests.
+	// Failure is set if Gangway marks the revision as failing. The Pods of a failing revision receive a request only if no
+	// other Pod can serve it.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`

@@ -59,8 +59,8 @@ type ModelServingStatus struct {
 	// +optional
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
 
-	// RolloutResumeTime is when the current rollout resumed after being paused, after the model scaled to zero, or
-	// after a template change. The `progressDeadlineSeconds` period restarts at this time.
+	// RolloutResumeTime is when the current rollout resumed after a pause, a period with zero replicas, or a template
+	// change. The `progressDeadlineSeconds` period restarts at this time.
 	// Since: Gangway 0.4.0.
 	// +optional
 	RolloutResumeTime *metav1.Time `json:"rolloutResumeTime,omitempty"`
@@ -98,8 +98,8 @@ type ModelServingStatus struct {
 	// +listMapKey=name
 	Roles []RoleStatus `json:"roles,omitempty"`
 
-	// Recoveries lists the ServingGroups and role replicas that were recreated after a failure and are either still in
-	// a backoff period or not yet available.
+	// Recoveries lists the ServingGroups and role replicas that Gangway recreated after a failure. An entry remains until
+	// the backoff period ends and the replica is available.
 	// +optional
 	// +listType=atomic
 	Recoveries []RecoveryStatus `json:"recoveries,omitempty"`
@@ -111,8 +111,8 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	FailedStarts []FailedStartsStatus `json:"failedStarts,omitempty"`
 
-	// AvoidedNodes lists the nodes from which Gangway moved role replicas in the last 24 hours. New Pods prefer other
-	// nodes.
+	// AvoidedNodes lists the nodes from which Gangway moved role replicas in the last 24 hours. The scheduler prefers
+	// other nodes for new Pods.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +listType=atomic
@@ -139,8 +139,8 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	OpenRequests []OpenRequestsStatus `json:"openRequests,omitempty"`
 
-	// UndrainablePods lists the Pods that still receive requests because a policy prevents Gangway from removing the
-	// label that routes traffic to them. Gangway deletes these Pods without waiting for in-flight requests.
+	// UndrainablePods lists the Pods that Gangway cannot drain. A policy prevents Gangway from removing the label that
+	// routes traffic to these Pods. Gangway deletes these Pods without waiting for in-flight requests.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +listType=atomic
@@ -187,8 +187,8 @@ type ModelServingStatus struct {
 	// +optional
 	Host *HostStatus `json:"host,omitempty"`
 
-	// NameSplit is set while the revisions in use serve different model names. A ModelAutoscaler then keeps a replica for
-	// each name.
+	// NameSplit is set while the revisions in use serve different model names. While this field is set, a ModelAutoscaler
+	// keeps a replica for each model name.
 	// Since: Gangway 0.6.0.
 	// +optional
 	NameSplit *NameSplitStatus `json:"nameSplit,omitempty"`
@@ -208,7 +208,7 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	JudgedRevisions []JudgedRevision `json:"judgedRevisions,omitempty"`
 
-	// Turn is the state of model swapping. This field is set only while a model that sets `yieldSeconds` is running.
+	// Turn is the state of model swapping. This field is present only while a model with `yieldSeconds` is running.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Turn *TurnStatus `json:"turn,omitempty"`
@@ -268,7 +268,8 @@ type DivisionStatus struct {
 
 	// Growth determines which revision new replicas use. With `Update`, replicas beyond the partition use the update
 	// revision. With `Paused` or `Unproven`, new replicas use an earlier revision. With `Proportional`, new replicas
-	// keep the current ratio between the revisions. This field is empty if the behavior is unknown.
+	// keep the current ratio between the revisions. This field is empty if Gangway cannot determine which revision new
+	// replicas use.
 	// Since: Gangway 0.7.0.
 	// +optional
 	Growth string `json:"growth,omitempty"`
@@ -296,8 +297,8 @@ type RoleStatus struct {
 	// UpdatedReplicas is the number of role replicas that use the current template.
 	UpdatedReplicas int32 `json:"updatedReplicas"`
 
-	// CurrentRevision is the name of the ControllerRevision for new replicas that the partition protects or that are
-	// created during a pause. This field is set only with `RoleRollingUpdate`.
+	// CurrentRevision is the name of the ControllerRevision that Gangway uses to create replicas during a pause or within
+	// the partition. This field is set only with `RoleRollingUpdate`.
 	// Since: Gangway 0.3.0.
 	// +optional
 	CurrentRevision string `json:"currentRevision,omitempty"`
@@ -345,7 +346,7 @@ type RecoveryStatus struct {
 	// and doubles with each recovery after the second, up to 5 minutes.
 	LastRecoveryTime metav1.Time `json:"lastRecoveryTime"`
 
-	// ProgressingSince is when Gangway first recreated the role replica after the replica stopped being fully Ready.
+	// ProgressingSince is when Gangway first recreated the role replica after one of its Pods became unready.
 	// The `progressDeadlineSeconds` period starts at this time.
 	// +optional
 	ProgressingSince *metav1.Time `json:"progressingSince,omitempty"`
@@ -475,7 +476,7 @@ type DrainStatus struct {
 
 	// The record expires 2 minutes after this time.
 
-	// Time is when an eviction of one of the Pods was recently requested.
+	// Time is when an eviction request for one of these Pods last renewed this record.
 	Time metav1.Time `json:"time"`
 }
 
@@ -502,7 +503,8 @@ type StandInStatus struct {
 	// Position is the ordinal that partitions and scaling use for this replica.
 	Position int32 `json:"position"`
 
-	// Node is the node that the original replica is leaving. This field is empty once the replacement has taken over.
+	// Node is the node that the original replica is leaving. This field is empty after the new replica replaces the
+	// original.
 	// +optional
 	Node string `json:"node,omitempty"`
 }
@@ -512,8 +514,8 @@ type GroupStatus struct {
 	// Name is the name of the ServingGroup.
 	Name string `json:"name"`
 
-	// MinRoleReplicas is the number of replicas per role that the gang requires. This field is set while that number is
-	// lower than the spec requires because new replicas are not yet scheduled.
+	// MinRoleReplicas is the number of replicas per role that the gang requires. This field is set while the gang requires
+	// fewer replicas than the spec does, because new replicas are awaiting scheduling.
 	// +optional
 	MinRoleReplicas map[string]int32 `json:"minRoleReplicas,omitempty"`
 
@@ -535,8 +537,8 @@ type ReplacementStatus struct {
 	// Time is when this rollout step started.
 	Time metav1.Time `json:"time"`
 
-	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. Gangway reserves their
-	// capacity for the new Pods.
+	// ScheduledReplicas is the number of replicas per role that were scheduled before this step. Gangway reserves the
+	// capacity of those replicas for the new Pods.
 	// +optional
 	ScheduledReplicas map[string]int32 `json:"scheduledReplicas,omitempty"`
 }

@@ -69,7 +69,7 @@ type ModelServingSpec struct {
 	// Template describes one ServingGroup.
 	Template ServingGroup `json:"template"`
 
-	// Weights configures Gangway to download the model from the Hugging Face Hub, pinned to one commit. Containers can
+	// Weights configures Gangway to download one commit of the model from the Hugging Face Hub. Containers can
 	// read the files from the `$(MODEL_PATH)` directory.
 	// Since: Gangway 0.4.0.
 	// +optional
@@ -104,9 +104,7 @@ type ModelServingSpec struct {
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
 
 	// MinReadySeconds is how long a ServingGroup or role replica must serve requests before rollouts, evictions, and
-	// scale-down treat it as stable. The replica receives requests immediately, but Gangway does not consider a new
-	// revision to be working until this time has passed. Use this field if your load balancer registers Pods slowly, or
-	// if new versions might fail on their first requests.
+	// scale-down treat it as stable. The replica receives requests immediately.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example=60
@@ -130,15 +128,16 @@ const (
 // ServingGroup describes the Pods that together serve one copy of the model.
 type ServingGroup struct {
 	// RestartGracePeriodSeconds is the time allowed for a Pod to become Ready after a container restart. After this
-	// time, the recovery policy applies. Use 0 to apply the policy immediately, or `-1` to never apply it. Deleted and
-	// failed Pods have no grace period.
+	// time, the recovery policy applies. Use 0 to apply the policy immediately, or `-1` to never apply it. The grace
+	// period does not apply to deleted or failed Pods.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=-1
 	RestartGracePeriodSeconds *int64 `json:"restartGracePeriodSeconds,omitempty"`
 
 	// ProgressDeadlineSeconds is the time allowed for a recreated role replica to become Ready. After this time,
-	// Gangway recreates the entire ServingGroup. A rollout that makes no progress for this long is reported as stalled.
+	// Gangway recreates the entire ServingGroup. If a rollout does not progress within this time, Gangway reports the
+	// rollout as stalled.
 	// +optional
 	// +kubebuilder:default=1800
 	// +kubebuilder:validation:Minimum=1
@@ -169,8 +168,8 @@ type ServingGroup struct {
 
 // GangPolicy defines how many Pods of a ServingGroup the scheduler must place together.
 type GangPolicy struct {
-	// MinRoleReplicas maps each role to the number of replicas that the gang requires. Unlisted roles are not required. If
-	// unset, the gang requires all replicas of all roles.
+	// MinRoleReplicas maps each role to the number of replicas that the gang requires. The gang does not require unlisted
+	// roles. If unset, the gang requires all replicas of all roles.
 	// +optional
 	// +kubebuilder:example={prefill:2,decode:2}
 	MinRoleReplicas map[string]int32 `json:"minRoleReplicas,omitempty"`
@@ -187,7 +186,7 @@ type NetworkTopology struct {
 	RolePolicy *NetworkTopologySpec `json:"rolePolicy,omitempty"`
 }
 
-// NetworkTopologySpec restricts Pods to part of the network. This type mirrors the type of the same name in
+// NetworkTopologySpec restricts Pods to part of the network. This type matches the type of the same name in
 // Volcano's PodGroup API (`scheduling.volcano.sh/v1beta1`).
 //
 // +kubebuilder:validation:XValidation:rule="!(has(self.highestTierAllowed) && has(self.highestTierName))",message="set highestTierAllowed or highestTierName, not both"
@@ -321,11 +320,11 @@ type RolloutStrategy struct {
 	// +optional
 	ProgressDeadlineSeconds *int32 `json:"progressDeadlineSeconds,omitempty"`
 
-	// RoleCoordination keeps the progress of roles aligned during a `RoleRollingUpdate`. Coordination applies to all
-	// roles unless you list specific roles in the `roles` field. The `maxSkew` field is the percentage by which a role
-	// can be ahead of the slowest role. Each entry in `dependencies` specifies a role and, in `dependsOn`, the roles
-	// that it calls. Gangway creates a new replica of a called role before it updates the callers. The called role
-	// keeps an old replica until its callers have no old replicas left.
+	// RoleCoordination limits the difference in progress between roles during a `RoleRollingUpdate`. Coordination applies
+	// to all roles unless you list specific roles in the `roles` field. The `maxSkew` field is the percentage by which a
+	// role can be ahead of the slowest role. Each entry in `dependencies` specifies a role. The entry's `dependsOn` field
+	// lists the roles that this role calls. Gangway creates a new replica of each dependency before updating the roles
+	// that call it. Each dependency keeps an old replica until the roles that call it are fully updated.
 	// +kubebuilder:example={maxSkew:"25%"}
 	// +optional
 	RoleCoordination *apiextensionsv1.JSON `json:"roleCoordination,omitempty"`
@@ -333,7 +332,7 @@ type RolloutStrategy struct {
 	// EvictionStrategy delays evictions, such as those from a node drain, to keep enough replicas available. If
 	// `protectionLevel` is `ServingGroup` (the default), `minAvailable` is the number of ServingGroups that must keep
 	// serving. If `protectionLevel` is `Role`, `roleMinAvailable` sets the minimum number of Ready replicas per role in
-	// each ServingGroup. Both fields also accept percentages, which are rounded up.
+	// each ServingGroup. Both fields also accept percentages, which Gangway rounds up.
 	// +kubebuilder:example={minAvailable:2}
 	// +optional
 	EvictionStrategy *apiextensionsv1.JSON `json:"evictionStrategy,omitempty"`

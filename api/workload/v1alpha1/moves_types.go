@@ -67,7 +67,7 @@ type NodeFailuresStatus struct {
 	// Since: Gangway 0.7.0.
 	Count int32 `json:"count"`
 
-	// CountedUntil is when the last counted startup ended, according to the node's clock.
+	// CountedUntil is when the last startup included in `count` ended, according to the node's clock.
 	// Since: Gangway 0.7.0.
 	CountedUntil metav1.Time `json:"countedUntil"`
 }

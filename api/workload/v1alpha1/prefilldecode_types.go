@@ -8,8 +8,8 @@ type PrefillDecode struct {
 	Protocol PrefillDecodeProtocol `json:"protocol,omitempty"`
 
 	// PrefillRole is the name of the role that processes the prompt. The Gateway connects to this role on the same port
-	// as the decode role. If the prefill role's entry template declares only other ports, the Gateway uses the first of
-	// those ports.
+	// as the decode role. If the prefill role's entry template declares ports but omits that port, the Gateway uses the
+	// first declared port.
 	// Default: prefill.
 	// +optional
 	// +kubebuilder:example=prefill

@@ -8,9 +8,9 @@ type ScaleToZero struct {
 	// +kubebuilder:validation:Minimum=1
 	IdleSeconds int32 `json:"idleSeconds,omitempty"`
 
-	// YieldSeconds enables model swapping and sets how long the model must be idle before it can be swapped out. The
-	// model yields its GPUs only to another model that also sets this field and has requests waiting. The value must
-	// not exceed `idleSeconds`.
+	// YieldSeconds is how long the model must be idle before it can be swapped out. Setting this field enables model
+	// swapping. The model yields its GPUs only to another model that also sets this field and has requests waiting. The
+	// value must not exceed `idleSeconds`.
 	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

@@ -8,7 +8,8 @@ type TurnStatus struct {
 	// +optional
 	Start *StartStatus `json:"start,omitempty"`
 
-	// Withheld lists the ServingGroups and role replicas whose Pods are not created while another model is swapped in.
+	// Withheld lists the ServingGroups and role replicas for which Gangway does not create Pods while another model is
+	// swapped in.
 	// +optional
 	// +listType=atomic
 	Withheld []string `json:"withheld,omitempty"`
@@ -17,7 +18,7 @@ type TurnStatus struct {
 	// +optional
 	PlacedReplicas int32 `json:"placedReplicas,omitempty"`
 
-	// UrgentReplicas is the number of VLLMService replicas that are not withheld while another model is swapped in.
+	// UrgentReplicas is the number of Pods that a VLLMService requests even while another model is swapped in.
 	// +optional
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
 }
@@ -26,7 +27,7 @@ type TurnStatus struct {
 type StartStatus struct {
 	// Earlier startup attempts do not count.
 
-	// Time is when the model last scaled up from zero or served requests, or when its Pod template last changed.
+	// Time is when the model last scaled up from zero, served requests, or received a new Pod template.
 	Time metav1.Time `json:"time"`
 
 	// TemplateHash identifies the Pod template.

@@ -25,7 +25,7 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. Several models can share a PVC. If you
+	// ClaimName is the name of a PersistentVolumeClaim that all Pods can mount. If you
 	// set neither `claimName` nor `hostPath`, each Pod downloads its own copy of the files.
 	// Since: Gangway 0.4.0.
 	// +optional
@@ -43,15 +43,15 @@ type WeightsSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the name of a Secret that contains `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
-	// download uses this Secret.
+	// SecretName is the name of a Secret that contains `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Gangway uses
+	// this Secret only to download the files.
 	// Since: Gangway 0.4.0.
 	// +optional
 	// +kubebuilder:example=hugging-face
 	// +kubebuilder:validation:MaxLength=253
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the container image that runs the download. The image must include `python3` and `huggingface_hub`.
+	// Image is the container image used to download the files. The image must include `python3` and `huggingface_hub`.
 	// Since: Gangway 0.4.0.
 	// Default: the engine's image.
 	// +optional
@@ -101,8 +101,7 @@ type AdditionalWeights struct {
 	// +kubebuilder:validation:MaxLength=255
 	Revision string `json:"revision,omitempty"`
 
-	// Include lists patterns for the files to download. For example, you can download only the tokenizer of a large
-	// model.
+	// Include lists patterns for the files to download.
 	// Since: Gangway 0.7.0.
 	// Default: the weights in one format, plus their supporting files.
 	// +optional
@@ -127,8 +126,8 @@ type WeightsJobPod struct {
 	// +kubebuilder:example={"karpenter.sh/do-not-disrupt":"true"}
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// Resources sets the download container's requests and limits. Specifying a resource here disables both its default
-	// request and its default limit.
+	// Resources sets the download container's requests and limits. If you specify a resource here, Gangway omits the
+	// default request and limit for that resource.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
@@ -172,12 +171,12 @@ type WeightsStatus struct {
 	// +optional
 	HostPath string `json:"hostPath,omitempty"`
 
-	// SecretName is the Secret that Pods use to download the files when no PVC is used.
+	// SecretName is the Secret that Pods use to download the files if the model does not use a PVC.
 	// Since: Gangway 0.5.0.
 	// +optional
 	SecretName string `json:"secretName,omitempty"`
 
-	// Image is the image from the spec that Pods use to download the files when no PVC is used.
+	// Image is the download image from the spec. Pods use this image only if the model does not use a PVC.
 	// Since: Gangway 0.5.0.
 	// +optional
 	Image string `json:"image,omitempty"`
@@ -223,8 +222,8 @@ type WeightsStatus struct {
 	// +optional
 	Bytes int64 `json:"bytes,omitempty"`
 
-	// Nodes lists the nodes known to store the files in `hostPath`, most recent first. New ModelServing Pods prefer
-	// these nodes.
+	// Nodes lists the nodes known to store the files in `hostPath`, most recent first. The scheduler prefers these nodes
+	// for new ModelServing Pods.
 	// Since: Gangway 0.5.0.
 	// +optional
 	// +listType=atomic

@@ -104,8 +104,8 @@ spec:
                 properties:
                   apiKeySecret:
                     description: 'APIKeySecret is the name of a Secret in the same
-                      namespace that stores the engine''s API key in its `apiKey`
-                      entry. The Secret must have the `gangway.dev/health-check=true`
+                      namespace. The Secret''s `apiKey` entry contains the engine''s
+                      API key. The Secret must have the `gangway.dev/health-check=true`
                       label. Since: Gangway 0.3.0. Limits: up to 253 characters. Example:
                       qwen-key'
                     example: qwen-key
@@ -203,16 +203,16 @@ spec:
               keepAlive:
                 description: 'KeepAlive sends empty events on idle streams so that
                   load balancers do not close the connection. The first keep-alive
-                  sets the response status to 200, so a later rejection arrives as
-                  an error event. Non-streaming requests do not receive keep-alives.
-                  Since: Gangway 0.5.0.'
+                  event sets the response status to 200, so the client receives any
+                  later rejection as an error event. Non-streaming requests do not
+                  receive keep-alive events. Since: Gangway 0.5.0.'
                 properties:
                   interval:
                     default: 30s
                     description: 'Interval is how long a stream can be idle before
-                      a keep-alive is sent. Set this value to at most half of the
-                      shortest idle timeout between clients and the Gateway. Default:
-                      30s. Limits: up to 28 characters.'
+                      the Gateway sends a keep-alive event. Set this value to at most
+                      half of the shortest idle timeout between clients and the Gateway.
+                      Default: 30s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -234,8 +234,8 @@ spec:
                     properties:
                       headerName:
                         description: 'HeaderName is the header that contains the key.
-                          Requests without this header are spread across all servers.
-                          Limits: up to 256 characters. Example: X-User'
+                          The Gateway distributes requests without this header across
+                          all servers. Limits: up to 256 characters. Example: X-User'
                         example: X-User
                         maxLength: 256
                         pattern: ^[-A-Za-z0-9_.]+$
@@ -312,16 +312,16 @@ spec:
                   consecutive5xx:
                     default: 3
                     description: 'Consecutive5xx is the number of consecutive failed
-                      requests before a server is ejected. Default: 3. Limits: 1 or
-                      more.'
+                      requests after which the Gateway ejects a server. Default: 3.
+                      Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   interval:
                     default: 6s
-                    description: 'Interval is how long the Gateway waits for the result
-                      of a probe to an ejected server before sending another probe.
-                      With Envoy, this field sets how often ejected servers are reevaluated.
+                    description: 'Interval is how long the Gateway waits for an ejected
+                      server to respond to a probe before sending another probe. With
+                      Envoy, this field sets how often Envoy reevaluates ejected servers.
                       Default: 6s. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
@@ -332,8 +332,8 @@ spec:
                   maxEjectionPercent:
                     default: 50
                     description: 'MaxEjectionPercent is the maximum percentage of
-                      servers that can be ejected. Use 0 to prevent failed requests
-                      from ejecting servers. Default: 50. Limits: 0 to 100.'
+                      servers that can be ejected. Use 0 to disable ejection after
+                      failed requests. Default: 50. Limits: 0 to 100.'
                     format: int32
                     maximum: 100
                     minimum: 0
@@ -341,30 +341,30 @@ spec:
                 type: object
               queue:
                 description: 'Queue holds requests in the proxy Pods while the servers
-                  are at capacity. Queued requests are ordered by priority and client.
-                  If unset, requests wait in the engine in order of arrival. Since:
-                  Gangway 0.3.0.'
+                  are at capacity. The proxy Pods order queued requests by priority
+                  and client. If unset, requests wait in the engine in order of arrival.
+                  Since: Gangway 0.3.0.'
                 properties:
                   maxWaiting:
                     default: 2000
                     description: 'MaxWaiting is the maximum number of requests that
                       each proxy Pod can queue. When the queue is full, the proxy
                       Pod rejects one of the lowest-priority requests with a 429 response.
-                      The rejected request is the newest one from the client that
-                      has the most queued requests at that priority. Default: 2000.
-                      Limits: 1 or more.'
+                      The proxy Pod finds the client with the most queued requests
+                      at that priority and rejects that client''s newest request.
+                      Default: 2000. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
                   requestsPerServer:
                     description: 'RequestsPerServer sets a fixed number of slots (concurrent
-                      requests) per server, shared among the proxy Pods. If unset,
+                      requests) per server. The proxy Pods share these slots. If unset,
                       Gangway uses the container''s `--max-num-seqs`, `--max-running-requests`,
                       or `--parallel` flag. If none of these flags is set, Gangway
                       uses the engine''s reported or default concurrency. Gangway
                       lowers an automatically detected value while the KV cache is
-                      full, and reports the value in the `gangway.dev/Slots` condition.
-                      Limits: 1 to 100000. Example: 32'
+                      full. The `gangway.dev/Slots` condition reports the detected
+                      value. Limits: 1 to 100000. Example: 32'
                     example: 32
                     format: int32
                     maximum: 100000
@@ -559,10 +559,10 @@ spec:
                         > duration('0s')
                   firstToken:
                     description: 'FirstToken limits the time to first token (TTFT),
-                      including time in the engine''s queue. A request that times
-                      out is retried on another server if possible, and otherwise
-                      receives a 504 response. Limits: up to 28 characters. Example:
-                      60s'
+                      including time in the engine''s queue. If a request times out,
+                      the Gateway retries it on another server. If a retry is not
+                      possible, the Gateway returns a 504 response. Limits: up to
+                      28 characters. Example: 60s'
                     example: 60s
                     maxLength: 28
                     type: string

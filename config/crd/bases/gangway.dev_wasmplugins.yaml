@@ -94,9 +94,9 @@ spec:
                 properties:
                   maxExecutionTimeMs:
                     description: 'MaxExecutionTimeMs limits the CPU time per plugin
-                      call, in milliseconds. Each call receives extra time based on
-                      the size of the body and the instance''s memory. Default: 10.
-                      Limits: 1 to 10000.'
+                      call, in milliseconds. Each call receives an additional 1 microsecond
+                      per body byte and 2 milliseconds per MiB of instance memory.
+                      Default: 10. Limits: 1 to 10000.'
                     format: int32
                     maximum: 10000
                     minimum: 1
@@ -179,8 +179,8 @@ spec:
                   `configMap`, or `inline`.
                 properties:
                   configMap:
-                    description: ConfigMap references a ConfigMap in the same namespace
-                      that contains the module.
+                    description: ConfigMap references the ConfigMap that contains
+                      the module, in the WasmPlugin's namespace.
                     properties:
                       key:
                         description: 'Key is the ConfigMap key that contains the module.

@@ -86,9 +86,9 @@ spec:
                     description: 'Aliases are additional names for the first entry
                       in `models`. Gangway''s Gateway rewrites the `model` field in
                       requests and responses, so the engine does not need to accept
-                      aliases. Aliases follow the same rules as `models`. Together,
-                      the two lists can contain up to 64 names. Since: Gangway 0.3.0.
-                      Limits: up to 63 items. Example: ["chat"]'
+                      aliases. Together, `models` and `aliases` can contain up to
+                      64 names. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
+                      ["chat"]'
                     example:
                     - chat
                     items:
@@ -99,9 +99,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use `*` to allow all namespaces. Gangway
-                      uses only the list from the first model in the namespace that
-                      owns the host. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      can share the host. Use `*` to allow all namespaces. One namespace
+                      owns the host, and only the list in that namespace''s first
+                      model applies. Since: Gangway 0.2.0. Limits: up to 64 items.
                       Example: ["team-b"]'
                     example:
                     - team-b
@@ -172,8 +172,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       maxAge:
-                        description: 'MaxAge is how long a browser can cache a preflight
-                          response, in seconds. Default: 5. Example: 600'
+                        description: 'MaxAge is the number of seconds that a browser
+                          can cache a preflight response. Default: 5. Example: 600'
                         example: 600
                         format: int32
                         type: integer
@@ -189,24 +189,26 @@ spec:
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the model that serves a request if this
-                      model has no available server, fails before producing output,
-                      or cannot dequeue the request in time. Specify a name that a
-                      model or HTTPRoute in this namespace serves on the same host.
-                      This field requires Gangway''s data plane. Since: Gangway 0.6.0.
-                      Limits: up to 256 characters. Example: small'
+                    description: 'Fallback is the model that serves a request when
+                      this model cannot. The fallback applies if no server is available,
+                      the request fails before producing output, or a queue slot does
+                      not become available in time. Specify a name that a model or
+                      HTTPRoute in this namespace serves on the same host. This field
+                      requires Gangway''s data plane. Since: Gangway 0.6.0. Limits:
+                      up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
                     description: 'HoldRolloutOn selects which errors from a new revision
                       cause Gangway to hold the rollout. An error counts only if an
-                      old Pod then serves the same request successfully. The `ServerErrors`
-                      value counts 500 and 502 responses, and error events before
-                      the first token. The `AllErrors` value also counts 400, 404,
-                      and 422 responses, and retries those requests once on an old
-                      Pod. Use `Never` to disable the check. This field requires Gangway''s
-                      data plane. Since: Gangway 0.7.0. Default: ServerErrors.'
+                      old Pod then serves the same request successfully. With `ServerErrors`,
+                      Gangway counts 500 responses, 502 responses, and error events
+                      that precede the first token. With `AllErrors`, Gangway also
+                      counts 400, 404, and 422 responses. The Gateway retries those
+                      requests once on an old Pod. Use `Never` to disable the check.
+                      This field requires Gangway''s data plane. Since: Gangway 0.7.0.
+                      Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
@@ -231,12 +233,11 @@ spec:
                     format: int32
                     type: integer
                   models:
-                    description: 'Models lists the values of a request''s `model`
-                      field that route the request to this object. The engine must
-                      accept these names. Objects that list different models can share
-                      a host. An object that omits this field receives all other requests
-                      for the host. Since: Gangway 0.2.0. Limits: up to 64 items.
-                      Example: ["Qwen/Qwen3-8B"]'
+                    description: 'Models lists the names that select this object in
+                      a request''s `model` field. The engine must accept these names.
+                      Objects that list different models can share a host. An object
+                      that omits this field receives all other requests for the host.
+                      Since: Gangway 0.2.0. Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
                     items:
@@ -259,13 +260,14 @@ spec:
                     maxLength: 63
                     type: string
                   paths:
-                    description: 'Paths lists the path prefixes to forward. All other
-                      paths are blocked. Operator paths, such as `/metrics` and `/v1/load_lora_adapter`,
-                      control or inspect the engine. Gangway''s Gateway exposes an
-                      operator path only if you list that path or `/`. The number
-                      of paths multiplied by the number of models and aliases must
-                      not exceed 128. Since: Gangway 0.3.0. Default: all paths, except
-                      operator paths on Gangway''s Gateway. Example: ["/v1"]'
+                    description: 'Paths lists the path prefixes to forward. The Gateway
+                      blocks all other paths. Operator paths, such as `/metrics` and
+                      `/v1/load_lora_adapter`, control or inspect the engine. Gangway''s
+                      Gateway exposes an operator path only if you list that path
+                      or `/`. The number of paths multiplied by the number of models
+                      and aliases must not exceed 128. Since: Gangway 0.3.0. Default:
+                      all paths, except operator paths on Gangway''s Gateway. Example:
+                      ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -306,9 +308,9 @@ spec:
                         description: 'PrefillRole is the name of the role that processes
                           the prompt. The Gateway connects to this role on the same
                           port as the decode role. If the prefill role''s entry template
-                          declares only other ports, the Gateway uses the first of
-                          those ports. Default: prefill. Limits: up to 12 characters.
-                          Example: prefill'
+                          declares ports but omits that port, the Gateway uses the
+                          first declared port. Default: prefill. Limits: up to 12
+                          characters. Example: prefill'
                         example: prefill
                         maxLength: 12
                         type: string
@@ -359,12 +361,12 @@ spec:
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds enables model swapping and sets
-                          how long the model must be idle before it can be swapped
-                          out. The model yields its GPUs only to another model that
-                          also sets this field and has requests waiting. The value
-                          must not exceed `idleSeconds`. Since: Gangway 0.6.0. Limits:
-                          1 or more.'
+                        description: 'YieldSeconds is how long the model must be idle
+                          before it can be swapped out. Setting this field enables
+                          model swapping. The model yields its GPUs only to another
+                          model that also sets this field and has requests waiting.
+                          The value must not exceed `idleSeconds`. Since: Gangway
+                          0.6.0. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
@@ -383,7 +385,7 @@ spec:
                     properties:
                       backendRequest:
                         description: 'BackendRequest is the maximum time for a single
-                          attempt to a backend. The value must not exceed `request`.
+                          request to a backend. The value must not exceed `request`.
                           Limits: up to 32 characters. Example: 5m'
                         example: 5m
                         maxLength: 32
@@ -398,11 +400,10 @@ spec:
                     type: object
                   transferParams:
                     description: 'TransferParams determines whether the Gateway forwards
-                      or removes request fields that make an engine connect to another
-                      engine, such as `kv_transfer_params` and `bootstrap_host`. Use
-                      `Remove` unless a router sends the requests. This field requires
-                      Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
-                      Example: Remove'
+                      or removes request fields such as `kv_transfer_params` and `bootstrap_host`.
+                      These fields make an engine connect to another engine. Use `Remove`
+                      unless a router sends the requests. This field requires Gangway''s
+                      Gateway. Since: Gangway 0.3.0. Default: Forward. Example: Remove'
                     enum:
                     - Forward
                     - Remove
@@ -426,11 +427,8 @@ spec:
               minReadySeconds:
                 description: 'MinReadySeconds is how long a ServingGroup or role replica
                   must serve requests before rollouts, evictions, and scale-down treat
-                  it as stable. The replica receives requests immediately, but Gangway
-                  does not consider a new revision to be working until this time has
-                  passed. Use this field if your load balancer registers Pods slowly,
-                  or if new versions might fail on their first requests. Since: Gangway
-                  0.3.0. Limits: 0 or more. Example: 60'
+                  it as stable. The replica receives requests immediately. Since:
+                  Gangway 0.3.0. Limits: 0 or more. Example: 60'
                 example: 60
                 format: int32
                 minimum: 0
@@ -516,7 +514,7 @@ spec:
                       of ServingGroups that must keep serving. If `protectionLevel`
                       is `Role`, `roleMinAvailable` sets the minimum number of Ready
                       replicas per role in each ServingGroup. Both fields also accept
-                      percentages, which are rounded up. Example: {"minAvailable":2}'
+                      percentages, which Gangway rounds up. Example: {"minAvailable":2}'
                     example:
                       minAvailable: 2
                     x-kubernetes-preserve-unknown-fields: true
@@ -532,15 +530,16 @@ spec:
                     format: int32
                     type: integer
                   roleCoordination:
-                    description: 'RoleCoordination keeps the progress of roles aligned
-                      during a `RoleRollingUpdate`. Coordination applies to all roles
-                      unless you list specific roles in the `roles` field. The `maxSkew`
-                      field is the percentage by which a role can be ahead of the
-                      slowest role. Each entry in `dependencies` specifies a role
-                      and, in `dependsOn`, the roles that it calls. Gangway creates
-                      a new replica of a called role before it updates the callers.
-                      The called role keeps an old replica until its callers have
-                      no old replicas left. Example: {"maxSkew":"25%"}'
+                    description: 'RoleCoordination limits the difference in progress
+                      between roles during a `RoleRollingUpdate`. Coordination applies
+                      to all roles unless you list specific roles in the `roles` field.
+                      The `maxSkew` field is the percentage by which a role can be
+                      ahead of the slowest role. Each entry in `dependencies` specifies
+                      a role. The entry''s `dependsOn` field lists the roles that
+                      this role calls. Gangway creates a new replica of each dependency
+                      before updating the roles that call it. Each dependency keeps
+                      an old replica until the roles that call it are fully updated.
+                      Example: {"maxSkew":"25%"}'
                     example:
                       maxSkew: 25%
                     x-kubernetes-preserve-unknown-fields: true
@@ -618,9 +617,9 @@ spec:
                           format: int32
                           type: integer
                         description: 'MinRoleReplicas maps each role to the number
-                          of replicas that the gang requires. Unlisted roles are not
-                          required. If unset, the gang requires all replicas of all
-                          roles. Example: {"decode":2,"prefill":2}'
+                          of replicas that the gang requires. The gang does not require
+                          unlisted roles. If unset, the gang requires all replicas
+                          of all roles. Example: {"decode":2,"prefill":2}'
                         example:
                           decode: 2
                           prefill: 2
@@ -700,9 +699,9 @@ spec:
                     default: 1800
                     description: 'ProgressDeadlineSeconds is the time allowed for
                       a recreated role replica to become Ready. After this time, Gangway
-                      recreates the entire ServingGroup. A rollout that makes no progress
-                      for this long is reported as stalled. Default: 1800. Limits:
-                      1 or more.'
+                      recreates the entire ServingGroup. If a rollout does not progress
+                      within this time, Gangway reports the rollout as stalled. Default:
+                      1800. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -711,8 +710,9 @@ spec:
                     description: 'RestartGracePeriodSeconds is the time allowed for
                       a Pod to become Ready after a container restart. After this
                       time, the recovery policy applies. Use 0 to apply the policy
-                      immediately, or `-1` to never apply it. Deleted and failed Pods
-                      have no grace period. Default: 0. Limits: -1 or more.'
+                      immediately, or `-1` to never apply it. The grace period does
+                      not apply to deleted or failed Pods. Default: 0. Limits: -1
+                      or more.'
                     format: int64
                     minimum: -1
                     type: integer
@@ -8653,9 +8653,9 @@ spec:
                 - roles
                 type: object
               weights:
-                description: 'Weights configures Gangway to download the model from
-                  the Hugging Face Hub, pinned to one commit. Containers can read
-                  the files from the `$(MODEL_PATH)` directory. Since: Gangway 0.4.0.'
+                description: 'Weights configures Gangway to download one commit of
+                  the model from the Hugging Face Hub. Containers can read the files
+                  from the `$(MODEL_PATH)` directory. Since: Gangway 0.4.0.'
                 properties:
                   additional:
                     description: 'Additional lists other repositories to download
@@ -8669,10 +8669,9 @@ spec:
                       properties:
                         include:
                           description: 'Include lists patterns for the files to download.
-                            For example, you can download only the tokenizer of a
-                            large model. Since: Gangway 0.7.0. Default: the weights
-                            in one format, plus their supporting files. Limits: up
-                            to 32 items. Example: ["*.json","*.safetensors"]'
+                            Since: Gangway 0.7.0. Default: the weights in one format,
+                            plus their supporting files. Limits: up to 32 items. Example:
+                            ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -8705,10 +8704,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Several models can share a PVC. If
-                      you set neither `claimName` nor `hostPath`, each Pod downloads
-                      its own copy of the files. Since: Gangway 0.4.0. Limits: 1 to
-                      253 characters. Example: models'
+                      that all Pods can mount. If you set neither `claimName` nor
+                      `hostPath`, each Pod downloads its own copy of the files. Since:
+                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
@@ -8723,10 +8721,10 @@ spec:
                     minLength: 1
                     type: string
                   image:
-                    description: 'Image is the container image that runs the download.
-                      The image must include `python3` and `huggingface_hub`. Since:
-                      Gangway 0.4.0. Default: the engine''s image. Limits: up to 1024
-                      characters. Example: vllm/vllm-openai:v0.36.0'
+                    description: 'Image is the container image used to download the
+                      files. The image must include `python3` and `huggingface_hub`.
+                      Since: Gangway 0.4.0. Default: the engine''s image. Limits:
+                      up to 1024 characters. Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
@@ -9522,8 +9520,9 @@ spec:
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. Specifying a resource here disables both its
-                          default request and its default limit. Since: Gangway 0.5.0.'
+                          and limits. If you specify a resource here, Gangway omits
+                          the default request and limit for that resource. Since:
+                          Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -9643,9 +9642,9 @@ spec:
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
-                      download uses this Secret. Since: Gangway 0.4.0. Limits: up
-                      to 253 characters. Example: hugging-face'
+                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Gangway
+                      uses this Secret only to download the files. Since: Gangway
+                      0.4.0. Limits: up to 253 characters. Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -9670,8 +9669,8 @@ spec:
                 type: integer
               avoidedNodes:
                 description: 'AvoidedNodes lists the nodes from which Gangway moved
-                  role replicas in the last 24 hours. New Pods prefer other nodes.
-                  Since: Gangway 0.7.0.'
+                  role replicas in the last 24 hours. The scheduler prefers other
+                  nodes for new Pods. Since: Gangway 0.7.0.'
                 items:
                   description: MoveStatus records that Gangway moved a role replica
                     off a node.
@@ -9816,8 +9815,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is when an eviction of one of the Pods was
-                        recently requested.
+                      description: Time is when an eviction request for one of these
+                        Pods last renewed this record.
                       format: date-time
                       type: string
                   required:
@@ -9902,9 +9901,9 @@ spec:
                             format: int32
                             type: integer
                           countedUntil:
-                            description: 'CountedUntil is when the last counted startup
-                              ended, according to the node''s clock. Since: Gangway
-                              0.7.0.'
+                            description: 'CountedUntil is when the last startup included
+                              in `count` ended, according to the node''s clock. Since:
+                              Gangway 0.7.0.'
                             format: date-time
                             type: string
                           node:
@@ -9959,9 +9958,9 @@ spec:
                         format: int32
                         type: integer
                       description: MinRoleReplicas is the number of replicas per role
-                        that the gang requires. This field is set while that number
-                        is lower than the spec requires because new replicas are not
-                        yet scheduled.
+                        that the gang requires. This field is set while the gang requires
+                        fewer replicas than the spec does, because new replicas are
+                        awaiting scheduling.
                       type: object
                     name:
                       description: Name is the name of the ServingGroup.
@@ -9980,7 +9979,7 @@ spec:
                             type: integer
                           description: ScheduledReplicas is the number of replicas
                             per role that were scheduled before this step. Gangway
-                            reserves their capacity for the new Pods.
+                            reserves the capacity of those replicas for the new Pods.
                           type: object
                         time:
                           description: Time is when this rollout step started.
@@ -10034,9 +10033,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby lists the model names that the object takes
-                      over if another object in its namespace releases them. Since:
-                      Gangway 0.3.0.'
+                    description: 'Standby lists the model names that this object serves
+                      only after another object in the same namespace releases them.
+                      Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -10091,8 +10090,8 @@ spec:
                   properties:
                     failure:
                       description: 'Failure is set if Gangway marks the revision as
-                        failing. The revision''s Pods then receive requests only if
-                        no other Pod can serve those requests. Since: Gangway 0.7.0.'
+                        failing. The Pods of a failing revision receive a request
+                        only if no other Pod can serve it. Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -10176,8 +10175,8 @@ spec:
                 type: string
               nameSplit:
                 description: 'NameSplit is set while the revisions in use serve different
-                  model names. A ModelAutoscaler then keeps a replica for each name.
-                  Since: Gangway 0.6.0.'
+                  model names. While this field is set, a ModelAutoscaler keeps a
+                  replica for each model name. Since: Gangway 0.6.0.'
                 properties:
                   divisions:
                     description: 'Divisions contains one entry for the ServingGroups
@@ -10198,8 +10197,8 @@ spec:
                             the update revision. With `Paused` or `Unproven`, new
                             replicas use an earlier revision. With `Proportional`,
                             new replicas keep the current ratio between the revisions.
-                            This field is empty if the behavior is unknown. Since:
-                            Gangway 0.7.0.'
+                            This field is empty if Gangway cannot determine which
+                            revision new replicas use. Since: Gangway 0.7.0.'
                           type: string
                         minReplicas:
                           description: 'MinReplicas is the minimum number of replicas
@@ -10314,8 +10313,8 @@ spec:
                 type: boolean
               recoveries:
                 description: Recoveries lists the ServingGroups and role replicas
-                  that were recreated after a failure and are either still in a backoff
-                  period or not yet available.
+                  that Gangway recreated after a failure. An entry remains until the
+                  backoff period ends and the replica is available.
                 items:
                   description: RecoveryStatus records the recoveries of one ServingGroup
                     or role replica.
@@ -10350,8 +10349,8 @@ spec:
                       type: boolean
                     progressingSince:
                       description: ProgressingSince is when Gangway first recreated
-                        the role replica after the replica stopped being fully Ready.
-                        The `progressDeadlineSeconds` period starts at this time.
+                        the role replica after one of its Pods became unready. The
+                        `progressDeadlineSeconds` period starts at this time.
                       format: date-time
                       type: string
                     revision:
@@ -10414,8 +10413,8 @@ spec:
                   properties:
                     currentRevision:
                       description: 'CurrentRevision is the name of the ControllerRevision
-                        for new replicas that the partition protects or that are created
-                        during a pause. This field is set only with `RoleRollingUpdate`.
+                        that Gangway uses to create replicas during a pause or within
+                        the partition. This field is set only with `RoleRollingUpdate`.
                         Since: Gangway 0.3.0.'
                       type: string
                     fallbackRevision:
@@ -10461,9 +10460,9 @@ spec:
                 x-kubernetes-list-type: map
               rolloutResumeTime:
                 description: 'RolloutResumeTime is when the current rollout resumed
-                  after being paused, after the model scaled to zero, or after a template
-                  change. The `progressDeadlineSeconds` period restarts at this time.
-                  Since: Gangway 0.4.0.'
+                  after a pause, a period with zero replicas, or a template change.
+                  The `progressDeadlineSeconds` period restarts at this time. Since:
+                  Gangway 0.4.0.'
                 format: date-time
                 type: string
               servingReplicas:
@@ -10486,7 +10485,7 @@ spec:
                       type: string
                     node:
                       description: Node is the node that the original replica is leaving.
-                        This field is empty once the replacement has taken over.
+                        This field is empty after the new replica replaces the original.
                       type: string
                     position:
                       description: Position is the ordinal that partitions and scaling
@@ -10509,8 +10508,8 @@ spec:
                 format: int32
                 type: integer
               turn:
-                description: 'Turn is the state of model swapping. This field is set
-                  only while a model that sets `yieldSeconds` is running. Since: Gangway
+                description: 'Turn is the state of model swapping. This field is present
+                  only while a model with `yieldSeconds` is running. Since: Gangway
                   0.7.0.'
                 properties:
                   placedReplicas:
@@ -10549,8 +10548,8 @@ spec:
                         description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last scaled up from zero
-                          or served requests, or when its Pod template last changed.
+                        description: Time is when the model last scaled up from zero,
+                          served requests, or received a new Pod template.
                         format: date-time
                         type: string
                     required:
@@ -10558,23 +10557,24 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is the number of VLLMService replicas
-                      that are not withheld while another model is swapped in.
+                    description: UrgentReplicas is the number of Pods that a VLLMService
+                      requests even while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
                     description: Withheld lists the ServingGroups and role replicas
-                      whose Pods are not created while another model is swapped in.
+                      for which Gangway does not create Pods while another model is
+                      swapped in.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
               undrainablePods:
-                description: 'UndrainablePods lists the Pods that still receive requests
-                  because a policy prevents Gangway from removing the label that routes
-                  traffic to them. Gangway deletes these Pods without waiting for
-                  in-flight requests. Since: Gangway 0.4.0.'
+                description: 'UndrainablePods lists the Pods that Gangway cannot drain.
+                  A policy prevents Gangway from removing the label that routes traffic
+                  to these Pods. Gangway deletes these Pods without waiting for in-flight
+                  requests. Since: Gangway 0.4.0.'
                 items:
                   type: string
                 type: array
@@ -10668,9 +10668,9 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the image from the spec that Pods use
-                        to download the files when no PVC is used. Since: Gangway
-                        0.5.0.'
+                      description: 'Image is the download image from the spec. Pods
+                        use this image only if the model does not use a PVC. Since:
+                        Gangway 0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -10693,8 +10693,8 @@ spec:
                       type: string
                     nodes:
                       description: 'Nodes lists the nodes known to store the files
-                        in `hostPath`, most recent first. New ModelServing Pods prefer
-                        these nodes. Since: Gangway 0.5.0.'
+                        in `hostPath`, most recent first. The scheduler prefers these
+                        nodes for new ModelServing Pods. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
@@ -10709,7 +10709,8 @@ spec:
                       type: string
                     secretName:
                       description: 'SecretName is the Secret that Pods use to download
-                        the files when no PVC is used. Since: Gangway 0.5.0.'
+                        the files if the model does not use a PVC. Since: Gangway
+                        0.5.0.'
                       type: string
                   required:
                   - claimName

@@ -25,7 +25,7 @@ var (
 
 	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_new_revision_fails",
-		Help: "1 if the model's new revision failed requests that the old Pods served successfully, otherwise 0.",
+		Help: "Equals 1 if the model's new revision returned errors for requests that the old Pods served successfully, and 0 otherwise.",
 	}, []string{"namespace", "name"})
 )
 

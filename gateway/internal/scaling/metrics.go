@@ -20,12 +20,14 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		return promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{Name: "gangway_gateway_autoscaler_" + name, Help: help}, []string{"autoscaler"})
 	}
 	return &metrics{
-		requests:      gauge("requests", "Number of open and queued requests that a ModelAutoscaler observes."),
-		desired:       gauge("desired_replicas", "Number of replicas that a ModelAutoscaler requests."),
-		serving:       gauge("serving_replicas", "Number of serving replicas in a ModelAutoscaler's target."),
-		ready:         gauge("ready", "1 if a ModelAutoscaler can scale with the load, otherwise 0."),
-		atMax:         gauge("at_max_replicas", "1 if the load required more than maxReplicas within the last scaleDownDelay, otherwise 0."),
-		unschedulable: gauge("unschedulable", "1 if a ModelAutoscaler stopped scaling up because the requested replicas cannot be scheduled, otherwise 0."),
+		requests: gauge("requests", "Number of open and queued requests that a ModelAutoscaler observes."),
+		desired:  gauge("desired_replicas", "Number of replicas that a ModelAutoscaler requests."),
+		serving:  gauge("serving_replicas", "Number of serving replicas in a ModelAutoscaler's target."),
+		ready:    gauge("ready", "Equals 1 if a ModelAutoscaler can scale its target, and 0 otherwise."),
+		atMax: gauge("at_max_replicas", "Equals 1 if the load required more than `maxReplicas` replicas during the last "+
+			"`scaleDownDelay` period, and 0 otherwise."),
+		unschedulable: gauge("unschedulable", "Equals 1 if a ModelAutoscaler stopped scaling up because the requested replicas "+
+			"cannot be scheduled, and 0 otherwise."),
 	}
 }
 

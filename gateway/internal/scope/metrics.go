@@ -13,7 +13,7 @@ var (
 
 	depth = factory.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "queue_depth",
-		Help: "Number of objects awaiting reconciliation by the leader, by scope: infrastructure, gateway-status, route-status or policy-status.",
+		Help: "Number of objects awaiting reconciliation by the leader, by scope: `infrastructure`, `gateway-status`, `route-status`, or `policy-status`.",
 	}, labels)
 	triggers = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "triggers_total", Help: "Number of changes that required reconciliation.",

@@ -52,11 +52,12 @@ func NewJournal(registry prometheus.Registerer) *Journal {
 	j := &Journal{
 		ejections: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_upstream_ejections_total",
-			Help: "Number of times a server was temporarily ejected because it was unreachable or failed several consecutive requests.",
+			Help: "Number of times a server was temporarily ejected because it was unreachable or returned consecutive errors.",
 		}),
 		reasons: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_upstream_ejection_reasons_total",
-			Help: "Number of times a server or rank was ejected or began failing a health check, by reason: failing, silent, unavailable, lost, path_check or token_check.",
+			Help: "Number of times a server or rank was ejected or began failing a health check, by reason: `failing`, `silent`, " +
+				"`unavailable`, `lost`, `path_check`, or `token_check`.",
 		}, []string{"reason"}),
 	}
 	for _, reason := range append([]Reason{failsPathCheck, failsTokenCheck}, reasonsOfFaults[Failing:]...) {

@@ -110,7 +110,8 @@ func (m *Metrics) LosePeers() {
 }
 
 var checkResults = prometheus.NewDesc("gangway_proxy_upstream_generate_check",
-	"1 for each server with healthCheck.generate, by result: working, busy, refused, unavailable, silent or hung. If the check did not pass, the code label contains the response status.",
+	"Equals 1 for each server that `healthCheck.generate` checks, by result: `working`, `busy`, `refused`, `unavailable`, "+
+		"`silent`, or `hung`. If the check did not pass, the `code` label contains the response status.",
 	[]string{"backend", "server", "result", "code"}, nil)
 
 // checkCollector reads the present servers, so a server that is gone leaves no series.
@@ -132,10 +133,10 @@ func (m checkCollector) Collect(out chan<- prometheus.Metric) {
 
 var (
 	cacheSizes = prometheus.NewDesc("gangway_proxy_prefix_cache_size_tokens",
-		"Combined prefix cache size of a backend's servers, as assumed by prefix-aware load balancing.", []string{"backend"}, nil)
+		"Total prefix cache size that prefix-aware load balancing assumes for a backend's servers.", []string{"backend"}, nil)
 	cacheAccuracy = prometheus.NewDesc("gangway_proxy_prefix_cache_checked_tokens_total",
-		"Number of prompt tokens in responses that report cached tokens, by prediction result: right, missed "+
-			"(predicted but not cached) or unexpected (cached but not predicted).", []string{"backend", "result"}, nil)
+		"Number of prompt tokens in responses that report cached tokens. The `result` label is `right` (predicted correctly), "+
+			"`missed` (predicted but not cached), or `unexpected` (cached but not predicted).", []string{"backend", "result"}, nil)
 )
 
 // cacheCollector reads the pictures of caches, so a backend that is gone leaves no series.

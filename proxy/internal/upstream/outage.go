@@ -24,7 +24,8 @@ func (c *Cluster) FailsEverywhere() bool {
 }
 
 var outages = prometheus.NewDesc("gangway_proxy_upstream_down",
-	"1 while all of a model's servers are unresponsive or failing. Requests then go to its fallback or to other models with the same alias. The value is 0 if the model has no servers.", []string{"backend"}, nil)
+	"Equals 1 while all of a model's servers are unresponsive or failing. The Gateway then sends requests to the fallback model "+
+		"or to other models with the same alias. The value is 0 if the model has no servers.", []string{"backend"}, nil)
 
 // outageCollector reads the present backends, so a backend that is gone leaves no series.
 type outageCollector struct{ *Metrics }

@@ -25,8 +25,8 @@ const (
 
 var evictions = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "gangway_eviction_requests_total",
-	Help: "Number of requests to evict a ModelServing's Pods, excluding dry runs, by result: allowed, refused, " +
-		"replaced (the Pod already left the drained node) or unchecked (allowed after an error).",
+	Help: "Number of requests to evict a ModelServing's Pods, excluding dry runs. The `result` label is `allowed`, `refused`, " +
+		"`replaced` (the Pod already left the drained node), or `unchecked` (allowed after an error).",
 }, []string{"result"})
 
 func init() {

@@ -35,8 +35,8 @@ type tokenSeries struct{ input, output, cached prometheus.Counter }
 func newChargeback(factory promauto.Factory) *chargeback {
 	return &chargeback{series: map[clientAndModel]tokenSeries{}, tokens: factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_client_tokens_total",
-		Help: "Number of tokens used per client and model, by type: input, output or cached (included in input). " +
-			"Each request counts once, under the TokenPolicy that defines its key.",
+		Help: "Number of tokens used per client and model, by type: `input`, `output`, or `cached` (a subset of `input`). " +
+			"Each request counts once, under the TokenPolicy that defines the request's API key.",
 	}, []string{"policy", "client", "model", "type"})}
 }
 

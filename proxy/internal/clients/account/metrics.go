@@ -30,11 +30,11 @@ func newMetrics(registry prometheus.Registerer) *Metrics {
 		chargeback: newChargeback(factory),
 		Actions: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_actions_total",
-			Help: "Number of requests that a TokenPolicy acted on, by action: unauthorized, rejected, queued or warned.",
+			Help: "Number of requests that a TokenPolicy acted on, by action: `unauthorized`, `rejected`, `queued`, or `warned`.",
 		}, []string{"policy", "client", "action"}),
 		Tokens: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_tokens_total",
-			Help: "Number of tokens counted per TokenPolicy and client, by type: input, output or cached (included in input).",
+			Help: "Number of tokens counted per TokenPolicy and client, by type: `input`, `output`, or `cached` (a subset of `input`).",
 		}, []string{"policy", "client", "type"}),
 	}
 }

@@ -30,15 +30,16 @@ func NewMetrics(factory promauto.Factory) *Metrics {
 		}, []string{"model", "route", "role"}),
 		duration: factory.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "gangway_proxy_role_request_duration_seconds", Buckets: prometheus.ExponentialBuckets(0.01, 2, 17),
-			Help: "Duration of a call to a prefill or decode server, by error: none, 429, 499 (canceled), 4xx, 5xx or no_response.",
+			Help: "Duration of a call to a prefill or decode server, by error: `none`, `429`, `499` (canceled), `4xx`, `5xx`, or `no_response`.",
 		}, []string{"model", "route", "role", "error_type"}),
 		outcomes: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_prefill_decode_requests_total",
-			Help: "Number of requests to a disaggregated model, by outcome: transferred, no_hand_over, no_prefill, short_prompt or unsuited.",
+			Help: "Number of requests to a disaggregated model, by outcome: `transferred`, `no_hand_over`, `no_prefill`, `short_prompt`, or `unsuited`.",
 		}, []string{"model", "route", "outcome"}),
 		stranded: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_stranded_hand_overs_total",
-			Help: "Number of KV cache transfers that were unreadable, or that a decode server neither claimed nor freed. These transfers can occupy the prefill server until they time out.",
+			Help: "Number of KV cache transfers that were unreadable, or that a decode server neither claimed nor freed. These " +
+				"transfers can use resources on the prefill server until they time out.",
 		}, []string{"model", "route"}),
 	}
 }

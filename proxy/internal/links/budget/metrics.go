@@ -11,9 +11,9 @@ import (
 
 var (
 	spentRatio = prometheus.NewDesc("gangway_proxy_budget_spent_ratio",
-		"Fraction of its daily or monthly budget that a client has spent.", []string{"policy", "client"}, nil)
+		"Fraction of a client's daily or monthly budget that is spent.", []string{"policy", "client"}, nil)
 	storeDown = prometheus.NewDesc("gangway_proxy_usage_store_down",
-		"1 while the proxy Pod buffers usage because writes to the rateLimitStore fail, otherwise 0.", nil, nil)
+		"Equals 1 while the proxy Pod buffers usage data because writes to Valkey (`rateLimitStore`) fail, and 0 otherwise.", nil, nil)
 )
 
 // metrics reads the ledger at each scrape, so that a series ends with its period, client or budget.

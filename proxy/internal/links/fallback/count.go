@@ -15,7 +15,8 @@ import (
 func Count(registry prometheus.Registerer) link.Link {
 	return &counter{metric: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_fallbacks_total",
-		Help: "Number of requests sent to a fallback AIService or model (NAMESPACE/NAME) because another backend failed. Only one of the two labels is set.",
+		Help: "Number of requests sent to a fallback AIService or model (`NAMESPACE/NAME`) because another backend failed. Each " +
+			"series sets either the `aiservice` label or the `model` label.",
 	}, []string{"aiservice", "model"})}
 }
 

@@ -52,7 +52,7 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 	l.limiter = quota.NewLimiter(l.store)
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_rate_limit_store_down",
-		Help: "1 while the proxy Pod uses local counters because the rateLimitStore is unavailable, otherwise 0.",
+		Help: "Equals 1 while the proxy Pod uses local counters because Valkey (`rateLimitStore`) is unavailable, and 0 otherwise.",
 	}, func() float64 {
 		if isShared && !l.store.Up() {
 			return 1

@@ -46,7 +46,8 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	c := &Clients{
 		attempts: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_provider_attempts_total",
-			Help: "Number of attempts to call an AIService (NAMESPACE/NAME), by the provider's status code. The code is none if the provider did not respond.",
+			Help: "Number of attempts to call an AIService (`NAMESPACE/NAME`), by the provider's status code. The `code` label is " +
+				"`none` if the provider did not respond.",
 		}, []string{"aiservice", "code"}),
 	}
 	c.exit.Store(&exit{guard: guard})

@@ -59,14 +59,15 @@ func New(registry prometheus.Registerer) *Metrics {
 		return factory.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: help}, []string{"model", "route"})
 	}
 	return &Metrics{
-		Tokens: histogram("gen_ai_client_token_usage", "Tokens per request, by type: input, output or cached (included in input).",
+		Tokens: histogram("gen_ai_client_token_usage", "Number of tokens per request, by type: `input`, `output`, or `cached` (a subset of `input`).",
 			prometheus.ExponentialBuckets(1, 4, 11), "gen_ai_token_type"),
-		FirstToken: histogram("gen_ai_server_time_to_first_token_seconds", "Time to first token (TTFT), between receiving the request headers and streaming the first text.",
+		FirstToken: histogram("gen_ai_server_time_to_first_token_seconds", "Time to first token (TTFT), measured from receiving "+
+			"the request headers to streaming the first generated text.",
 			[]float64{0.01, 0.02, 0.04, 0.06, 0.08, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 30, 60, 300}),
 		PerToken: histogram("gen_ai_server_time_per_output_token_seconds", "Mean time per token in a completed stream, excluding the first token.",
 			[]float64{0.001, 0.005, 0.01, 0.015, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2.5}),
 		Duration: histogram("gen_ai_server_request_duration_seconds", "Time between receiving a model request's headers and completing the response, "+
-			"by error: none, 429, 499 (client disconnected), 4xx, 5xx or incomplete.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
+			"by error: `none`, `429`, `499` (client disconnected), `4xx`, `5xx`, or `incomplete`.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
 		QueueWait: histogram("gangway_proxy_queue_wait_seconds", "Time that a request waited for a slot or a cold start, by priority.",
 			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),
 		Requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, including waiting requests."),

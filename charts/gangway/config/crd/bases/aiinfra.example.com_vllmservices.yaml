@@ -1359,8 +1359,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               extraArgs:
-                description: 'ExtraArgs are appended to the vLLM arguments unchanged.
-                  Example: ["--enable-prefix-caching"]'
+                description: 'ExtraArgs lists arguments that Gangway appends to the
+                  vLLM command without modification. Example: ["--enable-prefix-caching"]'
                 example:
                 - --enable-prefix-caching
                 items:
@@ -1375,9 +1375,9 @@ spec:
                     description: 'Aliases are additional names for the first entry
                       in `models`. Gangway''s Gateway rewrites the `model` field in
                       requests and responses, so the engine does not need to accept
-                      aliases. Aliases follow the same rules as `models`. Together,
-                      the two lists can contain up to 64 names. Since: Gangway 0.3.0.
-                      Limits: up to 63 items. Example: ["chat"]'
+                      aliases. Together, `models` and `aliases` can contain up to
+                      64 names. Since: Gangway 0.3.0. Limits: up to 63 items. Example:
+                      ["chat"]'
                     example:
                     - chat
                     items:
@@ -1388,9 +1388,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use `*` to allow all namespaces. Gangway
-                      uses only the list from the first model in the namespace that
-                      owns the host. Since: Gangway 0.2.0. Limits: up to 64 items.
+                      can share the host. Use `*` to allow all namespaces. One namespace
+                      owns the host, and only the list in that namespace''s first
+                      model applies. Since: Gangway 0.2.0. Limits: up to 64 items.
                       Example: ["team-b"]'
                     example:
                     - team-b
@@ -1461,40 +1461,42 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       maxAge:
-                        description: 'MaxAge is how long a browser can cache a preflight
-                          response, in seconds. Default: 5. Example: 600'
+                        description: 'MaxAge is the number of seconds that a browser
+                          can cache a preflight response. Default: 5. Example: 600'
                         example: 600
                         format: int32
                         type: integer
                     type: object
                   drainSeconds:
                     description: 'DrainSeconds is how long a terminating Pod keeps
-                      serving before vLLM receives SIGTERM. Changing the value replaces
-                      the Pods. Since: Gangway 0.2.0. Default: 5 if vLLM has a shutdown
-                      timeout, otherwise 30. Example: 60'
+                      serving before vLLM receives SIGTERM. If you change the value,
+                      Gangway replaces the Pods. Since: Gangway 0.2.0. Default: 5
+                      if vLLM has a shutdown timeout, otherwise 30. Example: 60'
                     example: 60
                     format: int32
                     type: integer
                   fallback:
-                    description: 'Fallback is the model that serves a request if this
-                      model has no available server, fails before producing output,
-                      or cannot dequeue the request in time. Specify a name that a
-                      model or HTTPRoute in this namespace serves on the same host.
-                      This field requires Gangway''s data plane. Since: Gangway 0.6.0.
-                      Limits: up to 256 characters. Example: small'
+                    description: 'Fallback is the model that serves a request when
+                      this model cannot. The fallback applies if no server is available,
+                      the request fails before producing output, or a queue slot does
+                      not become available in time. Specify a name that a model or
+                      HTTPRoute in this namespace serves on the same host. This field
+                      requires Gangway''s data plane. Since: Gangway 0.6.0. Limits:
+                      up to 256 characters. Example: small'
                     example: small
                     maxLength: 256
                     type: string
                   holdRolloutOn:
                     description: 'HoldRolloutOn selects which errors cause Gangway
-                      to report a new revision as failing. The Deployment''s rollout
-                      continues regardless. An error counts only if an old Pod then
-                      serves the same request successfully. The `ServerErrors` value
-                      counts 500 and 502 responses, and error events before the first
-                      token. The `AllErrors` value also counts 400, 404, and 422 responses,
-                      and retries those requests once on an old Pod. Use `Never` to
-                      disable the check. This field requires Gangway''s data plane.
-                      Since: Gangway 0.7.0. Default: ServerErrors.'
+                      to report a new revision as failing. These errors do not stop
+                      the Deployment''s rollout. An error counts only if an old Pod
+                      then serves the same request successfully. With `ServerErrors`,
+                      Gangway counts 500 responses, 502 responses, and error events
+                      that precede the first token. With `AllErrors`, Gangway also
+                      counts 400, 404, and 422 responses. The Gateway retries those
+                      requests once on an old Pod. Use `Never` to disable the check.
+                      This field requires Gangway''s data plane. Since: Gangway 0.7.0.
+                      Default: ServerErrors.'
                     enum:
                     - ServerErrors
                     - AllErrors
@@ -1510,20 +1512,19 @@ spec:
                   maxDrainSeconds:
                     description: 'MaxDrainSeconds is the maximum time that a terminating
                       Pod keeps serving in-flight requests. This time includes `drainSeconds`.
-                      The image must include `python3`. Changing the value replaces
-                      the Pods. Use 0 to disable the wait. Since: Gangway 0.4.0. Default:
-                      600 if the model uses Gangway''s Gateway and `drainSeconds`
-                      is not 0, otherwise 0. Example: 1800'
+                      The image must include `python3`. If you change the value, Gangway
+                      replaces the Pods. Use 0 to disable the wait. Since: Gangway
+                      0.4.0. Default: 600 if the model uses Gangway''s Gateway and
+                      `drainSeconds` is not 0, otherwise 0. Example: 1800'
                     example: 1800
                     format: int32
                     type: integer
                   models:
-                    description: 'Models lists the values of a request''s `model`
-                      field that route the request to this object. The engine must
-                      accept these names. Objects that list different models can share
-                      a host. An object that omits this field receives all other requests
-                      for the host. Since: Gangway 0.2.0. Limits: up to 64 items.
-                      Example: ["Qwen/Qwen3-8B"]'
+                    description: 'Models lists the names that select this object in
+                      a request''s `model` field. The engine must accept these names.
+                      Objects that list different models can share a host. An object
+                      that omits this field receives all other requests for the host.
+                      Since: Gangway 0.2.0. Limits: up to 64 items. Example: ["Qwen/Qwen3-8B"]'
                     example:
                     - Qwen/Qwen3-8B
                     items:
@@ -1546,13 +1547,14 @@ spec:
                     maxLength: 63
                     type: string
                   paths:
-                    description: 'Paths lists the path prefixes to forward. All other
-                      paths are blocked. Operator paths, such as `/metrics` and `/v1/load_lora_adapter`,
-                      control or inspect the engine. Gangway''s Gateway exposes an
-                      operator path only if you list that path or `/`. The number
-                      of paths multiplied by the number of models and aliases must
-                      not exceed 128. Since: Gangway 0.3.0. Default: all paths, except
-                      operator paths on Gangway''s Gateway. Example: ["/v1"]'
+                    description: 'Paths lists the path prefixes to forward. The Gateway
+                      blocks all other paths. Operator paths, such as `/metrics` and
+                      `/v1/load_lora_adapter`, control or inspect the engine. Gangway''s
+                      Gateway exposes an operator path only if you list that path
+                      or `/`. The number of paths multiplied by the number of models
+                      and aliases must not exceed 128. Since: Gangway 0.3.0. Default:
+                      all paths, except operator paths on Gangway''s Gateway. Example:
+                      ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -1590,12 +1592,12 @@ spec:
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds enables model swapping and sets
-                          how long the model must be idle before it can be swapped
-                          out. The model yields its GPUs only to another model that
-                          also sets this field and has requests waiting. The value
-                          must not exceed `idleSeconds`. Since: Gangway 0.6.0. Limits:
-                          1 or more.'
+                        description: 'YieldSeconds is how long the model must be idle
+                          before it can be swapped out. Setting this field enables
+                          model swapping. The model yields its GPUs only to another
+                          model that also sets this field and has requests waiting.
+                          The value must not exceed `idleSeconds`. Since: Gangway
+                          0.6.0. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
@@ -1614,7 +1616,7 @@ spec:
                     properties:
                       backendRequest:
                         description: 'BackendRequest is the maximum time for a single
-                          attempt to a backend. The value must not exceed `request`.
+                          request to a backend. The value must not exceed `request`.
                           Limits: up to 32 characters. Example: 5m'
                         example: 5m
                         maxLength: 32
@@ -1629,11 +1631,10 @@ spec:
                     type: object
                   transferParams:
                     description: 'TransferParams determines whether the Gateway forwards
-                      or removes request fields that make an engine connect to another
-                      engine, such as `kv_transfer_params` and `bootstrap_host`. Use
-                      `Remove` unless a router sends the requests. This field requires
-                      Gangway''s Gateway. Since: Gangway 0.3.0. Default: Forward.
-                      Example: Remove'
+                      or removes request fields such as `kv_transfer_params` and `bootstrap_host`.
+                      These fields make an engine connect to another engine. Use `Remove`
+                      unless a router sends the requests. This field requires Gangway''s
+                      Gateway. Since: Gangway 0.3.0. Default: Forward. Example: Remove'
                     enum:
                     - Forward
                     - Remove
@@ -1684,8 +1685,8 @@ spec:
                 x-kubernetes-list-type: atomic
               initContainers:
                 description: 'InitContainers lists containers that run before vLLM
-                  starts. These containers can mount the PVC from `storage` by using
-                  the volume name `model`. Since: Gangway 0.2.0.'
+                  starts. To mount the PVC that `storage` specifies, use the volume
+                  name `model`. Since: Gangway 0.2.0.'
                 items:
                   properties:
                     args:
@@ -2447,7 +2448,8 @@ spec:
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      before the probe is considered failed. Limits: 1 or more.'
+                      after which Kubernetes considers the probe failed. Limits: 1
+                      or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -2481,9 +2483,9 @@ spec:
                 minLength: 1
                 type: string
               modelPath:
-                description: 'ModelPath is either the path to the model''s directory,
-                  in a volume or in the image, or the model''s ID on a model hub.
-                  Limits: 1 or more characters. Example: /data/models/Qwen2.5-1.5B-Instruct'
+                description: 'ModelPath is the model''s directory or its ID on a model
+                  hub. The directory can be in a volume or in the image. Limits: 1
+                  or more characters. Example: /data/models/Qwen2.5-1.5B-Instruct'
                 example: /data/models/Qwen2.5-1.5B-Instruct
                 minLength: 1
                 type: string
@@ -2501,8 +2503,8 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: 'Labels are added to the ServiceMonitor. Prometheus
-                      selects ServiceMonitors by their labels. Example: {"release":"prometheus"}'
+                    description: 'Labels are added to the ServiceMonitor. Example:
+                      {"release":"prometheus"}'
                     example:
                       release: prometheus
                     type: object
@@ -2523,8 +2525,9 @@ spec:
               podAnnotations:
                 additionalProperties:
                   type: string
-                description: 'PodAnnotations are added to the Pods. Changing the annotations
-                  replaces the Pods. Since: Gangway 0.2.0. Example: {"prometheus.io/scrape":"true"}'
+                description: 'PodAnnotations are added to the Pods. If you change
+                  the annotations, Gangway replaces the Pods. Since: Gangway 0.2.0.
+                  Example: {"prometheus.io/scrape":"true"}'
                 example:
                   prometheus.io/scrape: "true"
                 type: object
@@ -2759,7 +2762,8 @@ spec:
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      before the probe is considered failed. Limits: 1 or more.'
+                      after which Kubernetes considers the probe failed. Limits: 1
+                      or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -3117,7 +3121,8 @@ spec:
                     type: boolean
                   failureThreshold:
                     description: 'FailureThreshold is the number of consecutive failures
-                      before the probe is considered failed. Limits: 1 or more.'
+                      after which Kubernetes considers the probe failed. Limits: 1
+                      or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -4308,8 +4313,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               weights:
-                description: 'Weights configures Gangway to download the model from
-                  the Hugging Face Hub, pinned to one commit. vLLM serves the downloaded
+                description: 'Weights configures Gangway to download one commit of
+                  the model from the Hugging Face Hub. vLLM serves the downloaded
                   files instead of `modelPath`. Since: Gangway 0.4.0.'
                 properties:
                   additional:
@@ -4324,10 +4329,9 @@ spec:
                       properties:
                         include:
                           description: 'Include lists patterns for the files to download.
-                            For example, you can download only the tokenizer of a
-                            large model. Since: Gangway 0.7.0. Default: the weights
-                            in one format, plus their supporting files. Limits: up
-                            to 32 items. Example: ["*.json","*.safetensors"]'
+                            Since: Gangway 0.7.0. Default: the weights in one format,
+                            plus their supporting files. Limits: up to 32 items. Example:
+                            ["*.json","*.safetensors"]'
                           example:
                           - '*.json'
                           - '*.safetensors'
@@ -4360,10 +4364,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   claimName:
                     description: 'ClaimName is the name of a PersistentVolumeClaim
-                      that all Pods can mount. Several models can share a PVC. If
-                      you set neither `claimName` nor `hostPath`, each Pod downloads
-                      its own copy of the files. Since: Gangway 0.4.0. Limits: 1 to
-                      253 characters. Example: models'
+                      that all Pods can mount. If you set neither `claimName` nor
+                      `hostPath`, each Pod downloads its own copy of the files. Since:
+                      Gangway 0.4.0. Limits: 1 to 253 characters. Example: models'
                     example: models
                     maxLength: 253
                     minLength: 1
@@ -4378,10 +4381,10 @@ spec:
                     minLength: 1
                     type: string
                   image:
-                    description: 'Image is the container image that runs the download.
-                      The image must include `python3` and `huggingface_hub`. Since:
-                      Gangway 0.4.0. Default: the engine''s image. Limits: up to 1024
-                      characters. Example: vllm/vllm-openai:v0.36.0'
+                    description: 'Image is the container image used to download the
+                      files. The image must include `python3` and `huggingface_hub`.
+                      Since: Gangway 0.4.0. Default: the engine''s image. Limits:
+                      up to 1024 characters. Example: vllm/vllm-openai:v0.36.0'
                     example: vllm/vllm-openai:v0.36.0
                     maxLength: 1024
                     type: string
@@ -5177,8 +5180,9 @@ spec:
                         type: object
                       resources:
                         description: 'Resources sets the download container''s requests
-                          and limits. Specifying a resource here disables both its
-                          default request and its default limit. Since: Gangway 0.5.0.'
+                          and limits. If you specify a resource here, Gangway omits
+                          the default request and limit for that resource. Since:
+                          Gangway 0.5.0.'
                         properties:
                           claims:
                             description: |-
@@ -5298,9 +5302,9 @@ spec:
                     type: string
                   secretName:
                     description: 'SecretName is the name of a Secret that contains
-                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Only the
-                      download uses this Secret. Since: Gangway 0.4.0. Limits: up
-                      to 253 characters. Example: hugging-face'
+                      `HF_TOKEN` and, if you use a mirror, `HF_ENDPOINT`. Gangway
+                      uses this Secret only to download the files. Since: Gangway
+                      0.4.0. Limits: up to 253 characters. Example: hugging-face'
                     example: hugging-face
                     maxLength: 253
                     type: string
@@ -5429,9 +5433,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   standby:
-                    description: 'Standby lists the model names that the object takes
-                      over if another object in its namespace releases them. Since:
-                      Gangway 0.3.0.'
+                    description: 'Standby lists the model names that this object serves
+                      only after another object in the same namespace releases them.
+                      Since: Gangway 0.3.0.'
                     items:
                       type: string
                     type: array
@@ -5450,8 +5454,8 @@ spec:
                   properties:
                     failure:
                       description: 'Failure is set if Gangway marks the revision as
-                        failing. The revision''s Pods then receive requests only if
-                        no other Pod can serve those requests. Since: Gangway 0.7.0.'
+                        failing. The Pods of a failing revision receive a request
+                        only if no other Pod can serve it. Since: Gangway 0.7.0.'
                       properties:
                         clients:
                           description: 'Clients lists some of the affected clients.
@@ -5571,8 +5575,8 @@ spec:
                 description: ServiceName is the name of the Service, once it exists.
                 type: string
               turn:
-                description: 'Turn is the state of model swapping. This field is set
-                  only while a model that sets `yieldSeconds` is running. Since: Gangway
+                description: 'Turn is the state of model swapping. This field is present
+                  only while a model with `yieldSeconds` is running. Since: Gangway
                   0.7.0.'
                 properties:
                   placedReplicas:
@@ -5611,8 +5615,8 @@ spec:
                         description: TemplateHash identifies the Pod template.
                         type: string
                       time:
-                        description: Time is when the model last scaled up from zero
-                          or served requests, or when its Pod template last changed.
+                        description: Time is when the model last scaled up from zero,
+                          served requests, or received a new Pod template.
                         format: date-time
                         type: string
                     required:
@@ -5620,13 +5624,14 @@ spec:
                     - time
                     type: object
                   urgentReplicas:
-                    description: UrgentReplicas is the number of VLLMService replicas
-                      that are not withheld while another model is swapped in.
+                    description: UrgentReplicas is the number of Pods that a VLLMService
+                      requests even while another model is swapped in.
                     format: int32
                     type: integer
                   withheld:
                     description: Withheld lists the ServingGroups and role replicas
-                      whose Pods are not created while another model is swapped in.
+                      for which Gangway does not create Pods while another model is
+                      swapped in.
                     items:
                       type: string
                     type: array
@@ -5711,9 +5716,9 @@ spec:
                         files. Since: Gangway 0.5.0.'
                       type: string
                     image:
-                      description: 'Image is the image from the spec that Pods use
-                        to download the files when no PVC is used. Since: Gangway
-                        0.5.0.'
+                      description: 'Image is the download image from the spec. Pods
+                        use this image only if the model does not use a PVC. Since:
+                        Gangway 0.5.0.'
                       type: string
                     include:
                       description: 'Include lists the requested file patterns. Since:
@@ -5736,8 +5741,8 @@ spec:
                       type: string
                     nodes:
                       description: 'Nodes lists the nodes known to store the files
-                        in `hostPath`, most recent first. New ModelServing Pods prefer
-                        these nodes. Since: Gangway 0.5.0.'
+                        in `hostPath`, most recent first. The scheduler prefers these
+                        nodes for new ModelServing Pods. Since: Gangway 0.5.0.'
                       items:
                         type: string
                       type: array
@@ -5752,7 +5757,8 @@ spec:
                       type: string
                     secretName:
                       description: 'SecretName is the Secret that Pods use to download
-                        the files when no PVC is used. Since: Gangway 0.5.0.'
+                        the files if the model does not use a PVC. Since: Gangway
+                        0.5.0.'
                       type: string
                   required:
                   - claimName

@@ -70,8 +70,8 @@ spec:
                 properties:
                   header:
                     description: 'Header is the name of the header that carries the
-                      credential. This field is required if `type` is `Custom`, and
-                      defaults to `X-Api-Key` if `type` is `ApiKey`. Limits: up to
+                      credential. This field is required if `type` is `Custom`. If
+                      `type` is `ApiKey`, the default is `X-Api-Key`. Limits: up to
                       256 characters. Example: api-key'
                     example: api-key
                     maxLength: 256
@@ -83,8 +83,8 @@ spec:
                   key:
                     default: apiKey
                     description: 'Key is the Secret key that contains the credential.
-                      Leading and trailing whitespace is ignored. Default: apiKey.
-                      Limits: 1 to 253 characters.'
+                      Gangway ignores leading and trailing whitespace in the credential.
+                      Default: apiKey. Limits: 1 to 253 characters.'
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -98,11 +98,11 @@ spec:
                     minLength: 1
                     type: string
                   type:
-                    description: 'Type is the authentication scheme. The `Authorization`
-                      header carries a token for `Bearer`, or `USER:PASSWORD` for
-                      `Basic`. The `ApiKey` and `Custom` schemes send the credential
-                      unchanged. Default: `ApiKey` for the `anthropic` format, otherwise
-                      `Bearer`.'
+                    description: 'Type is the authentication scheme. The `Bearer`
+                      scheme sends a token in the `Authorization` header, and the
+                      `Basic` scheme sends `USER:PASSWORD`. The `ApiKey` and `Custom`
+                      schemes send the credential unchanged. Default: `ApiKey` for
+                      the `anthropic` format, otherwise `Bearer`.'
                     enum:
                     - Bearer
                     - Basic
@@ -138,9 +138,9 @@ spec:
                 minimum: 1
                 type: integer
               endpoint:
-                description: 'Endpoint is the API''s base URL, as used by the provider''s
-                  SDK. If the URL has no path, Gangway uses `/v1`. Limits: up to 2048
-                  characters. Example: https://api.anthropic.com'
+                description: 'Endpoint is the base URL that you would pass to the
+                  provider''s SDK. If the URL has no path, Gangway uses `/v1`. Limits:
+                  up to 2048 characters. Example: https://api.anthropic.com'
                 example: https://api.anthropic.com
                 maxLength: 2048
                 type: string
@@ -150,14 +150,16 @@ spec:
                   rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
               fallback:
                 description: Fallback makes the AIService the fallback backend in
-                  every route rule that references it, regardless of its weight. The
-                  AIService receives a request only if the selected backend has no
-                  available server, fails, or returns a 429 or 5xx response.
+                  every route rule that references the AIService. The backend's weight
+                  is ignored. The AIService receives a request only if the selected
+                  backend has no available server, fails, or returns a 429 or 5xx
+                  response.
                 type: boolean
               format:
                 description: Format is the provider's API format. If unset, the `anthropic`
-                  and `ollama` providers use their native formats. The host `api.openai.com`
-                  uses the `openai` format, and all other endpoints use `openai-compat`.
+                  and `ollama` providers use their native formats. For other providers,
+                  the default is `openai` if the host is `api.openai.com`, and `openai-compat`
+                  otherwise.
                 enum:
                 - openai
                 - openai-compat
@@ -223,7 +225,8 @@ spec:
                             rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
                         value:
                           description: 'Value is the field''s new value, of any type.
-                            It replaces the existing value entirely. Example: low'
+                            The new value completely replaces the existing value.
+                            Example: low'
                           example: low
                           x-kubernetes-preserve-unknown-fields: true
                       required:
@@ -239,8 +242,8 @@ spec:
               promptCache:
                 description: 'PromptCache is how long Anthropic caches prompts, unless
                   a request sets its own `cache_control` field. Cache writes cost
-                  more than regular input, and cache reads cost much less. This field
-                  applies only to the `anthropic` format. Since: Gangway 0.3.0.'
+                  more than regular input tokens, and cache reads cost less. This
+                  field applies only to the `anthropic` format. Since: Gangway 0.3.0.'
                 enum:
                 - 5m
                 - 1h
@@ -258,10 +261,11 @@ spec:
                   backoff:
                     default: 500ms
                     description: 'Backoff is the delay before the first retry. The
-                      delay doubles with each retry, up to 30 seconds. A longer `Retry-After`
-                      value from the provider takes precedence. If `Retry-After` exceeds
-                      30 seconds, the Gateway returns the provider''s response instead
-                      of retrying. Default: 500ms. Limits: up to 28 characters.'
+                      delay doubles with each retry, up to 30 seconds. If the provider''s
+                      `Retry-After` header specifies a longer delay, the Gateway uses
+                      that delay. If `Retry-After` exceeds 30 seconds, the Gateway
+                      returns the provider''s response instead of retrying. Default:
+                      500ms. Limits: up to 28 characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:

@@ -104,11 +104,12 @@ spec:
                   rule: self >= 1
               scaleDownDelay:
                 default: 5m
-                description: 'ScaleDownDelay is how long the load must stay low before
-                  the autoscaler removes replicas. The autoscaler removes at most
-                  half of the replicas within each delay period. Replicas that were
-                  added for a traffic burst are removed sooner if they are still loading
-                  when the burst ends. Default: 5m. Limits: up to 28 characters.'
+                description: 'ScaleDownDelay is how long the autoscaler waits after
+                  a sustained drop in load before removing replicas. The autoscaler
+                  removes at most half of the replicas within each delay period. If
+                  a traffic burst ends while the replicas added for it are still loading,
+                  the autoscaler removes those replicas before the delay ends. Default:
+                  5m. Limits: up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
@@ -164,9 +165,9 @@ spec:
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               schedules:
                 description: 'Schedules raises `minReplicas` at certain times, such
-                  as working hours. If schedules overlap, the highest value applies.
-                  An active schedule also scales a model up from zero and keeps it
-                  running. Since: Gangway 0.7.0. Limits: up to 32 items.'
+                  as working hours. If schedules overlap, the highest `minReplicas`
+                  value applies. An active schedule also scales a model up from zero
+                  and keeps it running. Since: Gangway 0.7.0. Limits: up to 32 items.'
                 items:
                   description: |-
                     ScheduleWindow is a weekly schedule that keeps a minimum number of replicas running.
@@ -201,8 +202,8 @@ spec:
                         rule: size(self) > 0
                     from:
                       description: 'From is the start time, as `HH:MM`. Replicas begin
-                        loading at this time. Since: Gangway 0.7.0. Limits: up to
-                        64 characters. Example: 07:30'
+                        loading the model at this time. Since: Gangway 0.7.0. Limits:
+                        up to 64 characters. Example: 07:30'
                       example: "07:30"
                       maxLength: 64
                       type: string
@@ -277,10 +278,10 @@ spec:
               targetRequests:
                 description: 'TargetRequests is the desired number of in-flight and
                   queued sequences per replica. Most requests count as one sequence.
-                  A request with several prompts, or with `n` greater than 1, counts
-                  once per completion. If unset, the target is 75% of a replica''s
-                  capacity, which leaves headroom while new replicas load. Limits:
-                  1 or more. Example: 24'
+                  A request that has several prompts or sets `n` above 1 counts as
+                  one sequence per completion. If unset, the target is 75% of a replica''s
+                  capacity, which leaves spare capacity while new replicas start.
+                  Limits: 1 or more. Example: 24'
                 example: 24
                 format: int32
                 minimum: 1
@@ -411,7 +412,7 @@ spec:
                     format: int32
                     type: integer
                   nextChange:
-                    description: 'NextChange is when the active schedule next changes,
+                    description: 'NextChange is the time of the next schedule change,
                       in RFC 3339 format. The timestamp uses the UTC offset of the
                       schedule that starts or ends at that time. This field is unset
                       if the same schedule is always active. Since: Gangway 0.7.0.'
@@ -433,8 +434,8 @@ spec:
                 format: int32
                 type: integer
               targetRequestsSource:
-                description: 'TargetRequestsSource describes where `targetRequests`
-                  comes from. Since: Gangway 0.4.0.'
+                description: 'TargetRequestsSource describes the source of the `targetRequests`
+                  value. Since: Gangway 0.4.0.'
                 type: string
             type: object
         required:

@@ -71,10 +71,10 @@ spec:
                 description: 'AllowedClients lists the only clients that can access
                   the targets. Other clients receive a 404 response and do not see
                   the models in `/v1/models`. If this policy sets `apiKeys` or `jwt`,
-                  the names refer to its clients. Otherwise, the names refer to the
-                  clients of the nearest parent policy that sets either field. If
-                  no such policy exists, all requests are rejected. Since: Gangway
-                  0.6.0. Limits: up to 1000 items. Example: ["support"]'
+                  the names refer to this policy''s clients. Otherwise, the names
+                  refer to the clients of the nearest parent policy that sets either
+                  field. If no such policy exists, the Gateway rejects all requests.
+                  Since: Gangway 0.6.0. Limits: up to 1000 items. Example: ["support"]'
                 example:
                 - support
                 items:
@@ -124,8 +124,8 @@ spec:
                       rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                   onLimit:
                     default: reject
-                    description: 'OnLimit determines whether a request that exceeds
-                      the budget is rejected or only reported. Default: reject.'
+                    description: 'OnLimit determines whether the Gateway rejects or
+                      only reports a request that exceeds the budget. Default: reject.'
                     enum:
                     - reject
                     - warn
@@ -150,9 +150,10 @@ spec:
                 - message: 'has no effect: set cost or tokens'
                   rule: has(self.cost) || has(self.tokens)
               burst:
-                description: 'Burst is a multiplier from 0.01 to 60 for the per-minute
-                  limits. For example, with a value of 1.5, a client that was idle
-                  can immediately use 1.5 times its per-minute limit. Default: 1.'
+                description: 'Burst multiplies the per-minute limits by a factor from
+                  0.01 to 60. For example, with a value of 1.5, a client that was
+                  idle can immediately use 1.5 times its per-minute limit. Default:
+                  1.'
                 type: number
                 x-kubernetes-validations:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number
@@ -187,8 +188,8 @@ spec:
                             rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                         onLimit:
                           default: reject
-                          description: 'OnLimit determines whether a request that
-                            exceeds the budget is rejected or only reported. Default:
+                          description: 'OnLimit determines whether the Gateway rejects
+                            or only reports a request that exceeds the budget. Default:
                             reject.'
                           enum:
                           - reject
@@ -218,9 +219,9 @@ spec:
                       description: 'ClaimValues maps OIDC tokens to this client. A
                         token matches if the claim specified by `clientClaim` contains
                         one of these values. If a token matches several clients, Gangway
-                        uses the first one. For a named issuer, use the form `NAME:VALUE`,
-                        which matches only that issuer''s tokens. Since: Gangway 0.5.0.
-                        Limits: 1 to 256 items. Example: ["/staff/research"]'
+                        uses the first matching client. For a named issuer, use the
+                        form `NAME:VALUE`, which matches only that issuer''s tokens.
+                        Since: Gangway 0.5.0. Limits: 1 to 256 items. Example: ["/staff/research"]'
                       example:
                       - /staff/research
                       items:
@@ -311,8 +312,8 @@ spec:
                             rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                         onLimit:
                           default: reject
-                          description: 'OnLimit determines whether a request that
-                            exceeds the budget is rejected or only reported. Default:
+                          description: 'OnLimit determines whether the Gateway rejects
+                            or only reports a request that exceeds the budget. Default:
                             reject.'
                           enum:
                           - reject
@@ -341,10 +342,10 @@ spec:
                     userHeader:
                       description: 'UserHeader is the header that an application,
                         such as a chat UI, uses to identify each request''s user.
-                        The header is honored only for this policy''s API keys that
-                        were created with `--for-users`. The header is not forwarded
-                        to the engine. Since: Gangway 0.7.0. Limits: up to 128 characters.
-                        Example: X-OpenWebUI-User-Email'
+                        The Gateway accepts the header only with API keys that you
+                        created for this policy by using `--for-users`. The Gateway
+                        does not forward the header to the engine. Since: Gangway
+                        0.7.0. Limits: up to 128 characters. Example: X-OpenWebUI-User-Email'
                       example: X-OpenWebUI-User-Email
                       maxLength: 128
                       type: string
@@ -427,10 +428,10 @@ spec:
                       type: string
                     clientClaim:
                       default: sub
-                      description: 'ClientClaim is the claim that is matched against
-                        each client''s `claimValues`. The claim can contain a string
-                        or a list of strings. Default: sub. Limits: 1 to 256 characters.
-                        Example: groups'
+                      description: 'ClientClaim is the claim that Gangway compares
+                        with each client''s `claimValues` list. The claim can contain
+                        a string or a list of strings. Default: sub. Limits: 1 to
+                        256 characters. Example: groups'
                       example: groups
                       maxLength: 256
                       minLength: 1
@@ -449,9 +450,8 @@ spec:
                     jwksURL:
                       description: 'JWKSURL is the URL of the issuer''s signing keys.
                         Set this field if the issuer does not publish a discovery
-                        document under its URL, as is the case for AD FS access tokens.
-                        Since: Gangway 0.6.0. Limits: up to 512 characters. Example:
-                        https://login.example.com/adfs/discovery/keys'
+                        document under its URL. Since: Gangway 0.6.0. Limits: up to
+                        512 characters. Example: https://login.example.com/adfs/discovery/keys'
                       example: https://login.example.com/adfs/discovery/keys
                       maxLength: 512
                       type: string
@@ -474,8 +474,8 @@ spec:
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     service:
                       description: Service references the Service from which Gangway
-                        fetches the issuer's signing keys, instead of using the host
-                        in `jwksURL` or `issuer`.
+                        fetches the issuer's signing keys. The Service overrides the
+                        host in `jwksURL` or `issuer`.
                       properties:
                         name:
                           description: 'Name is the name of the Service. Limits: up
@@ -501,8 +501,8 @@ spec:
                           type: integer
                         scheme:
                           description: Scheme is the protocol that the port uses.
-                            If unset, Gangway uses the scheme of `jwksURL`, or the
-                            scheme of `issuer` if `jwksURL` is also unset.
+                            If unset, Gangway uses the scheme of `jwksURL`. If both
+                            fields are unset, Gangway uses the scheme of `issuer`.
                           enum:
                           - http
                           - https
@@ -551,16 +551,16 @@ spec:
                 description: 'MaxOpenRequests is the maximum number of in-flight and
                   queued inference requests for each client, model, or user, depending
                   on `scope`. Each proxy Pod enforces the limit separately. The `onLimit`
-                  field determines what happens to additional requests. Since: Gangway
-                  0.3.0. Limits: 1 or more.'
+                  field determines how the Gateway handles additional requests. Since:
+                  Gangway 0.3.0. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
               onLimit:
                 default: reject
-                description: 'OnLimit determines whether a request that exceeds a
-                  limit is rejected with a 429 response, queued, or only reported.
-                  Default: reject.'
+                description: 'OnLimit determines how the Gateway handles a request
+                  that exceeds a limit: return a 429 response, queue the request,
+                  or only report it. Default: reject.'
                 enum:
                 - reject
                 - queue
@@ -615,7 +615,7 @@ spec:
                         the model or AIService, not the model name that clients send
                         in requests. The price applies to all of the model''s names,
                         aliases, and adapters. An entry in the form `NAME` matches
-                        in every namespace, but an entry in the form `NAMESPACE/NAME`
+                        models in every namespace. An entry in the form `NAMESPACE/NAME`
                         takes precedence. Limits: 1 to 317 characters. Example: coder'
                       example: coder
                       maxLength: 317
@@ -647,8 +647,8 @@ spec:
                 description: 'Priority determines which waiting requests a model serves
                   first. Higher values take precedence. If several of a route''s policies
                   set a client''s priority, the lowest value applies. If no policy
-                  sets one, the priority is 0. Since: Gangway 0.3.0. Limits: -1000
-                  to 1000.'
+                  sets a priority, the default is 0. Since: Gangway 0.3.0. Limits:
+                  -1000 to 1000.'
                 format: int32
                 maximum: 1000
                 minimum: -1000
@@ -679,9 +679,9 @@ spec:
                 minimum: 1
                 type: integer
               reservedOutputTokens:
-                description: 'ReservedOutputTokens is the number of tokens that each
-                  completion reserves against the limits, unless the request sets
-                  a lower maximum. Default: 4096. Limits: 1 or more.'
+                description: 'ReservedOutputTokens is the number of tokens that the
+                  Gateway reserves for each completion, unless the request sets a
+                  lower maximum. Default: 4096. Limits: 1 or more.'
                 format: int32
                 minimum: 1
                 type: integer
@@ -689,8 +689,8 @@ spec:
                 default: apiKey
                 description: 'Scope determines whether limits apply per client, per
                   model, or per end user of a client. If none of a route''s policies
-                  sets `apiKeys` or `jwt`, all requests count as coming from one client.
-                  Default: apiKey.'
+                  sets `apiKeys` or `jwt`, the Gateway attributes all requests to
+                  one client. Default: apiKey.'
                 enum:
                 - apiKey
                 - model
@@ -774,9 +774,9 @@ spec:
                 minimum: 1
                 type: integer
               usage:
-                description: 'Usage records each client''s usage per model if you
-                  set this field to `{}`. Setting `prices` or a budget also enables
-                  usage recording. Since: Gangway 0.5.0.'
+                description: 'Usage enables usage recording for each client and model
+                  when set to `{}`. Setting `prices` or a budget also enables usage
+                  recording. Since: Gangway 0.5.0.'
                 type: object
               userBudget:
                 description: 'UserBudget limits each user''s daily or monthly usage.
@@ -799,8 +799,8 @@ spec:
                       rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                   onLimit:
                     default: reject
-                    description: 'OnLimit determines whether a request that exceeds
-                      the budget is rejected or only reported. Default: reject.'
+                    description: 'OnLimit determines whether the Gateway rejects or
+                      only reports a request that exceeds the budget. Default: reject.'
                     enum:
                     - reject
                     - warn
