@@ -160,7 +160,7 @@ func visibleConditions(o *unstructured.Unstructured) (conditions []map[string]an
 		conditions = conditionsOf(o)
 	}
 	isStorage := func(condition map[string]any) bool {
-		// After a schedule has ended, its name exists only in this message.
+		// This condition also stores state: after a schedule has ended, its name exists only in the message.
 		namesEndedSchedule := condition["type"] == windowCondition && condition["status"] == "False"
 		return namesEndedSchedule || strings.HasPrefix(condition["message"].(string), "{")
 	}

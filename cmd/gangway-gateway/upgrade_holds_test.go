@@ -108,7 +108,7 @@ func TestRecordHeldRollouts(t *testing.T) {
 // beginRollout creates a model with one Ready Pod of each version. The rollout then waits for minReadySeconds.
 func (c modelCluster) beginRollout(t *testing.T, model string) {
 	t.Helper()
-	const minReady = 10 * time.Minute
+	const minReady = 10 * time.Minute // The same as minReadySeconds in the patch below.
 	c.addModel(t, model, model, "holdRolloutOn: AllErrors")
 	c.runReplica(t, model, 0, oldVersionAddress, time.Now().Add(-minReady))
 	c.awaitCondition(t, model, workloadv1alpha1.ConditionReady, "")

@@ -37,7 +37,7 @@ func TestUpgradeKeepsFailedStartupsAndWithheldReplicas(t *testing.T) {
 		c.expectRecordedStatus(t, "crashed-once", "turn")
 		c.expectRecordedStatus(t, "wide", "turn")
 
-		// The withheld replica returns once the swap is complete.
+		// Complete the swap, so that "wide" gets its withheld replica back. That is checked below.
 		c.endPod(t, "idle")
 		c.runPod(t, "urgent", modelAddress)
 
