@@ -47,7 +47,9 @@ def _traces(text: str) -> list[Path]:
 
 
 def _arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="make bench-routers", usage="see docs/performance.md#comparison-with-other-routers")
+    parser = argparse.ArgumentParser(
+        prog="make bench-routers", usage="see docs/performance.md#comparison-with-other-routers"
+    )
     parser.add_argument("--trace", type=_traces, default="")
     parser.add_argument("--routers", type=lambda text: _selection(NAMES, text), default="")
     scenarios = list(dict.fromkeys(scenario.name for scenario in SCENARIOS))
