@@ -7,8 +7,8 @@ import (
 
 var injections = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: prefix + "pod_injections_total",
-	Help: "Number of Pods created, by Pod webhook result: `Injected`, `NotCalled`, or `Failed`. For `NotCalled` and `Failed`, " +
-		"the manager sets the scheduling fields.",
+	Help: "Number of created Pods that were meant for the Pod webhook, by result: `Injected`, `NotCalled`, or `Failed`. " +
+		"For `NotCalled` and `Failed`, the manager sets the scheduling fields.",
 }, []string{"result"})
 
 func init() { crmetrics.Registry.MustRegister(injections) }

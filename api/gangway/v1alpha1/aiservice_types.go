@@ -110,8 +110,8 @@ type AIServiceSpec struct {
 	// +optional
 	Fallback bool `json:"fallback,omitempty"`
 
-	// DefaultMaxTokens is the output token limit for requests that do not set one. The `anthropic` format requires such
-	// a limit.
+	// DefaultMaxTokens is the output token limit for requests that do not set one. You can set this field only for the
+	// `anthropic` format, which requires such a limit.
 	// Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

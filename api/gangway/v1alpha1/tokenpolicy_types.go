@@ -107,8 +107,9 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:Minimum=1
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 
-	// Burst multiplies the per-minute limits by a factor from 0.01 to 60. For example, with a value of 1.5, a client that
-	// was idle can immediately use 1.5 times its per-minute limit.
+	// Burst is how much a client can use at once, as a multiple of the per-minute limits, from 0.01 to 60. For example,
+	// with a value of 1.5, a client that was idle can immediately use 1.5 times its per-minute limit. This field does not
+	// change the sustained rate.
 	// Default: 1.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self >= 0.01 && self <= 60.0",message="must be a factor from 0.01 to 60, such as 1.5, not a number of tokens"

@@ -45,7 +45,7 @@ type ModelServingStatus struct {
 	UpdateRevision string `json:"updateRevision,omitempty"`
 
 	// FallbackRevision is the name of the ControllerRevision that Gangway uses for recovery and scaling while the
-	// update revision is unproven. A revision is unproven until it has served successfully.
+	// update revision is unproven. A revision is unproven until it has served for `minReadySeconds`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
@@ -455,7 +455,7 @@ type DrainStatus struct {
 	// Node is the name of the node.
 	Node string `json:"node"`
 
-	// Pods lists the Pods that are being evicted from the node.
+	// Pods lists the model's Pods that were on the node during the drain.
 	// +listType=atomic
 	Pods []string `json:"pods"`
 

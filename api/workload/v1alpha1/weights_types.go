@@ -112,7 +112,8 @@ type AdditionalWeights struct {
 	Include []string `json:"include,omitempty"`
 }
 
-// WeightsJobPod customizes the download Pod. The Pod inherits its other settings from the engine's Pods.
+// WeightsJobPod customizes the download Pod. The Pod also inherits some settings from the engine's Pods, such as the
+// node selector and tolerations.
 type WeightsJobPod struct {
 	// Labels are added to the download Pod and its Job.
 	// Since: Gangway 0.5.0.

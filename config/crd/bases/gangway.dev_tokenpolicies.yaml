@@ -150,10 +150,11 @@ spec:
                 - message: 'has no effect: set cost or tokens'
                   rule: has(self.cost) || has(self.tokens)
               burst:
-                description: 'Burst multiplies the per-minute limits by a factor from
-                  0.01 to 60. For example, with a value of 1.5, a client that was
-                  idle can immediately use 1.5 times its per-minute limit. Default:
-                  1.'
+                description: 'Burst is how much a client can use at once, as a multiple
+                  of the per-minute limits, from 0.01 to 60. For example, with a value
+                  of 1.5, a client that was idle can immediately use 1.5 times its
+                  per-minute limit. This field does not change the sustained rate.
+                  Default: 1.'
                 type: number
                 x-kubernetes-validations:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number

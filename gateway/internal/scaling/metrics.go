@@ -23,7 +23,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		requests: gauge("requests", "Number of open and queued requests that a ModelAutoscaler observes."),
 		desired:  gauge("desired_replicas", "Number of replicas that a ModelAutoscaler requests."),
 		serving:  gauge("serving_replicas", "Number of serving replicas in a ModelAutoscaler's target."),
-		ready:    gauge("ready", "Equals 1 if a ModelAutoscaler can scale its target, and 0 otherwise."),
+		ready:    gauge("ready", "Equals 1 if a ModelAutoscaler's `Ready` condition is true, and 0 otherwise."),
 		atMax: gauge("at_max_replicas", "Equals 1 if the load required more than `maxReplicas` replicas during the last "+
 			"`scaleDownDelay` period, and 0 otherwise."),
 		unschedulable: gauge("unschedulable", "Equals 1 if a ModelAutoscaler stopped scaling up because the requested replicas "+

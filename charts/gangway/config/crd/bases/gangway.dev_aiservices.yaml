@@ -132,8 +132,9 @@ spec:
                 type: string
               defaultMaxTokens:
                 description: 'DefaultMaxTokens is the output token limit for requests
-                  that do not set one. The `anthropic` format requires such a limit.
-                  Default: 4096. Limits: 1 or more.'
+                  that do not set one. You can set this field only for the `anthropic`
+                  format, which requires such a limit. Default: 4096. Limits: 1 or
+                  more.'
                 format: int32
                 minimum: 1
                 type: integer

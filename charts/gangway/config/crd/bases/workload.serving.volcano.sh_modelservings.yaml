@@ -9800,8 +9800,8 @@ spec:
                       description: Node is the name of the node.
                       type: string
                     pods:
-                      description: Pods lists the Pods that are being evicted from
-                        the node.
+                      description: Pods lists the model's Pods that were on the node
+                        during the drain.
                       items:
                         type: string
                       type: array
@@ -9942,7 +9942,7 @@ spec:
               fallbackRevision:
                 description: 'FallbackRevision is the name of the ControllerRevision
                   that Gangway uses for recovery and scaling while the update revision
-                  is unproven. A revision is unproven until it has served successfully.
+                  is unproven. A revision is unproven until it has served for `minReadySeconds`.
                   Since: Gangway 0.2.0.'
                 type: string
               groups:
