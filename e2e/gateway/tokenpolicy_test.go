@@ -50,7 +50,7 @@ func TestTokenPolicyWithLlamaCpp(t *testing.T) {
 	create(t, keys)
 	g.awaitStatus(t, "alice", http.StatusOK)
 	g.awaitStatus(t, "stranger", http.StatusUnauthorized)
-	g.awaitMessage(t, "all data planes together")
+	g.awaitMessage(t, "across all proxy Pods")
 
 	t.Run("counts are those of the server", g.testCounts)
 	t.Run("the client backs off", g.testBackOff)

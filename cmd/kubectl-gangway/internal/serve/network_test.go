@@ -57,7 +57,7 @@ func TestServeBehindSquid(t *testing.T) {
 	w.must(gangwaytesting.Equal([]string{"proxy", proxy.URL, mount.MountPath + "/ca.crt"},
 		[]string{ms.Spec.Weights.SecretName, variables["HTTPS_PROXY"], variables["SSL_CERT_FILE"]}))
 
-	w.serve(flags...).fails("the proxy " + strings.TrimPrefix(proxy.URL, "http://") + " fails: Proxy Authentication Required")
+	w.serve(flags...).fails("the proxy " + strings.TrimPrefix(proxy.URL, "http://") + " failed: Proxy Authentication Required")
 
 	t.Setenv("HTTPS_PROXY", proxy.URLWithPassword())
 	w.serve(qwen, "--dry-run", "--ca-bundle=company-ca/root.pem").succeeds().lacks(password, "HTTPS_PROXY")
