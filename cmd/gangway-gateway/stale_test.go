@@ -93,7 +93,7 @@ func TestDataPlanesKeepTheirConfigurationWhileNoReplicaIsFresh(t *testing.T) {
 					reaches(older.metrics, "gangway_gateway_stale_seconds", 20)(ctx),
 					reaches(plane.admin, "gangway_proxy_control_plane_disconnected_seconds", 20)(ctx))
 			})
-			if err := older.ready(t.Context()); err == nil || !strings.Contains(err.Error(), "lost the API server") {
+			if err := older.ready(t.Context()); err == nil || !strings.Contains(err.Error(), "lost its connection to the API server") {
 				t.Errorf("/readyz gives %v, want the reason", err)
 			}
 

@@ -58,7 +58,7 @@ func BenchmarkGPUs(b *testing.B) {
 				})
 			}
 			measure(".compute.internal", nodes, "gpus", "-o", "wide")
-			measure("but scattered", 1, "why", "vllm/large", "-n", "team-0")
+			measure("capacity is fragmented", 1, "why", "vllm/large", "-n", "team-0")
 		})
 	}
 }

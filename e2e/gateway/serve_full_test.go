@@ -72,7 +72,7 @@ func TestServeChangesAModelOnAFullNode(t *testing.T) {
 	const change = "s3://models/first --context-length=1024 --overwrite"
 	before := generation()
 	serve(change+" --dry-run", 0, "note: ms/first was not changed", "maxSurge: 1")
-	serve(change, 1, "would wait for GPUs", "ms/second holds 1", "add --allow-downtime")
+	serve(change, 1, "would wait for GPUs", "ms/second is using 1", "add --allow-downtime")
 	if generation() != before {
 		t.Error("the refused change was written")
 	}
