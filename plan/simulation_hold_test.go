@@ -34,10 +34,8 @@ func (sim *simulation) isHeld() bool {
 }
 
 // failsRequests reports whether a pass knows that the version of a Pod fails requests.
-func (p *pass) failsRequests(pod *corev1.Pod) bool { return hasFailedVersion(&p.plan.Status, pod) }
-
-func hasFailedVersion(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
-	return slices.ContainsFunc(st.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
+func (p *pass) failsRequests(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
 		selector, err := labels.Parse(e.PodSelector)
 		return err == nil && e.Failure != nil && selector.Matches(labels.Set(pod.Labels))
 	})

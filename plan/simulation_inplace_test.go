@@ -3,11 +3,9 @@ package plan_test
 import (
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -91,7 +89,7 @@ func (sim *simulation) recordUpdates(p *pass) {
 	ms := p.snapshot.ModelServing
 	for _, pod := range p.snapshot.Pods {
 		u, was := updateOf(&p.plan.Status, pod), updateOf(&ms.Status, pod)
-		if was != nil && p.startedAt.Sub(was.Time.Time) >= time.Duration(ptr.Deref(ms.Spec.RolloutStrategy.ProgressDeadlineSeconds, 1800))*time.Second && u != nil {
+		if was != nil && p.startedAt.Sub(was.Time.Time) >= progressDeadline(&ms.Spec) && u != nil {
 			sim.noFaults = false
 			sim.markFailed(pod)
 			sim.recordFailure(pod, true)
@@ -105,7 +103,7 @@ func (sim *simulation) recordUpdates(p *pass) {
 		switch _, partition, _ := budget(&ms.Spec); {
 		case isPaused(&ms.Spec), !byRole(&ms.Spec) && groupOf(pod) < partition:
 			sim.violate("protected Pod %s is updated in place", pod.Name)
-		case byRole(&ms.Spec) && p.availability[unitOf(pod)]:
+		case byRole(&ms.Spec) && p.availability[unitOf(pod)] && !exceptUnblocking.Applies(sim.unblocksRollout(p, pod)):
 			sim.checkRoleBudget(p.newDecision("Rollout"), pod)
 		}
 	}

@@ -107,10 +107,11 @@ type decision struct {
 	snapshot *state.Snapshot
 	// planned is the status of that pass.
 	planned *workloadv1alpha1.ModelServingStatus
+	pass    *pass
 }
 
 func (p *pass) newDecision(why string) decision {
-	return decision{why, &p.snapshot.ModelServing.Spec, p.availability, p.plan.Status.UpdateRevision, &p.snapshot, &p.plan.Status}
+	return decision{why, &p.snapshot.ModelServing.Spec, p.availability, p.plan.Status.UpdateRevision, &p.snapshot, &p.plan.Status, p}
 }
 
 // isRepair reports whether a rollout decided to delete a Pod while the model was down. If the group got requests, it
@@ -212,7 +213,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)
 		case !byRole(d.spec) && !sim.isOutdated(groupOf(pod), d.update) && !d.abandonsUpdate(group):
 			sim.violate("the rollout deletes Pod %s, though its whole group has revision %s", pod.Name, d.update)
-		case hasFailedVersion(d.planned, pod): // No budget keeps it at a standstill.
+		case exceptUnblocking.Applies(sim.unblocksRollout(d.pass, pod)):
 		case !a.IfUnchanged && sim.isRepair(d, pod):
 		case finish && d.snapshot.ModelServing.Generation != sim.modelServing().Generation: // Later steps had other limits.
 		case hasRestarted(d.snapshot.Pods, groupOf(pod)): // The rollout may have taken the place of a recovery.
@@ -324,9 +325,7 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 		}
 		// Replicas without room are no part of the budget.
 		fit := replicas
-		if sim.gpus > 0 || slices.ContainsFunc(d.snapshot.ModelServing.Status.Conditions, func(c metav1.Condition) bool {
-			return c.Reason == workloadv1alpha1.ReasonQuotaExceeded
-		}) {
+		if sim.gpus > 0 || isOverQuota(&d.snapshot.ModelServing.Status) {
 			fit = min(fit, sim.scheduledReplicas(d.snapshot.Pods, groupOf(pod))[role])
 		}
 		if left < fit-maxUnavailable && !sim.isStranded(d.snapshot, d.planned, pod) {
@@ -337,6 +336,10 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 			sim.violate("the rollout deletes role replica %s, below the partition %d", id, p)
 		}
 	}
+}
+
+func isOverQuota(st *workloadv1alpha1.ModelServingStatus) bool {
+	return slices.ContainsFunc(st.Conditions, func(c metav1.Condition) bool { return c.Reason == workloadv1alpha1.ReasonQuotaExceeded })
 }
 
 // checkCreatePod checks a creation against the state of the cluster just before it.

@@ -146,7 +146,7 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	isUnprotected := func(pod *corev1.Pod) bool {
 		reason := removalOf(&p.plan.Status, pod).Reason
-		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod) || p.failsRequests(pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
+		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod) || sim.unblocksRollout(p, pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
 	before, after := sim.workingUnits(p, pool, healed, isUnprotected), sim.workingUnits(p, pool, healed, stops)

@@ -55,8 +55,8 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
-		losesFailingPod := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == g && removed(pod) && p.failsRequests(pod) })
-		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g) || losesFailingPod
+		unblocks := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == g && removed(pod) && sim.unblocksRollout(p, pod) })
+		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g) || unblocks
 		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && hasWantedRole(&ms.Spec, p.snapshot.Pods, g) {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}

@@ -116,14 +116,7 @@ func (sim *simulation) versionsOf(pool unitPool, all []*corev1.Pod, st *workload
 
 // checkSpread checks a plan against the Pods that it could see.
 func (sim *simulation) checkSpread(p *pass) {
-	ms, planned := p.snapshot.ModelServing, slices.Clone(p.snapshot.Pods)
-	for _, s := range p.plan.Sequences {
-		for _, a := range slices.Concat(s.Stages...) {
-			if pod, ok := a.Object.(*corev1.Pod); ok && a.Verb == action.Create {
-				planned = append(planned, pod)
-			}
-		}
-	}
+	ms, planned := p.snapshot.ModelServing, slices.Concat(p.snapshot.Pods, p.plannedPods())
 	for _, pool := range sim.poolsOf(p) {
 		before, after := sim.versionsOf(pool, p.snapshot.Pods, &ms.Status), sim.versionsOf(pool, planned, &p.plan.Status)
 		sim.accept(p, pool, slices.Collect(maps.Values(before)))

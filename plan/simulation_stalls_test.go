@@ -1,0 +1,84 @@
+package plan_test
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/plan/action"
+)
+
+// After an edit or an undo, a rollout replaces the Pods that fail requests within maxUnavailable, because they may still serve most
+// requests. Only if the rollout stalls does Gangway ignore the budget, and it then takes one unit at a time (docs/held-rollouts.md).
+var exceptUnblocking = exceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
+
+// unblocksRollout reports whether a pass may stop a Pod regardless of maxUnavailable.
+func (sim *simulation) unblocksRollout(p *pass, pod *corev1.Pod) bool {
+	ms, planned := p.snapshot.ModelServing, &p.plan.Status
+	inUnit := func(other *corev1.Pod) bool {
+		return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || unitOf(other) == unitOf(pod))
+	}
+	failsRequests := slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return inUnit(other) && p.failsRequests(other) })
+	if !failsRequests || meta.IsStatusConditionTrue(planned.Conditions, workloadv1alpha1.ConditionRolloutStalled) {
+		return false
+	}
+	freesCapacity := func(other *corev1.Pod) bool {
+		return other.Spec.NodeName != "" && (other.DeletionTimestamp != nil || !inUnit(other) && isStopping(planned, other))
+	}
+	return !slices.ContainsFunc(p.snapshot.Pods, freesCapacity) && !sim.expectsCapacity(p)
+}
+
+// expectsCapacity reports whether some role replica needs only time in order to count toward a budget.
+func (sim *simulation) expectsCapacity(p *pass) bool {
+	if len(p.plannedPods()) > 0 && !isOverQuota(&p.snapshot.ModelServing.Status) {
+		return true
+	}
+	isStuck := func(pod *corev1.Pod) bool { return !isReady(pod) && !sim.isStarting(p, pod) }
+	isPending := func(pod *corev1.Pod) bool { return !isReady(pod) || p.isFresh(pod) }
+	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
+		for _, r := range replicas {
+			if sim.isWhole(r) && slices.ContainsFunc(r.pods, isPending) && !slices.ContainsFunc(r.pods, isStuck) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isStarting reports whether a Pod has not been Ready yet, and nothing suggests that it never will be.
+func (sim *simulation) isStarting(p *pass, pod *corev1.Pod) bool {
+	isUnschedulable := pod.Spec.NodeName == "" && len(pod.Status.Conditions) > 0
+	hasRun := sim.hasBeenReady[pod.UID] || slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 })
+	isLate := p.startedAt.Sub(pod.CreationTimestamp.Time) >= progressDeadline(&p.snapshot.ModelServing.Spec)
+	return !isUnschedulable && !hasRun && !isLate && !hasBrokenImage(pod) && pod.Status.Phase != corev1.PodFailed
+}
+
+// isFresh reports whether a Pod has been Ready for less than minReadySeconds.
+func (p *pass) isFresh(pod *corev1.Pod) bool {
+	minReady := time.Duration(p.snapshot.ModelServing.Spec.MinReadySeconds) * time.Second
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue && p.startedAt.Sub(c.LastTransitionTime.Time) < minReady
+	})
+}
+
+// plannedPods returns the Pods that a pass is going to create.
+func (p *pass) plannedPods() (all []*corev1.Pod) {
+	for _, s := range p.plan.Sequences {
+		for _, a := range slices.Concat(s.Stages...) {
+			if pod, ok := a.Object.(*corev1.Pod); ok && a.Verb == action.Create {
+				all = append(all, pod)
+			}
+		}
+	}
+	return all
+}
+
+func progressDeadline(spec *workloadv1alpha1.ModelServingSpec) time.Duration {
+	strategy := ptr.Deref(spec.RolloutStrategy, workloadv1alpha1.RolloutStrategy{})
+	return time.Duration(ptr.Deref(strategy.ProgressDeadlineSeconds, 1800)) * time.Second
+}
