@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -150,7 +151,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}
 	for _, name := range s.MissingRevisions() {
-		if rev, ok := m.sim.stores[revisions].objects[name].(*appsv1.ControllerRevision); ok && controlledBy(rev, ms.UID) {
+		if rev, _ := naming.FindRevision(ms, name, m.sim.getRevision); rev != nil {
 			s.Revisions = append(s.Revisions, rev)
 		}
 	}

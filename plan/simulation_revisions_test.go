@@ -69,6 +69,12 @@ func (sim *simulation) damageRevision(how, hash string) {
 	}
 }
 
+// getRevision reads a ControllerRevision from the API server. It returns nil if there is none.
+func (sim *simulation) getRevision(name string) (*appsv1.ControllerRevision, error) {
+	rev, _ := sim.stores[revisions].objects[name].(*appsv1.ControllerRevision)
+	return rev, nil
+}
+
 // hashOf returns the hash in the name of a ControllerRevision.
 func hashOf(revision string) string { return names.RevisionHash(modelServingName, revision) }
 
@@ -109,7 +115,8 @@ func (sim *simulation) repairRevisions(keep string) {
 }
 
 // createRevision does what controllers/apply does to create a ControllerRevision: when an object of another
-// owner has the name, it uses another name with the same hash.
+// owner has the name, it uses another name with the same hash. A revision that was rebuilt from Pods has the
+// number 0, and yields to the original.
 func (sim *simulation) createRevision(wanted *appsv1.ControllerRevision, owner types.UID) response {
 	rev := wanted.DeepCopy()
 	for n := 1; ; n++ {
@@ -123,7 +130,7 @@ func (sim *simulation) createRevision(wanted *appsv1.ControllerRevision, owner t
 			continue
 		case current.DeletionTimestamp != nil:
 			return response{action.Transient, fmt.Sprintf("ControllerRevision %q is still terminating", current.Name)}
-		case !revision.Equal(current, wanted):
+		case wanted.Revision != 0 && !revision.Equal(current, wanted):
 			return response{action.HashCollision, fmt.Sprintf("ControllerRevision %q holds other content", current.Name)}
 		}
 		if restored := revision.RestoreLabels(modelServingName, current); restored != current {

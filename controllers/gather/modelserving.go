@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -118,14 +119,20 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 // may have removed the label that the cache selects by. Without them, protected groups could not be
 // recreated.
 func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapshot, missing []string) error {
-	for _, name := range missing {
+	get := func(name string) (*appsv1.ControllerRevision, error) {
 		rev := &appsv1.ControllerRevision{}
 		err := g.Live.Get(ctx, client.ObjectKey{Namespace: s.ModelServing.Namespace, Name: name}, rev)
-		switch {
-		case apierrors.IsNotFound(err):
-		case err != nil:
+		if err != nil {
+			return nil, client.IgnoreNotFound(err)
+		}
+		return rev, nil
+	}
+	for _, name := range missing {
+		rev, err := naming.FindRevision(s.ModelServing, name, get)
+		if err != nil {
 			return fmt.Errorf("get ControllerRevision %q: %w", name, err)
-		case metav1.IsControlledBy(rev, s.ModelServing):
+		}
+		if rev != nil {
 			s.Revisions = append(s.Revisions, rev)
 		}
 	}

@@ -43,7 +43,7 @@ func Revision(modelServing, hash string) string {
 // AlternativeRevision returns the n-th name to try when an object of another owner has the name of a
 // ControllerRevision. The hash in it is the same.
 func AlternativeRevision(name string, n int) string {
-	return name + "-" + strconv.Itoa(n)
+	return naming.AlternativeRevision(name, n)
 }
 
 // RevisionHash returns the hash in the name of a ControllerRevision.
