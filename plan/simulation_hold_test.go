@@ -41,6 +41,16 @@ func (p *pass) failsRequests(pod *corev1.Pod) bool {
 	})
 }
 
+// wasRemoving reports whether an earlier pass began to remove a Pod. It is false if this pass cancels the removal, as a hold does.
+func (p *pass) wasRemoving(pod *corev1.Pod) bool {
+	return isRemoving(&p.snapshot.ModelServing.Status, pod) && isRemoving(&p.plan.Status, pod)
+}
+
+// wasStopping is like wasRemoving, but also covers in-place updates.
+func (p *pass) wasStopping(pod *corev1.Pod) bool {
+	return isStopping(&p.snapshot.ModelServing.Status, pod) && isStopping(&p.plan.Status, pod)
+}
+
 // The steps of the scripts below, which are separated by semicolons.
 const (
 	withSurge = "set SURGE 1; set UNAVAILABLE 0; "

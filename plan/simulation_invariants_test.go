@@ -187,6 +187,10 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			// A frozen engine is Ready, but its loss is a fault, like a crash.
 			hangs := sim.isReplicaFrozen(d.snapshot.Pods, pod)
 			acc.replicas[id].wasUnavailable = !d.availability[group+"/"+id] || hangs
+			acc.replicas[id].strandedBy = nil
+			if sim.isStranded(d.snapshot, d.planned, pod) {
+				acc.replicas[id].strandedBy = d.pass
+			}
 		}
 		if _, partition, _ := budget(d.spec); d.reason == "ScaleDown" || d.reason == "Quota" || (d.reason == "Rollout" && groupOf(pod) >= partition) {
 			// The next Pods of the group may have another revision.
@@ -319,7 +323,9 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 		left := 0
 		for other, ra := range a.replicas {
 			of, _, _ := strings.Cut(other, "-")
-			if other != id && of == role && (ra.available || ra.cause == "fault") {
+			// A replica can drain for so long that a later step strands the others. That step is checked against the budget for groups.
+			strandedLater := ra.strandedBy != nil && ra.strandedBy != d.pass && d.availability[originalLabel(pod, names.LabelGroup)+"/"+other]
+			if other != id && of == role && (ra.available || ra.cause == "fault" || strandedLater) {
 				left++
 			}
 		}

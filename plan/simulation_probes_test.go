@@ -89,7 +89,7 @@ func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
 // workingUnits returns the groups that serve or, for the pool of a role, its whole replicas.
 func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[member]bool {
 	ms, working := p.snapshot.ModelServing, map[member]bool{}
-	isGone := func(pod *corev1.Pod) bool { return isStopping(&ms.Status, pod) || gone(pod) }
+	isGone := func(pod *corev1.Pod) bool { return p.wasStopping(pod) || gone(pod) }
 	if pool.role == "" {
 		for g := range sim.capacityOf(ms, all, isGone).serving {
 			working[member{0, g}] = true

@@ -44,7 +44,7 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		})
 	}
 	isUseless := func(pod *corev1.Pod) bool {
-		return isRemoving(&ms.Status, pod) || p.surveyed(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
+		return p.wasRemoving(pod) || p.surveyed(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
 	}
 	isUselessOrScaledDown := func(pod *corev1.Pod) bool { return isUseless(pod) || reasonFor(pod) == "ScaleDown" }
 	sim.checkScaleDown(p, sim.capacityOf(ms, p.snapshot.Pods, isUseless), sim.capacityOf(ms, p.snapshot.Pods, isUselessOrScaledDown))

@@ -51,6 +51,8 @@ type replicaRecord struct {
 	available      bool
 	cause          string
 	wasUnavailable bool
+	// strandedBy is the pass that decided its last deletion, if the replica had no partner left at that point.
+	strandedBy *pass
 }
 
 // roleReplicaPods are the existing Pods of one role replica.
