@@ -116,7 +116,7 @@ func TestNodesThatGoAway(t *testing.T) {
 func playSteps(t *testing.T, script string) *simulation {
 	t.Helper()
 	steps := strings.Split(script, "; ")
-	c := &standInCluster{simulation: newSimulation(makeModelServing(steps[0])), script: []string{steps[0]}}
+	c := newScriptedCluster(steps[0])
 	if err := runGuarded(c.simulation, func() { c.do(steps[1:]...) }); err != nil {
 		t.Fatalf("%v\nthe run:\n%s", err, replayLog(c.script))
 	}
@@ -124,18 +124,13 @@ func playSteps(t *testing.T, script string) *simulation {
 }
 
 // TestDepartures lets nodes go away and return at random, also in a canary, a pause or a rollout, while the manager restarts.
-func TestDepartures(t *testing.T) {
-	n := uint64(*seeds / 40)
-	if testing.Short() {
-		n /= 5
-	}
-	for seed := range n {
-		c := newStandInCluster(seed)
-		c.level = ""
-		if err := runGuarded(c.simulation, c.playDepartures); err != nil {
-			t.Fatalf("seed %d: %v\nthe run:\n%s", seed, err, replayLog(c.script))
-		}
-	}
+func TestDepartures(t *testing.T) { runGenerator(t) }
+
+func runDepartures(g *generator) ([]string, error) {
+	c := newStandInCluster(g)
+	c.level = ""
+	err := runGuarded(c.simulation, c.playDepartures)
+	return c.script, err
 }
 
 func (c *standInCluster) playDepartures() {

@@ -13,6 +13,9 @@ import (
 // generator draws random steps that apply to the state of a simulation. It does not change the simulation.
 type generator struct {
 	gangwaytesting.SpecGenerator
+	seed uint64
+	// covered counts the situations that the runs of a test have reached.
+	covered map[string]uint64
 	// faults: Pods and writes can fail.
 	faults bool
 	begun  bool
@@ -22,12 +25,6 @@ type generator struct {
 	versions int
 	// downloads is true if new weights are those of spec.weights, and false if a flag names them.
 	downloads bool
-}
-
-func newGenerator(seed uint64) *generator {
-	g := &generator{SpecGenerator: gangwaytesting.NewSpecGenerator(seed)}
-	g.faults = g.IntN(10) < 7
-	return g
 }
 
 // header draws a cluster and a ModelServing.

@@ -220,27 +220,16 @@ func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
 }
 
 // TestSimulationWithFailingVersions adds evidence at any moment to the clusters of TestSimulationWithOtherServers.
-func TestSimulationWithFailingVersions(t *testing.T) {
-	first, last := uint64(1), uint64(*seeds/20)
-	if testing.Short() {
-		last /= 5
-	}
-	if *seed != 0 {
-		first, last = *seed, *seed
-	}
-	for s := first; s <= last; s++ {
-		g := newGenerator(s)
-		header := g.serversHeader()
-		g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
-		next := func(sim *simulation) string {
-			if len(g.opening) == 0 && g.IntN(8) == 0 {
-				return g.Pick("contradict", "contradict", "run-now", "streams 2m")
-			}
-			return g.serversStep(sim)
+func TestSimulationWithFailingVersions(t *testing.T) { runGenerator(t) }
+
+func runWithFailingVersions(g *generator) ([]string, error) {
+	header := g.serversHeader()
+	g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
+	next := func(sim *simulation) string {
+		if len(g.opening) == 0 && g.IntN(8) == 0 {
+			return g.Pick("contradict", "contradict", "run-now", "streams 2m")
 		}
-		if script, err := runSteps(header, next, 80); err != nil {
-			reportViolation(t, s, script, err)
-			return
-		}
+		return g.serversStep(sim)
 	}
+	return runSteps(header, next, 80)
 }

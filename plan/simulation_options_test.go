@@ -73,38 +73,30 @@ func (sim *simulation) endCanary() {
 
 // TestCoordinatedRollouts rolls out two roles of random sizes, whose Pods start in a random order. It checks the rules of
 // roleCoordination against the images of the Pods.
-func TestCoordinatedRollouts(t *testing.T) {
-	reasons := map[string]bool{}
-	for seed := range uint64(24) {
-		g := newGenerator(seed)
-		g.faults = false
-		size, skew, depends := map[string]int{"a": 1 + g.IntN(6), "b": 1 + g.IntN(4)}, 1+g.IntN(60), seed%3 > 0
-		sim := newSimulation(makeModelServing(fmt.Sprintf("cluster type=role method=%s roles=a:%d:0,b:%d:0", g.Pick("InPlace", "Recreate"), size["a"], size["b"])))
-		policy := fmt.Sprintf("set coordination %d%%", skew)
-		if depends {
-			policy += " a b"
-		}
-		for _, step := range []string{"run", policy, "set roleMaxUnavailable a 100%", "set roleMaxUnavailable b 100%", "set image a 2", "set image b 2"} {
-			sim.step(step)
-		}
+func TestCoordinatedRollouts(t *testing.T) { runGenerator(t) }
+
+func runCoordinatedRollout(g *generator) ([]string, error) {
+	g.faults = false
+	size, skew, depends := map[string]int{"a": 1 + g.IntN(6), "b": 1 + g.IntN(4)}, 1+g.IntN(60), g.seed%3 > 0
+	header := fmt.Sprintf("cluster type=role method=%s roles=a:%d:0,b:%d:0", g.Pick("InPlace", "Recreate"), size["a"], size["b"])
+	policy := fmt.Sprintf("set coordination %d%%", skew)
+	if depends {
+		policy += " a b"
+	}
+	c := newScriptedCluster(header)
+	err := runGuarded(c.simulation, func() {
+		c.do("run", policy, "set roleMaxUnavailable a 100%", "set roleMaxUnavailable b 100%", "set image a 2", "set image b 2")
 		for range 60 {
-			sim.step("round")
-			sim.checkCoordination(size, skew, depends)
-			reasons[meta.FindStatusCondition(sim.modelServing().Status.Conditions, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked).Reason] = true
+			c.do("round")
+			c.checkCoordination(size, skew, depends)
+			g.covered[meta.FindStatusCondition(c.modelServing().Status.Conditions, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked).Reason]++
 			for range 3 {
-				sim.step(g.podStep(sim))
+				c.do(g.podStep(c.simulation))
 			}
 		}
-		sim.converge()
-		if sim.violation != nil {
-			t.Fatalf("seed %d, %v, %s: %v", seed, size, policy, sim.violation)
-		}
-	}
-	for _, reason := range []string{"DependencyNotReady", "MaxSkewLimitReached", "OldVersionDependencyPresent", "TargetReplicaNotReady", "UpToDate"} {
-		if !reasons[reason] {
-			t.Errorf("the condition never had the reason %s", reason)
-		}
-	}
+		c.do("converge")
+	})
+	return c.script, err
 }
 
 func (sim *simulation) checkCoordination(size map[string]int, skew int, depends bool) {

@@ -133,26 +133,19 @@ func (sim *simulation) checkRelease(p *pass) {
 }
 
 // TestSimulationWithPlaces is TestSimulationWithWeights with a user who also moves the weights between their three places.
-func TestSimulationWithPlaces(t *testing.T) {
-	n := uint64(*seeds / 20)
-	if testing.Short() {
-		n /= 3
-	}
-	for s := uint64(1); s <= n; s++ {
-		header, next, length := clusterOf(s)
-		steps, random := withWeights(s, next), rand.New(rand.NewPCG(s, 64))
-		withPlaces := func(sim *simulation) string {
-			step := steps(sim)
-			if strings.HasPrefix(step, "set weights") && !strings.HasSuffix(step, "none") {
-				return step + []string{"", "@pod", "@node", "@node"}[random.IntN(4)]
-			}
-			return step
+func TestSimulationWithPlaces(t *testing.T) { runGenerator(t) }
+
+func runWithPlaces(g *generator) ([]string, error) {
+	header, next, length := g.cluster()
+	steps, random := withWeights(g.seed, next), rand.New(rand.NewPCG(g.seed, 64))
+	withPlaces := func(sim *simulation) string {
+		step := steps(sim)
+		if strings.HasPrefix(step, "set weights") && !strings.HasSuffix(step, "none") {
+			return step + []string{"", "@pod", "@node", "@node"}[random.IntN(4)]
 		}
-		if script, err := runSteps(header, withPlaces, length); err != nil {
-			reportViolation(t, s, script, err)
-			return
-		}
+		return step
 	}
+	return runSteps(header, withPlaces, length)
 }
 
 // TestWeightsWithoutAClaim runs each script in both places, with both types of rollout. Three groups serve with the weights x

@@ -217,21 +217,9 @@ func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[memb
 }
 
 // TestModelsUnderLoad runs the clusters of loadedHeader.
-func TestModelsUnderLoad(t *testing.T) {
-	n := uint64(*seeds / 10)
-	if testing.Short() {
-		n /= 5
-	}
-	for seed := range n {
-		if script, err := runLoadedSeed(seed); err != nil {
-			reportViolation(t, seed, script, err)
-			return
-		}
-	}
-}
+func TestModelsUnderLoad(t *testing.T) { runGenerator(t) }
 
-func runLoadedSeed(seed uint64) ([]string, error) {
-	g := newGenerator(seed)
+func runUnderLoad(g *generator) ([]string, error) {
 	return runSteps(g.loadedHeader(), g.loadedStep, loadedSteps)
 }
 

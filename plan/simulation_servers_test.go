@@ -294,19 +294,8 @@ func (g *generator) serversStep(sim *simulation) string {
 }
 
 // TestSimulationWithOtherServers is TestSimulation with a user who changes the weights, the name and the port of a model.
-func TestSimulationWithOtherServers(t *testing.T) {
-	first, last := uint64(1), uint64(*seeds/10)
-	if testing.Short() {
-		last /= 5
-	}
-	if *seed != 0 {
-		first, last = *seed, *seed
-	}
-	for s := first; s <= last; s++ {
-		g := newGenerator(s)
-		if script, err := runSteps(g.serversHeader(), g.serversStep, 80); err != nil {
-			reportViolation(t, s, script, err)
-			return
-		}
-	}
+func TestSimulationWithOtherServers(t *testing.T) { runGenerator(t) }
+
+func runWithOtherServers(g *generator) ([]string, error) {
+	return runSteps(g.serversHeader(), g.serversStep, 80)
 }

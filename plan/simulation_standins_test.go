@@ -132,32 +132,22 @@ func (sim *simulation) replicaPosition(p *corev1.Pod) int {
 
 // TestStandIns drains nodes and lets Pods get stuck, also in a canary, a pause or a rollout, while the manager restarts at
 // any write. It counts by itself, and knows nothing of positions.
-func TestStandIns(t *testing.T) {
-	n, moved := uint64(*seeds/25), 0
-	if testing.Short() {
-		n /= 5
+func TestStandIns(t *testing.T) { runGenerator(t) }
+
+const endsWithStandIn = "a stand-in at the end"
+
+func runStandIns(g *generator) ([]string, error) {
+	c := newStandInCluster(g)
+	err := runGuarded(c.simulation, c.play)
+	if len(c.modelServing().Status.StandIns) > 0 {
+		g.covered[endsWithStandIn]++
 	}
-	// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.
-	all := []uint64{310, 646, 717, 833, 853}
-	for seed := range n {
-		all = append(all, seed)
-	}
-	for _, seed := range all {
-		c := newStandInCluster(seed)
-		if err := runGuarded(c.simulation, c.play); err != nil {
-			t.Fatalf("seed %d: %v\nthe run:\n%s", seed, err, replayLog(c.script))
-		}
-		moved += min(1, len(c.modelServing().Status.StandIns))
-	}
-	if moved < int(n)/3 {
-		t.Errorf("only %d of %d clusters end with a stand-in", moved, n)
-	}
+	return c.script, err
 }
 
 type standInCluster struct {
-	*simulation
-	g      *generator
-	script []string
+	*scriptedCluster
+	g *generator
 	// level is that of the evictions; "" in a cluster whose Pods get stuck instead.
 	level string
 	// change is what has happened to the template: "", "canary", "paused" or "rollout".
@@ -165,27 +155,16 @@ type standInCluster struct {
 	groups, copies int
 }
 
-func newStandInCluster(seed uint64) *standInCluster {
-	g := newGenerator(seed)
+func newStandInCluster(g *generator) *standInCluster {
 	g.faults = false
 	c := &standInCluster{g: g, groups: 1 + g.IntN(3), copies: 1 + g.IntN(2), level: g.Pick("", "groups", "roles"), change: g.Pick("", "canary", "paused", "rollout")}
 	kind, recovery := g.Pick("group", "role"), g.Pick("RoleRecreate", "None", "ServingGroupRecreate")
 	if kind == "role" && c.level != "" {
 		recovery = g.Pick("RoleRecreate", "None")
 	}
-	c.script = []string{fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%d:%d minReady=%s%s",
-		kind, recovery, c.groups, c.copies, g.IntN(2), g.Pick("0", "0", "20"), g.Pick("", " route=30"))}
-	c.simulation = newSimulation(makeModelServing(c.script[0]))
+	c.scriptedCluster = newScriptedCluster(fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%d:%d minReady=%s%s",
+		kind, recovery, c.groups, c.copies, g.IntN(2), g.Pick("0", "0", "20"), g.Pick("", " route=30")))
 	return c
-}
-
-func (c *standInCluster) do(steps ...string) {
-	for _, step := range steps {
-		if c.violation == nil {
-			c.script = append(c.script, step)
-			c.step(step)
-		}
-	}
 }
 
 // prepare lets the model serve with a surge, and then changes its template.

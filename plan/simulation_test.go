@@ -10,14 +10,7 @@ import (
 	"time"
 )
 
-var (
-	seeds         = flag.Int("seeds", 3000, "how many simulated clusters TestSimulation runs; a tenth with -short")
-	firstSeed     = flag.Uint64("first-seed", 1, "TestSimulation leaves out the clusters before this one")
-	seed          = flag.Uint64("seed", 0, "the only seed that TestSimulation runs; 0: all")
-	shrinkTimeout = flag.Duration("shrink", 8*time.Second, "how long a failing script is reduced")
-	soakSeeds     = flag.Uint64("soak-seeds", 50, "how many clusters TestSoak runs at least")
-	soak          = flag.Duration("soak", 0, "how long TestSoak runs clusters of seeds that TestSimulation does not")
-)
+var shrinkTimeout = flag.Duration("shrink", 8*time.Second, "how long a failing script is reduced")
 
 // steps is the number of random steps of a run before the cluster has to converge.
 const steps = 160
@@ -26,38 +19,7 @@ const steps = 160
 // after each step, and lets the clusters converge. If a cluster violates an invariant, the test reduces its
 // steps to those that are necessary and prints them as a script. Save that as
 // testdata/simulation/NAME.script.
-func TestSimulation(t *testing.T) {
-	if *seed != 0 {
-		simulate(t, *seed)
-		return
-	}
-	n := uint64(*seeds)
-	if testing.Short() {
-		n /= 10
-	}
-	// One after the other: a package with parallel tests runs with the race detector, at ten times the cost.
-	for s := *firstSeed; s <= n; s++ {
-		if !simulate(t, s) {
-			return
-		}
-	}
-}
-
-// TestSoak is TestSimulation with other seeds for a given time: go test ./plan -run Soak -soak=10m
-// -timeout=0
-func TestSoak(t *testing.T) {
-	first := uint64(1_000_000)
-	began, n := time.Now(), uint64(0)
-	for ; time.Since(began) < *soak || n < *soakSeeds; n++ {
-		if !simulate(t, first+n) {
-			return
-		}
-		if n%1000 == 999 {
-			t.Logf("%d clusters without a violation", n+1)
-		}
-	}
-	t.Logf("%d clusters, seeds from %d on", n, first)
-}
+func TestSimulation(t *testing.T) { runGenerator(t) }
 
 // TestScripts replays scripts that violated an invariant.
 func TestScripts(t *testing.T) {
@@ -78,14 +40,11 @@ func TestScripts(t *testing.T) {
 	}
 }
 
-// runSeed runs the cluster of a seed, and returns its steps and the first violation.
-func runSeed(seed uint64) ([]string, error) {
-	return runSteps(clusterOf(seed))
-}
+func runCluster(g *generator) ([]string, error) { return runSteps(g.cluster()) }
 
-// clusterOf draws the cluster of a seed, and returns the source and the number of its steps.
-func clusterOf(seed uint64) (header string, next func(*simulation) string, length int) {
-	g := newGenerator(seed)
+// cluster draws a cluster, and returns the source and the number of its steps.
+func (g *generator) cluster() (header string, next func(*simulation) string, length int) {
+	seed := g.seed
 	header, next, length = g.header(), g.step, steps
 	switch {
 	case seed%5 == 1:
@@ -126,30 +85,53 @@ func runSteps(header string, next func(*simulation) string, length int) ([]strin
 	return script, err
 }
 
-func simulate(t *testing.T, seed uint64) bool {
-	t.Helper()
-	script, err := runSeed(seed)
-	if err != nil {
-		reportViolation(t, seed, script, err)
+// scriptedCluster is a simulation that records its steps.
+type scriptedCluster struct {
+	*simulation
+	script []string
+}
+
+func newScriptedCluster(header string) *scriptedCluster {
+	return &scriptedCluster{newSimulation(makeModelServing(header)), []string{header}}
+}
+
+// do takes steps until the first violation.
+func (c *scriptedCluster) do(steps ...string) {
+	for _, step := range steps {
+		if c.violation == nil {
+			c.script = append(c.script, step)
+			c.step(step)
+		}
 	}
-	return err == nil
 }
 
-func reportViolation(t *testing.T, seed uint64, script []string, err error) {
-	t.Helper()
-	script = shrink(script, kindOfFailure(err))
-	t.Errorf("seed %d: %v\nscript:\n%s\nthe run:\n%s", seed, err, strings.Join(script, "\n"), replayLog(script))
+// describeFailure returns a failing script and the log of its run. It reduces the script, unless the violation is of a check that
+// only the generator makes.
+func describeFailure(script []string, err error) string {
+	if len(script) == 0 {
+		return ""
+	}
+	if replayed := replay(script); replayed != nil && kindOfFailure(replayed) == kindOfFailure(err) {
+		script = shrink(script, kindOfFailure(err))
+	}
+	return fmt.Sprintf("script:\n%s\nthe run:\n%s", strings.Join(script, "\n"), replayLog(script))
 }
 
-// runGuarded returns a panic as an error.
-func runGuarded(sim *simulation, run func()) (err error) {
+// runGuarded returns the violation of a run, or its panic as an error.
+func runGuarded(sim *simulation, run func()) error {
+	return catchPanic(func() error {
+		run()
+		return sim.violation
+	})
+}
+
+func catchPanic(run func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("panic: %v", r)
 		}
 	}()
-	run()
-	return sim.violation
+	return run()
 }
 
 func replay(script []string) error {

@@ -75,31 +75,23 @@ func (sim *simulation) checkWithheld() {
 }
 
 // TestWithholding lets the clusters of TestSimulation withhold their further replicas now and then. All invariants must hold.
-func TestWithholding(t *testing.T) {
-	n := uint64(*seeds / 10)
-	if testing.Short() {
-		n /= 10
-	}
-	for seed := range n {
-		header, next, length := clusterOf(seed)
-		r := rand.New(rand.NewPCG(seed, 91))
-		script, err := runSteps(header+" route=30", func(sim *simulation) string {
-			switch n := r.IntN(100); {
-			case n < 5:
-				return "turn withhold"
-			case n < 8:
-				return "turn awake"
-			case n < 10 && sim.turn == "withhold" && sim.quota == 0:
-				return "check-withheld"
-			default:
-				return next(sim)
-			}
-		}, length)
-		if err != nil {
-			reportViolation(t, seed, script, err)
-			return
+func TestWithholding(t *testing.T) { runGenerator(t) }
+
+func runWithholding(g *generator) ([]string, error) {
+	header, next, length := g.cluster()
+	r := rand.New(rand.NewPCG(g.seed, 91))
+	return runSteps(header+" route=30", func(sim *simulation) string {
+		switch n := r.IntN(100); {
+		case n < 5:
+			return "turn withhold"
+		case n < 8:
+			return "turn awake"
+		case n < 10 && sim.turn == "withhold" && sim.quota == 0:
+			return "check-withheld"
+		default:
+			return next(sim)
 		}
-	}
+	}, length)
 }
 
 // The second group wakes on the revision that last served, which knows only the old name.

@@ -157,18 +157,11 @@ func (sim *simulation) checkWeightsGate(p *pass) {
 
 // TestSimulationWithWeights is TestSimulation with a user who adds, changes and removes weights, and with downloads that take
 // long or fail.
-func TestSimulationWithWeights(t *testing.T) {
-	n := uint64(*seeds / 10)
-	if testing.Short() {
-		n /= 3
-	}
-	for s := uint64(1); s <= n; s++ {
-		header, next, length := clusterOf(s)
-		if script, err := runSteps(header, withWeights(s, next), length); err != nil {
-			reportViolation(t, s, script, err)
-			return
-		}
-	}
+func TestSimulationWithWeights(t *testing.T) { runGenerator(t) }
+
+func runWithWeights(g *generator) ([]string, error) {
+	header, next, length := g.cluster()
+	return runSteps(header, withWeights(g.seed, next), length)
 }
 
 func withWeights(seed uint64, next func(*simulation) string) func(*simulation) string {

@@ -1,0 +1,188 @@
+package plan_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+)
+
+var (
+	seeds     = flag.Uint64("seeds", 3000, "how many seeds TestSimulation runs; the other generators run a fixed fraction of that")
+	firstSeed = flag.Uint64("first-seed", 1, "skip the seeds before this one")
+	onlySeed  = flag.Uint64("seed", 0, "the only seed to run; 0: all")
+	soak      = flag.Duration("soak", 0, "how long TestSoak runs at least")
+	soakSeeds = flag.Uint64("soak-seeds", 1, "how many seeds TestSoak runs at least, over all generators")
+	soakRound = flag.Uint64("soak-round", 0, "the round at which TestSoak starts, to continue an earlier soak")
+)
+
+// generatorEntry is one kind of random run.
+type generatorEntry struct {
+	// test is the name of the test that runs the generator by calling runGenerator.
+	test string
+	// run returns the steps that it took, and the first violation.
+	run func(*generator) (script []string, err error)
+	// The test runs one seed for every oneIn seeds of TestSimulation, or for every shortOneIn with -short.
+	oneIn, shortOneIn uint64
+	// perRound is the number of seeds in each round of the soak.
+	perRound uint64
+	// regressions are seeds that once failed, and whose checks a script cannot express.
+	regressions []uint64
+	// covers lists situations that the test must reach, each with a minimum count per 100 seeds.
+	covers map[string]uint64
+}
+
+// generators is the only source of random runs, for both the ordinary tests and the soak.
+var generators = []generatorEntry{
+	{test: "TestSimulation", run: runCluster, oneIn: 1, shortOneIn: 10, perRound: 6},
+	{test: "TestModelsUnderLoad", run: runUnderLoad, oneIn: 10, shortOneIn: 50, perRound: 2},
+	{test: "TestSimulationWithWeights", run: runWithWeights, oneIn: 10, shortOneIn: 30, perRound: 1},
+	{test: "TestSimulationWithPlaces", run: runWithPlaces, oneIn: 20, shortOneIn: 60, perRound: 1},
+	{test: "TestSimulationWithOtherServers", run: runWithOtherServers, oneIn: 10, shortOneIn: 50, perRound: 1},
+	{test: "TestSimulationWithFailingVersions", run: runWithFailingVersions, oneIn: 20, shortOneIn: 100, perRound: 2},
+	{test: "TestWithholding", run: runWithholding, oneIn: 10, shortOneIn: 100, perRound: 2},
+	{test: "TestDepartures", run: runDepartures, oneIn: 40, shortOneIn: 200, perRound: 2},
+	{
+		test: "TestStandIns", run: runStandIns, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithStandIn: 33},
+		// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.
+		regressions: []uint64{310, 646, 717, 833, 853},
+	},
+	{
+		test: "TestCoordinatedRollouts", run: runCoordinatedRollout, oneIn: 125, shortOneIn: 125, perRound: 1,
+		covers: map[string]uint64{
+			"DependencyNotReady": 1, "MaxSkewLimitReached": 1, "OldVersionDependencyPresent": 1, "TargetReplicaNotReady": 1, "UpToDate": 1,
+		},
+	},
+	{
+		test: "TestForecastsInAnyOrderOfEvents", run: runForecasts, oneIn: 60, shortOneIn: 120, perRound: 1,
+		covers: map[string]uint64{comparedForecast: 100},
+	},
+	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
+}
+
+// runGenerator runs the generator that has the name of the test. It runs one seed after the other, because a package with
+// parallel tests also runs with the race detector, at ten times the cost.
+func runGenerator(t *testing.T) {
+	t.Helper()
+	i := slices.IndexFunc(generators, func(e generatorEntry) bool { return e.test == t.Name() })
+	if i < 0 {
+		t.Fatalf("add %s to the table of generators", t.Name())
+	}
+	e, covered := generators[i], map[string]uint64{}
+	if *onlySeed != 0 {
+		e.runSeed(t, *onlySeed, covered)
+		return
+	}
+	last := *seeds / e.oneIn
+	if testing.Short() {
+		last = *seeds / e.shortOneIn
+	}
+	var all []uint64
+	for seed := *firstSeed; seed <= last; seed++ {
+		all = append(all, seed)
+	}
+	for _, seed := range slices.Concat(e.regressions, all) {
+		if !e.runSeed(t, seed, covered) {
+			return
+		}
+	}
+	for situation, percent := range e.covers {
+		if 100*covered[situation] < percent*uint64(len(all)) {
+			t.Errorf("%d seeds reached %q only %d times", len(all), situation, covered[situation])
+		}
+	}
+}
+
+// runSeed reports whether a seed passes, and adds the situations that it reaches to covered.
+func (e generatorEntry) runSeed(t *testing.T, seed uint64, covered map[string]uint64) bool {
+	t.Helper()
+	g := &generator{SpecGenerator: gangwaytesting.NewSpecGenerator(seed), seed: seed, covered: covered}
+	g.faults = g.IntN(10) < 7
+	var script []string
+	err := catchPanic(func() (err error) {
+		script, err = e.run(g)
+		return err
+	})
+	if err != nil {
+		t.Errorf("seed %d: %v\nreproduce: %s\n%s", seed, err, e.command(seed), describeFailure(script, err))
+	}
+	return err == nil
+}
+
+func (e generatorEntry) command(seed uint64) string {
+	command := fmt.Sprintf("go test ./plan -run '^%s$' -seed=%d", e.test, seed)
+	if *allOptions {
+		command += " -options"
+	}
+	return command
+}
+
+const (
+	firstSoakSeed = 1_000_000
+	// maxSoakFailures ends a soak in which one bug fails many seeds.
+	maxSoakFailures = 10
+)
+
+// TestSoak runs all generators in rounds, with seeds that their own tests do not reach:
+//
+//	go test ./plan -run TestSoak -soak=10m -timeout=0 -v
+func TestSoak(t *testing.T) {
+	exceptions.Report(t)
+	began, round, total, failures := time.Now(), *soakRound, uint64(0), 0
+	spent := make([]time.Duration, len(generators))
+	for ; (time.Since(began) < *soak || total < *soakSeeds) && failures < maxSoakFailures; round++ {
+		for i, e := range generators {
+			start := time.Now()
+			// Each generator gets consecutive seeds, because some choose their features by the remainders of the seed.
+			for n := range e.perRound {
+				if !e.runSeed(t, firstSoakSeed+round*e.perRound+n, map[string]uint64{}) {
+					failures++
+				}
+			}
+			total += e.perRound
+			spent[i] += time.Since(start)
+		}
+		if round%50 == 49 {
+			t.Logf("%d runs, %d failures", total, failures)
+		}
+	}
+	var table strings.Builder
+	for i, e := range generators {
+		runs, first := (round-*soakRound)*e.perRound, firstSoakSeed+*soakRound*e.perRound
+		fmt.Fprintf(&table, "%7d runs from seed %d in %6.1fs  %s\n", runs, first, spent[i].Seconds(), e.test)
+	}
+	t.Logf("%d runs, %d failures; to continue, pass -soak-round=%d\n%s", total, failures, round, &table)
+}
+
+// TestEveryGeneratorIsInTheTable finds random runs that the soak would miss, and entries that no command could reproduce.
+func TestEveryGeneratorIsInTheTable(t *testing.T) {
+	files, err := filepath.Glob("*_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var source strings.Builder
+	for _, file := range slices.DeleteFunc(files, func(name string) bool { return name == "simulation_generators_test.go" }) {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		source.Write(text)
+		for _, bypass := range []string{"generator{", "NewSpecGenerator(", "*seeds"} {
+			if strings.Contains(string(text), bypass) {
+				t.Errorf("%s contains %q: add the random run to the table of generators instead", file, bypass)
+			}
+		}
+	}
+	for _, e := range generators {
+		if want := "func " + e.test + "(t *testing.T) { runGenerator(t) }"; !strings.Contains(source.String(), want) || e.perRound == 0 {
+			t.Errorf("%s needs a positive perRound and this test:\n%s", e.test, want)
+		}
+	}
+}
