@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -99,12 +100,13 @@ func (sim *simulation) liveCapacity() capacity {
 	return sim.capacityOf(ms, sim.ownedPods(), func(p *corev1.Pod) bool { return isRemoving(&ms.Status, p) })
 }
 
-// expect checks a number in a script: "serving N" groups, or "ready|pods|requests|restarted N [TEXT]" Pods with a text in their name
+// expect checks a number in a script: "serving N" groups, or "ready|pods|requests|standby|restarted N [TEXT]" Pods with a text in their name
 // or image, "updated N" groups in the status, "condition 0|1 TYPE REASON", or "events N TEXT" so far.
 func (sim *simulation) expect(f []string) {
 	got := 0
 	for _, p := range sim.ownedPods() {
 		is := map[string]bool{"ready": isReady(p), "pods": p.DeletionTimestamp == nil, "requests": sim.getsRequests(p)}
+		is["standby"] = p.Annotations[servers.AnnotationStandby] != ""
 		is["restarted"] = isReady(p) && p.Status.ContainerStatuses[0].RestartCount > 0
 		if is[f[0]] && strings.Contains(p.Name+" "+p.Spec.Containers[0].Image+" "+weightsOf(p), strings.Join(f[2:], " ")) {
 			got++

@@ -13,6 +13,7 @@ import (
 //	notice NODE     it gets the taint of Karpenter
 //	shut-down NODE  its kubelet says that it shuts down
 //	cordon NODE
+//	place POD NODE  it runs on a Ready node of that name
 //	evicted POD     the API server has evicted it, and it takes all of its grace period
 //	tolerate POD    it tolerates an unreachable node for 5 minutes, as admission has it
 func (sim *simulation) departureStep(f []string) bool {
@@ -33,6 +34,12 @@ func (sim *simulation) departureStep(f []string) bool {
 		})
 	case "cordon":
 		changeNode(func(n *corev1.Node) { n.Spec.Unschedulable = true })
+	case "place":
+		if sim.nodes[f[2]] == nil {
+			sim.nodes[f[2]] = sim.nodes[sim.pod(f[1]).Spec.NodeName].DeepCopy()
+			sim.nodes[f[2]].Name = f[2]
+		}
+		updateObject(sim, sim.pod(f[1]), func(p *corev1.Pod) { p.Spec.NodeName = f[2] })
 	case "evicted":
 		updateObject(sim, sim.pod(f[1]), func(p *corev1.Pod) {
 			p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue, Reason: "EvictionByEvictionAPI"})
@@ -71,6 +78,8 @@ func TestNodesThatGoAway(t *testing.T) {
 		"a weaker stand-in waits":       large + "evicted m-0-a-0-0; round; sicken m-1-a-0-0; sicken m-1-a-1-0; run-now; expect ready 2 m-0",
 		"a group without room stays":    large + "gpus 3; evicted m-0-a-0-0; run-now; unhang m-0-a-0-0; run; expect ready 3 m-0; expect pods 3",
 		"a plain deletion":              two + "hang m-0-a-0-0; delete m-0-a-0-0; run-now; expect pods 0 m-2",
+		"a deletion after a notice":     two + "notice node-0; run; hang m-0-a-0-0; delete m-0-a-0-0; run-now; expect ready 2; run; expect pods 0 m-0",
+		"a deletion with the notice":    two + "notice node-0; hang m-0-a-0-0; delete m-0-a-0-0; round; expect pods 1 m-2; expect events 1 evicted; run-now; expect ready 2",
 		"a plain cordon":                two + "cordon node-0; run; expect pods 2",
 		"a notice deletes nothing":      two + "notice node-0; round; expect pods 3; run; tick 1h; run; expect ready 3; expect events 1 karpenter",
 		"a notice and its eviction":     two + "notice node-0; run; evicted m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",

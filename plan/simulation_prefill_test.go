@@ -50,9 +50,9 @@ func (sim *simulation) checkPrefillAtRest() {
 			!isRemoving(&ms.Status, p) && updateOf(&ms.Status, p) == nil &&
 			sim.available(replicas[groupOf(p)][originalLabel(p, names.LabelRoleID)]) &&
 			slices.ContainsFunc(all, func(decode *corev1.Pod) bool {
-				return groupOf(decode) == groupOf(p) && sim.getsRequests(decode) && sharesCache(p, decode)
+				return groupOf(decode) == groupOf(p) && (sim.getsRequests(decode) || isOnStandby(decode, names.EntryValue)) && sharesCache(p, decode)
 			})
-		if got := getsPrompts(p); got != want {
+		if got := getsPrompts(p) || isOnStandby(p, prefilldecode.Serving); got != want {
 			sim.violate("prefill servers: Pod %s gets prompts: %t, want %t", p.Name, got, want)
 		}
 	}

@@ -219,7 +219,7 @@ func (sim *simulation) checkAtRest() {
 		if selector.Matches(labels.Set(p.Labels)) && !isRemoving(&ms.Status, p) && !sim.stuckPods[p.UID] {
 			counted[groupOf(p)]++
 		}
-		if sim.getsRequests(p) {
+		if sim.getsRequests(p) || isOnStandby(p, names.EntryValue) {
 			got = append(got, p.Name)
 		}
 		if isFront(ms, p) && isReady(p) && !isRemoving(&ms.Status, p) && updateOf(&ms.Status, p) == nil {
@@ -236,6 +236,7 @@ func (sim *simulation) checkAtRest() {
 		sim.violate("requests go to %v instead of %v", got, preferred)
 	}
 	sim.checkPrefillAtRest()
+	sim.checkStandbyAtRest()
 	sim.checkNamesAtRest()
 	if sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout)) {
 		return // The counts follow when the scale-down has chosen its units.

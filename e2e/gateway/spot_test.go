@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -85,6 +86,38 @@ func TestSpotNoticeFailsNoRequest(t *testing.T) {
 			s.wantAllComplete(t)
 		})
 	}
+}
+
+// Karpenter does not evict a Pod that has the annotation karpenter.sh/do-not-disrupt, so the taint is the only signal.
+func TestReplicaOnATerminatingNodeGetsNoNewRequests(t *testing.T) {
+	gangwaytesting.Variant(t)
+	t.Parallel()
+	m, s, pod := deployOnSpotNodes(t, 4*time.Second)
+	node, taint := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}, corev1.Taint{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}
+	edit(t, node, func(n *corev1.Node) { n.Spec.Taints = append(n.Spec.Taints, taint) })
+	s.waitOpenOn(t, "llm-2-serve-0-0")
+
+	isOnNode := func(r stream) bool { return r.server == pod.Name }
+	gangwaytesting.Eventually(t, "the old replica finishes its streams", func(context.Context) error {
+		return gangwaytesting.Equal(0, len(s.where(func(r stream) bool { return isOnNode(r) && r.ended.IsZero() })))
+	})
+	served := len(s.where(isOnNode))
+	for range 3 {
+		s.waitOpenOn(t, "llm-1-serve-0-0", "llm-2-serve-0-0")
+	}
+	if n := len(s.where(isOnNode)) - served; n > 0 {
+		t.Errorf("Pod %s got %d requests while its replacement served", pod.Name, n)
+	}
+	if out := m.plugin(t, "why ms/"+m.Name); !strings.Contains(out, "new requests no longer go to Pod "+pod.Name) {
+		t.Error("why does not mention that the old replica is on standby")
+	}
+
+	edit(t, node, func(n *corev1.Node) {
+		n.Spec.Taints = slices.DeleteFunc(n.Spec.Taints, func(other corev1.Taint) bool { return other.MatchTaint(&taint) })
+	})
+	s.waitOpenOn(t, pod.Name)
+	m.waitSettled(t)
+	s.wantAllComplete(t)
 }
 
 // The hook uses up all of the time, so any request that is open at the end is cut.

@@ -180,6 +180,7 @@ var measures = map[string]func(*world) int{
 	"pods":            func(w *world) int { return len(w.pods()) },
 	"ready":           func(w *world) int { return len(only(w.pods(), isReady)) },
 	"sound-servers":   func(w *world) int { return len(only(w.servers(), isSound)) },
+	"doomed-servers":  func(w *world) int { return len(only(w.servers(), w.isGoingAway)) },
 	"failed-requests": func(w *world) int { return w.failedRequests },
 	"holds":           func(w *world) int { return w.holds },
 	"moves":           func(w *world) int { return w.allMoves },

@@ -20,6 +20,9 @@ import (
 // CacheOptions keeps only what the control plane reads.
 func CacheOptions() cache.Options { return cache.Options{DefaultTransform: strip} }
 
+// podAnnotations are the annotations with which the manager takes a Pod out of service.
+var podAnnotations = []string{names.AnnotationServedUntil, servers.AnnotationStandby}
+
 func strip(o any) (any, error) {
 	if object, ok := o.(metav1.Object); ok {
 		object.SetManagedFields(nil)
@@ -37,7 +40,7 @@ func strip(o any) (any, error) {
 			object.Endpoints[i] = discoveryv1.Endpoint{Addresses: e.Addresses, Conditions: e.Conditions}
 		}
 	case *corev1.Pod:
-		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, names.AnnotationServedUntil), nil, podSpec(object)
+		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, podAnnotations...), nil, podSpec(object)
 		object.Status = corev1.PodStatus{Phase: object.Status.Phase, PodIPs: object.Status.PodIPs, Conditions: podConditions(object)}
 	case *workloadv1alpha1.ModelServing:
 		object.Status = workloadv1alpha1.ModelServingStatus{
@@ -87,12 +90,17 @@ func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatu
 	return &workloadv1alpha1.TurnStatus{Start: &workloadv1alpha1.StartStatus{FreesRoom: true}}
 }
 
-// only returns one entry of a map, or nil.
-func only(all map[string]string, key string) map[string]string {
-	if value, exists := all[key]; exists {
-		return map[string]string{key: value}
+// only returns some entries of a map, or nil if it has none of them.
+func only(all map[string]string, keys ...string) (kept map[string]string) {
+	for _, key := range keys {
+		if value, exists := all[key]; exists {
+			if kept == nil {
+				kept = map[string]string{}
+			}
+			kept[key] = value
+		}
 	}
-	return nil
+	return kept
 }
 
 // podConditions returns the conditions that say whether a Pod is Ready, and whether the scheduler has found no room for it.

@@ -10,6 +10,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // judge declares the Pods with some indexes new, or failed.
@@ -115,10 +117,58 @@ func TestAPrefillServerOnANodeThatShutsDownIsDraining(t *testing.T) {
 	r.startReplica(0, "prefill")
 	r.startReplica(0, "decode")
 	r.putOnNode(0, shutsDown)
-	r.expectSettings("while the node shuts down", "prefill true, decode false", func(s *balancing.Settings) (all []string) {
-		for _, server := range s.PrefillDecode.Servers {
-			all = append(all, fmt.Sprint(server.Role, " ", server.Draining))
-		}
-		return all
-	})
+	r.expectSettings("while the node shuts down", "prefill true, decode false", describeDrainingRoles)
+}
+
+func describeDrainingRoles(s *balancing.Settings) (all []string) {
+	for _, server := range s.PrefillDecode.Servers {
+		all = append(all, fmt.Sprint(server.Role, " ", server.Draining))
+	}
+	return all
+}
+
+// putOnStandby changes a Pod as the manager does.
+func putOnStandby(pod *corev1.Pod) {
+	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, servers.AnnotationStandby, pod.Labels[names.LabelServing])
+	delete(pod.Labels, names.LabelServing)
+}
+
+func TestAPodOnStandbyRemainsAsADrainingServer(t *testing.T) {
+	r := newRollout(t, workloadv1alpha1.ModelServingKind)
+	r.start()
+	r.edit("first", 9000)
+	r.start()
+	r.change(0, putOnStandby)
+	r.expectServers("on standby", "10.0.0.1:8000 10.0.0.2:9000")
+	r.expectDraining("on standby", "[true false]")
+
+	r.judge(&workloadv1alpha1.RevisionFailure{}, 0)
+	r.expectSettings("when the Pod on standby has a failed version", "{ true [] []}", describeStanding)
+	r.judge(nil)
+
+	r.change(0, func(pod *corev1.Pod) { pod.Labels[names.LabelServing] = names.EntryValue })
+	r.expectDraining("after an earlier manager has restored the label", "[false false]")
+
+	r.change(0, putOnStandby)
+	r.change(0, func(pod *corev1.Pod) { pod.Status.Conditions = nil })
+	r.expectServers("after the node has stopped", "10.0.0.2:9000")
+}
+
+func TestStandbyAppliesToAllPortsOfAReplica(t *testing.T) {
+	r := newLayout(t, "-dph", "server")
+	r.startReplica(0, "server")
+	r.startReplica(1, "server")
+	r.change(0, putOnStandby)
+	r.expectDraining("on standby", "[true true false false]")
+}
+
+func TestAPairOnStandbyKeepsOnlyItsDecodeServer(t *testing.T) {
+	r := newLayout(t, "", "prefill", "decode")
+	for group := range 2 {
+		r.startReplica(group, "prefill")
+		r.startReplica(group, "decode")
+	}
+	r.change(0, putOnStandby)
+	r.change(2, putOnStandby)
+	r.expectSettings("on standby", "decode true, prefill false, decode false", describeDrainingRoles)
 }

@@ -145,6 +145,28 @@ func TestModelServing(t *testing.T) {
 				  next: waits for the replacement to serve and the replica on node node-0 to stop; if that replica keeps its node, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces
 			`,
 		},
+		"a replacement serves in place of a replica on a terminating node": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				gangwaytesting.ChangeSpec(f.ModelServing, "maxSurge", "1")
+				f.Pod("ms-0-a-0-0").Spec.NodeName = "spot"
+				node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}}}}
+				node.Name, f.Nodes = "spot", map[string]*corev1.Node{"spot": node}
+				f.Converge()
+				metav1.SetMetaDataAnnotation(&f.Pod("ms-0-a-0-0").ObjectMeta, servers.AnnotationStandby, names.EntryValue)
+			},
+			want: `
+				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
+				Node spot: about to be terminated
+				  why: the taint karpenter.sh/disrupted is a termination notice
+				  why: it hosts Pod ms-0-a-0-0
+				  why: a replacement is serving, so new requests no longer go to Pod ms-0-a-0-0
+				  advice: no action is needed; requests return to the old replica if the node stays or the replacement stops serving
+				ServingGroup ms-1: added as a replacement
+				  why: node spot has the taint karpenter.sh/disrupted, and the model sets maxSurge
+				  next: waits for the replacement to serve and the replica on node spot to stop; if that replica keeps its node, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces
+			`,
+		},
 		"a drain surges": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {

@@ -11,7 +11,10 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -35,9 +38,28 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 		}
 		f.Subject, f.Names = "Node", []string{name}
 		f.Why = append(f.Why, "it hosts "+words.Plural(len(own), "Pod ", "Pods ")+list(podNames))
+		if standby := x.standbyPods(own, pods); len(standby) > 0 && nodestate.MayGoAway(node) {
+			f.Why = append(f.Why, "a replacement is serving, so new requests no longer go to "+words.Plural(len(standby), "Pod ", "Pods ")+list(standby))
+			f.Advice = "no action is needed; requests return to the old replica if the node stays or the replacement stops serving"
+		}
 		findings = append(findings, *f)
 	}
 	return findings
+}
+
+// standbyPods returns the names of the Pods among all that are on standby in the same unit as some Pod of a node.
+func (x *explanation) standbyPods(onNode, all []*corev1.Pod) (podNames []string) {
+	for _, pod := range sorted(all) {
+		sharesUnit := func(other *corev1.Pod) bool {
+			replacesGroups := x.ms != nil && !rollout.IsRoleRollingUpdate(&x.ms.Spec)
+			same := func(label string) bool { return other.Labels[label] == pod.Labels[label] }
+			return same(names.LabelGroup) && (replacesGroups || same(names.LabelRoleID))
+		}
+		if pod.Annotations[servers.AnnotationStandby] != "" && pod.DeletionTimestamp == nil && slices.ContainsFunc(onNode, sharesUnit) {
+			podNames = append(podNames, pod.Name)
+		}
+	}
+	return podNames
 }
 
 // node returns a Node with only a name if it does not exist, or the user may not read it.

@@ -114,7 +114,7 @@ func (o Origins) read(hash, role string, model func() engine.Model) *engine.Serv
 // placeOf returns the role of the spec in whose place a Pod gets requests, or "" if it gets none. After the rename of a role, only
 // the label that the manager has set shows that.
 func (o Origins) placeOf(pod *corev1.Pod) string {
-	role, serving := pod.Labels[names.LabelRole], pod.Labels[names.LabelServing]
+	role, serving := pod.Labels[names.LabelRole], ServingValue(pod)
 	front, prefill := engine.RequestRole(o.ms), prefilldecode.Of(o.ms).PrefillRole
 	switch {
 	case pod.Labels[names.LabelEntry] != names.EntryValue:

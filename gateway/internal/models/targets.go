@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -25,6 +27,17 @@ func Targets(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRe
 		targets.Insert(replica.Entry().Name)
 	}
 	return targets, nil
+}
+
+// IsStandby reports whether the manager has taken a working Pod out of service, because its node is being terminated. The label
+// takes precedence, since a manager before 0.8.0 restores it and leaves the annotation.
+func IsStandby(pod *corev1.Pod) bool {
+	return pod.Annotations[servers.AnnotationStandby] != "" && pod.Labels[names.LabelServing] == ""
+}
+
+// ServingValue returns the value of a Pod's serving label, or the value that the Pod would have if it were not on standby.
+func ServingValue(pod *corev1.Pod) string {
+	return cmp.Or(pod.Labels[names.LabelServing], pod.Annotations[servers.AnnotationStandby])
 }
 
 // Newest returns each Pod once. One that is also in an InferencePool comes from several watches.

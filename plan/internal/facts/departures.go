@@ -70,6 +70,11 @@ func (m *Model) NeedsOtherNode(r *state.Replica) bool {
 	})
 }
 
+// IsOnTerminatingNode reports whether a role replica has a Pod on a node that has a termination notice or is shutting down.
+func (m *Model) IsOnTerminatingNode(r *state.Replica) bool {
+	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return announcesEnd(m.View.Nodes[p.Spec.NodeName]) })
+}
+
 func (m *Model) departureOfPod(p *state.Pod, recorded string) Departure {
 	name := p.Spec.NodeName
 	node := m.View.Nodes[name]

@@ -140,7 +140,7 @@ func (d *drainer) hasLeftService(r *state.Replica) bool {
 	if p == nil || p.IsTerminating() {
 		return false
 	}
-	return d.selection.serving[p] == "" && !d.hasFailed(r) && d.mayHaveRequests(r, p)
+	return d.selection.valueOf(p) == "" && !d.hasFailed(r) && d.mayHaveRequests(r, p)
 }
 
 // isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.

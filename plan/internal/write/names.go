@@ -60,7 +60,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	}
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
-			if selection.serving[r.Entry()] == names.EntryValue {
+			if selection.valueOf(r.Entry()) == names.EntryValue {
 				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available, HasServed: slices.ContainsFunc(r.Pods, isEntryThatHasServed)})
 				newestServes = newestServes || servesNewest(o, r)
 			}

@@ -62,7 +62,7 @@ func (d *drainer) judge(r *state.Replica, p *state.Pod) verdict {
 // followsReports reports whether a Pod is out of service, and its requests are worth the wait. In a recovery they are not:
 // they may depend on the Pod that has failed, and the model lacks capacity meanwhile.
 func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
-	if d.o.DrainLimit == 0 || p.DeletionTimestamp != nil || d.selection.serving[p] != "" {
+	if d.o.DrainLimit == 0 || p.DeletionTimestamp != nil || d.selection.valueOf(p) != "" {
 		return false
 	}
 	_, hasServed := d.servedUntil(p)
@@ -73,7 +73,7 @@ func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
 // A policy that is newer than a Pod can refuse each update of it, and a rollout is the way out.
 func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
 	_, isListed := slices.BinarySearch(d.o.Status.UndrainablePods, p.Name)
-	return isListed && isSelected(p)
+	return isListed && (isSelected(p) || isStandby(p))
 }
 
 // UndrainablePods returns status.undrainablePods after some writes have failed. The result is sorted.

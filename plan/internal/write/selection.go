@@ -1,6 +1,7 @@
 package write
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -11,6 +12,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -25,6 +27,10 @@ import (
 type Selection struct {
 	// serving get requests, and have this value of names.LabelServing.
 	serving map[*state.Pod]string
+	// replaced get no new requests, because their node is being terminated and a stand-in serves. standby has the entry Pods of
+	// those that still work, with the value of names.LabelServing that they would otherwise have.
+	replaced []*state.Replica
+	standby  map[*state.Pod]string
 	// counted stand for their groups; nil while replica 0 of each group does.
 	counted map[*state.Pod]bool
 	// joining: some of the serving Pods do not have their label yet. renamed: some have an earlier name of the role.
@@ -40,9 +46,14 @@ func (s *Selection) CountsByLabel() bool { return s.counted != nil }
 
 func (s *Selection) equalFor(g *arbiter.Group, other *Selection) bool {
 	return !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
-		return s.serving[r.Entry()] != other.serving[r.Entry()] || s.counted[r.Entry()] != other.counted[r.Entry()]
+		p := r.Entry()
+		return s.serving[p] != other.serving[p] || s.counted[p] != other.counted[p] ||
+			s.standby[p] != other.standby[p] || slices.Contains(s.replaced, r) != slices.Contains(other.replaced, r)
 	})
 }
+
+// valueOf returns the value of names.LabelServing for a Pod that serves or is on standby, and "" for any other.
+func (s *Selection) valueOf(p *state.Pod) string { return cmp.Or(s.serving[p], s.standby[p]) }
 
 func hasLabel(p *state.Pod, label string) bool { return p.Labels[label] == names.EntryValue }
 
@@ -51,8 +62,8 @@ func isSelected(p *state.Pod) bool {
 	return hasLabel(p, names.LabelServing) || p.Labels[names.LabelServing] == prefilldecode.Serving
 }
 
-// getsRequests reports whether a Pod has the label, and was ever in use for that.
-func getsRequests(p *state.Pod) bool { return isSelected(p) && p.HasBeenReady() }
+// getsRequests reports whether a Pod has the label or is on standby, and was ever in use for that.
+func getsRequests(p *state.Pod) bool { return (isSelected(p) || isStandby(p)) && p.HasBeenReady() }
 
 // servesAlone reports whether a Pod of a revision can answer requests as soon as it is Ready. It then has the label even
 // while it is not: load balancers give a readiness gate only to Pods that a Service selects at their creation, and open it
@@ -66,7 +77,7 @@ func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
 
 // awaitsReadiness reports whether a Pod that gets no requests yet has the label nevertheless.
 func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
-	if !w.servesAlone(r, w.o.Revisions.Get(p.Revision())) {
+	if !w.servesAlone(r, w.o.Revisions.Get(p.Revision())) || slices.Contains(w.selection.replaced, r) {
 		return false
 	}
 	_, restarts := p.RunsOldImage()
@@ -78,15 +89,21 @@ func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	s := Selection{counted: countedPods(o, earlier), port: o.View.Route.Backend.Port}
 	if o.Spec.GatewayRef == nil {
+		// These Pods have no label, but a user's route can refer to the model.
+		if s.replaced = s.findReplaced(o); len(s.replaced) > 0 {
+			s.setAside(o.RequestTargets(), names.EntryValue)
+		}
 		return s
 	}
 	targets := slices.DeleteFunc(o.RequestTargets(), func(r *state.Replica) bool { return isWaking(o, r) })
 	s.serving = make(map[*state.Pod]string, len(targets))
 	s.choosePort(o, targets)
 	s.renamed = slices.ContainsFunc(targets, func(r *state.Replica) bool { return r.Role != o.View.RequestRole })
+	s.replaced = s.findReplaced(o)
+	prefill := prefillTargets(o, targets)
 	vacant := map[string]bool{
-		names.EntryValue:      s.add(targets, names.EntryValue),
-		prefilldecode.Serving: s.add(prefillTargets(o, targets), prefilldecode.Serving),
+		names.EntryValue:      s.add(s.setAside(targets, names.EntryValue), names.EntryValue),
+		prefilldecode.Serving: s.add(s.setAside(prefill, prefilldecode.Serving), prefilldecode.Serving),
 	}
 	if s.joining {
 		for _, g := range o.Groups {
@@ -121,7 +138,7 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 			n++
 		}
 		for _, r := range g.Replicas {
-			if !o.IsPrefill(r) || !r.IsWhole(g.Gone) || engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
+			if !r.IsWhole(g.Gone) || !takesPrompts(o, r) {
 				continue
 			}
 			if slices.ContainsFunc(decode[:n], func(d *state.Replica) bool { return o.WouldPair(r, nil, d, nil) }) {
@@ -131,6 +148,11 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 		decode = decode[n:]
 	}
 	return targets
+}
+
+// takesPrompts reports whether a whole role replica is a prefill server that the Gateway can use.
+func takesPrompts(o *arbiter.Outcome, r *state.Replica) bool {
+	return o.IsPrefill(r) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec)
 }
 
 // keepPredecessors leaves the label on the working Pods of a group that are about to stop. vacant has the values of the
@@ -146,6 +168,7 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 		isAboutToStop := p.AwaitsImages || d.reason(r, p) != ""
 		if (vacant[value] || isAboutToStop) && !d.hasFailed(r) {
 			s.serving[p] = value
+			delete(s.standby, p)
 		}
 	}
 }
@@ -247,7 +270,8 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 		serving = names.EntryValue
 	}
 	selectionChanges := func() bool {
-		return serving != p.Labels[names.LabelServing] || stays && counted != hasLabel(p, names.LabelCounted)
+		changesStandby := w.selection.standby[p] != p.Annotations[servers.AnnotationStandby]
+		return serving != p.Labels[names.LabelServing] || changesStandby || stays && counted != hasLabel(p, names.LabelCounted)
 	}
 	switch {
 	case id.Entry && selectionChanges():
@@ -262,10 +286,16 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 // writeSelection updates a Pod to a copy of it with a value of names.LabelServing; "" for none.
 func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 	delete(pod.Labels, names.LabelServing)
-	if serving != "" {
+	delete(pod.Annotations, servers.AnnotationStandby)
+	switch standby := w.selection.standby[p]; {
+	case serving != "":
 		pod.Labels[names.LabelServing] = serving
 		delete(pod.Annotations, names.AnnotationServedUntil)
-	} else if getsRequests(p) {
+	case standby != "":
+		// The Gateway can still send requests to this Pod, so the time limit of a drain does not start yet.
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, servers.AnnotationStandby, standby)
+		delete(pod.Annotations, names.AnnotationServedUntil)
+	case getsRequests(p) && (isSelected(p) || w.o.Spec.GatewayRef != nil):
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationServedUntil, w.o.Clock.Now.UTC().Format(time.RFC3339))
 	}
 	stage := &w.labels

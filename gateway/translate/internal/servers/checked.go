@@ -69,7 +69,7 @@ func podsThatHaveServed(c *cluster.Cluster, model cluster.Ref) (pods []*corev1.P
 
 // wasSelected reports whether the manager has let a Pod get requests.
 func wasSelected(pod *corev1.Pod) bool {
-	return pod.Labels[names.LabelServing] != "" || pod.Annotations[names.AnnotationServedUntil] != ""
+	return models.ServingValue(pod) != "" || pod.Annotations[names.AnnotationServedUntil] != ""
 }
 
 // isEntryOf reports whether a Pod is an entry Pod of a role. Those of a VLLMService have no role.

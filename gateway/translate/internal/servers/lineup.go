@@ -10,7 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // A Service has one port and a spec has one list of names, but the Pods of a rollout differ in both. This file makes a backend
@@ -33,7 +32,7 @@ func lineup(c *cluster.Cluster, of backends.ModelPort) models.Lineup {
 func atOwnPorts(found []ir.Endpoint, pods []*corev1.Pod, ports map[string]int32) []ir.Endpoint {
 	byAddress := map[string][]*corev1.Pod{}
 	for _, pod := range models.Newest(pods) {
-		if ports[pod.Name] == 0 || pod.Labels[names.LabelServing] == prefilldecode.Serving {
+		if ports[pod.Name] == 0 || models.ServingValue(pod) == prefilldecode.Serving {
 			continue
 		}
 		for _, ip := range pod.Status.PodIPs {

@@ -32,7 +32,7 @@ func prefillDecode(c *cluster.Cluster, model cluster.Ref, r ranks) *balancing.Pr
 		for i, pod := range slices.Concat(partners.Prefill, partners.Decode) {
 			server := balancing.Server{
 				Address: addressOf(pod, origins.Port(pod, port)),
-				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: pod.DeletionTimestamp != nil,
+				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: isLastResort(pod),
 			}
 			if i < len(partners.Prefill) {
 				server.Role = balancing.Prefill
@@ -58,6 +58,9 @@ func prefillDecode(c *cluster.Cluster, model cluster.Ref, r ranks) *balancing.Pr
 	return result
 }
 
+// isLastResort reports whether a Pod that works can stop at any moment.
+func isLastResort(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || models.IsStandby(pod) }
+
 type rolePods struct{ prefill, decode []*corev1.Pod }
 
 // rolesByGroup returns the Pods that get requests. A prefill server that terminates is a last resort only where decode cannot
@@ -70,10 +73,10 @@ func rolesByGroup(pods []*corev1.Pod, needsPrefill bool) map[string]rolePods {
 		}
 		name := pod.Labels[names.LabelGroup]
 		group := groups[name]
-		switch serving := pod.Labels[names.LabelServing]; {
+		switch serving := models.ServingValue(pod); {
 		case serving == names.EntryValue:
 			group.decode = append(group.decode, pod)
-		case serving == prefilldecode.Serving && (pod.DeletionTimestamp == nil || needsPrefill):
+		case serving == prefilldecode.Serving && (!isLastResort(pod) || needsPrefill):
 			group.prefill = append(group.prefill, pod)
 		}
 		groups[name] = group

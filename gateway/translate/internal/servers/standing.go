@@ -1,6 +1,7 @@
 package servers
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	wire "github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // A Ready Pod can still be a bad choice, because of its version or because of the nodes of its role replica. No EndpointSlice
@@ -24,11 +26,15 @@ type standing struct {
 	lostWorkers *balancing.LostWorkers
 	// ending has the addresses of the servers that are about to stop.
 	ending []string
+	// standby has the servers that no Service selects because they are on standby. They remain as draining servers, so that their
+	// stored responses can be reached, and so that they serve if the replacement fails while the manager is down.
+	standby []ir.Endpoint
 }
 
 func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) (s standing) {
 	judged := judgedRevisions(c, of.Model)
 	shutsDown, hasLostWorker := troubledReplicas(c, of.Model)
+	s.standby = standbyServers(c, of, l, r)
 	if len(judged)+len(shutsDown)+len(hasLostWorker) == 0 {
 		return s
 	}
@@ -37,7 +43,7 @@ func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ra
 	for _, address := range slices.Sorted(maps.Keys(entries)) {
 		pod := entries[address]
 		version := versionOf(pod)
-		if shutsDown[replicaOf(pod)] || version == balancing.FailedVersion && pod.DeletionTimestamp != nil {
+		if shutsDown[replicaOf(pod)] || version == balancing.FailedVersion && isLastResort(pod) {
 			s.ending = append(s.ending, address)
 		} else if version == balancing.FailedVersion {
 			versions.Failed = append(versions.Failed, address)
@@ -53,6 +59,20 @@ func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ra
 		versions.AllErrors, s.versions = judged[0].HoldRolloutOn == workloadv1alpha1.HoldOnAllErrors, &versions
 	}
 	return s
+}
+
+// standbyServers leaves out prefill servers, which are not among the addresses of a backend.
+func standbyServers(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) (all []ir.Endpoint) {
+	pods := c.PodsOfModel(of.Model)
+	if !slices.ContainsFunc(pods, models.IsStandby) {
+		return nil
+	}
+	for _, pod := range models.Newest(pods) {
+		if models.IsStandby(pod) && models.ServingValue(pod) == names.EntryValue {
+			all = append(all, podEndpoints([]*corev1.Pod{pod}, []int32{cmp.Or(l.Ports[pod.Name], of.Port)})...)
+		}
+	}
+	return r.endpoints(all)
 }
 
 func judgedRevisions(c *cluster.Cluster, model cluster.Ref) []workloadv1alpha1.JudgedRevision {
@@ -116,7 +136,7 @@ func entriesByAddress(c *cluster.Cluster, of backends.ModelPort, l models.Lineup
 
 // withStanding returns the Servers with their standing.
 func (s *Servers) withStanding(of standing) *Servers {
-	s = s.withDraining(of.ending)
+	s = s.withStandby(of.standby).withDraining(of.ending)
 	s.Versions, s.LostWorkers = of.versions, of.lostWorkers
 	if of.versions == nil {
 		return s
@@ -127,6 +147,23 @@ func (s *Servers) withStanding(of standing) *Servers {
 		return marked
 	}
 	return s
+}
+
+// withStandby returns Servers that have some further servers, all of which are draining. It does not change s.
+func (s *Servers) withStandby(standby []ir.Endpoint) *Servers {
+	if len(standby) == 0 {
+		return s
+	}
+	all := endpoints{}
+	for _, e := range s.Addresses {
+		all.add(e.Address, e.Port, e.Draining)
+	}
+	for _, e := range standby {
+		all[ir.Endpoint{Address: e.Address, Port: e.Port}] = true
+	}
+	extended := *s
+	extended.Addresses, extended.Count = all.list(), max(s.Count, len(all))
+	return &extended
 }
 
 // withDraining returns Servers in which some addresses are draining. It does not change s.

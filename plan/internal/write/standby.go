@@ -1,0 +1,120 @@
+package write
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A replica on a terminating node is not deleted, because the taint can be withdrawn. If nothing evicts it, its responses are cut
+// when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving label, as in
+// any drain, and gets servers.AnnotationStandby. Every plan decides this again, so the replica gets requests as soon as the taint
+// is removed or the replacement fails.
+
+func isStandby(p *state.Pod) bool { return p.Annotations[servers.AnnotationStandby] != "" }
+
+// replacement has the role replicas of a unit, and those of the stand-in that waits to take over from it.
+type replacement struct{ original, standIn []*state.Replica }
+
+// waitingReplacements returns a replacement for each ServingGroup and role replica whose stand-in has Pods.
+func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
+	replaces := func(standIn, u *target.Unit) bool {
+		return !u.Extra && u.Pool == standIn.Pool && u.Position == standIn.Position
+	}
+	for _, g := range o.Groups {
+		if g.IsStandIn() && g.HasPods() {
+			if i := slices.IndexFunc(o.Groups, func(other *arbiter.Group) bool { return other.Wanted && replaces(&g.Unit, &other.Unit) }); i >= 0 {
+				all = append(all, replacement{o.Groups[i].Replicas, g.Replicas})
+			}
+		}
+		for standIn := range g.WantedReplicas() {
+			if !standIn.IsStandIn() || !standIn.HasPods() {
+				continue
+			}
+			for r := range g.WantedReplicas() {
+				if replaces(&standIn.Unit, &r.Unit) {
+					all = append(all, replacement{[]*state.Replica{r.Replica}, []*state.Replica{standIn.Replica}})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// findReplaced returns the role replicas that get no new requests, because a stand-in serves in their place. A whole ServingGroup
+// stops if possible, since a recovery can delete all of it with the node. Beside a smaller stand-in, only the role replicas that
+// depend on the node stop.
+func (s *Selection) findReplaced(o *arbiter.Outcome) (replaced []*state.Replica) {
+	if len(o.DepartingGroups) == 0 {
+		return nil
+	}
+	for _, pair := range waitingReplacements(o) {
+		affected := slices.DeleteFunc(slices.Clone(pair.original), func(r *state.Replica) bool { return !o.IsOnTerminatingNode(r) })
+		if len(affected) == 0 {
+			continue
+		}
+		for _, leaving := range [][]*state.Replica{pair.original, affected} {
+			if remaining, isCovered := s.targetsAfter(o, replacement{leaving, pair.standIn}, replaced); isCovered {
+				replaced = append(replaced, slices.DeleteFunc(slices.Clone(pair.original), func(r *state.Replica) bool {
+					return !slices.Contains(leaving, r) && (!o.View.IsFront(r) || slices.Contains(remaining, r))
+				})...)
+				break
+			}
+		}
+	}
+	return replaced
+}
+
+// targetsAfter returns the request targets once a stand-in serves in place of the original role replicas. isCovered is false if
+// that would leave the model with fewer servers than it has without the stand-in.
+func (s *Selection) targetsAfter(o *arbiter.Outcome, pair replacement, replaced []*state.Replica) (targets []*state.Replica, isCovered bool) {
+	without := func(others []*state.Replica) state.Gone {
+		return func(r *state.Replica) bool {
+			return o.Group(r.Group.Ordinal).Gone(r) || slices.Contains(replaced, r) || slices.Contains(others, r)
+		}
+	}
+	unreliable := slices.DeleteFunc(slices.Clone(pair.standIn), func(r *state.Replica) bool { return s.canReplace(o, r) })
+	before, after := without(pair.standIn), without(slices.Concat(pair.original, unreliable))
+	shrinks := func(role workloadv1alpha1.Role) bool {
+		whole := func(replicas []*state.Replica, gone state.Gone) int {
+			return facts.Count(replicas, func(r *state.Replica) bool { return r.Role == role.Name && r.IsWhole(gone) })
+		}
+		return whole(pair.standIn, after) < min(whole(pair.original, before), int(ptr.Deref(role.Replicas, 1)))
+	}
+	if len(unreliable) == len(pair.standIn) || !o.View.IsServing(pair.standIn[0].Group, after) || slices.ContainsFunc(o.Spec.Template.Roles, shrinks) {
+		return nil, false
+	}
+	targets = o.View.RequestTargets(after)
+	return targets, len(targets) >= len(o.View.RequestTargets(before))
+}
+
+// canReplace reports whether a role replica of a stand-in works, and is better placed than the original. It must already have the
+// serving label, because the labels of different groups are written in parallel.
+func (s *Selection) canReplace(o *arbiter.Outcome, r *state.Replica) bool {
+	if !r.Available || o.IsOnTerminatingNode(r) || o.IsHung(r) || o.FailsRequests(r) || !s.Reaches(r.Group) {
+		return false
+	}
+	needsLabel := o.Spec.GatewayRef != nil && (o.View.IsFront(r) || takesPrompts(o, r))
+	return !needsLabel || isSelected(r.Entry())
+}
+
+// setAside puts the replaced ones among some role replicas on standby, and returns the others. value is their serving label.
+func (s *Selection) setAside(targets []*state.Replica, value string) []*state.Replica {
+	return slices.DeleteFunc(targets, func(r *state.Replica) bool {
+		if !slices.Contains(s.replaced, r) {
+			return false
+		}
+		if s.standby == nil {
+			s.standby = map[*state.Pod]string{}
+		}
+		s.standby[r.Entry()] = value
+		return true
+	})
+}

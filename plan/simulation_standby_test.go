@@ -1,0 +1,143 @@
+package plan_test
+
+import (
+	"slices"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// isOnStandby reports whether the Gateway has a Pod as a draining server. value is the serving label of the Pod's role.
+func isOnStandby(p *corev1.Pod, value string) bool {
+	return isReady(p) && p.Annotations[servers.AnnotationStandby] == value
+}
+
+func (sim *simulation) isOnTerminatingNode(p *corev1.Pod) bool {
+	node := sim.nodes[p.Spec.NodeName]
+	return node != nil && (nodestate.Notice(node) != nil || nodestate.IsShuttingDown(node))
+}
+
+// replacementPods returns the Pods of a waiting stand-in, and those of the unit that it replaces.
+func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (standIn, original []*corev1.Pod) {
+	status := &sim.modelServing().Status
+	for _, p := range sim.ownedPods() {
+		_, role, ordinal, _, _ := names.ParsePod(modelServingName, p.Name)
+		group, roleID := originalLabel(p, names.LabelGroup), originalLabel(p, names.LabelRoleID)
+		switch {
+		case isRemoving(status, p):
+		case group == s.Group && (s.RoleID == "" || roleID == s.RoleID):
+			standIn = append(standIn, p)
+		case s.RoleID == "" && sim.positionOf(groupOf(p), "", groupOf(p)) == int(s.Position),
+			group == s.Group && role == names.RoleOf(s.RoleID) && sim.positionOf(groupOf(p), roleID, ordinal) == int(s.Position):
+			original = append(original, p)
+		}
+	}
+	return standIn, original
+}
+
+// checkStandbyAtRest checks that a replica on a terminating node gets no new requests once its replacement serves, and that no
+// more Pods are on standby than replacements serve in their place.
+func (sim *simulation) checkStandbyAtRest() {
+	isStandby := func(p *corev1.Pod) bool {
+		return isOnStandby(p, names.EntryValue) || isOnStandby(p, prefilldecode.Serving)
+	}
+	hasLabel := func(p *corev1.Pod) bool { return isReady(p) && p.Labels[names.LabelServing] != "" }
+	ms := sim.modelServing()
+	serves := func(p *corev1.Pod) bool {
+		return !sim.isOnTerminatingNode(p) && (hasLabel(p) || ms.Spec.GatewayRef == nil && isFront(ms, p) && isReady(p))
+	}
+	unexplained := podsWhere(sim.ownedPods(), isStandby)
+	for _, s := range ms.Status.StandIns {
+		standIn, original := sim.replacementPods(s)
+		if s.Node == "" || !slices.ContainsFunc(original, sim.isOnTerminatingNode) {
+			continue
+		}
+		if len(podsWhere(original, isStandby)) <= len(podsWhere(standIn, serves)) {
+			unexplained = slices.DeleteFunc(unexplained, func(p *corev1.Pod) bool { return slices.Contains(original, p) && !hasLabel(p) })
+		}
+		isUnfit := func(p *corev1.Pod) bool { return !isReady(p) || sim.isOnTerminatingNode(p) || sim.isFrozen(p) }
+		isReplaced := len(standIn) >= len(original) && !slices.ContainsFunc(standIn, isUnfit) && slices.ContainsFunc(standIn, serves)
+		if i := slices.IndexFunc(original, hasLabel); isReplaced && i >= 0 {
+			sim.violate("request for a terminating node: Pod %s gets it, although Pod %s replaces it", original[i].Name, standIn[0].Name)
+		}
+	}
+	for _, p := range unexplained {
+		sim.violate("needless standby: no replacement serves in place of Pod %s", p.Name)
+	}
+}
+
+func podsWhere(pods []*corev1.Pod, holds func(*corev1.Pod) bool) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return !holds(p) })
+}
+
+// The entry Pods of group N start on node N, and their workers on the next node.
+func TestStandbyOnTerminatingNodes(t *testing.T) {
+	const (
+		surge   = "cluster type=group maxUnavailable=0 maxSurge=1 "
+		two     = surge + "replicas=2 recovery=None roles=a:1:0 route=30; run; "
+		waiting = two + "notice node-0; run; "
+		byRole  = "cluster type=role replicas=1 route=30 "
+		pairs   = "roles=a:1:0,b:1:0 route=30 prefill=b; run; "
+	)
+	for name, script := range map[string]string{
+		"a notice":                     waiting + "expect requests 0 m-0; expect requests 2; expect standby 1 m-0; tick 1h; run; expect ready 3",
+		"a shutdown":                   two + "shut-down node-0; run-now; expect requests 0 m-0; expect requests 2",
+		"the replacement loads":        two + "notice node-0; round; sicken m-2-a-0-0; run-now; expect requests 1 m-0",
+		"the notice is withdrawn":      waiting + "connect node-0; run; expect requests 1 m-0; expect standby 0; expect pods 2",
+		"the replacement fails":        waiting + "sicken m-2-a-0-0; run-now; expect requests 1 m-0; expect standby 0",
+		"the replacement is deleted":   waiting + "delete m-2-a-0-0; round; expect requests 1 m-0; run; expect requests 0 m-0",
+		"a notice for the replacement": waiting + "notice node-2; run; expect requests 3",
+		"two notices share a surge":    two + "notice node-0; notice node-1; run; expect requests 2; expect standby 1",
+		"no surge":                     "cluster type=group replicas=2 roles=a:1:0 route=30; run; notice node-0; run; expect requests 2; expect standby 0",
+		"no GPUs":                      two + "gpus 2; notice node-0; run-now; expect requests 1 m-0; expect standby 0; gpus 9",
+		"a cordon":                     two + "cordon node-0; run; expect requests 2; expect standby 0",
+		"the manager restarts":         waiting + "crash; run; expect requests 0 m-0; expect standby 1 m-0",
+		"minReadySeconds":              surge + "replicas=1 roles=a:1:0 minReady=60 route=30; run; notice node-0; run-now; expect requests 0 m-0",
+		"a probe fails":                waiting + "sicken m-0-a-0-0; run-now; expect standby 0; expect requests 2",
+		"an eviction follows":          waiting + "evicted m-0-a-0-0; run; expect requests 2; expect pods 0 m-0",
+		"a rollout":                    waiting + "gateway; report; set image a 2; run; expect requests 2 llm:2; expect pods 2",
+		"a scale-down":                 waiting + "set replicas 1; run; expect requests 1; expect pods 1",
+		"a worker":                     surge + "replicas=1 roles=a:1:1 route=30; run; place m-0-a-0-1 node-9; notice node-9; run; expect standby 1 m-0",
+		"a role behind a router":       surge + "replicas=1 roles=a:1:0,b:1:0 route=30; run; place m-0-b-0-0 node-9; notice node-9; run; expect standby 1 m-0-a",
+		"a whole group":                surge + "replicas=1 roles=a:3:0 route=30; run; place m-0-a-1-0 node-9; notice node-9; run; expect standby 3 m-0",
+		"a smaller replacement": surge + "replicas=1 roles=a:3:0 route=30; run; place m-0-a-1-0 node-9; notice node-9; round; sicken m-1-a-0-0; " +
+			"sicken m-1-a-1-0; run-now; expect standby 1; expect standby 1 m-0-a-1; expect requests 3",
+		"a replacement that is too small": surge + "replicas=1 roles=a:3:0 route=30; run; notice node-0; round; sicken m-1-a-0-0; run-now; expect standby 0",
+		"a role replica":                  byRole + "roles=a:2:0; set roleMaxSurge a 1; run; place m-0-a-1-0 node-9; notice node-9; run; expect standby 1 m-0-a-1; expect requests 2",
+		"a rollout of another role": byRole + "roles=a:1:0,b:2:0; set roleMaxSurge a 1; run; place m-0-a-0-0 node-9; notice node-9; run; " +
+			"set image b 2; run; expect ready 2 llm:2; expect standby 1",
+		"a pair":           surge + "replicas=1 " + pairs + "place m-0-b-0-0 node-9; notice node-9; run; expect standby 2 m-0; expect requests 1 m-1",
+		"a prefill server": "cluster type=role replicas=1 " + pairs + "set roleMaxSurge b 1; place m-0-b-0-0 node-9; notice node-9; run; expect standby 1; expect requests 1 m-0-a-0",
+		"a decode server":  "cluster type=role replicas=1 " + pairs + "set roleMaxSurge a 1; place m-0-a-0-0 node-9; notice node-9; run; expect standby 1; expect requests 1 m-0-a-1",
+		"no gatewayRef":    surge + "replicas=1 roles=a:1:0; run; notice node-0; run; expect standby 1 m-0; connect node-0; run; expect standby 0",
+	} {
+		t.Run(name, func(t *testing.T) {
+			playSteps(t, script+"; connect node-0; connect node-1; connect node-2; connect node-9; converge; expect standby 0")
+		})
+	}
+}
+
+// The labels of two groups are written in parallel, so each change takes two passes.
+func TestStandbyLeavesNoGap(t *testing.T) {
+	sim := playSteps(t, "cluster type=group maxUnavailable=0 maxSurge=1 replicas=1 roles=a:1:1 route=30; run; place m-0-a-0-0 node-9")
+	for _, change := range []struct{ step, serves string }{{"notice node-9", "m-1-a-0-0"}, {"connect node-9", "m-0-a-0-0"}} {
+		sim.step(change.step)
+		before := podsWhere(sim.ownedPods(), sim.getsRequests)
+		for range 10 {
+			sim.step("rounds 1")
+			if !slices.ContainsFunc(before, func(p *corev1.Pod) bool { return sim.pod(p.Name) != nil && sim.getsRequests(sim.pod(p.Name)) }) {
+				t.Fatalf("after %q, one pass took all servers out of service", change.step)
+			}
+			before = podsWhere(sim.ownedPods(), sim.getsRequests)
+		}
+		if len(before) != 1 || before[0].Name != change.serves {
+			t.Errorf("after %q, %d Pods get requests, want only %s", change.step, len(before), change.serves)
+		}
+	}
+}
