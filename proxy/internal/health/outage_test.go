@@ -2,6 +2,7 @@ package health
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -124,4 +125,29 @@ func TestAQueueWaitsForTheExaminationOfASilentModel(t *testing.T) {
 			t.Errorf("the model is surely down during the examination: %t, and after it: %t", during, after)
 		}
 	})
+}
+
+func TestADrainingServerDoesNotDecideAboutAnOutage(t *testing.T) {
+	for name, tc := range map[string]struct {
+		draining []int
+		isDown   bool
+	}{
+		"no server drains":          {nil, false},
+		"the healthy server drains": {[]int{1}, true},
+		"the failing server drains": {[]int{0}, false},
+		"both servers drain":        {[]int{0, 1}, false},
+	} {
+		withModel(t, 2, func(m *model) {
+			config := m.config
+			config.Members = slices.Clone(config.Members)
+			for _, i := range tc.draining {
+				config.Members[i].Draining = true
+			}
+			m.Configure(config)
+			m.members[0].keptWith = Lost
+			if got := m.HasOutage(Confirmed); got != tc.isDown {
+				t.Errorf("%s: HasOutage is %t", name, got)
+			}
+		})
+	}
 }
