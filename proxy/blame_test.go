@@ -70,12 +70,12 @@ func TestTwoBrokenServersDoNotExcuseEachOther(t *testing.T) {
 	b.expectEjected(t, 2)
 }
 
-// /v1/responses stores its result, so no other server can show whether the request is at fault.
+// A request with side effects is not retried, so no other server can show whether the request is at fault.
 func TestRequestsOfOneClientThatCannotMoveEjectNoServer(t *testing.T) {
 	b := newEngines(t, answerWith(http.StatusInternalServerError, engineError), withClients)
 	ask := func(client string) {
 		t.Helper()
-		expectStatus(t, b.begin(t, "80", strings.Replace(chatText(streamedChat, client), "chat/completions", "responses", 1)), http.StatusInternalServerError)
+		expectStatus(t, b.begin(t, "80", strings.Replace(chatText(`{"conversation":"c"}`, client), "chat/completions", "responses", 1)), http.StatusInternalServerError)
 		if r := b.logged(t, http.StatusInternalServerError, ""); r.Attempts != 1 {
 			t.Errorf("the log has %+v", r)
 		}

@@ -43,11 +43,6 @@ var verdicts = map[recorded.Situation]verdict{
 
 // exceptions are for the cells whose names, ENGINE/SITUATION/REQUEST, begin so.
 var exceptions = map[string]verdict{
-	// These close the connection without a word, and a request to /v1/responses cannot be repeated.
-	"vllm/dead/responses, streamed":        blames,
-	"vllm-0.10.2/dead/responses, streamed": blames,
-	"sglang/dead/responses":                blames,
-	"llama.cpp/dead/responses":             blames,
 	// It serves requests until its last answer has ended.
 	"sglang/stopping/": passes,
 	// It does not have this API.

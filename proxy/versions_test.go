@@ -60,8 +60,8 @@ func TestWhatIsEvidenceAgainstANewVersion(t *testing.T) {
 		"a bad request at the old": {atNew: broken, atOld: streaming(eventOf(clientError), doneEvent), serverErrors: moves, allErrors: moves},
 		"a URL to fetch":           {atNew: broken, body: withImage("https://example.com/a.png"), serverErrors: moves, allErrors: moves},
 		"an image in the request":  {atNew: broken, body: withImage("data:image/png;base64,AAAA"), serverErrors: counts, allErrors: counts},
-		"a response that fails":    {atNew: broken, path: "/v1/responses", serverErrors: stays, allErrors: stays},
-		"a response is refused":    {atNew: refusing, path: "/v1/responses", serverErrors: stays, allErrors: stays},
+		"a response that fails":    {atNew: broken, path: "/v1/responses", serverErrors: counts, allErrors: counts},
+		"a response is refused":    {atNew: refusing, path: "/v1/responses", serverErrors: stays, allErrors: counts},
 		"embeddings": {
 			atNew: broken, atOld: answerWith(200, "{}"), path: "/v1/embeddings", body: `{"input":"hi"}`, serverErrors: counts, allErrors: counts,
 		},

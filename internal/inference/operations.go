@@ -33,6 +33,8 @@ type Operation struct {
 	Work    Work
 	// Repeatable says that a server may get it again although it may have handled it.
 	Repeatable bool
+	// MayHaveEffects says that a request is repeatable only if [EffectsOf] finds no side effects in its body.
+	MayHaveEffects bool
 
 	// Prompt has the members with the text that a server continues, and keeps in its prefix cache.
 	Prompt []payload.Member
@@ -131,12 +133,15 @@ var operations = []struct {
 }{
 	{Chat, chat},
 	{"completions", completion},
-	{Responses, Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, HandsOver: true, AtProviders: true, Stores: true}},
-	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, AtProviders: true, Stores: true}},
+	{Responses, Operation{
+		Dialect: OpenAI, Work: Generates, MayHaveEffects: true, Prompt: conversation, Limits: responseLimits, HandsOver: true, AtProviders: true,
+		Stores: true,
+	}},
+	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, MayHaveEffects: true, Prompt: conversation, AtProviders: true, Stores: true}},
 	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, AtProviders: true, Stores: true}},
 	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs, AtProviders: true}},
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
-	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},
+	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, AtProviders: true}},
 
 	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, HandsOver: true, AtProviders: true}},
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
@@ -208,7 +213,7 @@ func Of(method, path string) Operation {
 	case o != nil:
 		uncertain := *o
 		uncertain.Repeatable, uncertain.Work = false, max(o.Work, Reads)
-		uncertain.joinable = false
+		uncertain.MayHaveEffects, uncertain.joinable = false, false
 		return uncertain
 	case method == http.MethodPost:
 		return unknown

@@ -24,7 +24,10 @@ func TestOperationOfARequest(t *testing.T) {
 		"POST /tokenize":                             "tokenize OpenAI free repeatable",
 		"POST /generate/tokenize":                    "tokenize OpenAI reads",
 		"POST /v2/rerank":                            "rerank OpenAI reads repeatable",
-		"POST /v1/responses":                         "responses OpenAI generates",
+		"POST /v1/responses":                         "responses OpenAI generates by its body",
+		"POST /v1/responses/compact":                 "responses/compact OpenAI generates by its body",
+		"POST /agents/a/responses":                   "responses OpenAI generates",
+		"POST /v1/images/generations":                "images/generations OpenAI generates repeatable",
 		"POST /v1/responses/input_tokens":            "responses/input_tokens OpenAI free repeatable",
 		"GET /v1/responses/resp_1":                   "responses/{id} OpenAI free repeatable resp_1",
 		"DELETE /v1/responses/resp%5F1/":             "responses/{id} OpenAI free repeatable resp_1",
@@ -43,7 +46,8 @@ func TestOperationOfARequest(t *testing.T) {
 	} {
 		method, path, _ := strings.Cut(request, " ")
 		o := Of(method, path)
-		got := fmt.Sprintln(o.Name, o.Dialect, [...]string{"free", "reads", "generates"}[o.Work], map[bool]string{true: "repeatable"}[o.Repeatable], o.ResponseID)
+		got := fmt.Sprintln(o.Name, o.Dialect, [...]string{"free", "reads", "generates"}[o.Work], map[bool]string{true: "repeatable"}[o.Repeatable],
+			map[bool]string{true: "by its body"}[o.MayHaveEffects], o.ResponseID)
 		if got = strings.Join(strings.Fields(got), " "); got != want {
 			t.Errorf("%s: got %q, want %q", request, got, want)
 		}

@@ -121,6 +121,9 @@ func describeOperation(o *inference.Operation) string {
 	if o.Repeatable {
 		text += ", can be retried"
 	}
+	if o.MayHaveEffects {
+		text += ", can be retried if it has no side effects"
+	}
 	return text
 }
 

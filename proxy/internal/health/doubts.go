@@ -77,7 +77,7 @@ func (all *Doubts) JudgeWithoutAnswer(client string) {
 	}
 }
 
-// addUntested notes a doubt that no other server could settle, as after a request for /v1/responses. It returns the number of
+// addUntested notes a doubt that no other server could settle, as after a request with side effects. It returns the number of
 // these doubts once they cannot be the work of one client's bad requests, or else 0.
 func (s *Server) addUntested(client string) int {
 	s.group.mu.Lock()

@@ -53,6 +53,9 @@ func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Res
 		Delivery: d, sender: d.sender(), message: r, content: content,
 		rules: resend.RulesFor(r.Method, c.Model(), request.Operation, content),
 	}
+	if c.settings.Balancing.Versions != nil { // During a rollout, successful requests count as evidence too.
+		round.readEffects()
+	}
 	corrected := d.takeBackRefusal()
 	switch {
 	case request.Pinned != 0:

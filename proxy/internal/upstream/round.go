@@ -32,7 +32,8 @@ func (d *round) run(first uint64) (*http.Response, error) {
 			return nil, err
 		}
 		r := d.sendUnderUniqueID(l)
-		e := r.ending()
+		e := d.endingOf(r)
+		d.noteEffects(e)
 		switch {
 		case d.message.Context().Err() != nil, d.content.Err() != nil:
 			reportAbandoned(d.request.Call, r)
@@ -89,7 +90,7 @@ func (d *round) runsEngine() bool {
 // request.
 func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
-	d.compareFailure(r, e)
+	d.compareFailure(d.asEvidence(r, e))
 	if !e.IsOfOneRank() {
 		picker := r.lease.cluster.picker
 		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.lease.Record), picker.WithPod(d.triedPrefill, r.lease.Record)

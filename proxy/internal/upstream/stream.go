@@ -66,6 +66,7 @@ func (s *stream) awaitStart() {
 	}
 	defer s.stopPending()
 	e := endingOfStart(l, s.call.Failure, err)
+	d.noteEffects(e)
 	switch {
 	case s.ctx.Err() != nil:
 		return

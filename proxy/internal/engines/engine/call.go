@@ -36,6 +36,8 @@ type Call struct {
 	Failure *inference.Failure
 	// Begun says that an event of the last Answer can be read without waiting.
 	Begun bool
+	// MayHaveActed says that a server failed the request after it may have caused side effects, so no fallback may get it.
+	MayHaveActed bool
 	// Whole is the Call of the list of which this one is a part, or nil.
 	Whole       *Call
 	abortStatus int32

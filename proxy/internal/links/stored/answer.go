@@ -13,6 +13,9 @@ type ids struct {
 	key    *responseid.Key
 	at     responseid.Location
 	client string
+	// server returns the engine that has the request now, or "" for a provider. It can be nil. A stream can move to another engine
+	// after its headers, so at is final only when the first ID arrives.
+	server func() string
 	// known has what the client has sent or got for each id of the server.
 	known map[string]string
 	// created is called with the id of a new response. It can be nil.
@@ -28,6 +31,9 @@ func (t *ids) seal(id string) string {
 	}
 	if !responseid.CanSeal(id) {
 		return id
+	}
+	if t.server != nil && t.server() != "" {
+		t.at.Server = responseid.ShortHash(t.server())
 	}
 	sealed := t.key.Seal(id, t.at, t.client)
 	if len(t.known) < maxKnown {

@@ -105,7 +105,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 			t.known[previous] = previous // The client finds it in the answer as it has sent it.
 		}
 		response, at, err := c.send()
-		t.at = locate(at, c)
+		t.at, t.server = locate(at, c), c.req.Attempt.Server
 		return response, err
 	}
 	id, at, reason := t.find(previous, c)

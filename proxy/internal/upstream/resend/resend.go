@@ -12,6 +12,7 @@
 //
 // Each step begins when those before it have given up. None is taken once the client has left or has got an event, or if a part
 // of the body was sent and could not be kept. Package quarantine can keep any of them from reaching a further engine.
+// A request that may have had side effects at an engine skips steps 3 and 5: [Rules.MayHaveActed].
 package resend
 
 import (
@@ -78,6 +79,9 @@ type Rules struct {
 	Harmless bool
 	// ToModel says that the servers are engines, and known that the request is one of their operations.
 	ToModel, known bool
+	// needsEffects says that the body decides whether the request is Harmless, and that SetEffects has not been called yet.
+	needsEffects bool
+	effects      inference.Effects
 
 	// detours counts the servers that have got the request and not answered it, and failures those of them that it may have harmed.
 	detours, failures int
@@ -92,11 +96,31 @@ func RulesFor(method string, toModel bool, operation *inference.Operation, conte
 	}
 	if toModel && operation != nil {
 		rules.Harmless, rules.known = rules.Harmless || operation.Repeatable, operation.Known()
+		rules.needsEffects = !rules.Harmless && operation.MayHaveEffects
 	}
 	if (rules.Harmless || rules.known) && content != nil && !content.Keep() {
 		return Rules{}
 	}
 	return rules
+}
+
+// NeedsEffects reports whether the request can become Harmless through SetEffects.
+func (r *Rules) NeedsEffects() bool { return r.needsEffects }
+
+// SetEffects records the side effects that the request's body allows.
+func (r *Rules) SetEffects(effects inference.Effects) {
+	r.needsEffects, r.effects, r.Harmless = false, effects, effects == inference.NoEffects
+}
+
+// MayHaveActed reports whether a server may have caused the request's side effects before an Ending.
+func (r *Rules) MayHaveActed(e Ending) bool {
+	switch e {
+	case Dead, MaybeDead, TimedOut, Errored, Broken:
+		return r.effects != inference.NoEffects
+	case Full, Stopping: // vLLM submits the request to its engine again after each tool call, and the engine can reject it then.
+		return r.effects == inference.RunsTools
+	}
+	return false
 }
 
 // OnNewConnection reports whether a harmless request goes to its server once more after an error. That happens only once,
@@ -148,7 +172,7 @@ func (r *Rules) Note(e Ending) {
 // is unused then.
 func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool {
 	withinLimits := r.detours <= maxDetours && r.failures < maxFailures
-	if !withinLimits || !content.Repeatable() {
+	if !withinLimits || r.MayHaveActed(e) || !content.Repeatable() {
 		return false
 	}
 	switch e {
@@ -164,9 +188,9 @@ func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool 
 
 // AfterHeaders reports whether ToAnotherServer still applies to a stream whose client has the headers, but no event yet.
 //
-// The server that the ID of a stored response names is settled with the headers, and the calls of a pair end with them.
+// The calls of a pair end with the headers.
 func (r *Rules) AfterHeaders(isPaired bool, content *body.Body) bool {
-	return r.Harmless && !isPaired && content != nil && content.Repeatable()
+	return (r.Harmless || r.needsEffects) && !isPaired && content != nil && content.Repeatable()
 }
 
 // ByRoute reports whether the retry of a route repeats a request that it has repeated this often already. The owner of the route

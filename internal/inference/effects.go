@@ -1,0 +1,132 @@
+package inference
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+)
+
+// Effects says what a Responses request can do besides generating a response. Greater values restrict retries more.
+//
+// The store member is not a side effect. vLLM ignores it by default, and with its store enabled, a failed request leaves only an
+// entry whose ID the client never receives.
+type Effects uint8
+
+const (
+	// NoEffects means that a second server can safely get the request.
+	NoEffects Effects = iota
+	// UsesState means that the request starts a background job, or continues a stored response or conversation.
+	UsesState
+	// RunsTools means that the server can execute a tool, which can do anything.
+	RunsTools
+)
+
+// EffectsOf returns the Effects of a Responses request. It assumes the worst if p is nil, because a server may accept a body that
+// the proxy cannot parse.
+//
+// Servers differ in how they treat duplicate keys and keys in another case, so every occurrence counts. This scans the body
+// again, so do not call it for every request.
+func EffectsOf(p *payload.Request) Effects {
+	if p == nil || p.Form {
+		return RunsTools
+	}
+	effects := NoEffects
+	withoutByteOrderMark := p.Data[bytes.IndexByte(p.Data, '{'):]
+	for key, value := range gjson.ParseBytes(withoutByteOrderMark).ForEach {
+		switch {
+		case isKey(key, "tools") && hasServerTool(value), isKey(key, "input") && addsServerTool(value):
+			return RunsTools
+		case isKey(key, "background"), isKey(key, "previous_response_id"), isKey(key, "conversation"):
+			if isSet(value) {
+				effects = UsesState
+			}
+		}
+	}
+	return effects
+}
+
+func isKey(key gjson.Result, name string) bool { return strings.EqualFold(key.Str, name) }
+
+func isSet(value gjson.Result) bool {
+	return value.Type != gjson.Null && value.Type != gjson.False && value.Raw != `""`
+}
+
+// addsServerTool checks the input items, because vLLM adds the tools of additional_tools and tool_search_output items to the
+// request's tools. Codex declares all of its tools this way for some models.
+func addsServerTool(input gjson.Result) bool {
+	if !input.IsArray() {
+		return false
+	}
+	for _, item := range input.ForEach {
+		// An mcp_list_tools item only records an earlier listing, and its entries have no type.
+		if !allMembers(item, "type", equals("mcp_list_tools")) && anyMember(item, "tools", hasServerTool) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasServerTool(tools gjson.Result) bool {
+	return tools.Type != gjson.Null && !allElements(tools, isClientTool)
+}
+
+// isClientTool reports whether the server leaves the execution of a tool to the client. It is false for unknown types.
+func isClientTool(tool gjson.Result) bool {
+	return allMembers(tool, "type", func(kind gjson.Result) bool {
+		switch kind.Str {
+		case "function", "custom", "local_shell", "apply_patch", "computer", "computer_use_preview":
+			return true
+		case "namespace":
+			return allMembers(tool, "tools", func(tools gjson.Result) bool { return allElements(tools, isNamespacedClientTool) })
+		case "tool_search":
+			return allMembers(tool, "execution", equals("client"))
+		case "shell":
+			return allMembers(tool, "environment", func(e gjson.Result) bool { return allMembers(e, "type", equals("local")) })
+		case "web_search":
+			// Codex declares this tool by default. vLLM never executes it, and without web access it could only read a cache.
+			return allMembers(tool, "external_web_access", func(access gjson.Result) bool { return access.Type == gjson.False })
+		}
+		return false
+	})
+}
+
+func isNamespacedClientTool(tool gjson.Result) bool {
+	return allMembers(tool, "type", func(kind gjson.Result) bool { return kind.Str == "function" || kind.Str == "custom" })
+}
+
+func equals(text string) func(gjson.Result) bool {
+	return func(value gjson.Result) bool { return value.Str == text }
+}
+
+// allElements reports whether a value is an array whose elements all meet a condition.
+func allElements(array gjson.Result, condition func(gjson.Result) bool) bool {
+	for _, element := range array.ForEach {
+		if !condition(element) {
+			return false
+		}
+	}
+	return array.IsArray()
+}
+
+// allMembers reports whether an object has a member, and every occurrence of that member meets a condition.
+func allMembers(object gjson.Result, name string, condition func(gjson.Result) bool) (found bool) {
+	for key, value := range object.ForEach {
+		if isKey(key, name) && !condition(value) {
+			return false
+		}
+		found = found || key.Str == name
+	}
+	return found
+}
+
+func anyMember(object gjson.Result, name string, condition func(gjson.Result) bool) bool {
+	for key, value := range object.ForEach {
+		if isKey(key, name) && condition(value) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,61 @@
+package upstream
+
+import (
+	"errors"
+	"io"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+)
+
+// This file handles two peculiarities of the Responses API. The body decides whether a request can be retried, and engines open
+// a stream before they run the model, so many failures arrive after status 200.
+
+// readEffects tells the rules about the request's side effects. It scans the body, so it is called only after a failure or during
+// a rollout.
+func (d *round) readEffects() {
+	if d.rules.NeedsEffects() {
+		d.rules.SetEffects(inference.EffectsOf(scanLoaded(d.message, d.content)))
+	}
+}
+
+// noteEffects prevents a fallback from repeating side effects that the failed server may have caused.
+func (d *round) noteEffects(e resend.Ending) {
+	if e == resend.Answered || e == resend.Unsent {
+		return
+	}
+	d.readEffects()
+	if call := d.request.Call; call != nil && d.rules.MayHaveActed(e) {
+		call.MayHaveActed = true
+	}
+}
+
+// endingOf is result.ending, but it also recognizes a stream that failed before any output and still has status 200. Package engine
+// keeps that status for a response.failed event that might report an invalid request. If no other server takes the request, the
+// client gets the stream unchanged.
+func (d *round) endingOf(r result) resend.Ending {
+	e := r.ending()
+	if e != resend.Answered || r.response.StatusCode/100 != 2 || r.lease.failure == nil || !d.rules.ToModel {
+		return e
+	}
+	d.readEffects()
+	if !d.rules.Harmless {
+		return e
+	}
+	return endingOfStart(r.lease, r.lease.failure, nil)
+}
+
+// asEvidence returns the result and the Ending that the comparison of versions should see.
+//
+// When a Responses stream fails, vLLM sends no error event. It closes the connection after response.created, so that counts as a
+// server error. A crash looks the same, but the comparison ignores a server that has died. A reset or a timeout stays Broken,
+// because the network can cause it.
+func (d *round) asEvidence(r result, e resend.Ending) (result, resend.Ending) {
+	wasClosed := e == resend.Broken && errors.Is(r.err, io.ErrUnexpectedEOF) && r.lease.answer.HasOpened()
+	if !wasClosed || !d.request.Call.Stores {
+		return r, e
+	}
+	r.lease.failure = &inference.Failure{Status: http.StatusBadGateway, Message: r.err.Error()}
+	return r, resend.Errored
+}
