@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -27,12 +28,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
+
+// inventoryMaxAge limits how often the manager lists all Pods while replicas wait for capacity to move. An outage of a bucket
+// can put many models in that state at once.
+const inventoryMaxAge = 10 * time.Second
 
 func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
@@ -49,7 +55,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		client:   mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),
-			Live:      mgr.GetAPIReader(),
+			Live:      &inventory.Throttled{Reader: mgr.GetAPIReader(), MaxAge: inventoryMaxAge},
 			Gang:      gangSupport(capabilities),
 			Route:     routes.ForModelServing,
 			Scheduler: gangScheduler.get,

@@ -116,10 +116,45 @@ func TestAModelLeavesABrokenGPU(t *testing.T) {
 				if slices.ContainsFunc(mustPods(t, m.ms, nil), func(p corev1.Pod) bool { return p.Spec.NodeName == node }) || m.ms.Status.UpdateRevision != revision {
 					t.Errorf("the model has not left node %s with revision %s: %+v", node, revision, m.ms.Status)
 				}
-				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "replica moved after failed startups", node)
+				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "replica moved after failed startups", node, "ECC error")
 			})
 		}
 	}
+}
+
+func TestAReplicaKeepsItsGPUInAFullClusterUntilANodeIsAdded(t *testing.T) {
+	t.Parallel()
+	m := serveFragileModel(t, "volcano", 1)
+	surge := `{"spec": {"rolloutStrategy": {"rollingUpdateConfiguration": {"maxSurge": 1}}}}`
+	if err := k8s.Patch(t.Context(), m.ms, client.RawPatch(types.MergePatchType, []byte(surge))); err != nil {
+		t.Fatal(err)
+	}
+	m.occupy(1, "first", "gpu=1")
+	m.occupy(2, "second", "gpu=1")
+	original := mustPods(t, m.ms, nil)[0]
+	m.broken.Insert(original.Spec.NodeName)
+	m.runUntil(workloadv1alpha1.ConditionStartsFailing, workloadv1alpha1.ReasonNoCapacity)
+	gangwaytesting.Eventually(t, "a replacement waits for a node", func(ctx context.Context) error {
+		if err := m.runEngines(ctx); err != nil {
+			return err
+		}
+		return gangwaytesting.Equal(2, m.seen.Len())
+	})
+	if !slices.ContainsFunc(mustPods(t, m.ms, nil), func(p corev1.Pod) bool { return p.UID == original.UID && p.DeletionTimestamp == nil }) {
+		t.Errorf("Pod %s has lost its GPU", original.Name)
+	}
+	mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "restarts in place and keeps its GPUs", "ECC error")
+
+	m.addNodes(1, "gpu=1")
+	m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
+	gangwaytesting.Eventually(t, "only the replacement remains", func(ctx context.Context) error {
+		list, err := pods(ctx, m.ms, nil)
+		if err != nil || len(list) != 1 {
+			return fmt.Errorf("%d Pods, error %w", len(list), err)
+		}
+		return gangwaytesting.Equal(m.nodes[3].Name, list[0].Spec.NodeName)
+	})
+	mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "kubectl cordon "+original.Spec.NodeName, "ECC error")
 }
 
 func TestACrashThatFollowsTheModelEndsItsMoves(t *testing.T) {

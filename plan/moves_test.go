@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -14,23 +15,78 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	estimate "github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
 const failingPod = "ms-0-a-0-0"
 
 // movingFixture is a model whose Pods each run on the node "of-POD", beside the node "spare".
-type movingFixture struct{ *fixture }
+type movingFixture struct {
+	*fixture
+	// foreign has the Pods of other workloads.
+	foreign *[]corev1.Pod
+}
 
 func newMovingFixture(t *testing.T, ms *gangwaytesting.ModelServingWrapper) movingFixture {
 	t.Helper()
-	f := movingFixture{newReadyFixture(t, ms)}
+	f := movingFixture{newReadyFixture(t, ms), &[]corev1.Pod{}}
 	for _, p := range f.Pods {
 		f.pod(p.Name).Spec.NodeName = "of-" + p.Name
 	}
-	f.Nodes = map[string]*corev1.Node{"spare": {ObjectMeta: metav1.ObjectMeta{Name: "spare"}}}
+	f.Nodes = map[string]*corev1.Node{"spare": nodeWithGPUs("spare", "1")}
 	return f
+}
+
+func nodeWithGPUs(name, gpus string) *corev1.Node {
+	offers := corev1.ResourceList{corev1.ResourcePods: resource.MustParse("110"), "nvidia.com/gpu": resource.MustParse(gpus)}
+	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.NodeStatus{Allocatable: offers}}
+}
+
+// checkCapacity does what the manager does before a plan.
+func (f movingFixture) checkCapacity() {
+	f.t.Helper()
+	var nodes []corev1.Node
+	for _, name := range slices.Sorted(maps.Keys(f.Nodes)) {
+		f.Nodes[name].Annotations = nil
+		nodes = append(nodes, *f.Nodes[name])
+	}
+	pods := slices.Clone(*f.foreign)
+	for _, p := range f.Pods {
+		pods = append(pods, *p)
+	}
+	read := func() (estimate.View, error) {
+		return estimate.View{Cluster: estimate.New(nodes, pods), Pods: pods}, nil
+	}
+	if err := moveroom.Confirm(f.ModelServing, f.Pods, f.Nodes, read); err != nil {
+		f.t.Fatal(err)
+	}
+}
+
+// next carries out a plan. If that plan asks the manager to check the capacity, next also carries out the following plan.
+func (f movingFixture) next() plan.Plan {
+	f.t.Helper()
+	f.checkCapacity()
+	p := f.fixture.next()
+	isUnchecked := func(r workloadv1alpha1.FailedStartsStatus) bool { return r.State == "" && modelinfo.NeedsCapacity(&r) }
+	if p.RequeueAfter == time.Millisecond && slices.ContainsFunc(p.Status.FailedStarts, isUnchecked) {
+		f.checkCapacity()
+		return f.fixture.next()
+	}
+	return p
+}
+
+func (f movingFixture) expectRemovals(want string) plan.Plan {
+	f.t.Helper()
+	p := f.next()
+	if got := removalsOf(p); got != want {
+		f.t.Errorf("removals %q, want %q", got, want)
+	}
+	return p
 }
 
 // likeServe lets the kubelet restart a crashed engine, and a replica move all the same.
@@ -40,7 +96,9 @@ func likeServe(ms *gangwaytesting.ModelServingWrapper) *gangwaytesting.ModelServ
 }
 
 // exit ends the run of an engine after 4 seconds. An engine in its back-off is restarted first.
-func (f movingFixture) exit(name string) {
+func (f movingFixture) exit(name string) { f.exitWith(name, "") }
+
+func (f movingFixture) exitWith(name, message string) {
 	p := f.pod(name)
 	c, began := &p.Status.ContainerStatuses[0], metav1.NewTime(f.now)
 	if c.State.Running != nil {
@@ -49,7 +107,7 @@ func (f movingFixture) exit(name string) {
 		c.RestartCount++
 	}
 	f.now = f.now.Add(4 * time.Second)
-	c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, StartedAt: began, FinishedAt: metav1.NewTime(f.now)}
+	c.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, Message: message, StartedAt: began, FinishedAt: metav1.NewTime(f.now)}
 	p.NotReady(f.now).Waiting("CrashLoopBackOff", "")
 }
 
@@ -315,8 +373,8 @@ func TestAMoveNeedsAnotherNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newMovingFixture(t, likeServe(oneRole(1)))
 			good, pod := f.Nodes["spare"], &f.pod(failingPod).Spec
-			good.Labels, good.Status.Allocatable = map[string]string{"gpu": "h100"}, corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("1")}
-			pod.NodeSelector, pod.Containers[0].Resources.Requests = good.Labels, good.Status.Allocatable
+			good.Labels = map[string]string{"gpu": "h100"}
+			pod.NodeSelector, pod.Containers[0].Resources.Requests = good.Labels, corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("1")}
 			f.Nodes["spare"] = good.DeepCopy()
 			spoil(f.Nodes["spare"])
 			f.crash(1+3, failingPod)

@@ -14,8 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/naming"
@@ -28,7 +31,7 @@ import (
 type ModelServings struct {
 	// Cache is the manager's cached reader, with the indexes of Index.
 	Cache client.Reader
-	// Live reads from the API server. It is used for a Node that is not in the cache.
+	// Live reads from the API server. It is used for a Node that is not in the cache, and to find capacity for a move.
 	Live client.Reader
 	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
 	// served, their index is registered.
@@ -112,7 +115,13 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 	if err := g.addNodesThatMayGoAway(ctx, s); err != nil {
 		return err
 	}
-	return g.addOtherNodes(ctx, s)
+	if err := g.addOtherNodes(ctx, s); err != nil {
+		return err
+	}
+	return moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
+		found, err := inventory.Read(ctx, g.Live, s.ModelServing.Namespace)
+		return found.View, err
+	})
 }
 
 // addMissingRevisions reads the ControllerRevisions that are in use but not in the cache: another client

@@ -48,6 +48,7 @@ var (
 	failures = flag.Int("failures", 30, "how many percent of the lives of one model have failing versions, GPUs and nodes")
 	windows  = flag.Int("windows", 20, "how many percent of the lives have autoscalers with windows")
 	teams    = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
+	crowds   = flag.Uint64("crowds", 20, "one in so many lives has engines that fail to start while other Pods wait for GPUs")
 	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
 
@@ -153,6 +154,9 @@ func (l lives) draw(seed uint64) life {
 	draw := l.drawModel
 	if seed%*teams == 0 {
 		draw = drawTeam
+	}
+	if seed%*crowds == *crowds-1 {
+		return drawCrowd(random)
 	}
 	script := draw(random)
 	if random.IntN(100) < *windows {

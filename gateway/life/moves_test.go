@@ -27,6 +27,9 @@ type starts struct {
 	// failing has the role replicas that have crashed since they last served.
 	failing  map[string]*failingReplica
 	allMoves int
+	lastMove lastMove
+	// lackingBeforePlan is the number of Pods that had no node after the last pass of the scheduler.
+	lackingBeforePlan int
 }
 
 type failingReplica struct {
@@ -127,7 +130,7 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 	}
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
-		!w.isLastResort(pod) &&
+		!w.isLastResort(pod) && w.hasCapacityToMove(pod) &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 
@@ -137,8 +140,12 @@ func (w *world) checkMoves() {
 	for _, record := range w.modelServing().Status.FailedStarts {
 		if n := len(record.Moves); n > 0 && record.Moves[n-1].Time.Time.Equal(w.now) {
 			begun++
+			w.noteMove()
 			w.checkMove(record.Group+"/"+record.RoleID, record.Moves[n-1].Node)
 		}
+	}
+	if slices.ContainsFunc(w.modelServing().Status.AvoidedNodes, func(move workloadv1alpha1.MoveStatus) bool { return move.Time.Time.Equal(w.now) }) {
+		w.noteMove()
 	}
 	if begun > 1 {
 		w.violate("moves at once: %d replicas leave their nodes", begun)

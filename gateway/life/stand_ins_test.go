@@ -142,7 +142,8 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
 		// A unit that recovers beside a stand-in does not add to the surge. The stand-in was judged when it was created.
 		isBesideStandIn := !w.isStandIn(pod) && units.Difference(p.unitsWith(w.isStandIn)).Len() <= p.wanted
-		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.hasHadNotice) || len(w.modelServing().Status.Drains) > 0
+		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.hasHadNotice) || len(w.modelServing().Status.Drains) > 0 ||
+			slices.ContainsFunc(p.pods, w.mayBeReplacedForFailedStarts)
 		switch {
 		case !units.Has(p.unitOf(pod)):
 		case units.Len() > p.wanted+p.surge:

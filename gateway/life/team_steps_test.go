@@ -34,9 +34,10 @@ const (
 // teamSteps are the steps that concern no single model. The first line of a script can have them as NAME=ARGUMENT.
 var teamSteps = map[string]func(t *team, argument string){
 	"nodes": (*team).setNodes, "quota": (*team).setQuota, "queue": (*team).setQueue, "foreign": (*team).setForeignPod,
-	"packs":    func(t *team, _ string) { t.packs = true },
-	"drain":    func(t *team, _ string) { t.setCordon(true) },
-	"uncordon": func(t *team, _ string) { t.setCordon(false) },
+	"repair-gpus": func(t *team, _ string) { t.repairGPUs() },
+	"packs":       func(t *team, _ string) { t.packs = true },
+	"drain":       func(t *team, _ string) { t.setCordon(true) },
+	"uncordon":    func(t *team, _ string) { t.setCordon(false) },
 	"clients": func(t *team, text string) {
 		name, n, _ := strings.Cut(text, "=")
 		t.tell("# Clients keep %s requests for %q open.", n, name)
@@ -77,6 +78,7 @@ var memberSteps = map[string]func(m *member, argument string){
 	},
 	"has": func(m *member, result string) {
 		holds := map[string]bool{
+			"moved": m.allMoves > 0, "never-moved": m.allMoves == 0, "no-pending-pod": !slices.ContainsFunc(m.pods(), isPending),
 			"a-server": m.serves(), "answered": m.answered > 0, "given-way": m.gaveWay > 0, "never-given-way": m.gaveWay == 0, "followed-advice": m.advised > 0,
 		}
 		if !holds[result] {

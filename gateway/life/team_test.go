@@ -115,6 +115,7 @@ func (t *team) round() {
 		m.checkWindows()
 		m.storeWindow()
 		m.runRoleScaling()
+		m.checkMoveKeepsGPUs()
 		m.noteServers()
 		m.observe()
 	}

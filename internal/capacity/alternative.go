@@ -7,7 +7,7 @@ import (
 )
 
 // OtherNode returns a node on which the replacement of a Pod could run, or nil. That node is Ready, matches the Pod's selectors
-// and tolerations, and has enough healthy devices. Whether they are free is left to the scheduler.
+// and tolerations, and has enough healthy devices. HasRoomToMove checks whether they are free.
 func OtherNode(pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.Node {
 	replacement, requests := *pod, Requests(pod)
 	replacement.Spec.NodeName = ""

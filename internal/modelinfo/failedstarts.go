@@ -29,3 +29,31 @@ func MayMoveSoon(r *workloadv1alpha1.FailedStartsStatus) bool {
 	isNearLimit := func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= MaxFailedStarts-1 }
 	return !isHeld && len(r.Moves) < MaxMoves && slices.ContainsFunc(r.Nodes, isNearLimit)
 }
+
+// HasFailedEnough reports whether a replica has reached MaxFailedStarts on some node.
+func HasFailedEnough(r *workloadv1alpha1.FailedStartsStatus) bool {
+	return slices.ContainsFunc(r.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= MaxFailedStarts })
+}
+
+// NeedsCapacity reports whether a replica lacks only capacity on another node in order to move.
+func NeedsCapacity(r *workloadv1alpha1.FailedStartsStatus) bool {
+	return MayMoveSoon(r) && HasFailedEnough(r) && r.State != workloadv1alpha1.ReasonMoving
+}
+
+// SuspectedNodes returns the nodes on which a replica has failed repeatedly, the likeliest cause first. That is a node of
+// status.avoidedNodes, because a replica has failed there before, or else the node that failed first. A single failure does not
+// count, because a worker often fails once when it starts before its entry.
+func SuspectedNodes(failures []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus) []string {
+	var repeated, known []string
+	for _, n := range failures {
+		if n.Count > 1 {
+			repeated = append(repeated, n.Node)
+		}
+	}
+	for _, move := range avoided {
+		if i := slices.Index(repeated, move.Node); i >= 0 {
+			known, repeated = append(known, move.Node), slices.Delete(repeated, i, i+1)
+		}
+	}
+	return append(known, repeated...)
+}

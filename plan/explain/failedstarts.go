@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/moves"
@@ -57,22 +58,41 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	if len(failures) == 0 || !x.mayBeTheNode(r, &record) {
 		return findings
 	}
-	f := failingNode(moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures))
+	failure := moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures)
+	f, blamesNode := failingNode(failure), !exitlog.IsUnrelatedToNode(errorOf(failure))
 	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
 	switch {
 	case !modelinfo.LeavesFailingNodes(&x.ms.Spec):
-		f.Advice += "; to have Gangway move the replica automatically, set spec.template.leaveFailingNodes: true"
+		if blamesNode {
+			f.Advice += "; to have Gangway move the replica automatically, set spec.template.leaveFailingNodes: true"
+		}
 	case len(record.Nodes) == 0: // The manager counts nothing for a role without an engine.
 		return findings
 	case record.State == workloadv1alpha1.ReasonNoOtherNode:
 		f.Next = []Step{{Action: moveIt, WaitsFor: "another Ready node that matches its selectors, tolerations and devices"}}
-		f.Advice = "add a matching node, or repair this one; to list the nodes, run kubectl gangway gpus -o wide"
+		f.Advice = adviceFor(errorOf(failure), "add a matching node, or repair this one; to list the nodes, run kubectl gangway gpus -o wide")
+	case record.State == workloadv1alpha1.ReasonNoCapacity:
+		f.Why = append(f.Why, "Gangway found no free capacity for the replica on other nodes, so the replica restarts in place and keeps its GPUs")
+		f.Next = []Step{{Action: moveIt, WaitsFor: "free capacity on another node"}}
+		f.Advice = adviceFor(errorOf(failure), x.adviceForCapacity())
+	case record.State == workloadv1alpha1.ReasonMoving && modelinfo.HasFailedEnough(&record):
+		f.Next = []Step{{Action: moveIt, WaitsFor: "its replacement replica to serve"}}
+		f.Advice = adviceFor(errorOf(failure), "if the replacement starts, keep other Pods off the node with kubectl cordon "+f.Names[0])
 	case record.State == workloadv1alpha1.ReasonAnotherReplicaMoves:
 		f.Next = []Step{{Action: moveIt, WaitsFor: "another replica to finish moving, because only one replica moves at a time"}}
 	default:
 		f.Next = []Step{{Action: fmt.Sprintf("%s after %d failed startups on the current node", moveIt, modelinfo.MaxFailedStarts)}}
 	}
 	return append(findings, f)
+}
+
+// adviceForCapacity does not suggest deleting the Pod, because a waiting Pod could then take its GPUs.
+func (x *explanation) adviceForCapacity() string {
+	advice := "free up GPUs on another node, or add a node"
+	if len(x.plan.Status.StandIns) == 0 {
+		advice += "; if you use a node autoscaler, set or raise maxSurge so that a pending replacement replica requests a node"
+	}
+	return advice + "; to list the free GPUs, run kubectl gangway gpus"
 }
 
 func (x *explanation) failedStartsOf(r *state.Replica) workloadv1alpha1.FailedStartsStatus {
@@ -98,13 +118,14 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 		}
 	}
 	isElsewhere := func(other start.EngineFailure) bool { return other.Pod.Spec.NodeName != suspects[0].Pod.Spec.NodeName }
-	if len(suspects) == 0 || slices.ContainsFunc(suspects, isElsewhere) {
+	if len(suspects) == 0 || slices.ContainsFunc(suspects, isElsewhere) || exitlog.IsUnrelatedToNode(errorOf(suspects[0])) {
 		return nil
 	}
 	f := failingNode(suspects[0])
 	f.Why = []string{
 		fmt.Sprintf("the engine in Pod %s fails to start on this node", suspects[0].Pod.Name),
 		"Gangway does not move the Pod, because its revision has not served on any node yet and may itself be the cause",
+		describeError(errorOf(suspects[0])),
 	}
 	return []Finding{f}
 }
@@ -121,9 +142,32 @@ func failingNode(failure start.EngineFailure) Finding {
 	pod, node := failure.Pod, failure.Pod.Spec.NodeName
 	return Finding{
 		Subject: "Node", Names: []string{node}, State: "failed startups",
-		Why:    []string{fmt.Sprintf("the engine in Pod %s fails to start on this node, although its revision has served before", pod.Name)},
-		Advice: moveByHand(pod.Pod),
+		Why: []string{
+			fmt.Sprintf("the engine in Pod %s fails to start on this node, although its revision has served before", pod.Name),
+			describeError(errorOf(failure)),
+		},
+		Advice: adviceFor(errorOf(failure), moveByHand(pod.Pod)),
 	}
+}
+
+// errorOf returns why an engine fails. If a Secret or ConfigMap has gone missing since its last exit, that is the cause now.
+func errorOf(failure start.EngineFailure) string {
+	for _, c := range failure.Pod.Status.ContainerStatuses {
+		if waiting := c.State.Waiting; waiting != nil && waiting.Reason == "CreateContainerConfigError" {
+			return fmt.Sprintf("%s: %.300s", waiting.Reason, words.Printable(waiting.Message))
+		}
+	}
+	return failure.Exit
+}
+
+func describeError(text string) string { return "the last startup on this node failed with " + text }
+
+// adviceFor returns some advice about a node, unless the error shows that the node is not the cause.
+func adviceFor(errorText, aboutNode string) string {
+	if exitlog.IsUnrelatedToNode(errorText) {
+		return "the error points to the model's configuration or to a service that it depends on, not to the node; fix that error if it persists"
+	}
+	return aboutNode
 }
 
 func failsToStart(pod *corev1.Pod) bool {
@@ -140,12 +184,13 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 		return nil
 	}
 	replica, last := unit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
-	f := Finding{Subject: "Node", Names: moves.Nodes(record.Moves)}
+	f, errors := Finding{Subject: "Node", Names: moves.Nodes(record.Moves)}, errorsOfMoves(record.Moves...)
 	if record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		f.State = "moving did not help"
 		f.Why = []string{fmt.Sprintf("%s still fails to start after %s, so Gangway does not move it again", replica, words.Count(len(record.Moves), "move"))}
+		f.Why = append(f.Why, errors...)
 		f.Advice = "the node is probably not the cause; check the engine's log: kubectl gangway debug ms/" + x.ms.Name
-		if len(f.Names) == 1 {
+		if len(f.Names) == 1 && !exitlog.IsUnrelatedToNode(last.Error) {
 			f.Advice = "the scheduler chose this node again; free up capacity on other nodes, run kubectl cordon " + last.Node + ", and delete the replica's Pods"
 		}
 		return []Finding{f}
@@ -153,17 +198,30 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 	f.State = "replica moved after failed startups"
 	f.Why = []string{fmt.Sprintf("%s was recreated %s ago and now prefers other nodes (move %d of at most %d)",
 		replica, duration.HumanDuration(x.Now.Sub(last.Time.Time)), len(record.Moves), modelinfo.MaxMoves)}
-	f.Advice = "if the replica starts elsewhere, keep other Pods off the node with kubectl cordon " + last.Node
+	f.Why = append(f.Why, errors...)
+	f.Advice = adviceFor(last.Error, "if the replica starts elsewhere, keep other Pods off the node with kubectl cordon "+last.Node)
 	return []Finding{f}
+}
+
+// errorsOfMoves returns a sentence for each distinct error. A move that Gangway 0.7.0 recorded has none.
+func errorsOfMoves(all ...workloadv1alpha1.MoveStatus) (sentences []string) {
+	for _, move := range all {
+		if move.Error != "" {
+			sentences = append(sentences, fmt.Sprintf("the last startup on node %s failed with %s", move.Node, words.Printable(move.Error)))
+		}
+	}
+	return slices.Compact(sentences)
 }
 
 // avoidedNodes names the nodes that may still need a repair, although the model serves again.
 func (x *explanation) avoidedNodes() (findings []Finding) {
 	for _, move := range x.plan.Status.AvoidedNodes {
+		age := duration.HumanDuration(x.Now.Sub(move.Time.Time))
+		why := fmt.Sprintf("a replica was moved off this node %s ago, and the model's new Pods prefer other nodes for one day", age)
 		findings = append(findings, Finding{
 			Subject: "Node", Names: []string{move.Node}, State: "replica moved after failed startups",
-			Why:    []string{fmt.Sprintf("a replica was moved off this node %s ago, and the model's new Pods prefer other nodes for one day", duration.HumanDuration(x.Now.Sub(move.Time.Time)))},
-			Advice: "until you have checked its GPUs, keep other Pods off the node with kubectl cordon " + move.Node,
+			Why:    append([]string{why}, errorsOfMoves(move)...),
+			Advice: adviceFor(move.Error, "until you have checked its GPUs, keep other Pods off the node with kubectl cordon "+move.Node),
 		})
 	}
 	return findings

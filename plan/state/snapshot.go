@@ -39,6 +39,7 @@ type Snapshot struct {
 	// Nodes are those of terminating Pods, status.drains and status.standIns. If one is missing here, it does
 	// not exist. The Node of any other Pod is here if it may go away. If such a Node is unreachable, all Nodes are here.
 	// A replica that may move after failed starts also has one other Node here on which it could run, if there is one.
+	// An annotation on that Node says whether the cluster has capacity for the move.
 	Nodes map[string]*corev1.Node
 
 	// Gang is what the installed Volcano supports.

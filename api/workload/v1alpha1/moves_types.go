@@ -7,14 +7,18 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // Since: Gangway 0.7.0.
 const ConditionStartsFailing = "StartsFailing"
 
-// Values of FailedStartsStatus.State. Moving, NoOtherNode and MovingHasNotHelped are also reasons of ConditionStartsFailing.
+// Values of FailedStartsStatus.State. Moving, NoOtherNode, NoCapacity and MovingHasNotHelped are also reasons of
+// ConditionStartsFailing.
 const (
-	// ReasonMoving: the replica was recreated, and its new Pods prefer other nodes.
+	// ReasonMoving: the replica was recreated and its new Pods prefer other nodes, or its replacement replica is starting.
 	ReasonMoving = "Moving"
 	// ReasonAnotherReplicaMoves: the replica waits, because a model moves one replica at a time.
 	ReasonAnotherReplicaMoves = "AnotherReplicaMoves"
 	// ReasonNoOtherNode: no other Ready node matches the replica's Pod.
 	ReasonNoOtherNode = "NoOtherNode"
+	// ReasonNoCapacity: the replica restarts in place and keeps its GPUs, because no other node is known to have capacity for it.
+	// Since: Gangway 0.8.0.
+	ReasonNoCapacity = "NoCapacity"
 	// ReasonMovingHasNotHelped: the replica still fails after three moves, and stays where it is.
 	ReasonMovingHasNotHelped = "MovingHasNotHelped"
 	// ReasonRevisionUnproven: the replica stays, because its revision has not served on any node.
@@ -51,7 +55,8 @@ type FailedStartsStatus struct {
 	Moves []MoveStatus `json:"moves,omitempty"`
 
 	// State is `Moving` while Gangway moves the replica. Otherwise, this field explains why the replica was not moved
-	// after three failed startups: `AnotherReplicaMoves`, `NoOtherNode`, `MovingHasNotHelped`, or `RevisionUnproven`.
+	// after three failed startups: `AnotherReplicaMoves`, `NoOtherNode`, `NoCapacity`, `MovingHasNotHelped`, or
+	// `RevisionUnproven`.
 	// Since: Gangway 0.7.0.
 	// +optional
 	State string `json:"state,omitempty"`
@@ -81,4 +86,10 @@ type MoveStatus struct {
 	// Time is when the move began.
 	// Since: Gangway 0.7.0.
 	Time metav1.Time `json:"time"`
+
+	// Error contains the exit code and the last error message of the failed startup that caused the move. Long messages
+	// are truncated.
+	// Since: Gangway 0.8.0.
+	// +optional
+	Error string `json:"error,omitempty"`
 }

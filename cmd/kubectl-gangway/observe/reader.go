@@ -18,6 +18,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
 // reader reads what the manager's cache contains: it has the selectors and the indexes of the cache. Users may have
@@ -111,6 +112,11 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 		return err
 	}
 	return meta.SetList(list, slices.DeleteFunc(items, func(item runtime.Object) bool { return !r.matches(item, indexed) }))
+}
+
+// Inventory implements inventory.Sharer. It bypasses List, which would hide the Pods of other workloads and missing permissions.
+func (r *reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
+	return inventory.Read(ctx, r.source, namespace)
 }
 
 // matches reports whether the indexes of an object have the selected values.

@@ -7,7 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -60,12 +59,4 @@ func (m *Model) LacksCapacity(g *Observed, rev *state.Revision) bool {
 	}
 	return rev != nil && m.isShortOfRoom(g) &&
 		(!slices.ContainsFunc(g.Replicas, IsScheduled) || slices.ContainsFunc(rev.Template.Roles, isMissing))
-}
-
-// HasAnnouncedMove reports whether the status says that a role replica has failed often enough to move, and names no obstacle.
-func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
-	isAtLimit := func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= modelinfo.MaxFailedStarts }
-	return slices.ContainsFunc(m.Status.FailedStarts, func(record workloadv1alpha1.FailedStartsStatus) bool {
-		return record.Group == r.Group.Name && record.RoleID == r.ID && record.State == "" && slices.ContainsFunc(record.Nodes, isAtLimit)
-	})
 }

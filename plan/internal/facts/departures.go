@@ -22,6 +22,8 @@ type Departure struct {
 	IsLost bool
 	// IsDrain is true if the node is only cordoned, so that an uncordon would end the departure.
 	IsDrain bool
+	// FailsToStart is true if the node stays, but an engine keeps failing to start there and cannot be recreated elsewhere.
+	FailsToStart bool
 	// Cause is a sentence for the user. It is empty for a drain.
 	Cause string
 }
@@ -36,7 +38,7 @@ func (m *Model) readDepartures() {
 	slices.Sort(m.troubledNodes)
 	m.suspectsNetwork = nodestate.AreMostUnreachable(m.View.Nodes)
 	for _, g := range m.View.Groups {
-		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
+		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains)+len(m.Status.FailedStarts) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
 			m.DepartingGroups = append(m.DepartingGroups, g.Name)
 		}
 	}
@@ -52,6 +54,10 @@ func (m *Model) DepartureOf(replicas []*state.Replica, recorded string) (first D
 				return d
 			}
 			first = cmp.Or(first, d)
+		}
+		// The advice for a failing node is to cordon it, which alone is no drain.
+		if first.Node == "" || first.IsDrain {
+			first = cmp.Or(m.departureAfterFailedStarts(r, recorded), first)
 		}
 	}
 	return first

@@ -98,22 +98,14 @@ func (e *Entry) hasReachedLimit(failures []start.EngineFailure) bool {
 	})
 }
 
-// Suspect returns the failure on a node of status.avoidedNodes, because a replica has failed there before, or else on the node that
-// has failed first. There must be a failure. A node that has failed only once comes last, because a worker often fails once when it
-// starts before its entry.
+// Suspect returns the failure on the likeliest of the suspected nodes, or else the first failure. There must be a failure.
 func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus, failures []start.EngineFailure) start.EngineFailure {
-	var suspects []start.EngineFailure
-	for _, n := range nodes {
-		if i := indexOn(n.Node, failures); i >= 0 && n.Count > 1 {
-			suspects = append(suspects, failures[i])
+	for _, node := range modelinfo.SuspectedNodes(nodes, avoided) {
+		if i := indexOn(node, failures); i >= 0 {
+			return failures[i]
 		}
 	}
-	for _, left := range avoided {
-		if i := indexOn(left.Node, suspects); i >= 0 {
-			return suspects[i]
-		}
-	}
-	return append(suspects, failures...)[0]
+	return failures[0]
 }
 
 func indexOn(node string, failures []start.EngineFailure) int {

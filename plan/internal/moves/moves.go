@@ -3,23 +3,30 @@
 // A Pod does not show whether its node or its model is at fault, so a move is an experiment. It needs a revision that has served
 // somewhere, one replica tries it at a time, and that replica gives up after three moves.
 //
+// The experiment must not cost a replica its GPUs, which a waiting Pod would take. So a replica is deleted only if the manager has
+// confirmed capacity on other nodes. Otherwise it restarts in place, and gets a stand-in if maxSurge allows one.
+//
 //	count.go    counts the failed starts, and names the node
 //	moves.go    says whether a replica moves, or why it stays
 //	records.go  says how long a record lasts, and which nodes new Pods avoid
 //	served.go   says whether a revision has served
+//	standin.go  follows the stand-in of a replica that has no capacity to move
 package moves
 
 import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
@@ -27,10 +34,12 @@ import (
 )
 
 const (
-	// nodeCheck is how often a replica without another node looks for one. No watch reports new nodes.
+	// nodeCheck is how often a replica without another node looks for one. No watch reports new nodes or free capacity.
 	nodeCheck = time.Minute
 	// retryGrace is how long after a failure a move may interrupt the next start. Later, that start may be about to succeed.
 	retryGrace = 30 * time.Second
+	// maxErrorBytes limits the error of a move in the status.
+	maxErrorBytes = 600
 )
 
 // Ledger is what a plan knows of the failed starts of a model.
@@ -52,6 +61,9 @@ type Entry struct {
 
 	// hasSearched is true if the manager has looked for another node. If the snapshot then has no such node, none exists.
 	hasSearched bool
+	// hasCheckedCapacity is true if the manager has also checked the capacity of the cluster, provided that it found another node.
+	hasCheckedCapacity bool
+	standIn            standIn
 }
 
 // Judge continues the records of the status.
@@ -63,6 +75,7 @@ func Judge(m *target.Model) Ledger {
 	l.countFailures(m)
 	isBusy := slices.ContainsFunc(l.Entries, func(e *Entry) bool { return e.isUnderWay(m) })
 	for _, e := range l.Entries {
+		e.standIn = standInOf(m, e.Replica)
 		e.decide(m, isBusy)
 	}
 	return l
@@ -86,16 +99,17 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 	switch {
 	case e.staysUnproven(m):
 	case e.Failure == nil:
-		if r.State != workloadv1alpha1.ReasonMoving && r.State != workloadv1alpha1.ReasonMovingHasNotHelped {
+		if len(r.Moves) == 0 || r.State != workloadv1alpha1.ReasonMoving && r.State != workloadv1alpha1.ReasonMovingHasNotHelped {
 			r.State = ""
 		}
 	case len(r.Moves) >= modelinfo.MaxMoves:
 		r.State = workloadv1alpha1.ReasonMovingHasNotHelped
+	case e.standIn.isScheduled:
+		r.State = workloadv1alpha1.ReasonMoving
 	case isBusy:
 		r.State = workloadv1alpha1.ReasonAnotherReplicaMoves
 	case e.hasOtherNode(m):
-		r.State = ""
-		e.IsDue = !e.awaitsRoom(m) && e.mayInterrupt(m.Clock.Now)
+		e.decideByCapacity(m)
 	case e.hasSearched:
 		r.State = workloadv1alpha1.ReasonNoOtherNode
 		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
@@ -103,6 +117,26 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		r.State = "" // With this record, the manager searches before the next plan.
 		m.Clock.RequeueAt(m.Clock.Now)
 	}
+}
+
+// decideByCapacity is the rest of decide for a replica that another node matches.
+func (e *Entry) decideByCapacity(m *target.Model) {
+	e.Record.State = ""
+	switch {
+	case e.awaitsRoom(m):
+	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
+		e.IsDue = e.mayInterrupt(m.Clock.Now)
+	case e.hasCheckedCapacity:
+		e.Record.State = workloadv1alpha1.ReasonNoCapacity
+		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
+	default:
+		m.Clock.RequeueAt(m.Clock.Now) // With this record, the manager checks the capacity before the next plan.
+	}
+}
+
+// losesNodesAnyway reports whether the failed Pod has ended, and its recovery deletes the same Pods as a move.
+func (e *Entry) losesNodesAnyway(m *target.Model) bool {
+	return e.Failure.Pod.IsFinished() && (len(e.Replica.Pods) == 1 || m.Spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }
 
 // awaitsRoom reports whether a move waits for the surge of a held rollout to go. The scheduler might otherwise find only the
@@ -131,8 +165,15 @@ func (e *Entry) hasOtherNode(m *target.Model) bool {
 
 // Begin records a move that was due. The counts start anew, also if the replica returns to the same node.
 func (e *Entry) Begin(now time.Time) {
-	move := workloadv1alpha1.MoveStatus{Node: e.Failure.Pod.Spec.NodeName, Time: metav1.NewTime(now.Truncate(time.Second))}
+	move := newMove(e.Failure.Pod.Spec.NodeName, e.Failure.Exit, now)
 	e.Record.Moves, e.Record.Nodes, e.Record.State = append(e.Record.Moves, move), nil, workloadv1alpha1.ReasonMoving
+}
+
+func newMove(node, exit string, now time.Time) workloadv1alpha1.MoveStatus {
+	if exit = words.Printable(exit); len(exit) > maxErrorBytes {
+		exit = strings.ToValidUTF8(exit[:maxErrorBytes-len("...")], "") + "..."
+	}
+	return workloadv1alpha1.MoveStatus{Node: node, Time: metav1.NewTime(now.Truncate(time.Second)), Error: exit}
 }
 
 // Cause describes the Failure.

@@ -27,11 +27,16 @@ func continueRecords(m *target.Model) Ledger {
 	l := Ledger{Avoided: slices.Clone(m.Status.AvoidedNodes)}
 	for i := range m.Status.FailedStarts {
 		record := &m.Status.FailedStarts[i]
-		l.Entries = append(l.Entries, &Entry{Record: *record.DeepCopy(), Replica: wantedReplica(m, record), hasSearched: modelinfo.MayMoveSoon(record)})
+		l.Entries = append(l.Entries, &Entry{
+			Record: *record.DeepCopy(), Replica: wantedReplica(m, record),
+			hasSearched: modelinfo.MayMoveSoon(record), hasCheckedCapacity: modelinfo.NeedsCapacity(record),
+		})
 	}
 	var open []*Entry
 	for _, e := range l.Entries {
-		if e.Replica == nil {
+		if move, hasMoved := e.moveToStandIn(m); hasMoved {
+			e.Record.Moves = append(e.Record.Moves, move)
+		} else if e.Replica == nil {
 			l.passToSuccessor(m, e)
 		}
 		if e.isOver(m) {
@@ -123,6 +128,9 @@ func (l *Ledger) AvoidNodes(pod *corev1.Pod, r *target.Replica) {
 			own = e.Record.Moves
 		} else if e.Record.State == workloadv1alpha1.ReasonMoving {
 			others = append(others, e.Record.Moves...)
+		}
+		if e.Replica != r && e.standIn.node != "" {
+			others = append(others, workloadv1alpha1.MoveStatus{Node: e.standIn.node})
 		}
 	}
 	avoid.Nodes(pod, Nodes(newest(others)))

@@ -19,7 +19,9 @@ import (
 )
 
 // reportedStates are the reasons of the condition StartsFailing. The states that need a person come first.
-var reportedStates = []string{workloadv1alpha1.ReasonMovingHasNotHelped, workloadv1alpha1.ReasonNoOtherNode, workloadv1alpha1.ReasonMoving}
+var reportedStates = []string{
+	workloadv1alpha1.ReasonMovingHasNotHelped, workloadv1alpha1.ReasonNoOtherNode, workloadv1alpha1.ReasonNoCapacity, workloadv1alpha1.ReasonMoving,
+}
 
 // AddFailingStarts reports a replica that moves, or that cannot be helped by a move.
 func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
@@ -46,12 +48,24 @@ func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
 func describeMove(e *moves.Entry) string {
 	unit, nodes := facts.DescribeUnit(e.Record.Group, e.Record.RoleID), moves.Nodes(e.Record.Moves)
 	left := words.Plural(len(nodes), "node ", "nodes ") + words.Join(nodes)
-	switch e.Record.State {
-	case workloadv1alpha1.ReasonNoOtherNode:
-		return e.Cause() + ", and no other Ready node matches its selectors, tolerations and devices"
-	case workloadv1alpha1.ReasonMovingHasNotHelped:
-		return fmt.Sprintf("moving did not help: %s still fails to start after %s from %s", unit, words.Count(len(e.Record.Moves), "move"), left)
+	switch state := e.Record.State; {
+	case state == workloadv1alpha1.ReasonNoOtherNode:
+		return e.Cause() + ", and no other Ready node matches its selectors, tolerations and devices: " + e.Failure.Exit
+	case state == workloadv1alpha1.ReasonNoCapacity:
+		return e.Cause() + ", and restarts in place because Gangway found no free capacity for it on other nodes: " + e.Failure.Exit
+	case state == workloadv1alpha1.ReasonMovingHasNotHelped:
+		return fmt.Sprintf("moving did not help: %s still fails to start after %s from %s", unit, words.Count(len(e.Record.Moves), "move"), left) + lastError(e)
+	case len(e.Record.Nodes) > 0 && e.Failure != nil:
+		return e.Cause() + ", so a replacement replica is starting: " + e.Failure.Exit
 	default:
-		return fmt.Sprintf("%s failed to start on %s, so its new Pods prefer other nodes", unit, left)
+		return fmt.Sprintf("%s failed to start on %s, so its new Pods prefer other nodes", unit, left) + lastError(e)
 	}
+}
+
+// lastError returns the suffix for the error of the last move. A move that Gangway 0.7.0 recorded has none.
+func lastError(e *moves.Entry) string {
+	if n := len(e.Record.Moves); n > 0 && e.Record.Moves[n-1].Error != "" {
+		return ": " + e.Record.Moves[n-1].Error
+	}
+	return ""
 }

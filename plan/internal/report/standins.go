@@ -24,8 +24,12 @@ func AddStandIns(o *arbiter.Outcome, out *status.Output) {
 	add := func(group, roleID string, d facts.Departure) {
 		isRecorded := func(s workloadv1alpha1.StandInStatus) bool { return s.Group == group && s.RoleID == roleID }
 		if d.Cause != "" && !slices.ContainsFunc(o.Status.StandIns, isRecorded) {
+			reason := eventNodeGoingAway
+			if d.FailsToStart {
+				reason = workloadv1alpha1.ConditionStartsFailing
+			}
 			out.Events = append(out.Events, action.Event{
-				Type: corev1.EventTypeNormal, Reason: eventNodeGoingAway, Field: names.RecoveryField(group, roleID),
+				Type: corev1.EventTypeNormal, Reason: reason, Field: names.RecoveryField(group, roleID),
 				Message: fmt.Sprintf("adding %s as a replacement: %s", facts.DescribeUnit(group, roleID), d.Cause),
 			})
 		}

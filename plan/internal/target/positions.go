@@ -77,6 +77,7 @@ func groupPositions(in *input, observed []*Group) *position.Table {
 		u := position.Unit{Ordinal: g.Ordinal, Stuck: g.ActivePods == 0 && in.Stuck.Units[facts.UnitName{Group: g.Name}]}
 		u.FailsRequests = in.GroupFailsRequests(g.Observed) && in.fallbacks.Fallback != nil
 		u.Terminating, u.Dismissed = g.ActivePods == 0, g.ActivePods == 0 && in.IsDismissed(facts.UnitName{Group: g.Name})
+		u.Scheduled = facts.Count(g.Replicas, facts.IsScheduled)
 		awaitsRecovery := in.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally)
 		if !awaitsRecovery {
 			u.Health = in.GroupHealth(&g.Group)

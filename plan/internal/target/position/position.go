@@ -12,7 +12,8 @@
 //  2. Group 3 serves, so the eviction passes. Group 3 now holds the position, and group 0 is superseded and deleted.
 //  3. Had the node been uncordoned before the eviction, group 3 would have been superseded instead.
 //
-// A notice, a shutdown, an unreachable node and an eviction that has passed add a stand-in in the same way; see facts.Departure.
+// A notice, a shutdown, an unreachable node, an eviction that has passed and repeated failed starts add a stand-in in the same
+// way; see facts.Departure.
 //
 // Decide finds the positions of the units that exist. Table.Apply finds ordinals for the positions that scaling adds.
 package position
@@ -35,6 +36,8 @@ type Record struct {
 type Unit struct {
 	Ordinal int
 	Health  facts.Health
+	// Scheduled is the number of its role replicas that have nodes.
+	Scheduled int
 	// Stuck is true if it cannot be completed, because a Pod that cannot stop has one of its names.
 	Stuck bool
 	// FailsRequests is true if its version has failed requests, and a new unit would get a fallback. It is then of no use as a stand-in.

@@ -39,7 +39,10 @@ func (t *Table) compare(standIn, holder *Unit, departure facts.Departure) (waits
 	node := t.records[standIn.Ordinal].Node
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, node)
 	switch {
-	case t.isBetter(standIn, holder, hasLeft || departure.IsLost):
+	case departure.FailsToStart && standIn.Scheduled < holder.Scheduled && !t.loadsInVain(standIn, holder):
+		// The holder's nodes stay, so it must not give up GPUs that the stand-in lacks.
+		return departure, false
+	case t.isBetter(standIn, holder, hasLeft || departure.IsLost || departure.FailsToStart):
 		return facts.Departure{}, true
 	case t.loadsInVain(standIn, holder):
 		return facts.Departure{}, false

@@ -9675,6 +9675,11 @@ spec:
                   description: MoveStatus records that Gangway moved a role replica
                     off a node.
                   properties:
+                    error:
+                      description: 'Error contains the exit code and the last error
+                        message of the failed startup that caused the move. Long messages
+                        are truncated. Since: Gangway 0.8.0.'
+                      type: string
                     node:
                       description: 'Node is the node where the replica failed to start.
                         Since: Gangway 0.7.0.'
@@ -9873,6 +9878,11 @@ spec:
                         description: MoveStatus records that Gangway moved a role
                           replica off a node.
                         properties:
+                          error:
+                            description: 'Error contains the exit code and the last
+                              error message of the failed startup that caused the
+                              move. Long messages are truncated. Since: Gangway 0.8.0.'
+                            type: string
                           node:
                             description: 'Node is the node where the replica failed
                               to start. Since: Gangway 0.7.0.'
@@ -9929,8 +9939,8 @@ spec:
                       description: 'State is `Moving` while Gangway moves the replica.
                         Otherwise, this field explains why the replica was not moved
                         after three failed startups: `AnotherReplicaMoves`, `NoOtherNode`,
-                        `MovingHasNotHelped`, or `RevisionUnproven`. Since: Gangway
-                        0.7.0.'
+                        `NoCapacity`, `MovingHasNotHelped`, or `RevisionUnproven`.
+                        Since: Gangway 0.7.0.'
                       type: string
                   required:
                   - group

@@ -1,0 +1,109 @@
+package life_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// This file has the rest of promise 10: a move never leaves a replica without the GPUs that it had. In its lives, engines fail to
+// start in a cluster with few free GPUs, while other Pods wait for any GPU that becomes free.
+
+// moveTime is long enough for the Pods of a move to stop and to be recreated.
+const moveTime = 2 * time.Minute
+
+// lastMove is what a model and its rivals had when a replica last moved.
+type lastMove struct {
+	at         time.Time
+	generation int64
+	// lacking is the number of the model's Pods that had no node.
+	lacking int
+	// rivals are the Pods of others that were waiting.
+	rivals sets.Set[types.UID]
+}
+
+func drawCrowd(random *rand.Rand) life {
+	nodes := pick(random, "1+1", "1+1", "1+1+1", "2+1", "2+2", "1+1+1+1", "1")
+	limit := pick(random, "", "", "", " quota=2", " quota=3", " queue=1", " queue=2")
+	model := []string{"a", modelServing, "never-sleeps"}
+	for _, feature := range []string{"recovers-in-place", "recovers-in-place", "surge", "two-replicas", "workers", "loads-slowly", "stops-slowly"} {
+		if random.IntN(2) == 0 {
+			model = append(model, feature)
+		}
+	}
+	script := life{teamOfModels + " nodes=" + nodes + limit + pick(random, "", " packs"), strings.Join(slices.Compact(model), " "), "a edit leave=true", "rest"}
+	if random.IntN(3) == 0 {
+		script = append(script, "b "+pick(random, modelServing, vllmService), "clients b=1", "wait 2m")
+	}
+	script = append(script, "foreign "+pick(random, "1", "1", "2"), "wait 10s", "a "+pick(random, "break-gpu one", "break-gpu last", "crash-everywhere one"))
+	for range 3 {
+		script = append(script, pick(random, "wait 2m", "wait 4m", "wait 6m"), pick(random, "foreign 0", "foreign 1", "nodes "+nodes+"+1", "repair-gpus", "wait 0s"))
+	}
+	return append(script, "wait 3m", "repair-gpus")
+}
+
+func (t *team) repairGPUs() {
+	t.tell("# Engines can start on all nodes again.")
+	clear(t.machines)
+	for _, m := range t.members {
+		m.failsEverywhere = false
+	}
+}
+
+func (w *world) lackingPods() int {
+	return len(only(w.pods(), func(p *corev1.Pod) bool { return isPending(p) && !w.isStandIn(p) }))
+}
+
+// noteMove is called when the manager has begun a move, or has let a stand-in take over from a replica that fails to start.
+func (w *world) noteMove() {
+	w.lastMove = lastMove{at: w.now, generation: w.model().GetGeneration(), lacking: w.lackingBeforePlan, rivals: sets.New[types.UID]()}
+	for _, p := range only(w.allPods(), isPending) {
+		if modelOf(p) != w.name {
+			w.lastMove.rivals.Insert(p.UID)
+		}
+	}
+}
+
+// checkMoveKeepsGPUs follows each pass of the scheduler.
+func (w *world) checkMoveKeepsGPUs() {
+	if w.modelServing() == nil {
+		return
+	}
+	move := &w.lastMove
+	w.lackingBeforePlan = w.lackingPods()
+	if w.Since(move.at) > moveTime || w.model().GetGeneration() != move.generation || w.lackingPods() <= move.lacking {
+		return
+	}
+	for _, p := range only(w.allPods(), isPlaced) {
+		if move.rivals.Has(p.UID) {
+			w.violate("move costs GPUs: %s has moved a replica, whose Pods now wait while Pod %s has a node", w.name, p.Name)
+		}
+	}
+}
+
+// hasCapacityToMove reports whether the replica of a Pod surely fits on other nodes that work, because no other Pod waits.
+func (w *world) hasCapacityToMove(pod *corev1.Pod) bool {
+	if w.team == nil {
+		return true
+	}
+	isOwn := func(p *corev1.Pod) bool { return modelOf(p) == w.name && replicaOf(p) == replicaOf(pod) }
+	free := w.vacancyBeside(slices.DeleteFunc(w.allPods(), isOwn))
+	for i, node := range all[*corev1.Node](w.store) {
+		if w.machine(node.Name).hasBrokenGPU {
+			free.nodes[i] = 0
+		}
+	}
+	return !slices.ContainsFunc(w.allPods(), isPending) && free.canStart(len(only(w.pods(), isOwn)), gpusOf(pod))
+}
+
+// mayBeReplacedForFailedStarts reports whether a Pod has failed often enough to get a stand-in if it has nowhere to go.
+func (w *world) mayBeReplacedForFailedStarts(p *corev1.Pod) bool {
+	r := w.failing[roleReplicaOf(p)]
+	return r != nil && r.crashes >= startsBeforeAMove && !r.neverStarts && editable(w.model()).leavesFailingNodes() &&
+		(w.team != nil || len(p.Spec.NodeSelector) > 0 || len(w.openNodes()) < 2)
+}

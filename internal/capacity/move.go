@@ -1,0 +1,103 @@
+package capacity
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Move describes the deletion of some Pods in order to recreate them on other nodes.
+type Move struct {
+	// Pods are deleted and recreated. From is the node that they leave.
+	Pods []*corev1.Pod
+	From string
+	// Dismissed are the Pods that the move makes unnecessary, so their resources become free too.
+	Dismissed []*corev1.Pod
+}
+
+// HasRoomToMove reports whether the Pods of a move would get nodes again, even if the Pods that are already waiting are
+// scheduled first. all has the unfinished Pods of the cluster.
+func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
+	deleted := slices.Concat(m.Pods, m.Dismissed)
+	isDeleted := func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(deleted, func(other *corev1.Pod) bool { return other.Namespace == pod.Namespace && other.Name == pod.Name })
+	}
+	var recreated, rivals []*corev1.Pod
+	for _, pod := range m.Pods {
+		unscheduled := *pod
+		unscheduled.Spec.NodeName = ""
+		recreated = append(recreated, &unscheduled)
+	}
+	after := c.Without(isDeleted)
+	for i := range all {
+		if pod := &all[i]; isWaiting(pod) && !isDeleted(pod) && competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
+			rivals = append(rivals, pod)
+		}
+	}
+	// A volume or an affinity may allow only the current nodes, so these must stay free if the estimate is incomplete.
+	if len(c.notCounted(recreated)) > 0 && after.couldTakeNodesOf(m.Pods, rivals) {
+		return false
+	}
+	rivals = slices.DeleteFunc(rivals, func(pod *corev1.Pod) bool { return after.question([]*corev1.Pod{pod}).answer() == DoesNotFit })
+	after.Nodes = slices.DeleteFunc(after.Nodes, func(n Node) bool { return n.Name == m.From || !n.IsUsable() })
+	after.placeInTheWay(rivals, recreated)
+	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
+}
+
+// isWaiting is false for a Pod with a scheduling gate, which the scheduler ignores.
+func isWaiting(pod *corev1.Pod) bool {
+	return pod.Spec.NodeName == "" && !isTerminating(pod) && !isFinished(pod) && len(pod.Spec.SchedulingGates) == 0
+}
+
+// competes reports whether a Pod needs the same kind of device as some other Pods. If those need no device, every Pod competes.
+func competes(pod *corev1.Pod, others []*corev1.Pod) bool {
+	hasClaims := func(p *corev1.Pod) bool { return len(p.Spec.ResourceClaims) > 0 }
+	devices := slices.DeleteFunc(sumOfRequests(others).names(), func(name corev1.ResourceName) bool { return !isDevice(name) })
+	if slices.ContainsFunc(others, hasClaims) {
+		if hasClaims(pod) {
+			return true
+		}
+	} else if len(devices) == 0 {
+		return true
+	}
+	requests := Requests(pod)
+	return slices.ContainsFunc(devices, func(name corev1.ResourceName) bool { return requests[name] > 0 })
+}
+
+// couldTakeNodesOf reports whether any rival fits on a node of some Pods.
+func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
+	own := *c
+	own.Nodes = slices.DeleteFunc(slices.Clone(c.Nodes), func(n Node) bool {
+		return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == n.Name })
+	})
+	return slices.ContainsFunc(rivals, func(pod *corev1.Pod) bool { return own.question([]*corev1.Pod{pod}).answer() != DoesNotFit })
+}
+
+// placeInTheWay assumes the worst of the scheduler: each rival goes to a node that one of the Pods could use, if it fits there.
+func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
+	shapes := c.question(pods).shapes
+	for _, pod := range rivals {
+		rival := c.question([]*corev1.Pod{pod}).shapes[0]
+		for i := range c.Nodes {
+			node := &c.Nodes[i]
+			hasSlot := func(sh shape) bool { return sh.slotsOn(i, node.Free) > 0 }
+			if hasSlot(rival) && slices.ContainsFunc(shapes, hasSlot) {
+				node.Free = maps.Clone(node.Free) // Other readers share the original.
+				node.Free.add(rival.requests, -1)
+				break
+			}
+		}
+	}
+}
+
+// haveRoomBeside reports whether the limits that apply to some Pods have room for both these Pods and their rivals.
+func (l Limits) haveRoomBeside(pods, rivals []*corev1.Pod) bool {
+	return !slices.ContainsFunc(l.all, func(one limit) bool {
+		if !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return one.takes(pod) > 0 }) {
+			return false
+		}
+		e := one.count(slices.Concat(pods, rivals), l.gone)
+		return e.Needed > e.Left()
+	})
+}

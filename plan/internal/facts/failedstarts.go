@@ -1,0 +1,59 @@
+package facts
+
+import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// failedStartsOf returns the entry of a role replica in status.failedStarts, or nil.
+func (m *Model) failedStartsOf(r *state.Replica) *workloadv1alpha1.FailedStartsStatus {
+	for i := range m.Status.FailedStarts {
+		if record := &m.Status.FailedStarts[i]; record.Group == r.Group.Name && record.RoleID == r.ID {
+			return record
+		}
+	}
+	return nil
+}
+
+// HasAnnouncedMove reports whether the status says that a role replica has failed often enough to move, and lacks at most capacity.
+func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
+	record := m.failedStartsOf(r)
+	return record != nil && (record.State == "" || record.State == workloadv1alpha1.ReasonNoCapacity) && modelinfo.HasFailedEnough(record)
+}
+
+// departureAfterFailedStarts asks for a stand-in if a role replica should leave its node, but has nowhere to go. The replica keeps
+// its GPUs while the stand-in's pending Pods make a node autoscaler add a node.
+func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) Departure {
+	record := m.failedStartsOf(r)
+	if record == nil || r.Available || !modelinfo.HasFailedEnough(record) || !modelinfo.LeavesFailingNodes(&m.Spec) || m.isPinned(r) {
+		return Departure{}
+	}
+	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
+	// The state also changes while the stand-in starts, or while another replica moves. Neither ends an existing stand-in.
+	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
+	if !hasStandIn && record.State != workloadv1alpha1.ReasonNoCapacity && record.State != workloadv1alpha1.ReasonNoOtherNode {
+		return Departure{}
+	}
+	for _, node := range suspects {
+		for _, p := range r.Pods {
+			if p.Spec.NodeName == node && !p.IsTerminating() && !p.IsFinished() {
+				return Departure{Node: node, FailsToStart: true, Cause: fmt.Sprintf("the engine in Pod %s keeps failing to start on node %s", p.Name, node)}
+			}
+		}
+	}
+	return Departure{}
+}
+
+// isPinned reports whether a template of a role replica sets nodeName, so that a stand-in would get the same node.
+func (m *Model) isPinned(r *state.Replica) bool {
+	revision := m.Revisions.Get(r.Revision)
+	if revision == nil {
+		return false
+	}
+	role, _ := revision.Template.Role(r.Role)
+	return role.EntryTemplate.Spec.NodeName != "" || role.WorkerTemplate != nil && role.WorkerTemplate.Spec.NodeName != ""
+}
