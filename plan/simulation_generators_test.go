@@ -49,6 +49,7 @@ var generators = []generatorEntry{
 	{test: "TestSimulationWithFailingVersions", run: runWithFailingVersions, oneIn: 20, shortOneIn: 100, perRound: 2},
 	{test: "TestWithholding", run: runWithholding, oneIn: 10, shortOneIn: 100, perRound: 2},
 	{test: "TestDepartures", run: runDepartures, oneIn: 40, shortOneIn: 200, perRound: 2},
+	{test: "TestStandbyInPairs", run: runStandbyInPairs, oneIn: 40, shortOneIn: 200, perRound: 1},
 	{
 		test: "TestStandIns", run: runStandIns, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithStandIn: 33},
 		// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.

@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -115,12 +116,49 @@ func TestStandbyOnTerminatingNodes(t *testing.T) {
 		"a pair":           surge + "replicas=1 " + pairs + "place m-0-b-0-0 node-9; notice node-9; run; expect standby 2 m-0; expect requests 1 m-1",
 		"a prefill server": "cluster type=role replicas=1 " + pairs + "set roleMaxSurge b 1; place m-0-b-0-0 node-9; notice node-9; run; expect standby 1; expect requests 1 m-0-a-0",
 		"a decode server":  "cluster type=role replicas=1 " + pairs + "set roleMaxSurge a 1; place m-0-a-0-0 node-9; notice node-9; run; expect standby 1; expect requests 1 m-0-a-1",
-		"no gatewayRef":    surge + "replicas=1 roles=a:1:0; run; notice node-0; run; expect standby 1 m-0; connect node-0; run; expect standby 0",
+		"a prefill server beside a broken decode server": "cluster type=role replicas=1 roles=a:1:1,b:1:0 route=30 prefill=b; set roleMaxSurge b 1; run; " +
+			"place m-0-b-0-0 node-9; notice node-9; run; sicken m-0-a-0-1; run-now; expect standby 1 m-0-b-0",
+		"no gatewayRef": surge + "replicas=1 roles=a:1:0; run; notice node-0; run; expect standby 1 m-0; connect node-0; run; expect standby 0",
 	} {
 		t.Run(name, func(t *testing.T) {
 			playSteps(t, script+"; connect node-0; connect node-1; connect node-2; connect node-9; converge; expect standby 0")
 		})
 	}
+}
+
+// TestStandbyInPairs lets nodes of a model with prefill and decode get notices at random, behind Gangway's own Gateway.
+func TestStandbyInPairs(t *testing.T) { runGenerator(t) }
+
+func runStandbyInPairs(g *generator) ([]string, error) {
+	g.faults = false
+	c := &standInCluster{g: g}
+	header := fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%s,b:%s route=30 prefill=b",
+		g.Pick("group", "role"), g.Pick("RoleRecreate", "None"), 1+g.IntN(2), g.Pick("1:0", "2:0", "1:1"), g.Pick("1:0", "2:0"))
+	c.scriptedCluster = newScriptedCluster(header)
+	err := runGuarded(c.simulation, c.playNotices)
+	return c.script, err
+}
+
+func (c *standInCluster) playNotices() {
+	if byRole(&c.modelServing().Spec) {
+		c.do("set roleMaxSurge a 1", "set roleMaxSurge b 1")
+	} else {
+		c.do("set maxUnavailable 0", "set maxSurge 1")
+	}
+	c.do("run", "gateway", "report")
+	for i := range 25 {
+		switch n, all := c.g.IntN(10), c.ownedPods(); {
+		case n < 3:
+			c.do(fmt.Sprint(c.g.Pick("notice", "notice", "connect"), " node-", c.g.IntN(2)))
+		case n < 4 && len(all) > 0:
+			c.do("delete " + all[c.g.IntN(len(all))].Name)
+		case n < 5:
+			c.do(fmt.Sprint("set image ", c.g.Pick("a", "b"), " ", i+2))
+		default:
+			c.do(c.g.Pick("run", "run-now", "rounds 1", "crash", "streams 2m", "report"))
+		}
+	}
+	c.do("run", "connect node-0", "connect node-1", "converge", "expect standby 0")
 }
 
 // The labels of two groups are written in parallel, so each change takes two passes.

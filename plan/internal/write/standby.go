@@ -88,7 +88,9 @@ func (s *Selection) targetsAfter(o *arbiter.Outcome, pair replacement, replaced 
 		}
 		return whole(pair.standIn, after) < min(whole(pair.original, before), int(ptr.Deref(role.Replicas, 1)))
 	}
-	if len(unreliable) == len(pair.standIn) || !o.View.IsServing(pair.standIn[0].Group, after) || slices.ContainsFunc(o.Spec.Template.Roles, shrinks) {
+	group := pair.standIn[0].Group
+	stopsServing := o.View.IsServing(group, without(nil)) && !o.View.IsServing(group, after)
+	if len(unreliable) == len(pair.standIn) || stopsServing || slices.ContainsFunc(o.Spec.Template.Roles, shrinks) {
 		return nil, false
 	}
 	targets = o.View.RequestTargets(after)
