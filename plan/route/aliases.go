@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
 	"github.com/gangway-serving/gangway/plan/internal/served"
@@ -27,22 +28,16 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
-// routedAliases returns the aliases of the HTTPRoute.
-func routedAliases(in Input) reach.Aliases {
-	if !in.ownsRoute() {
-		return nil
-	}
-	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // The Gateway ignores a malformed annotation too.
-	return aliases
-}
-
 // withOldNames applies served.Lineup.Names. It adds the old names to Models if the HTTPRoute has room for them.
 func withOldNames(in Input) Input {
 	if in.Ref == nil || len(in.Models) == 0 {
 		return in
 	}
 	offer := in.offer()
-	r := served.Route{Models: offer.Models, Aliases: offer.Aliases, Routed: routedNames(in), RoutedAliases: routedAliases(in), AwaitsWeights: in.AwaitsWeights}
+	r := served.Route{
+		Models: offer.Models, Aliases: offer.Aliases, AwaitsWeights: in.AwaitsWeights,
+		Routed: routedNames(in), RoutedAliases: modelinfo.RoutedAliases(in.HTTPRoute, in.Owner.UID),
+	}
 	r.Dropped = slices.DeleteFunc(slices.Concat(r.Routed, in.past.Record.Models), func(name string) bool {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
 		return name == hosts.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)

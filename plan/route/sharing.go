@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -33,7 +34,7 @@ func routedWeights(in Input) map[string]int32 {
 		return nil // The Gateway ignores such an annotation too, and the object's next plan corrects it.
 	}
 	weights := map[string]int32{}
-	for alias := range routedAliases(in) {
+	for alias := range modelinfo.RoutedAliases(in.HTTPRoute, in.Owner.UID) {
 		weights[alias] = int32(weight)
 	}
 	return weights

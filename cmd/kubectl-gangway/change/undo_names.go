@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -117,10 +117,11 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 	if len(v.route.Models) == 0 {
 		return nil, nil, nil
 	}
+	routedAliases := modelinfo.RoutedAliases(observed.Route.HTTPRoute, v.ms.UID)
 	var staying, renamed, formerAliases []string
 	for _, name := range v.route.Models {
 		switch {
-		case v.isNewAdapter(name) && isRoutedAsAlias(name, observed):
+		case v.isNewAdapter(name) && routedAliases[name] != "":
 			formerAliases = append(formerAliases, name)
 		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
 			return nil, nil, fmt.Errorf("that revision does not have the adapter %q; to stop serving the adapter, remove it from gatewayRef.models first", name)
@@ -167,16 +168,6 @@ func (v versions) earlierModels(staying []string) []string {
 	default:
 		return known
 	}
-}
-
-// isRoutedAsAlias reports whether the HTTPRoute still treats a name of gatewayRef.models as an alias. It does so until a new Pod
-// serves that name.
-func isRoutedAsAlias(name string, observed state.Snapshot) bool {
-	if observed.Route.HTTPRoute == nil {
-		return false
-	}
-	aliases, _ := reach.ParseAliases(observed.Route.HTTPRoute.Annotations[reach.AnnotationAliases]) // The Gateway ignores a malformed one too.
-	return aliases[name] != ""
 }
 
 // mayBeAnswered is false if a model has Pods, and none that is Ready has a name.

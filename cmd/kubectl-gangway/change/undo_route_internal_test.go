@@ -9,12 +9,15 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -48,6 +51,8 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		controller         gatewayv1.GatewayController
 		// shares is an alias that the model holds together with another one.
 		shares string
+		// routeOwner is the UID of the owner of an HTTPRoute that has the alias sql.
+		routeOwner types.UID
 		// sets are the fields in the warning, and refuses is a part of the error.
 		sets, refuses string
 	}{
@@ -70,6 +75,14 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		"an adapter that is answered": {
 			earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, newerServes: true,
 			refuses: `that revision does not have the adapter "sql"; to stop serving the adapter, remove it from gatewayRef.models first`,
+		},
+		"an adapter that is still routed as an alias": {
+			earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, routeOwner: "m",
+			sets: `{"aliases":["sql"],"models":["first"]}`,
+		},
+		"an adapter that is an alias in the route of another owner": {
+			earlierRef: "models: [first]", earlierFlags: first, ref: "models: [first, sql]", flags: first + ", " + sql, routeOwner: "other",
+			sets: `{"models":["first"]}`,
 		},
 		"a Gateway without aliases": {earlierRef: "models: [first]", ref: "models: [second]", controller: "example.com/other", refuses: "the Gateway does not support aliases"},
 		"another holder of the name": {
@@ -105,6 +118,12 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 					canary := withFlags(t, "models: [canary], weight: 1, aliases: ["+tc.shares+"]", "")
 					canary.Name, canary.UID = "canary", "canary"
 					in.Claims = []route.Claim{route.ForModelServing(canary).Claim()}
+				}
+				if tc.routeOwner != "" {
+					in.HTTPRoute = &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{
+						Annotations:     map[string]string{reach.AnnotationAliases: reach.Aliases{"sql": "first"}.String()},
+						OwnerReferences: []metav1.OwnerReference{{UID: tc.routeOwner, Controller: new(true)}},
+					}}
 				}
 				if tc.rival {
 					in.Claims = []route.Claim{{Owner: route.Owner{Namespace: "team", Name: "other", UID: "other"}, Ref: *in.Ref, Models: []string{"first"}}}

@@ -1,0 +1,22 @@
+package modelinfo
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// RoutedAliases returns the names that a model's HTTPRoute treats as aliases. A name that has moved to gatewayRef.models remains
+// an alias until a new Pod serves it. The route can be nil, or belong to something else that has the same name.
+func RoutedAliases(route *gatewayv1.HTTPRoute, model types.UID) reach.Aliases {
+	if route == nil {
+		return nil
+	}
+	if owner := metav1.GetControllerOfNoCopy(route); owner == nil || owner.UID != model {
+		return nil
+	}
+	aliases, _ := reach.ParseAliases(route.Annotations[reach.AnnotationAliases]) // The Gateway ignores a malformed annotation too.
+	return aliases
+}
