@@ -174,7 +174,7 @@ func limitReplicas(all autoscalers.Set, kind string, target client.Object, repli
 	i := slices.IndexFunc(all.Items, func(a gangwayv1alpha1.ModelAutoscaler) bool {
 		ref := a.Spec.ScaleTargetRef
 		isTarget := a.Namespace == target.GetNamespace() && ref.Kind == kind && ref.Name == target.GetName()
-		return isTarget && !givesWay(&a)
+		return isTarget && isInForce(all, &a)
 	})
 	if i < 0 || replicas == 0 { // 0 replicas turn autoscaling off.
 		return replicas, nil
@@ -192,6 +192,18 @@ func limitReplicas(all autoscalers.Set, kind string, target client.Object, repli
 		warning += "; " + windows.Message
 	}
 	return limited, []string{warning}
+}
+
+// isInForce reports whether an autoscaler controls its target. It does not if an earlier one scales the same model or an overlapping
+// role. The stored autoscalers come first in the Set, so a new one yields to them, although it has no status yet that says so.
+func isInForce(all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) bool {
+	first := slices.IndexFunc(all.Items, func(other gangwayv1alpha1.ModelAutoscaler) bool {
+		return all.SubjectOf(&other).Overlaps(all.SubjectOf(a)) && !givesWay(&other)
+	})
+	if first < 0 {
+		return !givesWay(a) // The Set is empty for a user who may not list autoscalers.
+	}
+	return all.Items[first].Name == a.Name
 }
 
 // givesWay reports whether an autoscaler leaves its target to another autoscaler.

@@ -43,6 +43,9 @@ func TestLimitsOfAutoscalersApplyToTheirTargets(t *testing.T) {
 	adapter := manifestOf("gangway.dev/v1alpha1", "RoleScalingAdapter", "modelServing: llm, role: main")
 	withWindow := strings.Replace(ofModel(1, 8), "targetRequests: 8",
 		`schedules: [{name: always, from: "00:00", to: "24:00", timeZone: Europe/Berlin, minReplicas: 5}]`, 1)
+	named := func(name, autoscaler string) string {
+		return strings.Replace(autoscaler, "{name: llm}", "{name: "+name+"}", 1)
+	}
 	for name, tc := range map[string]struct {
 		existing, input string
 		code            int
@@ -59,6 +62,8 @@ func TestLimitsOfAutoscalersApplyToTheirTargets(t *testing.T) {
 		"the zone is unknown":            {model, strings.Replace(withWindow, "Berlin", "Munich", 1), 1, "must be UTC or an IANA"},
 		"a VLLMService":                  {service, ofService(4, 8), 2, "3 created, 1 kept"},
 		"a role":                         {model + adapter + ofRole(4, 8), ofRole(6, 8), 2, "2 created, 4 kept"},
+		"a role of a scaled model":       {model + adapter + ofModel(1, 8), model + adapter + named("role", ofRole(6, 8)), 2, "ms/llm would be unchanged"},
+		"a model with a scaled role":     {model + adapter + ofRole(1, 8), model + named("groups", ofModel(6, 8)), 2, "ms/llm would be unchanged"},
 		"a role does not change":         {model + adapter + ofRole(4, 8), model + adapter + ofRole(4, 8), 0, "ms/llm would be unchanged"},
 	} {
 		if got := planManifests(t, tc.existing, tc.input); got.code != tc.code || !strings.Contains(got.stdout, tc.want) {

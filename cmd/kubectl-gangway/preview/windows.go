@@ -51,18 +51,6 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	return nil
 }
 
-// isInForce reports whether an autoscaler of the input has the say over its target. The stored autoscalers come first in the Set,
-// and a new autoscaler gives way to them, although it has no status yet that says so.
-func isInForce(all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) bool {
-	first := slices.IndexFunc(all.Items, func(other gangwayv1alpha1.ModelAutoscaler) bool {
-		return all.SubjectOf(&other).Overlaps(all.SubjectOf(a)) && !givesWay(&other)
-	})
-	if first < 0 {
-		return !givesWay(a) // The Set is empty for a user who may not list autoscalers.
-	}
-	return all.Items[first].Name == a.Name
-}
-
 // openedWindow returns the window that holds once an autoscaler is applied. It returns "" if a window holds already,
 // because the model then sleeps for a reason that no window changes.
 func (p *planner) openedWindow(a *gangwayv1alpha1.ModelAutoscaler) string {
