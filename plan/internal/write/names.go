@@ -61,7 +61,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
 			if selection.valueOf(r.Entry()) == names.EntryValue {
-				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available, HasServed: slices.ContainsFunc(r.Pods, isEntryThatHasServed)})
+				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available, HasServed: r.Entry().HasBeenReady()})
 				newestServes = newestServes || servesNewest(o, r)
 			}
 		}
@@ -81,8 +81,6 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	}
 	return replicas, newestServes
 }
-
-func isEntryThatHasServed(p *state.Pod) bool { return p.Index == 0 && p.HasBeenReady() }
 
 func servesNewest(o *arbiter.Outcome, r *state.Replica) bool {
 	return o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
