@@ -36,7 +36,16 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 		IsPlaced:   slices.ContainsFunc(active, podstate.HasNode),
 		FreesRoom:  slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasNode(pod) }),
 	}
-	seen.Pods = startingPods(s, seen.TemplateHash)
+	if s.ownsDeployment() {
+		// A Deployment whose status is stale may be about to create Pods.
+		isStale := isStatusStale(s.Deployment)
+		seen.MixesTemplates, seen.HasAllPods = isStale || isRollingOut(s), seen.HasAllPods && !isStale
+		for _, pod := range s.Pods {
+			if s.ownsPod(pod) && pod.DeletionTimestamp == nil {
+				seen.Pods = append(seen.Pods, &state.Pod{Pod: pod})
+			}
+		}
+	}
 	switch {
 	case len(active) > 0:
 		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool { return !facts.IsUnschedulable(&state.Pod{Pod: pod}) })
@@ -48,31 +57,6 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	clock := &facts.Clock{Now: now}
 	verdict := start.Judge(s.lastTurn().Start, seen, clock)
 	return verdict, clock.RequeueAfter
-}
-
-// startingPods leaves out the Pods from before an edit, whose failures say nothing about the new template. They do count
-// while the rollout has placed no new Pod and removes no old Pod, because its surge may wait for their GPUs for ever.
-func startingPods(s Snapshot, templateHash string) (pods []*state.Pod) {
-	if !s.ownsDeployment() {
-		return nil
-	}
-	last, mayHaveOldPods := s.lastTurn().Start, isRollingOut(s) || isStatusStale(s.Deployment)
-	knowsEdit := last != nil && last.TemplateHash == templateHash
-	isNew := func(pod *corev1.Pod) bool { return knowsEdit && !pod.CreationTimestamp.Before(&last.Time) }
-	isBlocked := knowsEdit && !advances(s, isNew)
-	for _, pod := range s.Pods {
-		if s.ownsPod(pod) && pod.DeletionTimestamp == nil && (isNew(pod) || !mayHaveOldPods || isBlocked) {
-			pods = append(pods, &state.Pod{Pod: pod})
-		}
-	}
-	return pods
-}
-
-// advances reports whether a rollout has just begun, has placed a new Pod, or is stopping an old Pod.
-func advances(s Snapshot, isNew func(*corev1.Pod) bool) bool {
-	return isStatusStale(s.Deployment) || slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool {
-		return podstate.HasNode(pod) && (isNew(pod) || pod.DeletionTimestamp != nil)
-	})
 }
 
 // findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".

@@ -107,3 +107,20 @@ func TestFailedModelSleepsDuringItsRollout(t *testing.T) {
 		t.Errorf("the sleeping model remembers %+v", got)
 	}
 }
+
+func TestOldPodFailsAStartOnlyIfTheSchedulerRefusesTheNewPod(t *testing.T) {
+	s := turnSnapshot("a", "")
+	old, surge := s.Pods[0], s.Pods[1]
+	old.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
+	*s.VLLMService.Spec.Replicas, *s.Deployment.Spec.Replicas, s.Deployment.Status.UpdatedReplicas, s.Pods = 1, 1, 0, s.Pods[:1]
+	expectAsleep(t, s, 30*time.Second, turn.ReasonCannotGiveWay)
+
+	refusal := surge.Status.Conditions
+	surge.CreationTimestamp.Time, surge.Status.Conditions, s.Pods = woke.Add(31*time.Second), nil, []*corev1.Pod{old, surge}
+	expectAsleep(t, s, time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 2*time.Minute, turn.ReasonCannotGiveWay)
+
+	surge.Status.Conditions = refusal
+	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 4*time.Minute, turn.ReasonFailedToStart)
+}

@@ -34,6 +34,8 @@ type Observed struct {
 	TemplateHash string
 	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
+	// MixesTemplates says that Pods can also have the Pods from before an edit. Only their age then tells them apart.
+	MixesTemplates bool
 	// HasAllPods says that Pods has each wanted Pod, or that a quota refuses the missing ones.
 	HasAllPods bool
 	// WasDown says that no replica served in the last status either.
@@ -60,6 +62,9 @@ type Verdict struct {
 // Judge continues the record of the last plan, which may be nil.
 func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Verdict {
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
+	if o.MixesTemplates && (last == nil || last.TemplateHash != o.TemplateHash) {
+		o.Pods = nil // No Pod has a template that this plan is the first to see.
+	}
 	record := continueRecord(last, o, now)
 	isRefused := o.LacksRoom && !o.IsPlaced
 	mayBeOutdated := isRefused && hasJustFreedRoom(record, clock)
@@ -70,6 +75,9 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 	}
 
 	starting := countedPods(record, o, clock)
+	if o.MixesTemplates {
+		o.Pods = starting // The download of an outdated Pod must not extend the deadline.
+	}
 	crash, obstacle := countAttempts(record, starting), countObstacle(record, findObstacle(o.Rejection, starting), clock)
 	if isRefused || obstacle != "" {
 		record.LoadingSince = nil
