@@ -20,7 +20,7 @@
 //
 // # Where to look
 //
-//	Which revision does a Pod get?   internal/target/revisions.go
+//	Which revision does a Pod get?   internal/target/revisions.go and gates.go
 //	Why was a Pod deleted?           internal/propose/propose.go
 //	What does a rollout wait for?    internal/arbiter/gates.go
 //	What does a held rollout do?     internal/target/hold.go

@@ -98,8 +98,9 @@ func groupBudget(o *Outcome, c *capacity, order []*Group) *budget.Budget {
 	return budget.New(o.Pool.Limits.MinAvailable(o.Pool.Wanted), units)
 }
 
-// roleBudget does the same for the replicas of a role. It leaves out optional replicas that do not fit, which would use up
-// the budget for ever.
+// roleBudget keeps replicas - maxUnavailable replicas of a role. Its rule differs from groupBudget's, because a replica is either
+// available or not, while a group can serve with only some of its replicas. It also leaves out optional replicas that do not fit,
+// which would otherwise use up the budget forever.
 func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget.Budget {
 	var units []budget.Unit
 	for _, r := range role.Replicas {

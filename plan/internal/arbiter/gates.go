@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
-// gates decide on a proposal that can wait. The first one that is closed names the wait.
+// gates decide on a proposal that can wait. The first one that is closed names the wait. ../target/gates.go has the
+// matching rules for units without Pods.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
 	holdGate, weightsGate, queueGate, coordinationGate, pairGate, poolGate, groupGate, proofGate,
 }

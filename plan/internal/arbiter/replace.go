@@ -78,7 +78,7 @@ func (o *Outcome) tryInPlace(p *Proposal) bool {
 	switch {
 	case strategy == nil || strategy.UpdateMethod != workloadv1alpha1.UpdateInPlace:
 		return false
-	case p.unit().Pool.LacksShare:
+	case p.unit().Pool.BelowPercentage:
 		return false // The unit comes back with the current revision, and not with the update revision.
 	case p.Replica == nil:
 		return o.updateGroupInPlace(p.Group)

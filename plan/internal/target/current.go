@@ -2,64 +2,62 @@ package target
 
 import (
 	"cmp"
-	"iter"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The current revision is the one that a rollout leaves, and that a pause or a partition gives to added units. Scaling can
-// remove every Pod of it, so the status remembers it: for the groups, and for each role whose replicas are the units.
+// A pause or a partition gives the current revision to added units. Scaling can remove all of that revision's Pods, so the status
+// records it, both for the groups and for each role that the rollout replaces.
 
-// findCurrent returns the current revision of a role or, with "", of the groups. That is the revision whose name the
-// status has recorded. The oldest revision of the Pods takes its place in two cases: if the recorded revision is unknown,
-// and if no Pod has it any more while another outdated revision works.
-func findCurrent(f *facts.Model, observed []*Group, role, name string) *state.Revision {
-	named := f.RevisionNamed(name)
-	if f.WouldFailRequests(role, named) {
+// findCurrent returns the current revision for a role or, for "", the groups. name is the revision that the status recorded. The
+// Pods' oldest revision is used instead if the recorded one is unknown, or if it has no Pods while another outdated revision works.
+func findCurrent(m *Model, role, name string) *state.Revision {
+	named := m.RevisionNamed(name)
+	if m.WouldFailRequests(role, named) {
 		named = nil
 	}
-	if version.SameTemplate(role, named, f.Update) {
-		return cmp.Or(f.RestoredInUse(role), f.Update)
+	if version.SameTemplate(role, named, m.Update) {
+		return cmp.Or(m.RestoredInUse(role), m.Update)
 	}
 	if facts.LacksWeights(named) {
-		named = nil // It was withdrawn during its download, so a pause or a partition has nothing of it to keep.
+		named = nil // It was withdrawn during its download, so it never had Pods for a pause or a partition to keep.
 	}
 	var oldest, working *state.Revision
-	for _, g := range observed {
+	for _, g := range m.Groups {
 		for _, r := range g.Replicas {
-			own := f.Revisions.Get(r.Revision)
+			own := m.Revisions.Get(r.Revision)
 			switch {
-			case own == nil, f.FailsRequests(r), role != "" && r.Role != role:
+			case own == nil, m.FailsRequests(r), role != "" && r.Role != role:
 			case version.SameTemplate(role, own, named):
 				return named
-			case !g.origin.Outdated, version.SameTemplate(role, own, f.Update):
-			case f.IsLoaded(r) && f.GroupHealth(&g.Group) > facts.Down:
-				working = firstCreated(f, working, own)
+			case !g.origin.Outdated, version.SameTemplate(role, own, m.Update):
+			case m.IsLoaded(r) && m.GroupHealth(&g.Group) > facts.Down:
+				working = firstCreated(m, working, own)
 			default:
-				oldest = firstCreated(f, oldest, own)
+				oldest = firstCreated(m, oldest, own)
 			}
 		}
 	}
 	if hasRole(named, role) {
 		return cmp.Or(working, named)
 	}
-	return cmp.Or(firstCreated(f, oldest, working), f.Update)
+	return cmp.Or(firstCreated(m, oldest, working), m.Update)
 }
 
-// firstCreated returns the older of two revisions, which may be nil. Their numbers do not show that after a rollback.
-func firstCreated(f *facts.Model, a, b *state.Revision) *state.Revision {
+// firstCreated returns the older of two revisions, either of which can be nil. After a rollback, their numbers do not show their age.
+func firstCreated(m *Model, a, b *state.Revision) *state.Revision {
 	if a == nil || b == nil || a == b {
 		return cmp.Or(a, b)
 	}
-	if cmp.Or(f.History.Created(a.Name).Compare(f.History.Created(b.Name)), cmp.Compare(a.Number, b.Number)) < 0 {
+	if cmp.Or(m.History.Created(a.Name).Compare(m.History.Created(b.Name)), cmp.Compare(a.Number, b.Number)) < 0 {
 		return a
 	}
 	return b
 }
 
-// NextCurrent returns the current revision of a role or, with "", of the groups for the new status; nil if it has none.
+// NextCurrent returns the current revision to record in the new status for a role or, for "", the groups. It can be nil.
 func (m *Model) NextCurrent(role string) *state.Revision {
 	if current := m.policies.of(role).current; current == nil || current == m.Update || !m.isRolledOut(role) {
 		return current
@@ -67,8 +65,8 @@ func (m *Model) NextCurrent(role string) *state.Revision {
 	return m.Update
 }
 
-// isRolledOut reports whether a rollout has ended: there are units, all are updated, and neither a pause nor a partition
-// would hold back an added one. It is not enough that the old Pods are gone, because scaling may have removed them.
+// isRolledOut reports whether a rollout has finished. Units must exist, all of them must be updated, and an added unit must get the
+// update revision too. It is not enough that the old Pods are gone, because a scale-down might have removed them.
 func (m *Model) isRolledOut(role string) bool {
 	if m.Paused || m.Held || m.Trial.byRole[role] != nil {
 		return false
@@ -78,27 +76,11 @@ func (m *Model) isRolledOut(role string) bool {
 		if !u.origin.Pinned || u.origin.Outdated {
 			return false
 		}
-		// An updated unit below the partition shows that the rollout had passed before the partition was raised.
-		isBelowPartition := u.Protected && !u.Pool.isShare
+		// An updated unit below the partition shows that the rollout passed it before the partition was raised.
+		isBelowPartition := u.Protected && !u.Pool.isPercentage
 		if u.Pool.Limits.Partition == 0 || isBelowPartition {
 			found = true
 		}
 	}
 	return found
-}
-
-// wantedUnits returns the wanted replicas of a role or, with "", the wanted groups.
-func (m *Model) wantedUnits(role string) iter.Seq[*Unit] {
-	return func(yield func(*Unit) bool) {
-		for _, g := range m.Groups {
-			if role == "" && g.Wanted && !yield(&g.Unit) {
-				return
-			}
-			for r := range g.WantedReplicas() {
-				if r.Role == role && !yield(&r.Unit) {
-					return
-				}
-			}
-		}
-	}
 }

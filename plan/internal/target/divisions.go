@@ -9,12 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
 )
 
-// Divisions returns status.nameSplit.divisions, which tells autoscalers what another number of replicas would do to the names.
+// Divisions returns status.nameSplit.divisions, which tells autoscalers how scaling would affect the served names.
 func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1alpha1.DivisionStatus {
 	groups := m.division("", ptr.Deref(m.Spec.Replicas, 1), split)
-	rollsRoles := len(m.Strategy.rolledRoles(m.Model)) > 0
+	rollsRoles := m.Strategy.RollsRoles()
 	if rollsRoles {
-		groups.Growth = "" // An added group gets what the rollouts of its roles give it.
+		groups.Growth = "" // The roles' rollouts determine the revisions in an added group.
 	}
 	var roles []workloadv1alpha1.DivisionStatus
 	for _, role := range m.Spec.Template.Roles {
@@ -35,7 +35,7 @@ func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1a
 
 func hasBoth(d workloadv1alpha1.DivisionStatus) bool { return d.Earlier > 0 && d.Update > 0 }
 
-// division describes the replicas of a role or, with "", the groups. wanted is their number in the spec: for a role, in each group.
+// division describes a role's replicas or, for "", the groups. wanted is their count in the spec, which for a role is per group.
 func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.NameSplitStatus) workloadv1alpha1.DivisionStatus {
 	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
 	if m.Paused {
@@ -61,16 +61,16 @@ func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.Name
 	}
 	d.MinReplicas = minReplicas(d, wanted, int32(kinds.Delete("").Len()), split)
 	if passed > 0 && d.Partition != nil && !isPercentage(d.Partition) {
-		d.Partition.IntVal -= int32(passed / pools.Len()) // A partition that was raised rolls no replica back.
+		d.Partition.IntVal -= int32(passed / pools.Len()) // Raising a partition does not roll replicas back.
 	}
 	return d
 }
 
-// minReplicas keeps a replica of each kind. It exceeds wanted only for a name without a replica, so an ordinary rename of one
-// replica, whose surge has the new name, costs no GPU. Neither does a partition that was raised to stop a rollout.
+// minReplicas returns the count that keeps one replica of each kind. It exceeds wanted only if a name has no replica. Renaming a
+// single replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
 func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *workloadv1alpha1.NameSplitStatus) int32 {
 	lacksReplica := len(split.Update) > 0 && d.Update == 0 || len(split.Earlier) > 0 && d.Earlier == 0 && d.Update > 0
-	// In a pause, a scale-down spares a replica of each kind, whatever the partition is.
+	// During a pause, a scale-down keeps one replica of each kind regardless of the partition.
 	followsPartition := d.Partition != nil && d.Growth != workloadv1alpha1.GrowthPaused
 	beyondPartition := firstBeyond(d.Partition)
 	switch {
@@ -87,9 +87,9 @@ func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *
 	}
 }
 
-// firstBeyond returns the lowest number of replicas of which a partition does not hold back all, or 0 if there is none.
+// firstBeyond returns the lowest replica count at which a partition leaves a replica unprotected, or 0 if there is none.
 func firstBeyond(partition *intstr.IntOrString) int32 {
-	const largestPool = 100 // That is the size that 99% needs.
+	const largestPool = 100 // A partition of 99% needs this many replicas.
 	for i := range largestPool {
 		if size := partitionOf(partition, 1) + 1 + i; partitionOf(partition, size) < size {
 			return int32(size)
@@ -99,6 +99,6 @@ func firstBeyond(partition *intstr.IntOrString) int32 {
 }
 
 func partitionOf(partition *intstr.IntOrString, replicas int) int {
-	held, _ := intstr.GetScaledValueFromIntOrPercent(partition, replicas, true) // Without a partition, it is 0.
-	return held
+	protected, _ := intstr.GetScaledValueFromIntOrPercent(partition, replicas, true) // Without a partition, it is 0.
+	return protected
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gangKey identifies groups whose gangs differ only in the name.
+// gangKey identifies the groups whose gangs differ only in their names.
 type gangKey struct {
 	revision *state.Revision
 	due      bool
 }
 
-// Layout returns the writes for the gangs of a group, and where its Pods belong. The group must have a target. It has gangs
-// of two schedulers while a rollout of roles changes the schedulerName.
+// Layout returns the writes for a group's gangs, and the gang that each Pod joins. The group must have a target. It has gangs from
+// two schedulers while a RoleRollingUpdate changes the schedulerName.
 func (m *Model) Layout(g *Group) *gang.Layout {
 	if g.layout != nil {
 		return g.layout
@@ -48,19 +48,19 @@ func (g *Group) addLayout(l gang.Layout) {
 	}
 }
 
-// WaitsForGang reports whether a role replica gets no Pods until its gang can take them.
+// WaitsForGang reports whether a role replica must wait until its gang can take new Pods.
 func (m *Model) WaitsForGang(g *Group, r *Replica) bool {
 	return g.target != nil && (m.Layout(g).Waits || m.Layout(g).Places[r.ID].Waits)
 }
 
-// Join makes a new Pod of a role replica a member of the gang that the layout has for it.
+// Join adds a role replica's new Pod to the gang that the layout assigns to it.
 func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
 	if name := m.Layout(g).Places[r.ID].Gang; name != "" {
 		m.Schedulers.Named(pod.Spec.SchedulerName).Join(pod, name)
 	}
 }
 
-// seenBy describes a group to a scheduler. getsPods: new Pods with the name of that scheduler join its gangs.
+// seenBy describes a group to a scheduler. If getsPods is true, new Pods with that scheduler's name join its gangs.
 func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	describe := func(r *Replica, wanted bool) gang.Replica {
 		out := gang.Replica{ID: r.ID, Required: r.Priority == Required}
@@ -81,7 +81,7 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0,
 		Objects: slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !s.IsGang(o) }),
 		Replicas: func() (all []gang.Replica) {
-			// Pods that cannot stop stay members: the scheduler counts them, and nothing may wait for their gangs to go.
+			// Stuck Pods remain members, because the scheduler counts them and nothing must wait for their gangs to be deleted.
 			for _, pod := range m.Stuck.Pods {
 				if pod.Labels[names.LabelGroup] == g.Name {
 					all = append(all, gang.Replica{ID: pod.Labels[names.LabelRoleID], Active: []*corev1.Pod{pod}})
@@ -98,7 +98,7 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	}
 }
 
-// gang returns the gang of a scheduler that a group should have; nil for none. Groups of one revision share it.
+// gang returns the gang that a group should have with a scheduler, or nil. Groups with the same revision use the same value.
 func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
 	mixed, used := false, s.FormsGangs(m.ModelServing, g.target.Template.SchedulerName)
 	for r := range g.WantedReplicas() {
@@ -119,7 +119,7 @@ func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
 	return m.gangs[key]
 }
 
-// buildGang uses the role replicas of the group, which for an outdated group differ from the spec.
+// buildGang uses the group's own role replicas, which differ from the spec if the group is outdated.
 func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 	t, members := g.smallestTemplate(), g.gangMembers(s.SchedulerName())
 	roles := make([]gang.Role, len(t.Roles))
@@ -129,7 +129,7 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 		if members != nil {
 			n = members[name]
 		} else if g.Due {
-			n = wantedReplicas(m.Model, g, name)
+			n = wantedReplicas(m, g, name)
 		}
 		roles[i] = gang.Role{Role: &t.Roles[i], Required: gang.Required(m.ModelServing, name, n)}
 		if g.Record.MinRoleReplicas != nil {
@@ -139,8 +139,8 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 	return s.GangFor(m.ModelServing, gang.Template{Revision: t.Hash, Roles: roles})
 }
 
-// smallestTemplate returns the template of a group with each role at the smallest size that its replicas have. A gang that
-// requires Pods which are never created is never scheduled.
+// smallestTemplate returns the group's template with each role at the smallest size among its replicas. A gang that requires Pods
+// that are never created would never be scheduled.
 func (g *Group) smallestTemplate() revision.Template {
 	t := g.target.Template
 	t.Roles = slices.Clone(t.Roles)
@@ -156,7 +156,7 @@ func (g *Group) smallestTemplate() revision.Template {
 	return t
 }
 
-// gangMembers returns how many replicas of each role the gang scheduler places; nil if all replicas have one scheduler.
+// gangMembers returns how many replicas of each role the gang scheduler places, or nil if all replicas use the same scheduler.
 func (g *Group) gangMembers(gangScheduler string) map[string]int {
 	members, differ := map[string]int{}, false
 	for r := range g.WantedReplicas() {

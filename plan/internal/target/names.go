@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// MissingNames counts the names of gatewayRef.models that the spec's engine has, and that the revision of a unit may lack. A
-// rollout begins with the units that lack most, so that the last replica which knows a name stays until it has a successor.
+// MissingNames counts the names in gatewayRef.models that the update revision serves and the unit's revision might not. A rollout
+// starts with the units that lack the most names, so that the last replica with a name stays until it has a successor.
 func (m *Model) MissingNames(u *Unit) int {
 	if !u.Due || u.target == nil || len(m.View.Route.Models) == 0 {
 		return 0
@@ -29,18 +29,18 @@ func (m *Model) MissingNames(u *Unit) int {
 	return missing
 }
 
-// templates is equal for units of one kind, whose Pods have the same templates and so the same names.
-// A unit without Pods has the templates that it will get, so that an autoscaler keeps a canary while that is recovered.
+// templates returns a key that is equal for units whose Pods have the same templates, and therefore the same names. A unit without
+// Pods uses its target, so that an autoscaler keeps a canary while the canary recovers.
 func (u *Unit) templates() string {
 	var hashes []string
 	for _, r := range u.group.Replicas {
-		if r.ActivePods > 0 && (u.Pool.Role == "" || r.ID == u.Key) {
+		if r.ActivePods > 0 && (u.isGroup() || r.ID == u.Key) {
 			hashes = append(hashes, cmp.Or(r.RoleHash, r.Revision))
 		}
 	}
 	if len(hashes) == 0 && u.target != nil {
 		for role, hash := range u.target.Template.RoleHashes {
-			if u.Pool.Role == "" || u.Pool.Role == role {
+			if u.isGroup() || u.Pool.Role == role {
 				hashes = append(hashes, hash)
 			}
 		}

@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -8,19 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A rollout of roles that changes the weights of prefill or decode splits a group: old and new replicas are no pairs. A
-// replica then gets the new template only if
+// A RoleRollingUpdate that changes the weights of prefill or decode splits a group, because old and new replicas cannot work as a
+// pair. A replica then gets the new template only if both of these are true:
 //
-//   - a partner with the new weights exists or is sure to come, and
-//   - it is not the last partner of an old replica that has to stay.
+//   - A partner with the new weights exists, or is certain to be created.
+//   - The replica is not the last partner of an old replica that has to stay.
 //
-// Outlook.Hindrance asks that. The arbiter replaces no replica with a hindrance, and keepPairs gives a lost one its old weights
-// back. Both must agree, or the rollout would replace a replica again and again.
+// Outlook.Hindrance checks both conditions for pairGate, here and in the arbiter.
 
-// Split is the prefill and the decode role of a group that is split, or that the rollout will split.
+// Split contains the prefill role and the decode role of a group that is split, or that the rollout will split.
 type Split [2]*Role
 
-// Other returns the other role than that of a pool; nil for a third role, and in a group that is not split.
+// Other returns the counterpart of a prefill or decode role. It returns nil for any other role, and if the group is not split.
 func (s *Split) Other(p *Pool) *Role {
 	switch {
 	case s == nil:
@@ -34,30 +34,30 @@ func (s *Split) Other(p *Pool) *Role {
 	}
 }
 
-// findSplit returns nil if all prefill and decode replicas of a group are pairs, before and after their update.
-func findSplit(in *input, g *Group) *Split {
-	if len(in.strategy.rolledRoles(in.Model)) == 0 || !in.NeedsPairs(g.Observed) {
+// findSplit returns nil if all prefill and decode replicas in a group can pair, both before and after their update.
+func findSplit(m *Model, g *Group) *Split {
+	if len(g.Roles) == 0 || !m.Strategy.RollsRoles() || !m.NeedsPairs(g.Observed) {
 		return nil
 	}
 	var s Split
 	for _, role := range g.Roles {
 		switch {
 		case len(role.Replicas) == 0:
-		case in.IsPrefill(role.Replicas[0].Replica):
+		case m.IsPrefill(role.Replicas[0].Replica):
 			s[0] = role
-		case in.View.IsFront(role.Replicas[0].Replica):
+		case m.View.IsFront(role.Replicas[0].Replica):
 			s[1] = role
 		}
 	}
-	if s[0] == nil || s[1] == nil || arePairs(in.Model, s[0], s[1]) {
+	if s[0] == nil || s[1] == nil || arePairs(m.Model, s[0], s[1]) {
 		return nil
 	}
 	return new(s)
 }
 
-// arePairs reports whether all replicas of two roles are pairs, before and after their update.
+// arePairs reports whether all replicas of two roles can pair, both before and after their update.
 func arePairs(f *facts.Model, prefill, decode *Role) bool {
-	// A large model has thousands of replicas, and nearly each has the target of the one before it.
+	// A large model has thousands of replicas, and nearly all of them have the same target as the previous one.
 	isRepeat := func(role *Role, i int) bool { return i > 0 && role.Replicas[i].target == role.Replicas[i-1].target }
 	for i, p := range prefill.Replicas {
 		for j, d := range decode.Replicas {
@@ -73,19 +73,19 @@ func arePairs(f *facts.Model, prefill, decode *Role) bool {
 	return true
 }
 
-// Hindrance is why a replica of a split group must not get a revision.
+// Hindrance is the reason why a replica in a split group must not get a revision.
 type Hindrance uint8
 
 const (
-	// Unhindered: it may.
+	// Unhindered means that the replica can get the revision.
 	Unhindered Hindrance = iota
-	// LastPartner: a replica of the other role that has to stay would have no partner left.
+	// LastPartner means that a replica of the other role has to stay, and would have no partner left.
 	LastPartner
-	// NoPartner: it would have no partner itself.
+	// NoPartner means that the replica itself would have no partner.
 	NoPartner
 )
 
-// Outlook says which partners the replicas of a split group are going to have.
+// Outlook predicts which partners the replicas in a split group will have.
 type Outlook struct {
 	Model *facts.Model
 	Split *Split
@@ -94,7 +94,7 @@ type Outlook struct {
 	IsReplaced func(*Replica) bool
 }
 
-// Hindrance returns why a replica must not get a revision, and the replica of the other role that it is needed for.
+// Hindrance returns why a replica must not get a revision, and the replica of the other role that is affected.
 func (o Outlook) Hindrance(r *Replica, rev *state.Revision) (Hindrance, *Replica) {
 	otherRole := o.Split.Other(r.Pool)
 	others := otherRole.Replicas
@@ -105,14 +105,14 @@ func (o Outlook) Hindrance(r *Replica, rev *state.Revision) (Hindrance, *Replica
 	if first := slices.IndexFunc(others, canPartner); first >= 0 && !slices.ContainsFunc(others, isPartner) {
 		return NoPartner, others[first]
 	}
-	if left := o.abandoned(r, rev); o.haveToStay(left) {
+	if left := o.abandoned(r, rev); o.cannotFollow(left) {
 		return LastPartner, left[0]
 	}
 	return Unhindered, nil
 }
 
-// canPartner reports false for a replica that may never run: one that is optional and has no nodes, or a stand-in that
-// has not taken over. A surge that waits for a dependency cannot ask for nodes yet, so it has the benefit of the doubt.
+// canPartner is false for a replica that might never run: an optional replica without nodes, or a replacement replica that has not
+// taken over. A surge replica that waits for a dependency cannot request nodes yet, so it is assumed to fit.
 func canPartner(r *Replica) bool { return !r.Extra && (!r.IsSpare() || r.AwaitsDependency) }
 
 // next returns the revision that a replica has after this plan.
@@ -123,7 +123,7 @@ func (o Outlook) next(r *Replica) *state.Revision {
 	return r.target
 }
 
-// abandoned returns the replicas of the other role that have no partner once r has a revision, and could have r as one.
+// abandoned returns the replicas of the other role that rely on r as a partner, and have none left if r gets a revision.
 func (o Outlook) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 	for _, other := range o.Split.Other(r.Pool).Replicas {
 		pairs := func(peer *Replica, rev *state.Revision) bool {
@@ -140,35 +140,35 @@ func (o Outlook) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 	return left
 }
 
-// isHeld reports whether the rollout will not replace a replica in the foreseeable future.
-func (o Outlook) isHeld(r *Replica) bool { return !r.Due || o.Model.AwaitsWeights() || o.Model.Held }
+// mustStay reports whether the rollout will not replace a replica in the foreseeable future.
+func (o Outlook) mustStay(r *Replica) bool { return !r.Due || o.Model.AwaitsWeights() || o.Model.Held }
 
-// haveToStay reports whether some replicas of a role cannot be replaced together with their last partner. While the new
-// template of their role is unproven, only a single one can, so that a wrong template costs no more than that. A role that
-// waits for a dependency cannot prove its template first.
-func (o Outlook) haveToStay(replicas []*Replica) bool {
+// cannotFollow reports whether some replicas of a role cannot be replaced together with their last partner. While the role's new
+// template is unproven, only one replica can follow, which limits the damage from a bad template. That limit does not apply to a role
+// that waits for a dependency, because it cannot prove its template first.
+func (o Outlook) cannotFollow(replicas []*Replica) bool {
 	if len(replicas) == 0 {
 		return false
 	}
 	switch first := replicas[0]; {
-	case slices.ContainsFunc(replicas, o.isHeld):
+	case slices.ContainsFunc(replicas, o.mustStay):
 		return true
-	case o.Trial.FallbackOf(first.Role) == nil, first.Pool.Progress != nil && len(first.Pool.Progress.Missing) > 0:
+	case o.Trial.FallbackOf(first.Role) == nil, first.Pool.awaitsDependency():
 		return false
 	default:
 		return len(replicas) > 1 || !o.Trial.Allows(&first.Unit)
 	}
 }
 
-// isSoonReplaced reports whether the settings of a role let the rollout replace one of its replicas.
+// isSoonReplaced reports whether a role's settings allow the rollout to replace one of its replicas.
 func (o Outlook) isSoonReplaced(role *Role, r *Replica) bool {
 	canSpareOne := role.Limits.MaxUnavailable > 0 || facts.Count(role.Replicas, canPartner) > role.Wanted
-	isAllowed := canSpareOne && !o.isHeld(r) && o.Trial.Allows(&r.Unit)
-	return isAllowed && !slices.ContainsFunc(o.abandoned(r, o.Model.Update), o.isHeld)
+	isAllowed := canSpareOne && !o.mustStay(r) && o.Trial.Allows(&r.Unit)
+	return isAllowed && !slices.ContainsFunc(o.abandoned(r, o.Model.Update), o.mustStay)
 }
 
-// waitsForPartners reports whether each due replica of a role is the last partner of several replicas of the other role. The
-// only replica of a role does not wait for them, because its group stops anyway.
+// waitsForPartners reports whether every due replica of a role is the last partner of several replicas of the other role. A role
+// with a single replica does not wait, because its group stops serving anyway.
 func waitsForPartners(f *facts.Model, g *Group, role *Role) bool {
 	other := g.Split.Other(&role.Pool)
 	if other == nil || len(role.Replicas) < 2 {
@@ -183,60 +183,23 @@ func waitsForPartners(f *facts.Model, g *Group, role *Role) bool {
 	})
 }
 
-// keepPairs gives a replica without Pods an older revision if its target would leave it, or another one, without a partner.
-// A surge has no use for an old template.
-func keepPairs(in *input, trial *Trial, g *Group) {
-	g.Split = findSplit(in, g)
-	if g.Split == nil {
-		return
-	}
-	outlook := Outlook{Model: in.Model, Split: g.Split, Trial: trial, IsReplaced: func(*Replica) bool { return false }}
-	for _, r := range slices.Concat(g.Split[0].Replicas, g.Split[1].Replicas) {
-		isDetermined := (r.Protected || in.Paused) && r.target != in.Update
-		if r.ActivePods > 0 || r.Surge || isDetermined {
-			continue
-		}
-		switch hindrance, partner := outlook.Hindrance(r, r.target); {
-		case in.Held && hindrance == NoPartner && partner.target == in.Update:
-			r.target = in.Update // The hold came too late for the old partners, and a pair that fails some requests is better than none.
-		case partner != nil:
-			r.target = revisionToPair(in, r, partner)
-		case r.Extra:
-			followDrained(g.Split, r)
+// originalRevision returns the revision of the replica that r replaces, or nil. A replacement has to take over that replica's partners.
+func originalRevision(r *Replica) (rev *state.Revision) {
+	for other := range r.group.WantedReplicas() {
+		if r.Extra && other.Pool == r.Pool && other.Position == r.Position && other.isActive {
+			rev = cmp.Or(other.target, rev)
 		}
 	}
+	return rev
 }
 
-// revisionToPair returns an older revision with which a replica pairs with another, or else its target. It prefers those on
-// which its role is known to work.
-func revisionToPair(in *input, r, partner *Replica) *state.Revision {
-	for _, rev := range [...]*state.Revision{replicaFallback(in, r.group, r.Role), r.origin.Own, r.Pool.current, partner.target} {
-		isOlder := isAlternative(in.Model, r.Role, rev) && !facts.LacksWeights(rev)
-		if isOlder && in.WouldPair(r.Replica, rev, partner.Replica, partner.target) {
-			return rev
-		}
-	}
-	return r.target
-}
-
-// followDrained gives a stand-in the revision of the replica on the drained node, whose partners it has to take over.
-func followDrained(s *Split, standIn *Replica) {
-	for _, r := range slices.Concat(s[0].Replicas, s[1].Replicas) {
-		if r.Pool == standIn.Pool && r.Position == standIn.Position && r.ActivePods > 0 && r.target != nil {
-			standIn.target = r.target
-		}
-	}
-}
-
-// withPartners adds to the units of a role what a scale-down must know of a split group. A replica without a partner goes
-// early, like any that answers no requests. Of the replicas that serve the same partners, one stays longest, and the longer
-// the more partners it has. Roles scale one after the other, so the second one keeps the partners of what the first has kept.
-func withPartners(f *facts.Model, g *Group, replicas []*Replica, units []size.Unit) {
-	stays := func(r *state.Replica) bool {
-		return f.IsLoaded(r) && !slices.ContainsFunc(g.Surplus, func(s *Replica) bool { return s.Replica == r })
-	}
-	isPaired := func(r *Replica) bool { return stays(r.Replica) && f.HasPartner(r.Replica, stays) }
-	if !f.IsSplit(g.Observed) || !slices.ContainsFunc(replicas, isPaired) {
+// rankByPartners adjusts the scale-down order in a split group. A replica without a partner is removed early, like an unresponsive one.
+// Among the replicas that serve the same partners, one is kept longer, and more so the more partners it has. Roles scale one after the
+// other, so the second role keeps the partners of the replicas that the first role kept.
+func rankByPartners(m *Model, g *Group, replicas []*Replica, units []size.Unit) {
+	stays := func(r *state.Replica) bool { return m.IsLoaded(r) && !g.isSurplus(r) }
+	isPaired := func(r *Replica) bool { return stays(r.Replica) && m.HasPartner(r.Replica, stays) }
+	if !m.IsSplit(g.Observed) || !slices.ContainsFunc(replicas, isPaired) {
 		return
 	}
 	hasKeeper := map[string]bool{}
@@ -246,7 +209,7 @@ func withPartners(f *facts.Model, g *Group, replicas []*Replica, units []size.Un
 			units[i].Unresponsive = true
 		case r.Available && !hasKeeper[r.RoleHash]:
 			hasKeeper[r.RoleHash] = true
-			units[i].Progress += facts.Count(g.Replicas, func(other *state.Replica) bool { return stays(other) && f.ArePartners(r.Replica, other) })
+			units[i].Progress += facts.Count(g.Replicas, func(other *state.Replica) bool { return stays(other) && m.ArePartners(r.Replica, other) })
 		}
 	}
 }

@@ -12,21 +12,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Policy is how a rollout treats the units of a pool.
+// Policy describes how a rollout treats the units of a pool.
 type Policy struct {
 	Limits rollout.Limits
-	// partition is as the spec has it.
-	partition *intstr.IntOrString
-	// isShare is true if the partition is a percentage.
-	isShare bool
-	// current is the revision that the rollout leaves; see current.go.
+	// rolls is true if the rollout replaces the pool's units one by one.
+	rolls bool
+	// partition is the value in the spec. isPercentage is true if it is applied as a percentage.
+	partition    *intstr.IntOrString
+	isPercentage bool
+	// current is the revision that the rollout is leaving; see current.go.
 	current *state.Revision
 }
 
-// policies has the policy of the groups under "", and those of the roles whose replicas are rolled out one by one.
+// policies contains the policy for the groups under "", and the policies for the roles that the rollout replaces.
 type policies map[string]*Policy
 
-// followsGroup is the policy of all other roles: their replicas are never due, and get the revision of their group.
+// followsGroup is the policy for all other roles. Their replicas are never due, and get their group's revision.
 var followsGroup = &Policy{}
 
 func (all policies) of(role string) *Policy { return cmp.Or(all[role], followsGroup) }
@@ -40,33 +41,40 @@ func (all policies) hasRolePartition() bool {
 	return false
 }
 
-// readPolicies ignores the errors of malformed limits, because facts.Read has reported them.
-func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGroups int, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) policies {
-	ofGroups := &Policy{current: findCurrent(f, observed, "", f.Status.CurrentRevision)}
-	ofGroups.Limits, _ = rollout.GroupLimits(&f.Spec, wantedGroups)
-	ofGroups.isShare = ofGroups.Limits.Partition > 0 && isPercentage(groupPartition(f))
-	all := policies{"": ofGroups}
-
-	roles := strategy.rolledRoles(f)
-	if len(roles) == 0 {
-		ofGroups.partition = groupPartition(f)
+// readPolicies ignores errors from malformed limits, because facts.Read has already reported them.
+func readPolicies(m *Model, wantedGroups int) policies {
+	groups := &Policy{rolls: !m.Strategy.RollsRoles(), current: findCurrent(m, "", m.Status.CurrentRevision)}
+	groups.Limits, _ = rollout.GroupLimits(&m.Spec, wantedGroups)
+	if groups.rolls {
+		groups.partition = groupPartition(m.Model)
+		groups.isPercentage = groups.Limits.Partition > 0 && isPercentage(groups.partition)
 	}
+	all, roles := policies{"": groups}, rolledRoles(m.Model, m.Strategy)
 	for i := range roles {
 		role := &roles[i]
-		// Gangway 0.2 recorded no revisions of roles. The Pods are then a better source than the revision of the groups.
-		recorded := roleStatus(f, role.Name).CurrentRevision
-		if len(f.View.Pods) == 0 {
-			recorded = cmp.Or(recorded, f.Status.CurrentRevision)
+		// Gangway 0.2 did not record the revisions of roles. In that case the Pods are a better source than the groups' revision.
+		recorded := roleStatus(m.Model, role.Name).CurrentRevision
+		if len(m.View.Pods) == 0 {
+			recorded = cmp.Or(recorded, m.Status.CurrentRevision)
 		}
-		limits, _ := rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))
-		all[role.Name] = &Policy{Limits: limits, partition: role.Partition, isShare: isPercentage(role.Partition), current: findCurrent(f, observed, role.Name, recorded)}
+		p := &Policy{rolls: true, partition: role.Partition, isPercentage: isPercentage(role.Partition), current: findCurrent(m, role.Name, recorded)}
+		p.Limits, _ = rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))
+		all[role.Name] = p
 	}
-	for _, record := range byOrdinal {
+	for _, record := range m.OrdinalPartitions {
 		if p := all[record.Role]; p != nil {
-			p.isShare = false
+			p.isPercentage = false
 		}
 	}
 	return all
+}
+
+// rolledRoles returns the roles whose replicas the rollout replaces one by one.
+func rolledRoles(f *facts.Model, strategy Strategy) []workloadv1alpha1.Role {
+	if strategy.RollsRoles() {
+		return f.Spec.Template.Roles
+	}
+	return nil
 }
 
 func groupPartition(f *facts.Model) *intstr.IntOrString {
@@ -78,7 +86,7 @@ func groupPartition(f *facts.Model) *intstr.IntOrString {
 
 func isPercentage(v *intstr.IntOrString) bool { return v != nil && v.Type == intstr.String }
 
-// roleStatus returns the entry of a role in the observed status, or an empty one.
+// roleStatus returns a role's entry in the observed status, or an empty entry.
 func roleStatus(f *facts.Model, role string) workloadv1alpha1.RoleStatus {
 	for _, r := range f.Status.Roles {
 		if r.Name == role {

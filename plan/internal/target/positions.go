@@ -9,14 +9,22 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
+	"github.com/gangway-serving/gangway/plan/internal/target/size"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file describes pools to package position, and stores its answers in status.standIns.
+// This file describes pools to package position, and stores the positions of replacement replicas in status.standIns.
 
-// poolName names the pool of a role in a group. The zero value names the pool of the groups.
+// poolName identifies the pool of a role in a group. The zero value identifies the pool of groups.
 type poolName struct{ group, role string }
+
+func (p *Pool) name() poolName {
+	if p.group == nil {
+		return poolName{}
+	}
+	return poolName{p.group.Name, p.Role}
+}
 
 func (p poolName) unit(f *facts.Model, ordinal int) facts.UnitName {
 	if p.role == "" {
@@ -25,7 +33,7 @@ func (p poolName) unit(f *facts.Model, ordinal int) facts.UnitName {
 	return facts.UnitName{Group: p.group, RoleID: names.RoleReplica(p.role, ordinal)}
 }
 
-func readStandIns(f *facts.Model) map[poolName]map[int]position.Record {
+func readPositions(f *facts.Model) map[poolName]map[int]position.Record {
 	all := map[poolName]map[int]position.Record{}
 	for _, s := range f.Status.StandIns {
 		var pool poolName
@@ -44,73 +52,73 @@ func readStandIns(f *facts.Model) map[poolName]map[int]position.Record {
 	return all
 }
 
-// standInRecords returns the entries of a pool in the new status.standIns.
-func standInRecords(f *facts.Model, pool poolName, positions *position.Table) (all []workloadv1alpha1.StandInStatus) {
-	if positions == nil {
-		return nil
+// findPositions puts the observed units into their pool and finds their positions.
+func findPositions[T member](m *Model, p *Pool, members []T) {
+	name := p.name()
+	isDisrupted := p.group == nil && len(m.DepartingGroups) > 0 || slices.Contains(m.DepartingGroups, name.group)
+	// A group without Pods forgets its roles' replacement replicas, so that it starts again with the usual ordinals.
+	startsAgain := p.group != nil && !p.group.HasPods()
+	// Nearly all pools have no replacement replicas, and therefore need no table.
+	if !startsAgain && (isDisrupted || len(m.recordedPositions[name])+len(m.Stuck.Pods) > 0) {
+		var units []position.Unit
+		for _, x := range members {
+			if x.HasPods() {
+				u, described := x.unit(), x.forPosition(m)
+				described.Ordinal, described.Terminating = u.ordinal, !u.isActive
+				described.Dismissed = !u.isActive && m.IsDismissed(name.unit(m.Model, u.ordinal))
+				units = append(units, described)
+			}
+		}
+		p.positions = position.Decide(units, m.recordedPositions[name], poolCluster{m.Model, name})
 	}
-	records := positions.Records()
+	for _, x := range members {
+		p.place(x.unit())
+	}
+}
+
+func (p *Pool) place(u *Unit) { u.Pool, u.Place = p, p.positions.Of(u.ordinal) }
+
+// A group is stuck only if it has no active Pods. Otherwise it is enough to replace its stuck role replica.
+func (g *Group) forPosition(m *Model) position.Unit {
+	u := position.Unit{
+		Stuck:         !g.isActive && m.Stuck.Units[facts.UnitName{Group: g.Name}],
+		FailsRequests: m.GroupFailsRequests(g.Observed) && m.Trial.Fallback != nil,
+		Scheduled:     facts.Count(g.Replicas, facts.IsScheduled),
+	}
+	if awaitsRecovery := m.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally); !awaitsRecovery {
+		u.Health = m.GroupHealth(&g.Group)
+	}
+	return u
+}
+
+func (r *Replica) forPosition(m *Model) position.Unit {
+	return position.Unit{
+		Stuck:         !r.Complete && m.Stuck.Units[facts.UnitName{Group: r.group.Name, RoleID: r.ID}],
+		FailsRequests: m.FailsRequests(r.Replica) && m.Trial.byRole[r.Role] != nil, Health: m.ReplicaHealth(r.Replica),
+	}
+}
+
+// assignOrdinals turns the positions that a pool gains and loses into ordinals, adds replacement replicas, and records the result.
+func assignOrdinals(m *Model, p *Pool, positions size.Change) (ordinals size.Change) {
+	if p.positions == nil {
+		return positions
+	}
+	p.positions, ordinals = p.positions.Apply(positions, replacementAllowance(m, p))
+	records := p.positions.Records()
 	for _, ordinal := range slices.Sorted(maps.Keys(records)) {
-		name, record := pool.unit(f, ordinal), records[ordinal]
-		all = append(all, workloadv1alpha1.StandInStatus{Group: name.Group, RoleID: name.RoleID, Position: int32(record.Position), Node: record.Node})
+		name, record := p.name().unit(m.Model, ordinal), records[ordinal]
+		m.StandIns = append(m.StandIns, workloadv1alpha1.StandInStatus{
+			Group: name.Group, RoleID: name.RoleID, Position: int32(record.Position), Node: record.Node,
+		})
 	}
-	return all
+	return ordinals
 }
 
-// mayHaveStandIns is false for nearly all pools, which then need no table of positions.
-func mayHaveStandIns(in *input, pool poolName) bool {
-	departs := pool.group == "" && len(in.DepartingGroups) > 0 || slices.Contains(in.DepartingGroups, pool.group)
-	return departs || len(in.standIns[pool])+len(in.Stuck.Pods) > 0
-}
-
-func groupPositions(in *input, observed []*Group) *position.Table {
-	var pool poolName
-	if !mayHaveStandIns(in, pool) {
-		return nil
-	}
-	var units []position.Unit
-	for _, g := range observed {
-		if !g.HasPods() {
-			continue
-		}
-		// A group gets another ordinal only if it has nothing left. Otherwise it is enough to move the stuck role replica.
-		u := position.Unit{Ordinal: g.Ordinal, Stuck: g.ActivePods == 0 && in.Stuck.Units[facts.UnitName{Group: g.Name}]}
-		u.FailsRequests = in.GroupFailsRequests(g.Observed) && in.fallbacks.Fallback != nil
-		u.Terminating, u.Dismissed = g.ActivePods == 0, g.ActivePods == 0 && in.IsDismissed(facts.UnitName{Group: g.Name})
-		u.Scheduled = facts.Count(g.Replicas, facts.IsScheduled)
-		awaitsRecovery := in.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally)
-		if !awaitsRecovery {
-			u.Health = in.GroupHealth(&g.Group)
-		}
-		units = append(units, u)
-	}
-	return position.Decide(units, in.standIns[pool], poolCluster{in.Model, pool})
-}
-
-// rolePositions forgets the stand-ins in a group without Pods, so that it starts anew with the usual ordinals.
-func rolePositions(in *input, g *Group, role string) *position.Table {
-	pool := poolName{g.Name, role}
-	if !g.HasPods() || !mayHaveStandIns(in, pool) {
-		return nil
-	}
-	var units []position.Unit
-	for _, r := range g.OfRole(role) {
-		if r.HasPods() {
-			units = append(units, position.Unit{
-				Ordinal: r.Ordinal, Health: in.ReplicaHealth(r), FailsRequests: in.FailsRequests(r) && in.fallbacks.byRole[role] != nil,
-				Stuck:       !r.Complete && in.Stuck.Units[facts.UnitName{Group: g.Name, RoleID: r.ID}],
-				Terminating: r.ActivePods == 0, Dismissed: r.ActivePods == 0 && in.IsDismissed(facts.UnitName{Group: g.Name, RoleID: r.ID}),
-			})
-		}
-	}
-	return position.Decide(units, in.standIns[pool], poolCluster{in.Model, pool})
-}
-
-// standInAllowance returns what a pool may spend on stand-ins, once the surge of its rollout is known.
-func standInAllowance(f *facts.Model, p *Pool) position.Allowance {
-	// Another role replica cannot help where an eviction costs the whole group.
-	isUseless := p.Role != "" && f.RecreatesGroups()
-	return position.Allowance{Surge: p.Limits.MaxSurge - p.Surge, MayAdd: f.Refusal == nil && !isUseless}
+// replacementAllowance returns how many replacement replicas a pool can have beside the rollout's surge.
+func replacementAllowance(m *Model, p *Pool) position.Allowance {
+	// Another role replica does not help if an eviction recreates the whole group.
+	isUseless := p.Role != "" && m.RecreatesGroups()
+	return position.Allowance{Surge: p.Limits.MaxSurge - p.Surge, MayAdd: m.Refusal == nil && !isUseless}
 }
 
 // poolCluster implements position.Cluster.
@@ -132,7 +140,7 @@ func (c poolCluster) Departure(ordinal int, recorded string) facts.Departure {
 	replicas := c.replicas(ordinal)
 	d := c.DepartureOf(replicas, recorded)
 	if d.Node == "" && facts.HasPod(replicas, c.AwaitsEviction) {
-		// The eviction was admitted because the stand-in serves. An uncordon does not take it back, so the stand-in must stay.
+		// The eviction was admitted because the replacement serves. An uncordon does not cancel it, so the replacement must stay.
 		return facts.Departure{Node: recorded, IsDrain: true}
 	}
 	return d
@@ -166,7 +174,7 @@ func (c poolCluster) CanStart(ordinal int) bool {
 	return !facts.HasPod(replicas, isLate) && !slices.ContainsFunc(replicas, isBlocked)
 }
 
-// holders returns the units that scaling sees, sorted by position.
+// holders returns the units that hold a position, sorted by position. Scaling ignores all other units.
 func holders[T member](units []T) []T {
 	units = slices.DeleteFunc(slices.Clone(units), func(u T) bool { return u.unit().Extra })
 	slices.SortStableFunc(units, func(a, b T) int { return a.unit().Position - b.unit().Position })

@@ -8,23 +8,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// Priority is the claim of a role replica to nodes and quota.
+// Priority determines which role replicas get nodes and quota first.
 type Priority uint8
 
 const (
-	// Required: the gang does not start without it.
+	// Required means that the gang does not start without the replica.
 	Required Priority = iota
-	// Needed: the group does not serve without it, or a rollout freed the capacity for it.
+	// Needed means that the group does not serve without the replica, or that a rollout freed capacity for it.
 	Needed
-	// Optional: the group works without it.
+	// Optional means that the group works without the replica.
 	Optional
 )
 
 // IsSpare reports whether a role replica is optional and has no nodes.
 func (r *Replica) IsSpare() bool { return r.Priority == Optional && !facts.IsScheduled(r.Replica) }
 
-func doesNotFit(f *facts.Model, r *Replica) bool {
-	return r.IsSpare() && (f.QuotaExceeded || f.WaitsForNodes(r.Replica))
+// DoesNotFit reports whether a role replica is optional and lacks nodes or quota.
+func (m *Model) DoesNotFit(r *Replica) bool {
+	return r.IsSpare() && (m.QuotaExceeded || m.WaitsForNodes(r.Replica))
 }
 
 // Scheduled returns how many replicas have nodes.
@@ -32,8 +33,8 @@ func (role *Role) Scheduled() int {
 	return facts.Count(role.Replicas, func(r *Replica) bool { return facts.IsScheduled(r.Replica) })
 }
 
-// prioritize decides how many replicas the gang of a group requires, and which ones are optional.
-func prioritize(f *facts.Model, g *Group, hasStandIns bool) {
+// prioritize decides how many replicas a group's gang requires, and which replicas are optional.
+func prioritize(m *Model, g *Group) {
 	recorded := g.Record.MinRoleReplicas
 	g.Record.MinRoleReplicas = nil
 	if len(g.Roles) == 0 {
@@ -41,10 +42,10 @@ func prioritize(f *facts.Model, g *Group, hasStandIns bool) {
 	}
 	keepsGang := g.Gang != nil && !g.OldGang && !g.Removing
 	runsIncomplete := keepsGang && !g.Available && g.HasPod(facts.HasNode)
-	needsNoMinimum := !g.Available && hasRunWithoutGang(f, g)
+	needsNoMinimum := !g.Available && hasRunWithoutGang(m, g)
 	for _, role := range g.Roles {
 		if !needsNoMinimum {
-			role.Minimum = gang.Required(f.ModelServing, role.Role, wantedReplicas(f, g, role.Role))
+			role.Minimum = gang.Required(m.ModelServing, role.Role, wantedReplicas(m, g, role.Role))
 		}
 		if was, known := recorded[role.Role]; known {
 			g.limitMinimum(role, int(was))
@@ -52,34 +53,34 @@ func prioritize(f *facts.Model, g *Group, hasStandIns bool) {
 			g.limitMinimum(role, schedulers.APIOf(g.Gang).MinReplicas(g.Gang, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
-	// Priorities matter only where Pods may be missing. An available group can lack those of a surge or of a stand-in.
-	if !g.Available || len(g.Record.SurgeReplicas) > 0 || hasStandIns {
-		rankReplicas(f, g)
+	// Priorities matter only if Pods can be missing. An available group can still lack those of a surge or a replacement replica.
+	if !g.Available || len(g.Record.SurgeReplicas) > 0 || len(m.StandIns) > 0 {
+		rankReplicas(m, g)
 	}
 }
 
-// hasRunWithoutGang reports whether a group without a gang is past its first start. Its minimum only says which Pods to
-// create first, and so has no meaning afterwards.
-func hasRunWithoutGang(f *facts.Model, g *Group) bool {
+// hasRunWithoutGang reports whether a group without a gang is past its first startup. Such a group's minimum only determines which
+// Pods are created first, so it has no meaning afterward.
+func hasRunWithoutGang(m *Model, g *Group) bool {
 	name := g.target.Template.SchedulerName
-	hasGang := f.Schedulers.Named(name).FormsGangs(f.ModelServing, name)
+	hasGang := m.Schedulers.Named(name).FormsGangs(m.ModelServing, name)
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 
-// limitMinimum lets the minimum of a scheduled gang rise only with the replicas that get nodes. A gang that requires more
-// than fits would never get a lost Pod back. The record keeps this minimum when the group is recreated.
+// limitMinimum raises a scheduled gang's minimum only as replicas get nodes. A gang that requires more replicas than fit would never
+// get a lost Pod back. The status keeps this minimum for when the group is recreated.
 func (g *Group) limitMinimum(role *Role, was int) {
 	if n := max(was, role.Scheduled()); n < role.Minimum {
 		role.Minimum, g.Record.MinRoleReplicas = n, withEntry(g.Record.MinRoleReplicas, role.Role, n)
 	}
 }
 
-// rankReplicas gives the highest priorities to the replicas that have come furthest.
-func rankReplicas(f *facts.Model, g *Group) {
+// rankReplicas gives the highest priorities to the replicas that are closest to running.
+func rankReplicas(m *Model, g *Group) {
 	progress := func(r *Replica) int {
 		switch {
 		case r.StandsInFor.IsLost && !facts.IsScheduled(r.Replica):
-			return 2 // It comes before the evicted replica, which cannot get new Pods yet.
+			return 2 // It precedes the evicted replica, which cannot get new Pods yet.
 		case r.ActivePods == 0:
 			return 0
 		case !r.Complete:
@@ -92,10 +93,10 @@ func rankReplicas(f *facts.Model, g *Group) {
 	}
 	for _, role := range g.Roles {
 		essential := g.Reserved(role.Role)
-		if f.View.NeedsRole(g.Observed, g.target, role.Role) {
+		if m.View.NeedsRole(g.Observed, g.target, role.Role) {
 			essential = max(essential, 1)
 		}
-		// A stand-in and the replica that it replaces count once, or they would make a third replica optional.
+		// A replica and its replacement count once. Otherwise they would make a third replica optional.
 		ranked := map[int]bool{}
 		for _, r := range slices.SortedStableFunc(slices.Values(role.Replicas), func(a, b *Replica) int { return progress(b) - progress(a) }) {
 			switch n := len(ranked); {

@@ -6,154 +6,156 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
-	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file describes pools to package size.
+// This file describes pools to package size. Groups and roles differ in when they can have a surge, and in when the surge ends.
 
-// costOfDeparting lets a scale-down take a unit whose node is going away before a unit with any deletion cost.
-const costOfDeparting = math.MinInt64
+// costOfDisrupted makes a scale-down remove a unit whose node is being terminated before a unit with any deletion cost.
+const costOfDisrupted = math.MinInt64
 
-// sizing is the answer for one pool.
-type sizing struct {
-	surge int
-	// positions are those that the pool gains and loses.
-	positions size.Change
-	// needsSurvey is true if the Gateway may know of better units to remove.
-	needsSurvey bool
-}
-
-func decideSize(p size.Pool, units []size.Unit) sizing {
-	surge, positions := size.Decide(p, units)
-	return sizing{surge, positions, p.ChoosesAmongLoaded(units, positions)}
-}
-
-// withSurgeLimited limits a pool to the surge that it has without the Gateway's answer. That answer chooses which units go,
-// but must not keep more of them: the next plan no longer has it, and would ask again for the same scale-down.
-func withSurgeLimited(p size.Pool, unsurveyed []size.Unit) size.Pool {
-	p.MaxSurge, _ = size.Decide(p, unsurveyed)
-	return p
-}
-
-// groupsSize decides on the size of the pool of groups.
-func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
-	existing := slices.DeleteFunc(holders(observed), func(g *Group) bool { return !g.HasPods() })
-	p := sizePool(in, pool, int(in.Status.SurgeReplicas))
-	// Groups whose roles have partitions are outdated because the user wants that.
-	p.PrefersUpdated = p.PrefersUpdated && !in.policies.hasRolePartition()
-	p.Reserved = pausedCanaries(in, pool, observed)
-	if pool.Wanted > 0 {
-		p.MaxSurge = surgeLeft(in, pool)
+// resizeGroups sets the surge of the groups, and returns the positions to add and remove.
+func resizeGroups(m *Model) size.Change {
+	existing := existingHolders(m.Groups)
+	p := sizePool(m, m.Pool, int(m.Status.SurgeReplicas))
+	// If a role has a partition, the user wants the groups to stay outdated.
+	p.PrefersUpdated = p.PrefersUpdated && !m.policies.hasRolePartition()
+	p.Reserved = pausedCanaries(m)
+	if p.Wanted > 0 {
+		p.MaxSurge = surgeLeft(m, m.Pool)
 		anyDue := slices.ContainsFunc(existing, func(g *Group) bool { return g.Due })
-		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(in.Model, existing, p)
+		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(m, existing, p)
 	}
-	revisions := versionPool(in, pool)
-	units := make([]size.Unit, len(existing))
-	for i, g := range existing {
-		u := sizeUnit(in, p, &revisions, &g.Unit)
-		u.Available, u.Terminating = g.Available, g.ActivePods == 0
-		u.Health, u.FailsRequests = in.GroupHealth(&g.Group), in.GroupFailsRequests(g.Observed)
-		if !g.Available && g.HoldsNodes() {
-			u.Progress = 1 + g.CountWhole(nil) // A group that loads is worth more than one that waits for nodes.
-		}
-		for _, r := range g.Replicas {
-			u.Cost += r.Cost
-		}
-		if slices.Contains(in.DepartingGroups, g.Name) {
-			u.Cost = costOfDeparting
-		}
-		units[i] = u
+	return resize(m, m.Pool, p, existing, sizeUnits(m, m.Pool, existing))
+}
+
+// resizeRole sets the surge of a role, and returns the positions to add and remove.
+func resizeRole(m *Model, g *Group, role *Role) size.Change {
+	existing := existingHolders(role.Replicas)
+	p := sizePool(m, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
+	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
+		p.MaxSurge = min(surgeLeft(m, &role.Pool), role.Wanted)
+		p.Settled = p.MaxSurge > 0 && replicasAreSettled(m, role, existing, p)
 	}
-	if in.KnowsServers() {
-		p = withSurgeLimited(p, units)
-		for i, g := range existing {
-			units[i] = withServerStates(in.Model, g, units[i])
+	units := sizeUnits(m, &role.Pool, existing)
+	rankByPartners(m, g, existing, units)
+	return resize(m, &role.Pool, p, existing, units)
+}
+
+// resize applies size.Decide to a pool. units[i] describes existing[i].
+func resize[T member](m *Model, pool *Pool, p size.Pool, existing []T, units []size.Unit) (positions size.Change) {
+	if m.KnowsServers() {
+		// The Gateway's report selects the units to remove, but must not increase the surge. The next plan no longer has the report,
+		// and would request it again for the same scale-down.
+		p.MaxSurge, _ = size.Decide(p, units)
+		for i, x := range existing {
+			x.addServerState(m, &units[i])
 		}
 	}
-	return decideSize(p, units)
+	pool.Surge, positions = size.Decide(p, units)
+	pool.needsSurvey = p.ChoosesAmongLoaded(units, positions)
+	return positions
+}
+
+// markSurge marks the eligible units in the highest positions as the pool's surge.
+func markSurge[T member](p *Pool, members []T, isEligible func(T) bool) {
+	if p.Surge == 0 {
+		return
+	}
+	left := p.Surge
+	for _, x := range slices.Backward(holders(members)) {
+		if left > 0 && isEligible(x) {
+			x.unit().Surge = true
+			left--
+		}
+	}
+}
+
+func existingHolders[T member](members []T) []T {
+	return slices.DeleteFunc(holders(members), func(x T) bool { return !x.HasPods() })
+}
+
+func sizePool(m *Model, p *Pool, surge int) size.Pool {
+	isProven := m.Trial.byRole[p.Role] == nil
+	return size.Pool{
+		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: m.Held,
+		Halted: m.Paused || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !m.Held,
+		YieldsSurge: m.Held && surge > 0 && oldReplicaNeedsCapacity(m.Model),
+	}
+}
+
+func sizeUnits[T member](m *Model, p *Pool, existing []T) []size.Unit {
+	units, revisions := make([]size.Unit, len(existing)), versionPool(m, p)
+	for i, x := range existing {
+		u, s := x.unit(), x.forSize(m)
+		s.Position, s.Terminating = u.Position, !u.isActive
+		s.Due, s.Outdated, s.HasCurrent = u.Due, u.origin.Outdated, revisions.HasCurrent(u.origin)
+		// During a paused rename, a scale-down keeps one unit of each revision. Without a pause it keeps only an updated unit, and only
+		// if the partition leaves a position for that unit.
+		if m.Status.NameSplit != nil && (m.Paused || !s.Outdated && p.Limits.Partition < p.Wanted) {
+			s.Kind = u.templates()
+		}
+		units[i] = s
+	}
+	return units
+}
+
+func (g *Group) forSize(m *Model) size.Unit {
+	u := size.Unit{Available: g.Available, Health: m.GroupHealth(&g.Group), FailsRequests: m.GroupFailsRequests(g.Observed)}
+	if !g.Available && g.HoldsNodes() {
+		u.Progress = 1 + g.CountWhole(nil) // A group that is loading the model is worth more than one that is waiting for nodes.
+	}
+	for _, r := range g.Replicas {
+		u.Cost += r.Cost
+	}
+	if slices.Contains(m.DepartingGroups, g.Name) {
+		u.Cost = costOfDisrupted
+	}
+	return u
+}
+
+func (r *Replica) forSize(m *Model) size.Unit {
+	u := size.Unit{Available: r.Available, Health: m.ReplicaHealth(r.Replica), FailsRequests: m.FailsRequests(r.Replica), Cost: r.Cost}
+	if facts.IsScheduled(r.Replica) {
+		u.Progress = 1
+	}
+	if m.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
+		u.Cost = costOfDisrupted
+	}
+	return u
+}
+
+// A group can still serve if some of its role replicas are unresponsive. Those replicas count as lost.
+func (g *Group) addServerState(m *Model, u *size.Unit) {
+	u.Work = m.OpenWork(g.Replicas...)
+	if slices.ContainsFunc(g.Replicas, m.IsUnresponsive) {
+		u.Unresponsive = !m.IsGroupLoaded(g.Observed, m.IsUnresponsive)
+		u.Available, u.Progress = false, 1+g.CountWhole(m.IsUnresponsive)
+	}
+}
+
+func (r *Replica) addServerState(m *Model, u *size.Unit) {
+	u.Work, u.Unresponsive = m.OpenWork(r.Replica), u.Unresponsive || m.IsUnresponsive(r.Replica)
 }
 
 // pausedCanaries returns the positions of the recovering groups that are ahead of a paused rollout. In any other position, such a
-// group would count as new, and get the current revision.
-func pausedCanaries(in *input, pool *Pool, observed []*Group) (positions []int) {
-	if !in.Paused {
+// group would count as new and get the current revision.
+func pausedCanaries(m *Model) (positions []int) {
+	if !m.Paused {
 		return nil
 	}
-	for _, g := range holders(observed) {
-		if own := g.origin.Own; len(g.Recoveries) > 0 && own != nil && own != pool.current && !in.HasNoReplicas(own) {
+	for _, g := range holders(m.Groups) {
+		if own := g.origin.Own; len(g.Recoveries) > 0 && own != nil && own != m.Pool.current && !m.HasNoReplicas(own) {
 			positions = append(positions, g.Position)
 		}
 	}
 	return positions
 }
 
-// withServerStates adds what the Gateway knows of a group. A role replica that does not answer counts like one that is lost.
-func withServerStates(f *facts.Model, g *Group, u size.Unit) size.Unit {
-	u.Work = f.OpenWork(g.Replicas...)
-	if slices.ContainsFunc(g.Replicas, f.IsUnresponsive) {
-		u.Unresponsive = !f.IsGroupLoaded(g.Observed, f.IsUnresponsive)
-		u.Available, u.Progress = false, 1+g.CountWhole(f.IsUnresponsive)
-	}
-	return u
-}
-
-// roleSize does the same for a role, whose Replicas are still the observed ones.
-func roleSize(in *input, g *Group, role *Role) sizing {
-	existing := slices.DeleteFunc(holders(role.Replicas), func(r *Replica) bool { return !r.HasPods() })
-	p := sizePool(in, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
-	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
-		p.MaxSurge = min(surgeLeft(in, &role.Pool), role.Wanted)
-		p.Settled = p.MaxSurge > 0 && replicasAreSettled(in.Model, existing, p, in.fallbacks.byRole[role.Role] == nil)
-	}
-	revisions := versionPool(in, &role.Pool)
-	units := make([]size.Unit, len(existing))
-	for i, r := range existing {
-		u := sizeUnit(in, p, &revisions, &r.Unit)
-		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
-		u.Health, u.FailsRequests = in.ReplicaHealth(r.Replica), in.FailsRequests(r.Replica)
-		if in.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
-			u.Cost = costOfDeparting
-		}
-		if facts.IsScheduled(r.Replica) {
-			u.Progress = 1
-		}
-		units[i] = u
-	}
-	withPartners(in.Model, g, existing, units)
-	if in.KnowsServers() {
-		p = withSurgeLimited(p, units)
-		for i, r := range existing {
-			units[i].Unresponsive = units[i].Unresponsive || in.IsUnresponsive(r.Replica)
-			units[i].Work = in.OpenWork(r.Replica)
-		}
-	}
-	return decideSize(p, units)
-}
-
-func sizePool(in *input, p *Pool, surge int) size.Pool {
-	isProven := in.fallbacks.byRole[p.Role] == nil
-	return size.Pool{
-		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare, Held: in.Held,
-		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused && !in.Held,
-		YieldsSurge: in.Held && surge > 0 && oldReplicaNeedsRoom(in.Model),
-	}
-}
-
-func sizeUnit(in *input, p size.Pool, revisions *version.Pool, u *Unit) size.Unit {
-	unit := size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
-	// During a pause, a scale-down spares a unit of each revision. Otherwise it spares only an updated unit, and only if the
-	// partition leaves a place for that unit.
-	if in.Status.NameSplit != nil && (in.Paused || !unit.Outdated && p.Partition < p.Wanted) {
-		unit.Kind = u.templates()
-	}
-	return unit
-}
-
-// groupsAreSettled reports whether a rollout no longer needs its surge groups: all groups exist, and the lowest ones, as
-// many as the spec wants, are as available as they can be. A surge group takes the place of a group that finds no room.
-func groupsAreSettled(f *facts.Model, existing []*Group, p size.Pool) bool {
-	canGetPods := !f.HasNoReplicas(f.Update) && !f.QuotaExceeded
+// groupsAreSettled reports whether the rollout no longer needs its surge groups. All groups must exist, and the lowest ones must be
+// as available as they can be, up to the wanted number. A surge group takes the place of a group that lacks capacity.
+func groupsAreSettled(m *Model, existing []*Group, p size.Pool) bool {
+	canGetPods := !m.HasNoReplicas(m.Update) && !m.QuotaExceeded
 	if len(existing) < p.Wanted+p.Surge && canGetPods {
 		return false
 	}
@@ -162,39 +164,40 @@ func groupsAreSettled(f *facts.Model, existing []*Group, p size.Pool) bool {
 		switch {
 		case settled == p.Wanted:
 			return true
-		case slices.ContainsFunc(g.Replicas, f.IsFresh):
+		case slices.ContainsFunc(g.Replicas, m.IsFresh):
 			return false
-		case g.Available, g.Serving && f.LacksOnlyRoom(g.Observed):
+		case g.Available, g.Serving && m.LacksOnlyRoom(g.Observed):
 			settled++
-		case !f.LacksCapacity(g.Observed, g.target):
+		case !m.LacksCapacity(g.Observed, g.target):
 			return false
 		}
 	}
 	return true
 }
 
-// replicasAreSettled is groupsAreSettled for the replicas of a role.
-func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool, isProven bool) bool {
-	lacksRoom := func(r *Replica) bool { return f.WaitsForNodes(r.Replica) || !r.Complete && f.QuotaExceeded }
+// replicasAreSettled reports whether the rollout no longer needs a role's surge. The rule differs from the one for groups in three
+// ways. A replica cannot serve with only some of its Pods. A terminating replica counts as missing. And if a quota rejects a wanted
+// replica of an unproven role, the surge stays, because the replica would otherwise be created with the fallback and replaced forever.
+func replicasAreSettled(m *Model, role *Role, existing []*Replica, p size.Pool) bool {
+	lacksCapacity := func(r *Replica) bool { return m.WaitsForNodes(r.Replica) || !r.Complete && m.QuotaExceeded }
 	active, stable, anyStarting := 0, 0, false
 	for _, r := range existing {
-		if r.ActivePods == 0 {
+		if !r.isActive {
 			continue
 		}
 		active++
-		if r.IsWhole(f.IsFresh) {
+		if r.IsWhole(m.IsFresh) {
 			stable++
-		} else if stable < p.Wanted && !lacksRoom(r) {
+		} else if stable < p.Wanted && !lacksCapacity(r) {
 			anyStarting = true
 		}
 	}
-	// While a quota refuses a wanted replica of an unproven role, the surge stays. The replica could otherwise be created with the
-	// fallback and replaced again, for ever.
-	allExist := active >= p.Wanted+p.Surge || f.QuotaExceeded && (isProven || active >= p.Wanted)
+	isProven := m.Trial.byRole[role.Role] == nil
+	allExist := active >= p.Wanted+p.Surge || m.QuotaExceeded && (isProven || active >= p.Wanted)
 	return allExist && !anyStarting
 }
 
-// isWanted reports whether a pool has a unit after a change of its ordinals.
-func isWanted(ordinals size.Change, ordinal int, hasPods bool) bool {
-	return ordinals.Adds(ordinal) || hasPods && !ordinals.Removes(ordinal)
+// isWanted reports whether a unit is in its pool after a change of the ordinals.
+func isWanted(ordinals size.Change, x member) bool {
+	return ordinals.Adds(x.unit().ordinal) || x.HasPods() && !ordinals.Removes(x.unit().ordinal)
 }

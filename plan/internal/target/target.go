@@ -1,17 +1,30 @@
-// Package target decides what a model should have. It deletes nothing.
+// Package target decides which ServingGroups and role replicas a model should have, and which revision each of them gets. It only
+// describes that state. Later stages decide what may be deleted to reach it.
 //
-// A unit is a ServingGroup or a role replica. A pool is a set of units that can stand in for each other: the groups of a
-// model, or the replicas of one role in one group. Three questions are asked of every pool, and each is answered by a
-// function that takes values and returns a value:
+// # Terms
 //
-//	position.Decide  which position does each unit have?
-//	size.Decide      how many units are there, and which ones come or go?
-//	version.Decide   which revision does each unit get?
+// A unit is a ServingGroup or a role replica. A pool is a set of interchangeable units: the groups of a model, or the replicas of
+// one role in one group. The update revision matches the spec, and the current revision is the one that the rollout is leaving. A
+// unit is due if the rollout has to replace it. The rollout type determines whether groups or role replicas become due
+// (strategy.go), so later stages do not need to know the type.
 //
-// groups.go asks them for the groups, and roles.go for the role replicas. To find out why a Pod has its revision, start
-// at revisions.go.
+// # The algorithm
 //
-// Only this package knows the type of the rollout (strategy.go). Later stages see units that are Due.
+// Decide takes four steps for the pool of groups (groups.go). A group's revision determines its roles, so the groups come first.
+// Decide then takes the same steps for each role in each group (roles.go).
+//
+//  1. Position (positions.go). A unit's position is usually its ordinal. A replacement replica, which starts while the original
+//     still exists, gets a new ordinal and the original's position. Scaling and partitions count positions.
+//  2. Size (sizes.go). The pool has as many units as the spec wants, plus the rollout's surge. A scale-down removes the least
+//     useful units.
+//  3. Revision (revisions.go). A unit with Pods keeps their revision. A unit without Pods gets the update revision, unless a pause
+//     or a partition keeps it on an older one.
+//  4. Gates (gates.go). Five ordered rules can give a unit without Pods an older revision instead.
+//
+// The last step is needed because a rollout is not the only source of new Pods. Recoveries and scale-ups create Pods too, and no
+// budget limits them. Without the gates, every Pod that failed during a bad rollout would come back with the bad revision.
+//
+// Packages position, size and version contain the rules for the first three steps, as functions of plain values.
 package target
 
 import (
@@ -19,27 +32,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/spec/coordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// input is what holds for all pools of a model. Nothing changes it.
-type input struct {
-	*facts.Model
-	strategy     Strategy
-	policies     policies
-	fallbacks    fallbacks
-	coordination *coordination.Policy
-	// standIns is status.standIns, by pool and ordinal.
-	standIns map[poolName]map[int]position.Record
-}
-
-// Decide returns the targets of a model.
+// Decide returns the state that a model should have.
 func Decide(f *facts.Model, strategy Strategy) *Model {
 	m := decide(f, strategy, keptOrdinalPartitions(f, strategy))
-	// This applies only to the first plan after an upgrade; see upgrade.go.
+	// Only the first plan after an upgrade can find any; see upgrade.go.
 	if found := findOrdinalPartitions(m); len(found) > 0 {
 		return decide(f, strategy, append(m.OrdinalPartitions, found...))
 	}
@@ -47,42 +47,31 @@ func Decide(f *facts.Model, strategy Strategy) *Model {
 }
 
 func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) *Model {
-	observed := observeGroups(f, strategy)
-	sleep := sleepCondition(f, strategy, observed)
+	m := &Model{
+		Model: f, Strategy: strategy, Groups: make([]*Group, len(f.View.Groups)), OrdinalPartitions: byOrdinal,
+		recordedPositions: readPositions(f), gangs: map[gangKey]gang.Gang{}, missingNames: map[*state.Revision]int{},
+	}
+	for i, observed := range f.View.Groups {
+		m.Groups[i] = newGroup(m, observed)
+	}
+	m.Sleep = scaleToZeroCondition(m)
 	wanted := int(ptr.Deref(f.Spec.Replicas, 1))
-	if isAsleep(sleep) {
+	if isScaledToZero(m.Sleep) {
 		wanted = 0
 	}
-	roleCoordination, coordinationErrors := strategy.coordination(f)
-	in := &input{
-		Model: f, strategy: strategy, coordination: roleCoordination,
-		policies:  readPolicies(f, strategy, observed, wanted, byOrdinal),
-		fallbacks: strategy.findFallbacks(f, observed),
-		standIns:  readStandIns(f),
-	}
+	m.Coordination, m.CoordinationErrors = strategy.coordination(f)
+	m.policies = readPolicies(m, wanted)
+	m.Trial.fallbacks = findFallbacks(m)
 
-	// The revision of a group says which roles it has, so the groups must be final before their roles are looked at.
-	pool, groups := decideGroups(in, observed, wanted)
-	trial := newTrial(in.fallbacks, pool)
-	limitUnprovenGroups(in, &trial, groups)
-
-	standIns := standInRecords(f, poolName{}, pool.positions)
-	for _, g := range groups {
-		standIns = append(standIns, decideRoles(in, g)...)
-		strategy.markLeftovers(f, g)
-		prioritize(f, g, len(standIns) > 0)
-		g.Split = findSplit(in, g)
-		coordinate(in, g)
-		awaitDependencies(in, g)
+	decideGroups(m, wanted)
+	for _, g := range m.Groups {
+		decideRoles(m, g)
+		strategy.markLeftovers(m, g)
+		prioritize(m, g)
 	}
-	limitUnprovenReplicas(in, &trial, groups)
-	for _, g := range groups {
-		keepPairs(in, &trial, g)
+	// All role replicas pass the gates together, because dependencies, the trial and pairs span several pools.
+	if strategy.RollsRoles() {
+		applyGates(m, m.rolledReplicas)
 	}
-
-	return &Model{
-		Model: f, Strategy: strategy, Groups: groups, Pool: pool, Trial: trial, Sleep: sleep, StandIns: standIns,
-		Coordination: roleCoordination, CoordinationErrors: coordinationErrors, OrdinalPartitions: byOrdinal,
-		policies: in.policies, gangs: map[gangKey]gang.Gang{}, missingNames: map[*state.Revision]int{},
-	}
+	return m
 }

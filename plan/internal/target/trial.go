@@ -1,6 +1,8 @@
 package target
 
 import (
+	"cmp"
+	"iter"
 	"maps"
 	"math"
 	"slices"
@@ -10,50 +12,56 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Trial counts the units that have the update revision while it is unproven. Without a limit on them, each Pod that the
-// model loses would come back with a revision that may never start.
+// Trial counts and limits the units that have the update revision while it is unproven.
 type Trial struct {
 	fallbacks
-	// atRisk are the groups that cannot serve unless the update revision works. There may be maxAtRisk of them.
+	// atRisk contains the groups that cannot serve unless the update revision works. maxAtRisk limits their number.
 	atRisk    map[*Group]bool
 	maxAtRisk int
-	// pools has an entry for each pool with a fallback.
+	// pools has an entry for each pool that has a fallback.
 	pools map[*Pool]poolTrial
-	// lacksNodes has the roles that are down, and in which a replica with the update revision waits for nodes.
+	// lacksNodes contains the roles that are down and have an updated replica that cannot be scheduled.
 	lacksNodes map[string]bool
 }
 
 type poolTrial struct {
-	// room is how many more units of the pool may get the update revision. Those of the surge take room too, because
-	// scaling changes which units they are.
-	room int
-	// safe is how many more of them may get it before their group is at risk.
+	// places is how many more units can get the update revision. Surge units count too, because scaling changes which units they are.
+	places int
+	// safe is how many more units can get it before their group is at risk.
 	safe int
-	// excludesSpares is true if the pool has optional replicas without nodes, and these must keep a template that works.
-	// They may not fit now, and would later take the nodes that a working replica frees when it fails.
+	// roleIsDown is true if no group has a replica of the role that works or might still start.
+	roleIsDown bool
+	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not fit now, and
+	// would later take the nodes that a working replica frees when it fails.
 	excludesSpares bool
 }
 
-// newTrial returns a trial without any units. groups is the pool of the groups.
-func newTrial(found fallbacks, groups *Pool) Trial {
-	t := Trial{
-		fallbacks: found, atRisk: map[*Group]bool{}, pools: map[*Pool]poolTrial{}, lacksNodes: map[string]bool{},
-		maxAtRisk: groups.Limits.MaxUnavailable + groups.Limits.MaxSurge,
+// openTrial sets the limits for each pool that has a fallback. It does not count any units yet.
+func openTrial(m *Model) {
+	t, limits := &m.Trial, m.Pool.Limits
+	t.atRisk, t.pools, t.lacksNodes = map[*Group]bool{}, map[*Pool]poolTrial{}, map[string]bool{}
+	t.maxAtRisk = limits.MaxUnavailable + limits.MaxSurge
+	if t.CoversGroups() {
+		if t.NothingServes() {
+			t.maxAtRisk = maxAtRiskFromZero(limits, m.Pool.Surge)
+		}
+		// Every updated group is at risk, so maxAtRisk is the only limit.
+		t.pools[m.Pool] = poolTrial{places: math.MaxInt, safe: 0}
+		return
 	}
-	if !t.CoversGroups() {
-		return t
+	for name, fallback := range t.byRole {
+		isDown := isRoleDown(m.Model, name)
+		for _, g := range m.Groups {
+			if i := slices.IndexFunc(g.Roles, func(role *Role) bool { return role.Role == name }); i >= 0 && fallback != nil {
+				openRoleTrial(m, g.Roles[i], isDown)
+			}
+		}
 	}
-	if t.NothingServes() {
-		t.maxAtRisk = maxAtRiskFromZero(groups.Limits, groups.Surge)
-	}
-	// Each group on trial is at risk, so maxAtRisk is their only limit. It counts a partly updated group just once.
-	t.pools[groups] = poolTrial{room: math.MaxInt, safe: 0}
-	return t
 }
 
-// maxAtRiskFromZero returns how many groups may get an unproven revision while nothing serves. A model that returns from zero has no
-// surge yet, so maxSurge would be taken from the groups that it needs. With a partition, the protected groups start on the old
-// revision and answer, so the canary may use maxSurge too.
+// maxAtRiskFromZero returns how many groups can get an unproven revision while nothing serves. A model that scales up from zero has
+// no surge yet, so maxSurge would come out of the groups that it needs. With a partition, the protected groups start with the old
+// revision and serve, so the canary can use maxSurge too.
 func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 	if limits.Partition > 0 {
 		return limits.MaxUnavailable + limits.MaxSurge
@@ -61,21 +69,22 @@ func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 	return limits.MaxUnavailable + surge
 }
 
-// openRole puts the replicas of a role in a group on trial. isDown is the result of isRoleDown.
-func (t *Trial) openRole(f *facts.Model, g *Group, role *Role, isDown bool) {
-	// A stand-in can hold the surge for days. The rollout gets the surge back by replacing the replica that has the stand-in.
-	standIns := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsStandIn() && r.Available })
+func openRoleTrial(m *Model, role *Role, isDown bool) {
+	// A replacement replica can occupy the surge for days. The rollout gets the surge back by replacing the original replica.
+	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsStandIn() && r.Available })
 	p := poolTrial{
-		room: role.Limits.MaxUnavailable + role.Surge + standIns, safe: math.MaxInt,
-		excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare),
+		places: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
+		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare),
 	}
-	if f.View.NeedsRole(g.Observed, g.target, role.Role) {
+	if m.View.NeedsRole(role.group.Observed, role.group.target, role.Role) {
 		p.safe = facts.Count(role.Replicas, func(r *Replica) bool { return !r.Surge && !r.IsSpare() }) - 1
 	}
-	t.pools[&role.Pool] = p
+	if isDown && slices.ContainsFunc(role.Replicas, func(r *Replica) bool { return r.target == m.Update && m.WaitsForNodes(r.Replica) }) {
+		m.Trial.lacksNodes[role.Role] = true
+	}
+	m.Trial.pools[&role.Pool] = p
 }
 
-// isRoleDown reports whether no group has a replica of a role that works or may still start.
 func isRoleDown(f *facts.Model, role string) bool {
 	isBroken := func(p *state.Pod) bool { return !p.Ready && !f.IsFirstStart(p) }
 	isAlive := func(r *state.Replica) bool {
@@ -84,30 +93,108 @@ func isRoleDown(f *facts.Model, role string) bool {
 	return !slices.ContainsFunc(f.View.Groups, func(g *state.Group) bool { return slices.ContainsFunc(g.OfRole(role), isAlive) })
 }
 
-// isSurgeReplica reports whether a unit is a role replica that its group can do without, and so puts no group at risk.
-func isSurgeReplica(u *Unit) bool { return u.Surge && u.Pool.Role != "" }
+// claim is a unit's request for a place in the trial.
+type claim struct {
+	member
+	kind claimKind
+}
 
-// Allows reports whether one more unit may get the update revision. A group may while fewer than maxAtRisk have it. A role
-// replica needs room in its role too, and counts toward maxAtRisk only if its group could not serve without it.
+// claimKind orders the claims, strongest first.
+type claimKind int
+
+const (
+	claimNone    claimKind = iota // The unit keeps the update revision, and does not take a place.
+	claimGranted                  // The unit keeps the update revision, even if that exceeds the limit.
+	claimUrgent
+	claimOrdinary
+	claimDenied // The unit gets a fallback, even if a place is free.
+)
+
+func (g *Group) claim(*Model) claimKind {
+	switch {
+	case !g.Wanted:
+		return claimNone
+	case g.isActive || g.Protected:
+		return claimGranted
+	default:
+		return claimOrdinary
+	}
+}
+
+// A role replica has more cases than a group, because it can be optional and competes with the other replicas for its group's nodes.
+func (r *Replica) claim(m *Model) claimKind {
+	isDown, stepHasBegun := m.Trial.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
+	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || stepHasBegun)
+	switch {
+	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):
+		return claimNone // The broken replicas might occupy the nodes or quota that it needs, so it must not delay their replacement.
+	case r.isActive:
+		return claimGranted
+	case r.Protected, m.Paused && !stepHasBegun, r.IsSpare() && m.Trial.WouldBeSpare(r):
+		return claimDenied
+	case r.Surge, r.StandsInFor.IsLost:
+		return claimUrgent
+	default:
+		return claimOrdinary
+	}
+}
+
+// sortedClaims returns the claims of the units that have or would get an unproven revision, in the order in which they get places.
+func sortedClaims(m *Model, members iter.Seq[member]) (claims []claim) {
+	for x := range members {
+		if _, isOnTrial := m.Trial.pools[x.unit().Pool]; isOnTrial && x.unit().target == m.Update {
+			claims = append(claims, claim{x, x.claim(m)})
+		}
+	}
+	claims = slices.DeleteFunc(claims, func(c claim) bool { return c.kind == claimNone })
+	slices.SortStableFunc(claims, func(a, b claim) int {
+		g, h := a.unit().group, b.unit().group
+		return cmp.Or(int(a.kind-b.kind), trialRank(m, g)-trialRank(m, h), h.Ordinal-g.Ordinal)
+	})
+	return claims
+}
+
+// trialRank orders equal claims by the history of their groups.
+func trialRank(m *Model, g *Group) int {
+	const (
+		replacesLostGroup = iota // The lost group will not get Pods, so it must not take the place.
+		deletedForUpdate
+		added
+		lostItsPods
+	)
+	switch {
+	case g.StandsInFor.IsLost:
+		return replacesLostGroup
+	case m.IsReplaced(g), m.Trial.CoversGroups() && g.Hash == m.Update.Hash:
+		return deletedForUpdate
+	case g.Hash == "":
+		return added
+	default:
+		return lostItsPods
+	}
+}
+
+// isSurgeReplica reports whether a unit is a role replica that its group does not need, so that it cannot put the group at risk.
+func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
+
+// Allows reports whether one more unit can get the update revision. The unit needs a place in its pool. If its group cannot serve
+// without it, the group must also fit within maxAtRisk.
 func (t *Trial) Allows(u *Unit) bool {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
 		return true
 	}
 	addsRisk := p.safe <= 0 && !t.atRisk[u.group] && !isSurgeReplica(u)
-	if addsRisk && len(t.atRisk) >= t.maxAtRisk {
-		return false
-	}
-	return p.room > 0
+	return p.places > 0 && (!addsRisk || len(t.atRisk) < t.maxAtRisk)
 }
 
-// Add counts a unit that has or gets the update revision.
+// Add counts a unit that has or will get the update revision.
 func (t *Trial) Add(u *Unit) {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
 		return
 	}
-	p.room--
+	p.places--
 	if !isSurgeReplica(u) {
 		p.safe--
 		if p.safe < 0 {
@@ -127,12 +214,12 @@ func (t *Trial) Clone() Trial {
 // IsAtRisk reports whether a group cannot serve unless the update revision works.
 func (t *Trial) IsAtRisk(g *Group) bool { return t.atRisk[g] }
 
-// WouldBeSpare reports whether a replica without nodes would come back as a spare one, and so with the old template.
+// WouldBeSpare reports whether a replica without nodes would come back as a spare replica, and therefore with the old template.
 func (t *Trial) WouldBeSpare(r *Replica) bool {
 	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }
 
-// FreesNoNodes reports whether the repair of a role waits for nodes, and the replacement of a replica would free none.
+// FreesNoNodes reports whether the repair of a role is waiting for nodes, and replacing this replica would not free any.
 func (t *Trial) FreesNoNodes(r *Replica) bool {
 	return t.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }

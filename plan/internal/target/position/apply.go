@@ -8,16 +8,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 )
 
-// Allowance is what a pool may spend on stand-ins for units that lose a node.
+// Allowance limits the replacements for units that are losing a node.
 type Allowance struct {
-	// Surge is what the rollout leaves of maxSurge.
+	// Surge is the part of maxSurge that the rollout does not use.
 	Surge int
-	// MayAdd is false if a new stand-in could not help. The existing ones are kept.
+	// MayAdd is false if a new replacement would not help. Existing replacements are kept.
 	MayAdd bool
 }
 
-// Apply takes the positions that scaling adds and removes. It returns the positions after that change, and the ordinals
-// to add and remove for it. These include new stand-ins and superseded units.
+// Apply takes the positions that scaling adds and removes. It returns the resulting table, and the ordinals to add and remove. Those
+// include new replacements and superseded units.
 func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, ordinals size.Change) {
 	if t == nil {
 		return nil, positions
@@ -30,9 +30,9 @@ func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, 
 		delete(next.holders, position)
 	}
 	next.fill(positions.Add)
-	room := next.keepStandIns(allowance.Surge)
+	allowed := next.keepReplacements(allowance.Surge)
 	if allowance.MayAdd {
-		next.addStandIns(room)
+		next.addReplacements(allowed)
 	}
 	wanted := slices.AppendSeq(sortedKeys(next.waiting), maps.Values(next.holders))
 	slices.Sort(wanted)
@@ -42,7 +42,7 @@ func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, 
 	}
 }
 
-// UnclaimedSurge returns what is left of an allowance once every unit that needs a stand-in has one.
+// UnclaimedSurge returns what remains of an allowance after every unit that needs a replacement has one.
 func (t *Table) UnclaimedSurge(allowance Allowance) int {
 	if t == nil {
 		return allowance.Surge
@@ -51,8 +51,7 @@ func (t *Table) UnclaimedSurge(allowance Allowance) int {
 	return max(0, allowance.Surge-len(next.waiting))
 }
 
-// fill gives each of some positions an ordinal. Positions that can have their last ordinal again come first, so that no
-// other position takes it.
+// fill assigns an ordinal to each position. Positions that can reuse their last ordinal come first, so that no other position takes it.
 func (t *Table) fill(positions []int) {
 	for _, position := range positions {
 		if ordinal, isUsable := t.lastOrdinal(position); isUsable && !t.isHeld(position) {
@@ -77,7 +76,7 @@ func (t *Table) assign(position, ordinal int) {
 	t.records[ordinal] = Record{Position: position}
 }
 
-// lastOrdinal returns the ordinal that a position had last, and whether new Pods can have its names.
+// lastOrdinal returns a position's last ordinal, and whether new Pods can use its names.
 func (t *Table) lastOrdinal(position int) (ordinal int, isUsable bool) {
 	for _, recorded := range sortedKeys(t.records) {
 		if t.records[recorded].Position == position && !t.hasPods(recorded) {
@@ -100,8 +99,8 @@ func (t *Table) freeOrdinal() int {
 	return ordinal
 }
 
-// keepStandIns keeps as many waiting stand-ins as there is room for, the viable ones first. It returns the room that is left.
-func (t *Table) keepStandIns(room int) int {
+// keepReplacements keeps up to allowed waiting replacements, viable ones first. It returns how many more are allowed.
+func (t *Table) keepReplacements(allowed int) int {
 	var viable, others []int
 	for _, ordinal := range sortedKeys(t.waiting) {
 		if t.isViable(ordinal) {
@@ -111,40 +110,40 @@ func (t *Table) keepStandIns(room int) int {
 		}
 	}
 	for _, ordinal := range slices.Concat(viable, others) {
-		if t.isHolder(t.waiting[ordinal].holder) && room > 0 {
-			room--
+		if t.isHolder(t.waiting[ordinal].holder) && allowed > 0 {
+			allowed--
 		} else {
 			delete(t.waiting, ordinal)
 		}
 	}
-	return room
+	return allowed
 }
 
-// addStandIns adds a stand-in for each unit that loses a node, as long as there is room. Units that are lost already come first.
-func (t *Table) addStandIns(room int) {
+// addReplacements adds up to allowed replacements for the units that are losing a node. Units that are already lost come first.
+func (t *Table) addReplacements(allowed int) {
 	var lost, others []wait
 	for _, position := range sortedKeys(t.holders) {
 		holder := t.holders[position]
-		if room <= 0 || !t.hasPods(holder) || t.hasStandIn(position) {
+		if allowed <= 0 || !t.hasPods(holder) || t.hasReplacement(position) {
 			continue
 		}
 		switch d := t.cluster.Departure(holder, ""); {
 		case d.IsLost:
 			lost = append(lost, wait{holder, d})
-		case d.IsDrain && t.units[holder].Health == facts.Down: // Its next eviction passes.
+		case d.IsDrain && t.units[holder].Health == facts.Down: // Its next eviction will be admitted.
 		case d.Node != "":
 			others = append(others, wait{holder, d})
 		}
 	}
 	for i, w := range slices.Concat(lost, others) {
-		if i < room {
+		if i < allowed {
 			t.await(t.freeOrdinal(), w.holder, w.departure)
 		}
 	}
 }
 
-// hasStandIn also counts a stand-in that is being deleted, unless the deletion takes minutes because the stand-in's node is lost.
-func (t *Table) hasStandIn(position int) bool {
+// hasReplacement also counts a replacement that is being deleted, unless its node is lost, which delays the deletion by minutes.
+func (t *Table) hasReplacement(position int) bool {
 	for ordinal, record := range t.records {
 		if record.Position != position || record.Node == "" {
 			continue
@@ -156,7 +155,7 @@ func (t *Table) hasStandIn(position int) bool {
 	return false
 }
 
-// Predecessor returns the ordinal of the stuck unit for which Apply has added the unit with an ordinal.
+// Predecessor returns the ordinal of the stuck unit that a newly added ordinal replaces.
 func (t *Table) Predecessor(ordinal int) (stuck int, found bool) {
 	if t == nil {
 		return 0, false
@@ -165,8 +164,8 @@ func (t *Table) Predecessor(ordinal int) (stuck int, found bool) {
 	return stuck, found
 }
 
-// Records returns the records for the next plan, by ordinal. A unit that is not wanted keeps its record until its Pods are
-// gone, so that every plan takes the same unit for superseded.
+// Records returns the records for the next plan, by ordinal. An unwanted unit keeps its record until its Pods are gone, so that all
+// plans agree on which unit is superseded.
 func (t *Table) Records() map[int]Record {
 	records := map[int]Record{}
 	for ordinal, record := range t.records {

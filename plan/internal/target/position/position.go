@@ -1,21 +1,21 @@
-// Package position answers which position each unit of a pool has.
+// Package position assigns a position to each unit in a pool.
 //
-// Scaling and partitions count positions, and usually the position of a unit is its ordinal. But two kinds of units cannot
-// be replaced under their own name: a unit with a Pod that cannot stop, and a unit whose node is going away, which keeps
-// its Pods for a while. Such a successor is a stand-in: it has a free ordinal, and the position of the unit that it replaces.
-// So a drain changes neither the number of units nor what a partition protects. status.standIns records the positions.
+// Scaling and partitions count positions, and a unit's position is usually its ordinal. But a unit cannot be recreated under its own
+// name if one of its Pods is stuck terminating, or if it must keep running until its node is terminated. Such a unit gets a replacement
+// replica, which has a free ordinal and the original's position. A node drain therefore changes neither the number of units nor what a
+// partition protects. The API calls replacement replicas stand-ins, and status.standIns records their positions.
 //
-// Take three groups, of which group 0 is on a drained node:
+// For example, a model has three groups, and group 0 is on a node that is being drained:
 //
-//  1. An eviction is refused. Group 3 is added as a stand-in in position 0. Group 0 still holds that position, so scaling
-//     does not see group 3.
-//  2. Group 3 serves, so the eviction passes. Group 3 now holds the position, and group 0 is superseded and deleted.
-//  3. Had the node been uncordoned before the eviction, group 3 would have been superseded instead.
+//  1. An eviction is refused, and group 3 is added as a replacement in position 0. Group 0 still holds that position, so scaling
+//     ignores group 3.
+//  2. Group 3 starts serving, so the eviction is admitted. Group 3 now holds the position, and group 0 is superseded and deleted.
+//  3. If the node had been uncordoned before the eviction, group 3 would have been superseded instead.
 //
-// A notice, a shutdown, an unreachable node, an eviction that has passed and repeated failed starts add a stand-in in the same
-// way; see facts.Departure.
+// A termination notice, a shutdown, an unreachable node, an admitted eviction and repeated startup failures add a replacement in
+// the same way; see facts.Departure.
 //
-// Decide finds the positions of the units that exist. Table.Apply finds ordinals for the positions that scaling adds.
+// Decide finds the positions of the existing units. Table.Apply finds ordinals for the positions that scaling adds.
 package position
 
 import (
@@ -25,10 +25,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// Record is the entry of a unit in status.standIns.
+// Record is a unit's entry in status.standIns.
 type Record struct {
 	Position int
-	// Node is set while the stand-in waits to take over. It is the node that the holder of the position loses.
+	// Node is set while the replacement waits to take over. It is the node that the position's holder is losing.
 	Node string
 }
 
@@ -38,66 +38,66 @@ type Unit struct {
 	Health  facts.Health
 	// Scheduled is the number of its role replicas that have nodes.
 	Scheduled int
-	// Stuck is true if it cannot be completed, because a Pod that cannot stop has one of its names.
+	// Stuck is true if the unit cannot be completed, because a Pod that is stuck terminating occupies one of its names.
 	Stuck bool
-	// FailsRequests is true if its version has failed requests, and a new unit would get a fallback. It is then of no use as a stand-in.
+	// FailsRequests is true if its version fails requests and a new unit would get a fallback. It is then useless as a replacement.
 	FailsRequests bool
-	// Terminating is true if all of its Pods terminate, and Dismissed if they do because an earlier plan has superseded it.
+	// Terminating is true if all of its Pods are terminating. Dismissed is true if that is because an earlier plan superseded it.
 	Terminating, Dismissed bool
 }
 
-// Cluster answers questions about the nodes and Pods of a pool.
+// Cluster provides information about a pool's nodes and Pods.
 type Cluster interface {
-	// HasStuckPod reports whether a Pod that cannot stop has a name that belongs to an ordinal.
+	// HasStuckPod reports whether a Pod that is stuck terminating occupies one of an ordinal's names.
 	HasStuckPod(ordinal int) bool
-	// Departure returns which node a unit loses. recorded is the node for which it has a stand-in already, or "".
+	// Departure returns which node a unit is losing. recorded is the node for which the unit already has a replacement, or "".
 	Departure(ordinal int, recorded string) facts.Departure
 	// RunsOn reports whether a unit has an active Pod on a node.
 	RunsOn(ordinal int, node string) bool
-	// IsRepelledBy reports whether a unit has a Pod on a node to which the scheduler would not send that Pod again.
+	// IsRepelledBy reports whether a unit has a Pod on a node that the scheduler would not choose for that Pod again.
 	IsRepelledBy(ordinal int, node string) bool
-	// IsAsStrong reports whether a unit has as many whole replicas of each role as another unit.
+	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit.
 	IsAsStrong(ordinal, other int) bool
-	// CanStart reports whether a unit that does not serve yet has nodes, and time left before the progress deadline.
+	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool
 }
 
-// Place is the answer for one unit.
+// Place is the result for one unit.
 type Place struct {
 	Position int
-	// StandsInFor is set for a stand-in that waits to take over.
+	// StandsInFor is set for a replacement replica that waits to take over.
 	StandsInFor facts.Departure
-	// Extra is true if another unit holds the position. Scaling and partitions do not count this one then.
+	// Extra is true if another unit holds the position. Scaling and partitions then ignore this unit.
 	Extra bool
 }
 
-// IsStandIn reports whether the unit is a stand-in that waits to take over.
+// IsStandIn reports whether the unit is a replacement replica that waits to take over.
 func (p Place) IsStandIn() bool { return p.StandsInFor.Node != "" }
 
-// wait is what a stand-in waits for.
+// wait describes what a replacement replica waits for.
 type wait struct {
 	// holder is the ordinal of the unit that it replaces.
 	holder    int
 	departure facts.Departure
 }
 
-// Table has the positions of a pool. In a nil Table, the position of each unit is its ordinal.
+// Table contains a pool's positions. In a nil Table, each unit's position is its ordinal.
 type Table struct {
 	cluster Cluster
 	// units and records are indexed by ordinal.
 	units   map[int]*Unit
 	records map[int]Record
-	// holders maps each position to the ordinal of the unit that scaling sees there.
+	// holders maps each position to the ordinal of the unit that holds it.
 	holders map[int]int
-	// waiting has the stand-ins that have not taken over yet, by ordinal.
+	// waiting contains the replacements that have not taken over yet, by ordinal.
 	waiting map[int]wait
-	// superseded has the ordinals of the units that have lost their position.
+	// superseded contains the ordinals of the units that have lost their positions.
 	superseded map[int]bool
-	// predecessors maps each ordinal that Apply has added for a stuck unit to the ordinal of that unit.
+	// predecessors maps each ordinal that Apply added for a stuck unit to that unit's ordinal.
 	predecessors map[int]int
 }
 
-// Decide returns the positions of units, which are sorted by ordinal. records are those of the last plan, by ordinal.
+// Decide returns the positions of units, which must be sorted by ordinal. records are the previous plan's records, by ordinal.
 func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	t := &Table{
 		cluster: cluster, units: map[int]*Unit{}, records: map[int]Record{},
@@ -117,7 +117,7 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	}
 	for _, ordinal := range sortedKeys(records) {
 		if records[ordinal].Node != "" {
-			t.resolveStandIn(ordinal)
+			t.resolveReplacement(ordinal)
 		}
 	}
 	for ordinal := range t.units {
@@ -138,13 +138,13 @@ func (t *Table) Of(ordinal int) Place {
 	return place
 }
 
-// IsSuperseded reports whether the unit with an ordinal is not wanted because another unit has its position.
+// IsSuperseded reports whether the unit with an ordinal is unwanted because another unit has its position.
 func (t *Table) IsSuperseded(ordinal int) bool {
 	return t != nil && (t.superseded[ordinal] || t.hasOnlyStuckPods(ordinal))
 }
 
-// SurgeLeft returns what the stand-ins leave of maxSurge for a rollout. A stand-in that cannot start gives way, because the
-// new template may be the cure.
+// SurgeLeft returns the part of maxSurge that the replacements leave for a rollout. A replacement that cannot start yields to the
+// rollout, because the new template might fix the problem.
 func (t *Table) SurgeLeft(maxSurge int) int {
 	if t == nil {
 		return maxSurge
@@ -187,7 +187,7 @@ func (t *Table) hasOnlyStuckPods(ordinal int) bool {
 	return !t.hasPods(ordinal) && t.cluster.HasStuckPod(ordinal)
 }
 
-// isViable reports whether a unit serves, or can be expected to.
+// isViable reports whether a unit serves or is expected to.
 func (t *Table) isViable(ordinal int) bool {
 	return t.hasPods(ordinal) && (t.units[ordinal].Health > facts.Down || t.cluster.CanStart(ordinal))
 }

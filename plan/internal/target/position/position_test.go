@@ -30,7 +30,7 @@ func down(ordinal int) Unit    { return Unit{Ordinal: ordinal} }
 
 var (
 	draining = cluster{cordoned: true, onNode: true}
-	// Unit 1 is the stand-in for unit 0.
+	// Unit 1 is the replacement for unit 0.
 	waits    = map[int]Record{1: {Position: 0, Node: "node"}}
 	tookOver = map[int]Record{1: {Position: 0}}
 )
@@ -44,14 +44,14 @@ func TestDecide(t *testing.T) {
 		want      [2]Place
 		surgeLeft int
 	}{
-		"no stand-in":                    {[]Unit{serving(0), serving(1)}, nil, cluster{}, [2]Place{holder, {Position: 1}}, 1},
+		"no replacement":                 {[]Unit{serving(0), serving(1)}, nil, cluster{}, [2]Place{holder, {Position: 1}}, 1},
 		"before the eviction":            {[]Unit{serving(0), serving(1)}, waits, draining, [2]Place{holder, waiting}, 0},
 		"after the eviction":             {[]Unit{down(0), serving(1)}, waits, cluster{cordoned: true}, [2]Place{superseded, holder}, 1},
 		"the node is uncordoned":         {[]Unit{serving(0), serving(1)}, waits, cluster{onNode: true}, [2]Place{holder, superseded}, 1},
 		"a failure while it loads":       {[]Unit{down(0), down(1)}, waits, draining, [2]Place{holder, waiting}, 0},
 		"a failure when it serves":       {[]Unit{down(0), serving(1)}, waits, draining, [2]Place{superseded, holder}, 1},
 		"a probe fails briefly":          {[]Unit{{Health: facts.Unready}, serving(1)}, waits, draining, [2]Place{holder, waiting}, 0},
-		"the stand-in finds no nodes":    {[]Unit{serving(0), down(1)}, waits, cluster{cordoned: true, onNode: true, full: true}, [2]Place{holder, waiting}, 1},
+		"the replacement finds no nodes": {[]Unit{serving(0), down(1)}, waits, cluster{cordoned: true, onNode: true, full: true}, [2]Place{holder, waiting}, 1},
 		"a record wins over the ordinal": {[]Unit{serving(0), down(1)}, tookOver, cluster{}, [2]Place{superseded, holder}, 1},
 	} {
 		table := Decide(tc.units, tc.records, tc.cluster)
@@ -69,11 +69,11 @@ func TestApply(t *testing.T) {
 		surge                int
 		positions, want      size.Change
 	}{
-		"a drain adds a stand-in": {
+		"a drain adds a replacement": {
 			units: []Unit{serving(0)}, cluster: draining, surge: 1, want: size.Change{Add: []int{1}}, wantRecords: waits,
 		},
 		"a drain without a surge adds none": {units: []Unit{serving(0)}, cluster: draining},
-		"a stand-in goes with its position": {
+		"a replacement goes with its position": {
 			units: []Unit{serving(0), down(1)}, records: waits, cluster: draining, surge: 1,
 			positions: size.Change{Remove: []int{0}}, want: size.Change{Remove: []int{0, 1}}, wantRecords: waits,
 		},
@@ -81,7 +81,7 @@ func TestApply(t *testing.T) {
 			cluster: cluster{stuck: true}, positions: size.Change{Add: []int{0, 1}},
 			want: size.Change{Add: []int{1, 2}}, wantRecords: map[int]Record{2: {Position: 0}},
 		},
-		"a stand-in that lost its Pods keeps its ordinal": {
+		"a replacement that lost its Pods keeps its ordinal": {
 			records: tookOver, positions: size.Change{Add: []int{0}}, want: size.Change{Add: []int{1}}, wantRecords: tookOver,
 		},
 	} {

@@ -2,11 +2,11 @@ package position
 
 import "github.com/gangway-serving/gangway/plan/internal/facts"
 
-// resolveStandIn decides whether a stand-in takes over, keeps waiting, or is no longer needed.
-func (t *Table) resolveStandIn(ordinal int) {
-	record, standIn := t.records[ordinal], t.units[ordinal]
-	hasPods := standIn != nil
-	if t.hasOnlyStuckPods(ordinal) || hasPods && (standIn.Stuck || standIn.Dismissed || standIn.FailsRequests) {
+// resolveReplacement decides whether a replacement takes over, keeps waiting, or is no longer needed.
+func (t *Table) resolveReplacement(ordinal int) {
+	record, replacement := t.records[ordinal], t.units[ordinal]
+	hasPods := replacement != nil
+	if t.hasOnlyStuckPods(ordinal) || hasPods && (replacement.Stuck || replacement.Dismissed || replacement.FailsRequests) {
 		return
 	}
 	holder, isHeld := t.holders[record.Position]
@@ -19,7 +19,7 @@ func (t *Table) resolveStandIn(ordinal int) {
 	}
 	departure, takesOver := t.cluster.Departure(holder, record.Node), false
 	if hasPods {
-		departure, takesOver = t.compare(standIn, t.units[holder], departure)
+		departure, takesOver = t.compare(replacement, t.units[holder], departure)
 	}
 	switch {
 	case takesOver:
@@ -29,52 +29,53 @@ func (t *Table) resolveStandIn(ordinal int) {
 	}
 }
 
-func (t *Table) await(standIn, holder int, departure facts.Departure) {
-	t.records[standIn] = Record{Position: t.positionOf(holder), Node: departure.Node}
-	t.waiting[standIn] = wait{holder, departure}
+func (t *Table) await(replacement, holder int, departure facts.Departure) {
+	t.records[replacement] = Record{Position: t.positionOf(holder), Node: departure.Node}
+	t.waiting[replacement] = wait{holder, departure}
 }
 
-// compare decides between a stand-in with Pods and the holder of its position. A stand-in that neither waits nor takes over goes.
-func (t *Table) compare(standIn, holder *Unit, departure facts.Departure) (waitsFor facts.Departure, takesOver bool) {
-	node := t.records[standIn.Ordinal].Node
+// compare chooses between a replacement with Pods and its position's holder. A replacement that neither waits nor takes over is deleted.
+func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (waitsFor facts.Departure, takesOver bool) {
+	node := t.records[replacement.Ordinal].Node
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, node)
 	switch {
-	case departure.FailsToStart && standIn.Scheduled < holder.Scheduled && !t.loadsInVain(standIn, holder):
-		// The holder's nodes stay, so it must not give up GPUs that the stand-in lacks.
+	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
+		// The holder's nodes stay, so it must not give up GPUs that the replacement lacks.
 		return departure, false
-	case t.isBetter(standIn, holder, hasLeft || departure.IsLost || departure.FailsToStart):
+	case t.isBetter(replacement, holder, hasLeft || departure.IsLost || departure.FailsToStart):
 		return facts.Departure{}, true
-	case t.loadsInVain(standIn, holder):
+	case t.isOnDisruptedNode(replacement, holder):
 		return facts.Departure{}, false
 	case departure.Node != "":
-		// An evicted Pod still holds its GPUs, so a stand-in that loads beside it counts toward maxSurge.
+		// An evicted Pod still occupies its GPUs, so a replacement that starts beside it counts toward maxSurge.
 		return departure, false
 	case hasLeft && holder.Health == facts.Down:
-		// Both would have to load, and the stand-in is ahead. But the holder's other Pods stay if the stand-in cannot start.
-		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(standIn.Ordinal)
-	case hasLeft && (t.cluster.CanStart(standIn.Ordinal) || !t.cluster.IsAsStrong(holder.Ordinal, standIn.Ordinal)):
+		// Both must load the model, and the replacement is ahead. But the holder's other Pods stay if the replacement cannot start.
+		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
+	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)):
 		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
-	case holder.Health < facts.Fresh && t.cluster.CanStart(standIn.Ordinal):
-		// After a reboot, the holder loads anew.
+	case holder.Health < facts.Fresh && t.cluster.CanStart(replacement.Ordinal):
+		// After a reboot, the holder has to load the model again.
 		return facts.Departure{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
 	default:
 		return facts.Departure{}, false
 	}
 }
 
-// isBetter reports whether a stand-in serves so well that the holder can go. A holder that works stays until it has lost a Pod
-// with its node, so that a taint deletes nothing.
-func (t *Table) isBetter(standIn, holder *Unit, isLost bool) bool {
+// isBetter reports whether a replacement serves well enough for the holder to be deleted. A working holder stays until it loses a Pod
+// along with its node, so that a taint alone never deletes anything.
+func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	if holder.Health == facts.Down {
-		return standIn.Health > facts.Down
+		return replacement.Health > facts.Down
 	}
-	return isLost && standIn.Health == facts.Stable && t.cluster.IsAsStrong(standIn.Ordinal, holder.Ordinal)
+	return isLost && replacement.Health == facts.Stable && t.cluster.IsAsStrong(replacement.Ordinal, holder.Ordinal)
 }
 
-// loadsInVain reports whether a stand-in that does not serve loses a node too, and another stand-in would get other nodes. Spot nodes
-// often go together. A stand-in that shares the node with the holder stays, since a volume or a selector may allow no other node.
-func (t *Table) loadsInVain(standIn, holder *Unit) bool {
-	node := t.cluster.Departure(standIn.Ordinal, "").Node
-	return standIn.Health == facts.Down && node != "" && t.cluster.IsRepelledBy(standIn.Ordinal, node) &&
-		node != t.records[standIn.Ordinal].Node && !t.cluster.RunsOn(holder.Ordinal, node)
+// isOnDisruptedNode reports whether a replacement that does not serve yet is losing a node too, and a new replacement would get other
+// nodes. Spot nodes are often terminated together. A replacement on the holder's node stays, because a volume or a node selector might
+// not allow any other node.
+func (t *Table) isOnDisruptedNode(replacement, holder *Unit) bool {
+	node := t.cluster.Departure(replacement.Ordinal, "").Node
+	return replacement.Health == facts.Down && node != "" && t.cluster.IsRepelledBy(replacement.Ordinal, node) &&
+		node != t.records[replacement.Ordinal].Node && !t.cluster.RunsOn(holder.Ordinal, node)
 }

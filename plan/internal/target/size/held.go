@@ -6,8 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// decideHeld is Decide for a held rollout. Its surge consists of units that fail requests, and ends with them. The other
-// failing units are the first to go, even before an old unit that is still loading.
+// decideHeld implements Decide for a held rollout. The surge consists of units that fail requests, and shrinks as they are lost. A
+// scale-down removes the other failing units first, even before an old unit that is still loading the model.
 func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 	var failing, others []Unit
 	for _, u := range units {
@@ -18,7 +18,7 @@ func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 		}
 	}
 	surge = min(p.Surge, p.MaxSurge, facts.Count(failing, func(u Unit) bool { return !u.Terminating }))
-	// While an old unit is missing, a failing unit would take its place instead of going.
+	// While an old unit is missing, a failing unit would take its place instead of being removed.
 	if p.YieldsSurge && len(units) >= p.Wanted+surge {
 		surge = 0
 	}

@@ -1,5 +1,5 @@
-// Package size answers how many units a pool has, and which positions it gains or loses to get there. The number is that
-// of the spec, plus the surge of a rollout. Package scale orders units that are otherwise equal.
+// Package size decides how many units a pool has, and which positions it gains or loses. The number is the count in the spec plus
+// the rollout's surge. Package scale orders the units that are otherwise equal.
 package size
 
 import (
@@ -12,55 +12,56 @@ import (
 	"github.com/gangway-serving/gangway/plan/scale"
 )
 
-// Pool is the ServingGroups of a model, or the replicas of a role in one group.
+// Pool describes the ServingGroups of a model, or the replicas of one role in one group.
 type Pool struct {
 	// Wanted is the number of units in the spec.
 	Wanted int
-	// Surge is how many units the rollout has added so far, and MaxSurge how many it may add.
+	// Surge is how many units the rollout has added so far, and MaxSurge is how many it can add.
 	Surge, MaxSurge int
-	// Halted is true while the rollout can take no step, so that its surge must not grow.
+	// Halted is true while the rollout cannot take a step. The surge must not grow then.
 	Halted bool
 	// Held is true while the update revision fails requests.
 	Held bool
-	// YieldsSurge is true if an old replica needs the room of a held surge. All of it ends, since only the scheduler knows which nodes would do.
+	// YieldsSurge is true if an old replica needs the capacity that a held surge occupies. The whole surge is removed, because only
+	// the scheduler knows which nodes would help.
 	YieldsSurge bool
-	// Settled is true if the units that stay are as available as they can be. The surge ends then, unless a unit is due.
+	// Settled is true if the remaining units are as available as they can be. The surge then ends, unless a unit is due.
 	Settled bool
-	// Partition is a number of positions or, with IsShare, a number of units with the current revision.
-	Partition int
-	IsShare   bool
-	// PrefersUpdated is true if scaling down keeps the work of the rollout: it removes outdated units first.
+	// Partition is a number of positions or, with IsPercentage, a number of units with the current revision.
+	Partition    int
+	IsPercentage bool
+	// PrefersUpdated is true if a scale-down removes outdated units first, to preserve the rollout's progress.
 	PrefersUpdated bool
-	// Reserved are the positions that are filled first if they are free. The lowest free positions follow.
+	// Reserved lists the positions to fill first if they are free. The lowest free positions follow.
 	Reserved []int
 }
 
 // Unit is a unit that has Pods and holds a position.
 type Unit struct {
 	Position int
-	// Health is the first criterion for scaling down. The least healthy units go first, even below a partition.
+	// Health is the first criterion in a scale-down. The least healthy units are removed first, even below a partition.
 	Health facts.Health
-	// Unresponsive is true if the Gateway gets no answers from it. It then goes right after the units that are down.
+	// Unresponsive is true if the unit does not respond to the Gateway. It is removed right after the units that are down.
 	Unresponsive bool
-	// FailsRequests is true if its version has failed requests that an older version answered. It goes as early as an Unresponsive unit.
+	// FailsRequests is true if its version fails requests that an older version serves. It is removed as early as an unresponsive unit.
 	FailsRequests bool
-	// Work is the number of sequences that the Gateway has open on it.
+	// Work is the number of sequences that the Gateway has in flight on the unit.
 	Work int
-	// Available is true if all of its Pods are Ready, and Terminating if all of them terminate.
+	// Available is true if all of its Pods are Ready. Terminating is true if all of them are terminating.
 	Available, Terminating bool
-	// Progress ranks units that are not available by how much of them works, or is about to.
+	// Progress ranks unavailable units by how much of each unit works or is about to.
 	Progress int
-	// Cost is the sum of the deletion costs of its Pods.
+	// Cost is the sum of its Pods' deletion costs.
 	Cost int64
-	// Outdated is true if it does not have the update revision, and Due if the rollout will replace it for that.
+	// Outdated is true if it does not have the update revision. Due is true if the rollout will replace it.
 	Outdated, Due bool
-	// HasCurrent is true if it has the current revision, so that it can be part of a share.
+	// HasCurrent is true if it has the current revision, so that a percentage can protect it.
 	HasCurrent bool
-	// Kind is set if the unit has names that must stay. Scaling down spares one unit of each kind.
+	// Kind is set if the unit serves names that must remain available. A scale-down keeps one unit of each kind.
 	Kind string
 }
 
-// The tiers of units. Scaling down empties one tier before it takes a unit from the next.
+// A scale-down removes all units in one tier before it removes any from the next.
 const (
 	tierDown = iota
 	tierUnresponsive
@@ -99,7 +100,7 @@ func (c Change) Removes(n int) bool {
 	return found
 }
 
-// Decide returns the new surge of a pool, and the positions to add and remove so that it has Wanted + surge units.
+// Decide returns a pool's new surge, and the positions to add and remove so that the pool has Wanted + surge units.
 func Decide(p Pool, units []Unit) (surge int, change Change) {
 	decide := decideRolling
 	if p.Held {
@@ -110,7 +111,7 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	return surge, change
 }
 
-// reservedFirst replaces the highest of the positions to add by the reserved positions that are free.
+// reservedFirst adds free reserved positions instead of the highest positions in lowest.
 func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
 	if len(p.Reserved) == 0 {
 		return lowest
@@ -129,7 +130,7 @@ func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
 	return positions
 }
 
-// decideRolling is Decide for a pool whose rollout, if it has one, is not held.
+// decideRolling implements Decide for a pool without a held rollout.
 func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	isDue := func(u Unit) bool { return u.Due }
 	due := countKept(units, Change{}, isDue)
@@ -144,18 +145,18 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	case !p.isScaledDown(units) || due == 0:
 		return surge, p.resizeSurgeFirst(units, p.Wanted+surge)
 	}
-	// The spec has shrunk during a rollout. If that removes all units that are due, no surge is needed any more.
+	// The pool was scaled down during a rollout. If that removes all due units, the surge is no longer needed.
 	if withoutSurge := p.resize(units, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
 		return 0, withoutSurge
 	}
 	return surge, p.resize(units, p.Wanted+surge)
 }
 
-// isScaledDown reports whether the spec has shrunk. The end of a surge does not count.
+// isScaledDown reports whether the count in the spec was lowered. The end of a surge is not a scale-down.
 func (p Pool) isScaledDown(units []Unit) bool { return len(units) > p.Wanted+p.Surge }
 
-// ChoosesAmongLoaded reports whether a change is a scale-down that removes some loaded units and keeps others. Only then does
-// it matter what the Gateway knows of them.
+// ChoosesAmongLoaded reports whether a scale-down removes some loaded units and keeps others. The Gateway's report on the servers
+// matters only in that case.
 func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 	if !p.isScaledDown(units) {
 		return false
@@ -165,11 +166,11 @@ func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 	return kept > 0 && kept < facts.Count(units, isLoaded)
 }
 
-// byTier has the candidates for a removal, indexed by their tier.
+// byTier contains the candidates for removal, indexed by tier.
 type byTier [tierStable + 1][]scale.Unit
 
-// candidates describes units for package scale, of which n are to stay. A share protects the best of the units with the current
-// revision.
+// candidates describes the units to package scale, given that n of them will remain. A percentage protects the best units with the
+// current revision.
 func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	var bestOfKinds []func(Unit) bool
 	for _, kind := range p.sparedKinds(units) {
@@ -179,12 +180,12 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	switch canaries := len(bestOfKinds) - 1; {
 	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for the canaries.
 		inPartition = func(Unit) bool { return false }
-	case p.IsShare:
+	case p.IsPercentage:
 		inPartition = p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent })
 	}
 	for _, u := range units {
 		tier, isSpared := u.tier(), slices.ContainsFunc(bestOfKinds, func(isBest func(Unit) bool) bool { return isBest(u) })
-		// A fresh unit already answers its names. So it is spared like a stable unit, unless it would be the only unit left.
+		// A fresh unit already serves its names, so it is kept like a stable unit unless it would be the only unit left.
 		if isSpared && tier == tierFresh && n > 1 {
 			tier = tierStable
 		}
@@ -193,7 +194,7 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	return all
 }
 
-// sparedKinds returns the kinds of the units that work. If not all can stay, the updated kind and an outdated kind do.
+// sparedKinds returns the kinds of the working units. If not all kinds can stay, the updated kind and one outdated kind do.
 func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 	for _, isOutdated := range []bool{false, true} {
 		for _, u := range units {
@@ -205,7 +206,7 @@ func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 	return kinds[:min(len(kinds), max(2, p.Wanted))]
 }
 
-// best returns a test for the n units of some kind that a scale-down would remove last.
+// best returns a predicate for the n matching units that a scale-down would remove last.
 func (p Pool) best(units []Unit, n int, isOfKind func(Unit) bool) func(Unit) bool {
 	var ofKind byTier
 	for _, u := range units {
@@ -222,7 +223,7 @@ func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 		Ordinal: u.Position, Protected: isProtected, Down: u.Health == facts.Down,
 		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress, Work: u.Work,
 	}
-	// Progress counts twice, so that the revision only decides between units that have come equally far.
+	// Progress counts double, so that the revision only breaks ties between units with equal progress.
 	if p.PrefersUpdated && !c.Down && !u.Outdated {
 		c.Size++
 	}
@@ -248,8 +249,8 @@ func (candidates byTier) resize(n int) (change Change) {
 	return change
 }
 
-// resizeSurgeFirst is like resize, but removes the positions of a surge before all others, so that a rollout leaves no gap
-// in the ordinals. It does not do so if that would leave the pool less healthy.
+// resizeSurgeFirst is like resize, but removes the surge positions first, so that a rollout leaves no gap in the ordinals. It falls
+// back to resize if that keeps healthier units.
 func (p Pool) resizeSurgeFirst(units []Unit, n int) Change {
 	candidates := p.candidates(units, n)
 	all := slices.Concat(candidates[:]...)
@@ -274,7 +275,7 @@ func (p Pool) resizeSurgeFirst(units []Unit, n int) Change {
 	return surgeFirst
 }
 
-// countKept returns how many of the units that a change keeps meet a condition.
+// countKept counts the units that match a predicate and remain after a change.
 func countKept(units []Unit, change Change, is func(Unit) bool) (n int) {
 	for _, u := range units {
 		if is(u) && !change.Removes(u.Position) {

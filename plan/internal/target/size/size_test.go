@@ -36,7 +36,7 @@ func TestDecide(t *testing.T) {
 		"the only unit with a name stays":        {pool: Pool{Wanted: 2}, units: []Unit{current, current, renamed}, remove: []int{1}},
 		"a fresh name does not stay alone":       {pool: Pool{Wanted: 1}, units: []Unit{current, renamed}, remove: []int{1}},
 		"outdated goes before updated":           {pool: Pool{Wanted: 1, PrefersUpdated: true}, units: []Unit{due, updated}, remove: []int{0}},
-		"a share stays":                          {pool: Pool{Wanted: 1, Partition: 1, IsShare: true}, units: []Unit{updated, current}, remove: []int{0}},
+		"a protected unit stays":                 {pool: Pool{Wanted: 1, Partition: 1, IsPercentage: true}, units: []Unit{updated, current}, remove: []int{0}},
 		"a surge is at most what is due":         {pool: Pool{Wanted: 2, MaxSurge: 2}, units: []Unit{due, updated}, surge: 1, add: []int{2}},
 		"a halted rollout adds no surge":         {pool: Pool{Wanted: 1, MaxSurge: 1, Halted: true}, units: []Unit{due}},
 		"a surge stays until the others settle":  {pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{down, updated}, surge: 1},

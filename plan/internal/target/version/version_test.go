@@ -32,12 +32,12 @@ func describe(c Choice) string {
 }
 
 func TestDecide(t *testing.T) {
-	shareOfTwo := Pool{Partition: 2, IsShare: true}
+	percentageOfTwo := Pool{Partition: 2, IsPercentage: true}
 	for name, tc := range map[string]struct {
-		pool       Pool
-		units      []Origin
-		want       string
-		lacksShare bool
+		pool            Pool
+		units           []Origin
+		want            string
+		belowPercentage bool
 	}{
 		"units without Pods get the update revision": {
 			units: []Origin{runs(v1), runs(v3), lost(v1), added}, want: "v1 due, v3, v3, v3",
@@ -50,23 +50,23 @@ func TestDecide(t *testing.T) {
 			want: "v2 protected, v3 protected, v1 protected, v1 due",
 		},
 		"a percentage protects only the current revision": {
-			pool: shareOfTwo, units: []Origin{runs(v2), runs(v1), runs(v1), runs(v1)}, want: "v2 due, v1 protected, v1 protected, v1 due",
+			pool: percentageOfTwo, units: []Origin{runs(v2), runs(v1), runs(v1), runs(v1)}, want: "v2 due, v1 protected, v1 protected, v1 due",
 		},
-		"an added unit fills the share before a canary that recovers": {
-			pool: shareOfTwo, units: []Origin{runs(v1), lost(v3), added}, want: "v1 protected, v3, v1 protected",
+		"an added unit fills the percentage before a canary that recovers": {
+			pool: percentageOfTwo, units: []Origin{runs(v1), lost(v3), added}, want: "v1 protected, v3, v1 protected",
 		},
-		"a withdrawn revision does not come back in a share": {
-			pool: shareOfTwo, units: []Origin{runs(v1), lost(v2), added}, want: "v1 protected, v1 protected, v3",
+		"a withdrawn revision does not come back under a percentage": {
+			pool: percentageOfTwo, units: []Origin{runs(v1), lost(v2), added}, want: "v1 protected, v1 protected, v3",
 		},
-		"a share takes the update revision from no Pod": {
-			pool: shareOfTwo, units: []Origin{runs(v1), runs(v3)}, want: "v1 protected, v3", lacksShare: true,
+		"a percentage does not roll back a running unit": {
+			pool: percentageOfTwo, units: []Origin{runs(v1), runs(v3)}, want: "v1 protected, v3", belowPercentage: true,
 		},
-		"a surge leaves the share to the withdrawn unit that it was added for": {
-			pool: Pool{Partition: 2, IsShare: true, Surge: 1}, units: []Origin{runs(v1), runs(v2), added},
-			want: "v1 protected, v2 due, v3", lacksShare: true,
+		"a surge leaves the protection to the withdrawn unit that it was added for": {
+			pool: Pool{Partition: 2, IsPercentage: true, Surge: 1}, units: []Origin{runs(v1), runs(v2), added},
+			want: "v1 protected, v2 due, v3", belowPercentage: true,
 		},
-		"a share protects nothing after a rollback": {
-			pool: Pool{Partition: 2, IsShare: true, Current: v3}, units: []Origin{runs(v2), added}, want: "v2 due, v3",
+		"a percentage protects nothing after a rollback": {
+			pool: Pool{Partition: 2, IsPercentage: true, Current: v3}, units: []Origin{runs(v2), added}, want: "v2 due, v3",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,26 +80,26 @@ func TestDecide(t *testing.T) {
 			for i := range units {
 				choices = append(choices, describe(d.Of(i)))
 			}
-			if got := strings.Join(choices, ", "); got != tc.want || d.LacksShare != tc.lacksShare {
-				t.Errorf("got %q and LacksShare %t, want %q and %t", got, d.LacksShare, tc.want, tc.lacksShare)
+			if got := strings.Join(choices, ", "); got != tc.want || d.BelowPercentage != tc.belowPercentage {
+				t.Errorf("got %q and BelowPercentage %t, want %q and %t", got, d.BelowPercentage, tc.want, tc.belowPercentage)
 			}
 		})
 	}
 }
 
-func TestAStandInFollowsTheDrainedUnit(t *testing.T) {
+func TestAReplacementFollowsTheDrainedUnit(t *testing.T) {
 	for name, tc := range map[string]struct {
-		pool    Pool
-		standIn Origin
-		want    string
+		pool        Pool
+		replacement Origin
+		want        string
 	}{
-		"the update revision is unproven": {Pool{}, added, "v2"},
-		"the update revision is proven":   {Pool{UpdateIsSafe: true}, added, "v3"},
-		"the drained unit is protected":   {Pool{UpdateIsSafe: true, Partition: 1}, added, "v2 protected"},
-		"the stand-in runs already":       {Pool{UpdateIsSafe: true}, runs(v2), "v2"},
+		"the update revision is unproven":    {Pool{}, added, "v2"},
+		"the update revision is proven":      {Pool{UpdateIsSafe: true}, added, "v3"},
+		"the drained unit is protected":      {Pool{UpdateIsSafe: true, Partition: 1}, added, "v2 protected"},
+		"the replacement is already running": {Pool{UpdateIsSafe: true}, runs(v2), "v2"},
 	} {
 		tc.pool.Update, tc.pool.Current = v3, v1
-		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.standIn, Place: position.Place{StandsInFor: facts.Departure{Node: "node"}, Extra: true}}})
+		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.replacement, Place: position.Place{StandsInFor: facts.Departure{Node: "node"}, Extra: true}}})
 		if got := describe(d.Of(1)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}

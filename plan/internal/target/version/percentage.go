@@ -2,39 +2,38 @@ package version
 
 import "github.com/gangway-serving/gangway/plan/internal/facts"
 
-// selectShare returns which units a percentage protects, and whether they are too few. It takes the units with the current
-// revision first, and then units without Pods, which thereby get that revision. It never takes a unit that runs another one.
-func (p *Pool) selectShare(units []Unit) (inShare []bool, isShort bool) {
-	inShare = make([]bool, len(units))
+// selectProtected returns which units a percentage protects, and whether there are too few. It selects the units with the current
+// revision first, and then units without Pods, which get that revision as a result. It never selects a unit that runs another revision.
+func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
+	protected = make([]bool, len(units))
 	selected := 0
 	selectUpTo := func(limit int, qualifies func(Origin) bool) {
 		for i, u := range units {
-			isCandidate := u.Counts && !u.Extra && !inShare[i]
+			isCandidate := u.Counts && !u.Extra && !protected[i]
 			if selected < limit && isCandidate && qualifies(u.Origin) {
-				inShare[i] = true
+				protected[i] = true
 				selected++
 			}
 		}
 	}
 	selectUpTo(p.Partition, p.HasCurrent)
 	if p.Current == p.Update {
-		return inShare, false
+		return protected, false
 	}
-	// Units of a withdrawn revision fill the share when the rollout replaces them. The surge that it adds for them goes
-	// away afterwards, so it must not take their places in the share.
+	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for them is removed
+	// afterward, so it must not take their places.
 	limit := p.Partition - min(p.Surge, p.countWithdrawn(units))
-	// A unit that had the update revision comes last, so that a canary which recovers stays a canary.
+	// A unit that had the update revision comes last, so that a canary is still a canary after it recovers.
 	selectUpTo(limit, func(o Origin) bool { return !o.Pinned && !SameTemplate(p.Role, o.Own, p.Update) })
 	selectUpTo(limit, func(o Origin) bool { return !o.Pinned })
-	return inShare, selected < p.Partition
+	return protected, selected < p.Partition
 }
 
 func (p *Pool) countWithdrawn(units []Unit) int {
 	return facts.Count(units, func(u Unit) bool { return u.Counts && u.Outdated && !p.HasCurrent(u.Origin) })
 }
 
-// HasCurrent reports whether a unit has or had the current revision of a rollout. Outdated Pods get the benefit of the
-// doubt if their revision does not tell.
+// HasCurrent reports whether a unit has or had the current revision. It assumes so for outdated Pods whose revision is inconclusive.
 func (p *Pool) HasCurrent(o Origin) bool {
 	isUnknown := o.Own == nil || facts.IsRestored(o.Own)
 	if isUnknown || SameTemplate(p.Role, o.Own, p.Update) {

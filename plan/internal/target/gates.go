@@ -1,0 +1,155 @@
+package target
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// gates are the reasons why a unit without Pods does not get the update revision. Each gate sees the revisions that the earlier
+// gates have chosen for all units.
+//
+// Each gate has a counterpart in ../arbiter/gates.go, which keeps the rollout from deleting a running unit for the same reason. The
+// two must agree. Otherwise the rollout would delete a unit, the unit would come back with an old revision, and that would repeat.
+var gates = []func(*Model, iter.Seq[member]){
+	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
+	// revision if there is no fallback. The other gates must check that choice.
+	holdGate,
+	// The revision's weights are still downloading. Like a hold, this rules the revision out for all units, so it precedes the gates
+	// that count units.
+	weightsGate,
+	// A role that this role depends on has no updated replica yet. This precedes the trial, so that a replica which has to wait
+	// does not take a place in it.
+	dependencyGate,
+	// The revision is unproven, and as many units as the rollout can risk already have it.
+	trialGate,
+	// A prefill or decode replica would have no partner with the same weights. This is last because it needs the final revisions
+	// of the possible partners.
+	pairGate,
+}
+
+// applyGates applies the gates either to the groups or to the role replicas.
+func applyGates(m *Model, members iter.Seq[member]) {
+	for _, gate := range gates {
+		gate(m, members)
+	}
+}
+
+// holdGate avoids every revision that fails requests, even after the spec has changed again. hold.go lists the other effects of a hold.
+func holdGate(m *Model, members iter.Seq[member]) {
+	for x := range members {
+		if u := x.unit(); u.Pool.rolls && !u.origin.Pinned && m.WouldFailRequests(u.Pool.Role, u.target) {
+			retarget(m, u, cmp.Or(x.fallback(m), m.Update))
+		}
+	}
+}
+
+// weightsGate chooses a revision that has its weights, and prefers one that is known to work. If no revision has its weights, the
+// units keep their targets, and get neither a gang nor Pods.
+func weightsGate(m *Model, members iter.Seq[member]) {
+	if m.Interim == nil {
+		return
+	}
+	for x := range members {
+		u := x.unit()
+		keepsOlderRevision := (u.Protected || m.Paused || u.IsStandIn()) && u.target != m.Update
+		switch {
+		case u.origin.Pinned, keepsOlderRevision:
+		case u.isGroup():
+			retarget(m, u, cmp.Or(x.fallback(m), m.Interim))
+		default:
+			retarget(m, u, cmp.Or(x.fallback(m), u.group.target)) // Interim might not have the role.
+		}
+	}
+}
+
+// dependencyGate applies the dependencies in roleCoordination. A surge replica gets no Pods instead of an old template, because it
+// exists only to run the new one.
+func dependencyGate(m *Model, members iter.Seq[member]) {
+	if m.Coordination == nil {
+		return
+	}
+	for _, g := range m.Groups {
+		coordinate(m, g)
+	}
+	for x := range members {
+		u := x.unit()
+		if !u.Pool.awaitsDependency() || u.isActive || u.target != m.Update {
+			continue
+		}
+		switch working := x.fallback(m); {
+		case working == nil:
+		case u.Surge:
+			u.AwaitsDependency = true
+		default:
+			retarget(m, u, working)
+		}
+	}
+}
+
+// trialGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go has the limits and the order of the claims.
+func trialGate(m *Model, members iter.Seq[member]) {
+	if m.Trial.Fallback == nil {
+		return
+	}
+	openTrial(m)
+	for _, c := range sortedClaims(m, members) {
+		u := c.unit()
+		// The arbiter exceeds the limit to repair a model that is down; see blocksRepair.
+		isRepair := u.isGroup() && m.Trial.NothingServes() && m.IsReplaced(u.group)
+		if c.kind == claimGranted || isRepair || c.kind != claimDenied && m.Trial.Allows(u) {
+			m.Trial.Add(u)
+		} else {
+			retarget(m, u, c.fallback(m))
+		}
+	}
+}
+
+// pairGate gives a prefill or decode replica a revision with which it has a partner, and leaves no other replica without one.
+// pairs.go defines when that is the case.
+func pairGate(m *Model, _ iter.Seq[member]) {
+	for _, g := range m.Groups {
+		g.Split = findSplit(m, g)
+		if g.Split == nil {
+			continue
+		}
+		for _, r := range slices.Concat(g.Split[0].Replicas, g.Split[1].Replicas) {
+			keepsOlderRevision := (r.Protected || m.Paused) && r.target != m.Update
+			if !r.isActive && !r.Surge && !keepsOlderRevision {
+				retarget(m, &r.Unit, pairedRevision(m, r))
+			}
+		}
+	}
+}
+
+// pairedRevision returns the revision that keeps a replica and its partners in service, or the replica's target if there is none.
+func pairedRevision(m *Model, r *Replica) *state.Revision {
+	outlook := Outlook{Model: m.Model, Split: r.group.Split, Trial: &m.Trial, IsReplaced: func(*Replica) bool { return false }}
+	hindrance, partner := outlook.Hindrance(r, r.target)
+	switch {
+	case hindrance == Unhindered:
+		return cmp.Or(originalRevision(r), r.target)
+	case hindrance == NoPartner && m.Held && partner.target == m.Update:
+		return m.Update // The old partners were gone before the hold began, and a pair that fails some requests is better than none.
+	}
+	for _, rev := range [...]*state.Revision{r.fallback(m), r.origin.Own, r.Pool.current, partner.target} {
+		isUsable := isAlternative(m.Model, r.Role, rev) && !facts.LacksWeights(rev)
+		if isUsable && m.WouldPair(r.Replica, rev, partner.Replica, partner.target) {
+			return rev
+		}
+	}
+	return r.target
+}
+
+// retarget gives a unit another revision. A group that gets an older revision is due at once, even before it has Pods, so that it is
+// sized for that revision and the arbiter reports what it waits for.
+func retarget(m *Model, u *Unit, rev *state.Revision) {
+	u.target = rev
+	if u.isGroup() {
+		u.group.Outdated = rev != m.Update
+		u.Due = u.group.Outdated && u.Pool.rolls && !m.Paused && !u.Protected
+	}
+}

@@ -1,0 +1,113 @@
+package target
+
+import (
+	"iter"
+
+	"github.com/gangway-serving/gangway/plan/internal/target/position"
+	"github.com/gangway-serving/gangway/plan/internal/target/size"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Pool is a set of interchangeable units: the groups of a model, or the replicas of one role in one group.
+type Pool struct {
+	// Role is "" for the pool of groups.
+	Role string
+	*Policy
+	// Wanted is the number of units in the spec. Surge is the number that the rollout adds.
+	Wanted, Surge int
+	// Progress is set while a rollout coordinates the role with other roles.
+	Progress *Progress
+	// BelowPercentage is true if fewer units have the current revision than a percentage partition requires. The next unit that
+	// loses its Pods then gets the current revision.
+	BelowPercentage bool
+
+	// needsSurvey is true if the Gateway might know of better units to remove in a scale-down.
+	needsSurvey bool
+	// group is nil for the pool of groups.
+	group     *Group
+	positions *position.Table
+}
+
+// IsSuperseded reports whether the unit with an ordinal is unwanted because another unit has its position.
+func (p *Pool) IsSuperseded(ordinal int) bool { return p.positions.IsSuperseded(ordinal) }
+
+// Unit is what a ServingGroup and a role replica have in common.
+type Unit struct {
+	// Key is the unit's name within Pool. Pool is nil for a replica of a role that the group should not have.
+	Key  string
+	Pool *Pool
+	position.Place
+	// Protected is true if the partition excludes the unit from the rollout.
+	Protected bool
+	// Due is true if the rollout has to replace the unit. The arbiter decides when.
+	Due bool
+	// Surge is true if the unit exists only for the rollout.
+	Surge bool
+	// AwaitsDependency is true if the unit gets no Pods until the roles that it depends on have an updated replica.
+	AwaitsDependency bool
+
+	// isActive is true if the unit has a Pod that is not terminating.
+	isActive bool
+	ordinal  int
+	// group is the unit itself, or the group that contains it.
+	group  *Group
+	origin version.Origin
+	target *state.Revision
+}
+
+// Target returns the revision for the unit's new Pods, or nil if that revision is unknown.
+func (u *Unit) Target() *state.Revision { return u.target }
+
+func (u *Unit) unit() *Unit   { return u }
+func (u *Unit) isGroup() bool { return u.Pool.group == nil }
+
+// member is a Group or a Replica. The rules for pools are written once, and use these methods where the two kinds differ.
+type member interface {
+	unit() *Unit
+	HasPods() bool
+	// forPosition and forSize fill in the fields whose meaning depends on the kind. addServerState adds what the Gateway reports.
+	forPosition(*Model) position.Unit
+	forSize(*Model) size.Unit
+	addServerState(*Model, *size.Unit)
+	// fallback returns a working revision to use instead of the update revision, or nil.
+	fallback(*Model) *state.Revision
+	// claim returns how strong the unit's claim to an unproven revision is.
+	claim(*Model) claimKind
+}
+
+// allGroups yields the groups that exist or are wanted.
+func (m *Model) allGroups(yield func(member) bool) {
+	for _, g := range m.Groups {
+		if !yield(g) {
+			return
+		}
+	}
+}
+
+// rolledReplicas yields the wanted role replicas that the rollout replaces one by one.
+func (m *Model) rolledReplicas(yield func(member) bool) {
+	for _, g := range m.Groups {
+		for r := range g.WantedReplicas() {
+			if r.Pool.rolls && !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// wantedUnits returns the wanted replicas of a role or, for "", the wanted groups.
+func (m *Model) wantedUnits(role string) iter.Seq[*Unit] {
+	return func(yield func(*Unit) bool) {
+		for _, g := range m.Groups {
+			if role == "" && g.Wanted && !yield(&g.Unit) {
+				return
+			}
+			for r := range g.WantedReplicas() {
+				if r.Role == role && !yield(&r.Unit) {
+					return
+				}
+			}
+		}
+	}
+}
