@@ -91,7 +91,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if err != nil {
 		return nil, err
 	}
-	if revised := m.withoutRevocableSteps(); revised != nil {
+	if revised := m.withoutRevocableSteps(strategy); revised != nil {
 		s.ModelServing = revised
 		return read(s, now, strategy, memo)
 	}

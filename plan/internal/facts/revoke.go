@@ -14,15 +14,20 @@ const ReasonRollout = "Rollout"
 
 // withoutRevocableSteps returns a copy of a held model whose status lacks the steps of the rollout that have only begun to
 // drain an old unit. Such a unit is then read like any other, and gets requests again. The result is nil without such steps.
-func (m *Model) withoutRevocableSteps() *workloadv1alpha1.ModelServing {
+func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.ModelServing {
 	if !m.Held {
 		return nil
 	}
+	isRevocable := func(group, roleID string) bool {
+		// Unless roles are rolled out one by one, all Pods of a group must end up with the same revision.
+		wouldMixRevisions := !strategy.RollsRoles() && m.hasUpdatedPod(group)
+		return !wouldMixRevisions && m.canServeAgain(UnitName{Group: group, RoleID: roleID})
+	}
 	removals := slices.DeleteFunc(slices.Clone(m.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
-		return r.Reason == ReasonRollout && m.canServeAgain(UnitName{Group: r.Group, RoleID: r.RoleID})
+		return r.Reason == ReasonRollout && isRevocable(r.Group, r.RoleID)
 	})
 	updates := slices.DeleteFunc(slices.Clone(m.Status.InPlaceUpdates), func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
-		return !slices.ContainsFunc(u.RoleIDs, func(id string) bool { return !m.canServeAgain(UnitName{Group: u.Group, RoleID: id}) })
+		return !slices.ContainsFunc(u.RoleIDs, func(id string) bool { return !isRevocable(u.Group, id) })
 	})
 	if len(removals) == len(m.Status.Removals) && len(updates) == len(m.Status.InPlaceUpdates) {
 		return nil
@@ -34,6 +39,13 @@ func (m *Model) withoutRevocableSteps() *workloadv1alpha1.ModelServing {
 	keptGroups := Count(m.Status.Removals, isOfGroup) - Count(removals, isOfGroup)
 	ms.Status.SurgeReplicas = max(ms.Status.SurgeReplicas, int32(keptGroups))
 	return &ms
+}
+
+// hasUpdatedPod reports whether a group already has a Pod of the update revision. During an in-place update, that can be a replica
+// that was recreated or added while the others drain.
+func (m *Model) hasUpdatedPod(group string) bool {
+	_, replicas := m.FindUnit(UnitName{Group: group})
+	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return r.HasPods() && runningVersion(r).revision == m.Update.Hash })
 }
 
 // canServeAgain reports whether a unit has a version that works, and all of its Pods are still Ready and unchanged.
