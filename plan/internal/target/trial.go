@@ -124,7 +124,8 @@ func (g *Group) claim(*Model) claimKind {
 // A role replica has more cases than a group, because it can be optional and competes with the other replicas for its group's nodes.
 func (r *Replica) claim(m *Model) claimKind {
 	isDown, stepHasBegun := m.Trial.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
-	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || stepHasBegun)
+	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes()
+	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
 	switch {
 	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):
 		return claimNone // The broken replicas might occupy the nodes or quota that it needs, so it must not delay their replacement.
@@ -137,6 +138,16 @@ func (r *Replica) claim(m *Model) claimKind {
 	default:
 		return claimOrdinary
 	}
+}
+
+// needsNodes reports whether a replica that is not optional lacks nodes, so that optional replicas must leave free nodes to it.
+func (g *Group) needsNodes() bool {
+	for r := range g.WantedReplicas() {
+		if r.Priority != Optional && !facts.IsScheduled(r.Replica) {
+			return true
+		}
+	}
+	return false
 }
 
 // sortedClaims returns the claims of the units that have or would get an unproven revision, in the order in which they get places.
