@@ -43,8 +43,8 @@ type simulation struct {
 	sickPods map[types.UID]bool
 	// probeFailures is when the probe of each Pod last began to fail.
 	probeFailures map[types.UID]time.Time
-	// hasLackedRoom is true once nodes or a quota were limited.
-	hasLackedRoom bool
+	// limitsChangedIn is the generation that last changed the size or limits of a role or, for "", of the groups.
+	limitsChangedIn map[string]int64
 	// checksProofs is set by the step check-proofs.
 	checksProofs bool
 	// gpus is how many Pods fit on the nodes; 0 for any number.
@@ -73,8 +73,6 @@ type simulation struct {
 	quota int
 	// damaged are the ControllerRevisions that another client took from the ModelServing, by hash.
 	damaged map[string]*appsv1.ControllerRevision
-	// noFaults: no Pod and no write has failed so far.
-	noFaults bool
 	// roleReplicas is the last number of replicas in the spec of each role, as far as the manager recorded it.
 	roleReplicas map[string]int
 	// templates caches decoded revisions by hash.
@@ -117,7 +115,7 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		routedSince:     map[types.UID]bool{},
 		mostScheduled:   map[string]int32{},
 		specHashes:      map[string]map[string]string{},
-		noFaults:        true,
+		limitsChangedIn: map[string]int64{},
 		failures:        newFailures(),
 		releases:        releases{map[string]bool{}, map[string]bool{}, map[string]string{}},
 		hasBeenReady:    map[types.UID]bool{},

@@ -65,7 +65,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		if reason := sim.failures.toReplace[p.UID]; reason != "" {
 			sim.violate("after convergence, Pod %s was not replaced %s", p.Name, reason)
 		}
-		if sim.isFrozen(p) && sim.getsRequests(p) && !sim.gateway.silent {
+		if hangs := sim.isFrozen(p) && sim.getsRequests(p); !exceptHangUnreported.Applies(hangs && sim.gateway.silent) && hangs {
 			sim.violate("after convergence, the engine of Pod %s still hangs", p.Name)
 		}
 	}
@@ -91,8 +91,8 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		}
 		if byRole(&ms.Spec) && paused {
 			wanted = sim.rolesOf(sim.groups[g])
-			if !sim.gangWanted() && cmp.Equal(wantedReplicas(ms, target), got) {
-				wanted = got // Without a PodGroup, no object may show that the group had another role.
+			if exceptRoleForgotten.Applies(!sim.gangWanted() && !maps.Equal(wanted, got) && maps.Equal(wantedReplicas(ms, target), got)) {
+				wanted = got
 			}
 		}
 		if diff := cmp.Diff(wanted, got); diff != "" {
@@ -282,7 +282,7 @@ func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *a
 	spare := 0
 	for _, o := range sim.stores[revisions].objects {
 		// One that lost its label after its last Pod was deleted exists until the ModelServing is deleted.
-		if controlledBy(o, ms.UID) && o.GetLabels()[names.LabelModelServing] != "" && !used[o.GetLabels()[names.LabelRevision]] {
+		if controlledBy(o, ms.UID) && !used[o.GetLabels()[names.LabelRevision]] && !exceptUnlabeledRevision.Applies(o.GetLabels()[names.LabelModelServing] == "") {
 			spare++
 		}
 	}

@@ -34,8 +34,8 @@ func runForecasts(g *generator) ([]string, error) {
 		if err != nil {
 			return c.script, err
 		}
-		if hasNewBrokenImage(observed) {
-			continue // The forecast cannot know that the image is broken.
+		if exceptBrokenImage.Applies(hasNewBrokenImage(observed)) {
+			continue
 		}
 		g.covered[comparedForecast]++
 		if diff := forecasttest.Compare(predicted, observed); diff != "" {

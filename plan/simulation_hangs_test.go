@@ -15,7 +15,7 @@ func (sim *simulation) freeze(pod *corev1.Pod) {
 	if pod == nil || g.report == nil || !sim.getsRequests(pod) || !controlledBy(pod, sim.modelServing().UID) {
 		return
 	}
-	sim.noFaults, g.frozen[pod.UID] = false, pod.Status.ContainerStatuses[0].RestartCount
+	g.frozen[pod.UID] = pod.Status.ContainerStatuses[0].RestartCount
 	sim.markFailed(pod)
 	sim.recordFailure(pod, true)
 	sim.reportRequests()

@@ -20,7 +20,6 @@ import (
 func (sim *simulation) contradict() {
 	for _, e := range sim.modelServing().Status.JudgedRevisions {
 		if e.Failure == nil {
-			sim.noFaults = false
 			evidence := workloadv1alpha1.RevisionFailure{Time: sim.timestamp(), Requests: 8, Contradictions: 5, Statuses: []int32{500}}
 			sim.gateway.failure = &servers.Failure{Comparison: servers.ComparisonKey(&e), Evidence: evidence}
 		}

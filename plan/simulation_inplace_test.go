@@ -65,20 +65,21 @@ func (sim *simulation) changeImages(old, updated *corev1.Pod) *corev1.Pod {
 	ms, pod := sim.manager.pass.observed, updated.DeepCopy()
 	hash, role := pod.Labels[names.LabelRevision], pod.Labels[names.LabelRoleTemplateHash]
 	pod.Annotations[originalKeys[names.LabelRevision]], pod.Annotations[originalKeys[names.LabelRoleTemplateHash]] = hash, role
+	isBroken := ms.UID == sim.modelServing().UID && sim.isBroken(sim.manager.pass, old)
 	switch u := updateOf(&ms.Status, old); {
 	case ms.UID != sim.modelServing().UID:
 	case u == nil || hashOf(u.Revision) != hash:
 		sim.violate("unrecorded update of Pod %s to revision %s", pod.Name, hash)
-	case sim.groups[groupOf(old)].failed || !runsOtherImage(pod) || !isReady(old):
+	case !runsOtherImage(pod) || !isReady(old) || isBroken:
 	case ms.Spec.GatewayRef != nil && sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)):
 		sim.violate("requests cut: Pod %s is updated without time to finish them", pod.Name)
-	case !isEntry(pod) && !u.TimedOut:
+	case !isEntry(pod) && !exceptUpdateTimeout.Applies(u.TimedOut):
 		entry := sim.pod(names.Pod(u.Group, originalLabel(pod, names.LabelRoleID), 0))
 		if entry != nil && awaitsImages(&ms.Status, entry) && slices.ContainsFunc(sim.manager.pass.snapshot.Pods, func(p *corev1.Pod) bool { return p.UID == entry.UID && isReady(p) }) {
 			sim.violate("drain order: Pod %s is updated before its entry", pod.Name)
 		}
 	}
-	if ms.UID == sim.modelServing().UID && !sim.groups[groupOf(old)].failed && runsOtherImage(pod) {
+	if ms.UID == sim.modelServing().UID && !isBroken && runsOtherImage(pod) {
 		sim.checkRequests(old, action.ReasonInPlace)
 	}
 	return pod
@@ -90,7 +91,6 @@ func (sim *simulation) recordUpdates(p *pass) {
 	for _, pod := range p.snapshot.Pods {
 		u, was := updateOf(&p.plan.Status, pod), updateOf(&ms.Status, pod)
 		if was != nil && p.startedAt.Sub(was.Time.Time) >= progressDeadline(&ms.Spec) && u != nil {
-			sim.noFaults = false
 			sim.markFailed(pod)
 			sim.recordFailure(pod, true)
 		}
@@ -103,7 +103,8 @@ func (sim *simulation) recordUpdates(p *pass) {
 		switch _, partition, _ := budget(&ms.Spec); {
 		case isPaused(&ms.Spec), !byRole(&ms.Spec) && groupOf(pod) < partition:
 			sim.violate("protected Pod %s is updated in place", pod.Name)
-		case byRole(&ms.Spec) && p.availability[unitOf(pod)] && !exceptUnblocking.Applies(sim.unblocksRollout(p, pod)):
+		case byRole(&ms.Spec) && p.availability[unitOf(pod)]:
+			sim.checkPartition(p.newDecision("Rollout"), pod)
 			sim.checkRoleBudget(p.newDecision("Rollout"), pod)
 		}
 	}

@@ -208,26 +208,51 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 				delete(sim.groups[groupOf(pod)].roles, role)
 			}
 		}
-		// A pass that finishes the removal of an earlier one does not check again whether the unit is available.
 		finish := isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod)
 		ok = ok && d.reason == "Rollout"
 		switch {
 		case !ok, isRemoving(&d.snapshot.ModelServing.Status, pod): // It was on its way out before the decision.
 		case isPaused(d.spec):
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)
-		case !byRole(d.spec) && !sim.isOutdated(groupOf(pod), d.update) && !d.abandonsUpdate(group):
+		case !byRole(d.spec) && !exceptAbandonedUpdate.Applies(d.abandonsUpdate(group)) && !sim.isOutdated(groupOf(pod), d.update):
 			sim.violate("the rollout deletes Pod %s, though its whole group has revision %s", pod.Name, d.update)
-		case exceptUnblocking.Applies(sim.unblocksRollout(d.pass, pod)):
-		case !a.IfUnchanged && sim.isRepair(d, pod):
-		case finish && d.snapshot.ModelServing.Generation != sim.modelServing().Generation: // Later steps had other limits.
-		case hasRestarted(d.snapshot.Pods, groupOf(pod)): // The rollout may have taken the place of a recovery.
-		case byRole(d.spec):
-			if !finish || d.availability[originalLabel(pod, names.LabelGroup)+"/"+originalLabel(pod, names.LabelRoleID)] {
-				sim.checkRoleBudget(d, pod)
-			}
-		case !d.availability[group] && len(sim.modelServing().Status.InPlaceUpdates) > 0: // An in-place update is not withdrawn.
-		case !finish || d.availability[originalLabel(pod, names.LabelGroup)]:
-			sim.checkGroupBudget(d.spec, pod)
+		default:
+			sim.checkRolloutStep(d, pod, a, finish)
+		}
+	}
+}
+
+// checkRolloutStep checks that a rollout's deletion respects the partition and maxUnavailable. finish is true if an earlier pass
+// decided it.
+func (sim *simulation) checkRolloutStep(d decision, pod *corev1.Pod, a action.Action, finish bool) {
+	if exceptLimitsChanged.Applies(finish && sim.hasOtherLimits(d, pod)) {
+		return
+	}
+	sim.checkPartition(d, pod)
+	unit := originalLabel(pod, names.LabelGroup)
+	if byRole(d.spec) {
+		unit = unitOf(pod)
+	}
+	switch {
+	case exceptRepair.Applies(!a.IfUnchanged && sim.isRepair(d, pod)):
+	case exceptWasUnavailable.Applies(finish && !d.availability[unit]):
+	case byRole(d.spec):
+		sim.checkRoleBudget(d, pod)
+	default:
+		sim.checkGroupBudget(d, pod)
+	}
+}
+
+// checkPartition checks that a rollout stops no available unit below the partition.
+func (sim *simulation) checkPartition(d decision, pod *corev1.Pod) {
+	a, id := sim.groups[groupOf(pod)], originalLabel(pod, names.LabelRoleID)
+	if _, partition, _ := budget(d.spec); !byRole(d.spec) && a.available && sim.groupPosition(pod) < partition {
+		sim.violate("the rollout deletes group %d, below the partition %d", groupOf(pod), partition)
+	}
+	for _, r := range d.spec.Template.Roles {
+		isProtected := byRole(d.spec) && r.Name == originalLabel(pod, names.LabelRole) && sim.replicaPosition(pod) < protectedOrdinals(r.Partition)
+		if isProtected && a.replicas[id] != nil && a.replicas[id].available {
+			sim.violate("the rollout deletes role replica %s, below the partition %d", id, protectedOrdinals(r.Partition))
 		}
 	}
 }
@@ -265,82 +290,74 @@ func (sim *simulation) checkCreatePodGroup(pg action.Object) {
 	seen := slices.ContainsFunc(sim.manager.pass.snapshot.Pods, func(p *corev1.Pod) bool {
 		return originalLabel(p, names.LabelGroup) == pg.GetName() && p.DeletionTimestamp == nil
 	})
-	if living == 0 && going > 0 && !seen {
+	if !exceptStaleGroup.Applies(living == 0 && seen) && living == 0 && going > 0 {
 		sim.violate("PodGroup %s is created while the last Pods of its group terminate", pg.GetName())
 	}
 }
 
 // checkGroupBudget checks that the deletion of a group leaves as many available groups as the spec demands.
-// Groups that a fault made unavailable count as available, because the planner may not have observed the
-// fault.
-func (sim *simulation) checkGroupBudget(spec *workloadv1alpha1.ModelServingSpec, pod *corev1.Pod) {
+func (sim *simulation) checkGroupBudget(d decision, pod *corev1.Pod) {
 	g := groupOf(pod)
-	a := sim.groups[g]
-	if a == nil || !a.available {
+	servesWithout := func(gone func(*corev1.Pod) bool) bool {
+		return sim.capacityOf(sim.modelServing(), sim.ownedPods(), gone).serving[g] != ""
+	}
+	// A role that is scaled up from 0 is not in the baseline, yet the group does not serve without it.
+	if a := sim.groups[g]; a == nil || !a.available || !servesWithout(noPod) {
 		return
 	}
-	replicas, partition, maxUnavailable := budget(spec)
-	if !hasWantedRole(spec, sim.ownedPods(), g) {
-		return // A group that should have no Pods is available without them.
+	if exceptScaledToZero.Applies(!hasWantedRole(d.spec, sim.ownedPods(), g)) || isExempt(servesWithout, sim.budgetExceptions(d.pass)...) {
+		return
 	}
-	left, serving := 0, sim.liveCapacity().serving
+	left, serving, seen := 0, sim.liveCapacity().serving, sim.capacityOf(d.snapshot.ModelServing, d.snapshot.Pods, noPod).serving
 	for other, oa := range sim.groups {
-		if other != g && (oa.available || oa.partial || serving[other] != "" || oa.cause == "fault" || (oa.failed && oa.baseline == nil)) {
-			left++ // Before the failure, it may have been available while it was scaled down.
+		// Before the failure, a group without a baseline may have been available while it was scaled down.
+		hasFault := oa.cause == "fault" || oa.failed && oa.baseline == nil
+		switch {
+		case other == g:
+		case oa.available, oa.partial, serving[other] != "":
+			left++
+		case exceptUnseenFault.Applies(hasFault && (seen[other] != "" || oa.lostAt >= d.pass.version)):
+			left++
 		}
 	}
-	// An earlier pass, with another spec, may have decided the removal.
-	nowReplicas, _, nowUnavailable := budget(&sim.manager.pass.snapshot.ModelServing.Spec)
-	// A role that is scaled up from 0 is not in the baseline, yet the group does not serve without it.
-	_, serves := sim.capacityOf(sim.modelServing(), sim.ownedPods(), func(*corev1.Pod) bool { return false }).serving[g]
-	if least := min(replicas-maxUnavailable, nowReplicas-nowUnavailable); serves && left < least && !sim.hasFrozenEngine(sim.ownedPods(), g) {
+	replicas, _, maxUnavailable := budget(d.spec)
+	if left < replicas-maxUnavailable {
 		sim.violate("the rollout deletes group %d (Pod %s), which leaves %d groups, fewer than replicas %d - maxUnavailable %d",
 			g, pod.Name, left, replicas, maxUnavailable)
-	}
-	if sim.groupPosition(pod) < partition {
-		sim.violate("the rollout deletes group %d, below the partition %d", g, partition)
 	}
 }
 
 func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
-	spec := d.spec
 	a := sim.groups[groupOf(pod)]
 	role, id := originalLabel(pod, names.LabelRole), originalLabel(pod, names.LabelRoleID)
-	hangs := sim.isReplicaFrozen(d.snapshot.Pods, pod)
-	if a == nil || a.replicas[id] == nil || !a.replicas[id].available || hangs {
+	i := slices.IndexFunc(d.spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return r.Name == role })
+	if i < 0 || a == nil || a.replicas[id] == nil || !a.replicas[id].available {
 		return
 	}
-	for i := range spec.Template.Roles {
-		r := &spec.Template.Roles[i]
-		if r.Name != role {
-			continue
+	if sim.isOutsideBudget(d.pass, pod) || exceptStranded.Applies(sim.isStranded(d.snapshot, d.planned, pod)) {
+		return
+	}
+	r := &d.spec.Template.Roles[i]
+	replicas := int(ptr.Deref(r.Replicas, 1))
+	maxUnavailable := scaled(r.MaxUnavailable, replicas, false, 1)
+	if r.MaxSurge == nil {
+		maxUnavailable = max(1, maxUnavailable)
+	}
+	left := 0
+	for other, ra := range a.replicas {
+		wasSeen := d.availability[originalLabel(pod, names.LabelGroup)+"/"+other]
+		switch of, _, _ := strings.Cut(other, "-"); {
+		case other == id || of != role:
+		case ra.available, exceptUnseenFault.Applies(ra.cause == "fault" && (wasSeen || ra.lostAt >= d.pass.version)):
+			left++
+		// A replica can drain for so long that a later step strands the others. That step is checked against the budget for groups.
+		case exceptStrandedLater.Applies(ra.strandedBy != nil && ra.strandedBy != d.pass && wasSeen):
+			left++
 		}
-		replicas := int(ptr.Deref(r.Replicas, 1))
-		maxUnavailable := scaled(r.MaxUnavailable, replicas, false, 1)
-		if r.MaxSurge == nil {
-			maxUnavailable = max(1, maxUnavailable)
-		}
-		left := 0
-		for other, ra := range a.replicas {
-			of, _, _ := strings.Cut(other, "-")
-			// A replica can drain for so long that a later step strands the others. That step is checked against the budget for groups.
-			strandedLater := ra.strandedBy != nil && ra.strandedBy != d.pass && d.availability[originalLabel(pod, names.LabelGroup)+"/"+other]
-			if other != id && of == role && (ra.available || ra.cause == "fault" || strandedLater) {
-				left++
-			}
-		}
-		// Replicas without room are no part of the budget.
-		fit := replicas
-		if sim.gpus > 0 || isOverQuota(&d.snapshot.ModelServing.Status) {
-			fit = min(fit, sim.scheduledReplicas(d.snapshot.Pods, groupOf(pod))[role])
-		}
-		if left < fit-maxUnavailable && !sim.isStranded(d.snapshot, d.planned, pod) {
-			sim.violate("the rollout deletes role replica %s (Pod %s), which leaves %d, fewer than replicas %d - maxUnavailable %d",
-				id, pod.Name, left, replicas, maxUnavailable)
-		}
-		if p := protectedOrdinals(r.Partition); sim.replicaPosition(pod) < p {
-			sim.violate("the rollout deletes role replica %s, below the partition %d", id, p)
-		}
+	}
+	if left < sim.replicasThatFit(d.pass, groupOf(pod), role, replicas)-maxUnavailable {
+		sim.violate("the rollout deletes role replica %s (Pod %s), which leaves %d, fewer than replicas %d - maxUnavailable %d",
+			id, pod.Name, left, replicas, maxUnavailable)
 	}
 }
 
@@ -357,7 +374,8 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	spec := &sim.manager.pass.snapshot.ModelServing.Spec
 	if sim.gangWanted() && sim.manager.pass.snapshot.Gang.PodGroups {
 		pg := sim.stores[podGroups].objects[group]
-		if (pg == nil || !controlledBy(pg, sim.modelServing().UID)) && !sim.manager.pass.sawPodGroup(group) {
+		isMissing := pg == nil || !controlledBy(pg, sim.modelServing().UID)
+		if !exceptPodGroupLost.Applies(isMissing && sim.manager.pass.sawPodGroup(group)) && isMissing {
 			sim.violate("Pod %s is created without its PodGroup", pod.Name)
 		}
 	}
@@ -384,7 +402,8 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	}
 	rev := originalLabel(pod, names.LabelRevision)
 	_, partition, _ := budget(spec)
-	if !byRole(spec) && g < partition && sim.groupPosition(pod) == g && a.revision != rev && (a.revision != "" && !a.revisionUnknown || !sim.isExpectedRevision(group, rev)) {
+	isProtected, isUnknown := !byRole(spec) && g < partition && sim.groupPosition(pod) == g, a.revision == "" || a.revisionUnknown
+	if isProtected && !exceptRevisionUnknown.Applies(isUnknown && sim.isExpectedRevision(group, rev)) && a.revision != rev {
 		sim.violate("group %d, below the partition %d, changes from revision %s to %s", g, partition, a.revision, rev)
 	}
 	a.revision, a.revisionUnknown = rev, false

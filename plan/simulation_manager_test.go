@@ -54,6 +54,8 @@ type pass struct {
 	snapshot  state.Snapshot
 	plan      plan.Plan
 	startedAt time.Time
+	// version is the last resourceVersion of the cluster when the pass started.
+	version   int
 	phase     phase
 	next      int
 	sequences []*sequenceState
@@ -98,7 +100,7 @@ func (m *manager) startPass() {
 		return
 	}
 	m.passes++
-	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, observed: ms, createdPodGroups: map[string]bool{}, report: m.sim.gateway.report}
+	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, version: m.sim.lastVersion, observed: ms, createdPodGroups: map[string]bool{}, report: m.sim.gateway.report}
 	p.availability = m.sim.observeAvailability(p)
 	for _, pod := range p.snapshot.Pods {
 		if m.sim.getsRequests(pod) || getsPrompts(pod) {
@@ -166,6 +168,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	// The scripts let replicas move only during a hold. The other moves are in moves_test.go.
 	if len(ms.Status.FailedStarts) > 0 && m.sim.isHeld() {
 		maps.Copy(s.Nodes, m.sim.nodes)
+		m.sim.confirmCapacity(&s)
 	}
 	for _, name := range modelinfo.DrainingNodes(&ms.Status) {
 		if node := m.sim.nodes[name]; node != nil {

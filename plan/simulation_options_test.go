@@ -51,7 +51,8 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 			continue
 		}
 		for _, other := range sim.ownedPods() {
-			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) && !sim.stuckPods[other.UID] {
+			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) &&
+				!exceptStuckPod.Applies(sim.stuckPods[other.UID]) {
 				ids[unitOf(other)] = true
 			}
 		}
@@ -117,7 +118,7 @@ func (sim *simulation) checkCoordination(size map[string]int, skew int, depends 
 		sim.violate("the old replicas of a have lost the last old one of b")
 	}
 	for role, other := range map[string]string{"a": "b", "b": "a"} {
-		onlyRetains := depends && other == "b" && ready["b"] == size["b"]-1
+		onlyRetains := exceptRetainedReplica.Applies(depends && other == "b" && ready["b"] == size["b"]-1)
 		// Rounding up allows one replica more than the exact share.
 		if started := size[role] - old[role]; !onlyRetains && (started-1)*100*size[other] >= (100*ready[other]+skew*size[other])*size[role] {
 			sim.violate("%d replicas of %s have started, and only %d of %s are Ready", started, role, ready[other], other)

@@ -116,7 +116,7 @@ func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration,
 
 func noPod(*corev1.Pod) bool { return false }
 
-func countInSet(units map[member]bool, set int) (n int) {
+func countInSet[T any](units map[member]T, set int) (n int) {
 	for unit := range units {
 		if unit.set == set {
 			n++
@@ -138,32 +138,47 @@ func removalOf(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) workloa
 // checkBriefFailures checks that a rollout takes a unit whose probes have only just failed as it would take one that
 // serves: if enough others have served for minReadySeconds.
 func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
-	// Replicas without room are no part of a role's budget. checkRoleBudget counts those.
-	mayLackRoom := pool.role != "" && sim.hasLackedRoom
-	if len(sim.probeFailures) == 0 || mayLackRoom || podsWanted(&p.snapshot.ModelServing.Spec) == 0 {
+	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
+	if !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return stops(pod) && !p.wasStopping(pod) }) {
 		return
 	}
-	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
-	isUnprotected := func(pod *corev1.Pod) bool {
-		reason := removalOf(&p.plan.Status, pod).Reason
-		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod) || sim.unblocksRollout(p, pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
-	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	before, after := sim.workingUnits(p, pool, healed, isUnprotected), sim.workingUnits(p, pool, healed, stops)
-	stable := sim.stableUnits(p, pool, 0, stops)
-	for unit := range before {
-		if left := countInSet(stable, unit.set); !after[unit] && left < pool.wanted-pool.unavailable {
+	workingWithout := func(gone func(*corev1.Pod) bool) map[member]bool {
+		return sim.workingUnits(p, pool, healed, func(pod *corev1.Pod) bool {
+			reason := removalOf(&p.plan.Status, pod).Reason
+			return reason != "" && reason != "Rollout" || gone(pod)
+		})
+	}
+	exempt := append(sim.budgetExceptions(p), podException{exceptUpdating, p.isUpdating}, podException{exceptStranded, sim.strandedIn(p, pool)})
+	after, stable := workingWithout(stops), sim.stableUnits(p, pool, 0, stops)
+	for unit := range workingWithout(noPod) {
+		if after[unit] || isExempt(func(gone func(*corev1.Pod) bool) bool { return workingWithout(gone)[unit] }, exempt...) {
+			continue
+		}
+		wanted := pool.wanted
+		if pool.role != "" {
+			wanted = sim.replicasThatFit(p, unit.set, pool.role, wanted)
+		} else if exceptScaledToZero.Applies(!hasWantedRole(&p.snapshot.ModelServing.Spec, p.snapshot.Pods, unit.ordinal)) {
+			continue
+		}
+		if left := countInSet(stable, unit.set); left < wanted-pool.unavailable {
 			sim.violate("moment taken for a state: the rollout stops unit %v of pool %q, and leaves %d of %d with maxUnavailable %d",
-				unit, pool.role, left, pool.wanted, pool.unavailable)
+				unit, pool.role, left, wanted, pool.unavailable)
 		}
 	}
 }
 
-// hasNoGrace reports whether more than a probe has failed in the group of a Pod, or no pass has seen the Pod Ready since
-// its in-place update.
-func (sim *simulation) hasNoGrace(p *pass, pod *corev1.Pod) bool {
-	hasFailed := hasRestarted(p.snapshot.Pods, groupOf(pod)) || sim.hasFrozenEngine(p.snapshot.Pods, groupOf(pod))
-	return hasFailed || updateOf(&p.snapshot.ModelServing.Status, pod) != nil
+// strandedIn returns a test for the replicas of a pool that have no partner after a pass.
+func (sim *simulation) strandedIn(p *pass, pool unitPool) func(*corev1.Pod) bool {
+	return func(pod *corev1.Pod) bool { return pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod) }
+}
+
+// scaleDownExceptions returns the exceptions for Pods that a scale-down may remove first, although they are Ready.
+func (sim *simulation) scaleDownExceptions(p *pass, pool unitPool) []podException {
+	isUnresponsive := func(pod *corev1.Pod) bool {
+		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
+	}
+	return []podException{{exceptUnresponsive, isUnresponsive}, {exceptUnpaired, sim.strandedIn(p, pool)}}
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
@@ -177,20 +192,22 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	if wantsNoUnit || !slices.ContainsFunc(p.snapshot.Pods, isScaledDown) {
 		return
 	}
-	check := func(what string, before, after map[member]bool) {
-		for unit := range before {
-			if left := countInSet(after, unit.set); !after[unit] && left < pool.wanted {
+	check := func(what string, without func(gone func(*corev1.Pod) bool) map[member]bool, after map[member]bool, exempt []podException) {
+		for unit := range without(noPod) {
+			if after[unit] || isExempt(func(gone func(*corev1.Pod) bool) bool { return without(gone)[unit] }, exempt...) {
+				continue
+			}
+			if left := countInSet(after, unit.set); left < pool.wanted {
 				sim.violate("wrong order: scaling down deletes the %s unit %v of pool %q, and keeps only %d such", what, unit, pool.role, left)
 			}
 		}
 	}
-	isUnresponsive := func(pod *corev1.Pod) bool {
-		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
-	}
-	check("stable", sim.stableUnits(p, pool, time.Second, isUnresponsive), sim.stableUnits(p, pool, 0, isScaledDown))
-	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	hasNoGrace := func(pod *corev1.Pod) bool { return sim.hasNoGrace(p, pod) || isUnresponsive(pod) }
-	check("loaded", sim.workingUnits(p, pool, healed, hasNoGrace), sim.workingUnits(p, pool, healed, isScaledDown))
+	healed, exempt := sim.withoutBriefFailures(p.snapshot.Pods), sim.scaleDownExceptions(p, pool)
+	stable := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.stableUnits(p, pool, time.Second, gone) }
+	loaded := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.workingUnits(p, pool, healed, gone) }
+	isUnhealthy := func(pod *corev1.Pod) bool { return p.hasCrashedUnit(pod) || p.isUpdating(pod) }
+	check("stable", stable, sim.stableUnits(p, pool, 0, isScaledDown), exempt)
+	check("loaded", loaded, loaded(isScaledDown), append(exempt, podException{exceptUnhealthy, isUnhealthy}))
 }
 
 // checkProof checks that a version which has never served for minReadySeconds stays within maxUnavailable + maxSurge, once

@@ -38,9 +38,9 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		}
 		return d.reason
 	}
-	without := func(reasons ...string) capacity {
+	without := func(gone func(*corev1.Pod) bool, reasons ...string) capacity {
 		return sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
-			return isRemoving(&ms.Status, pod) || slices.Contains(reasons, reasonFor(pod))
+			return isRemoving(&ms.Status, pod) || slices.Contains(reasons, reasonFor(pod)) || gone(pod)
 		})
 	}
 	isUseless := func(pod *corev1.Pod) bool {
@@ -51,13 +51,16 @@ func (sim *simulation) checkDisruptions(p *pass) {
 
 	removed := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	// What has failed is deleted whatever the budget is, and a rollout can take the place of that recovery.
-	before, after := without("ScaleDown", "Recovery", "ReplacePod"), sim.capacityOf(ms, p.snapshot.Pods, removed)
+	forced := []string{"ScaleDown", "Recovery", "ReplacePod"}
+	before, after := without(noPod, forced...), sim.capacityOf(ms, p.snapshot.Pods, removed)
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
-		unblocks := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == g && removed(pod) && sim.unblocksRollout(p, pod) })
-		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g) || unblocks
-		if !sim.isPositionServed(g, after) && !hasFailed && len(left.serving) < replicas-maxUnavailable && hasWantedRole(&ms.Spec, p.snapshot.Pods, g) {
+		servesWithout := func(gone func(*corev1.Pod) bool) bool { return without(gone, forced...).serving[g] != "" }
+		if sim.isPositionServed(g, after) || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
+			continue
+		}
+		if !isExempt(servesWithout, sim.budgetExceptions(p)...) && len(left.serving) < replicas-maxUnavailable {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
 	}
@@ -83,13 +86,6 @@ func (sim *simulation) isPositionServed(group int, c capacity) bool {
 	return false
 }
 
-// hasRestarted reports whether a container of a group has restarted. It may be Ready again, and still count as failed.
-func hasRestarted(all []*corev1.Pod, group int) bool {
-	return slices.ContainsFunc(all, func(p *corev1.Pod) bool {
-		return groupOf(p) == group && slices.ContainsFunc(p.Status.ContainerStatuses, hasCrashed)
-	})
-}
-
 // checkScaleDown checks that scaling down keeps what works. A server that does not answer is Ready, but does not work.
 func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	ms := p.snapshot.ModelServing
@@ -106,10 +102,15 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 			sim.violate("scaling down leaves group %d without a pair", g)
 		}
 		for role, n := range roles {
-			isStranded := func(pod *corev1.Pod) bool {
-				return groupOf(pod) == g && originalLabel(pod, names.LabelRole) == role && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
+			if after.whole[g][role] == n {
+				continue
 			}
-			if after.whole[g][role] < min(n, sim.replicasOf(ms, role)) && !slices.ContainsFunc(before.entries, isStranded) {
+			for _, pod := range before.entries {
+				if groupOf(pod) == g && originalLabel(pod, names.LabelRole) == role && exceptUnpaired.Applies(sim.isStranded(&p.snapshot, &p.plan.Status, pod)) {
+					n--
+				}
+			}
+			if after.whole[g][role] < min(n, sim.replicasOf(ms, role)) {
 				sim.violate("scaling down role %s of group %d keeps %d of %d whole replicas", role, g, after.whole[g][role], n)
 			}
 		}
@@ -149,9 +150,8 @@ func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 	provesNothing := func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) || p.failsRequests(pod) }
 	serving := sim.capacityOf(ms, sim.withoutBriefFailures(p.snapshot.Pods), provesNothing).serving
 	proven := slices.Collect(maps.Values(serving))
-	// There is nothing to fall back on if the revisions that serve are lost.
 	known := slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return slices.Contains(proven, hashOf(r.Name)) })
-	if known && !slices.Contains(proven, hash) {
+	if len(proven) > 0 && !exceptFallbackLost.Applies(!known) && !slices.Contains(proven, hash) {
 		sim.violate("unproven revision %s reaches more than %d groups with Pod %s", hash, most, pod.Name)
 	}
 }
@@ -182,10 +182,16 @@ func (sim *simulation) checkGangMinimum(old, updated *schedulingv1beta1.PodGroup
 // drainTime is how long the requests of the simulation take: the default of gatewayRef.drainSeconds.
 const drainTime = 30 * time.Second
 
-// checkDrain checks that a deletion cuts no request. It leaves out groups with a fault, whose requests may be lost anyway.
+// isBroken reports whether the role replica of a Pod has a fault, or a pass may believe so.
+func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
+	r := sim.groups[groupOf(pod)].replicas[originalLabel(pod, names.LabelRoleID)]
+	return exceptBrokenReplica.Applies(r != nil && r.failed || sim.isReplicaFrozen(p.snapshot.Pods, pod))
+}
+
+// checkDrain checks that a deletion cuts no request.
 func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) {
 	ms := sim.manager.pass.snapshot.ModelServing
-	if sim.groups[groupOf(pod)].failed || !d.availability[unitOf(pod)] {
+	if !d.availability[unitOf(pod)] || sim.isBroken(d.pass, pod) {
 		return
 	}
 	sim.checkHandOvers(pod, a)
@@ -199,7 +205,8 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 		behind := !isEntry(pod) && isEntry(entry) && unitOf(entry) == unitOf(pod) ||
 			isEntry(pod) && isFront(ms, entry) && groupOf(entry) == groupOf(pod) && isRemoving(&sim.modelServing().Status, entry) &&
 				originalLabel(pod, names.LabelRole) != originalLabel(entry, names.LabelRole)
-		if behind && d.availability[unitOf(entry)] && sim.hasBeenReady[entry.UID] && (entry.DeletionTimestamp == nil || sim.now.Before(entry.DeletionTimestamp.Time)) {
+		runs := sim.hasBeenReady[entry.UID] && (entry.DeletionTimestamp == nil || sim.now.Before(entry.DeletionTimestamp.Time))
+		if behind && runs && d.availability[unitOf(entry)] && !sim.isBroken(d.pass, entry) {
 			sim.violate("drain order: Pod %s is deleted (%s) while entry Pod %s runs", pod.Name, a.Reason, entry.Name)
 		}
 	}
@@ -238,18 +245,33 @@ func (sim *simulation) checkAtRest() {
 	sim.checkPrefillAtRest()
 	sim.checkStandbyAtRest()
 	sim.checkNamesAtRest()
-	if sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout)) {
-		return // The counts follow when the scale-down has chosen its units.
+	if exceptSurveyPending.Applies(sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout))) {
+		return
 	}
 	if reached := sim.reachedGroups(c); int(ms.Status.ServingReplicas) != reached {
 		sim.violate("status.servingReplicas is %d, but %d groups serve", ms.Status.ServingReplicas, reached)
 	}
 	for g := range c.serving {
 		first := ms.Spec.Template.Roles[0]
-		if n := c.whole[g][first.Name]; counted[g] > 1 || counted[g] == 0 && n > 0 && n == int(*first.Replicas) && (first.MaxSurge == nil || len(ms.Status.Groups) == 0) {
+		n := c.whole[g][first.Name]
+		mustCount := n > 0 && n == int(*first.Replicas) && !exceptRoleSurge.Applies(surgeOf(&ms.Status, g, first.Name) > 0)
+		if counted[g] > 1 || counted[g] == 0 && mustCount {
 			sim.violate("an autoscaler counts group %d %d times", g, counted[g])
 		}
 	}
+}
+
+// surgeOf returns the surge of a role in a group or, for the role "", the surge of groups.
+func surgeOf(st *workloadv1alpha1.ModelServingStatus, group int, role string) int32 {
+	if role == "" {
+		return st.SurgeReplicas
+	}
+	for _, g := range st.Groups {
+		if g.Name == names.Group(modelServingName, group) {
+			return g.SurgeReplicas[role]
+		}
+	}
+	return 0
 }
 
 func (sim *simulation) isEvicted(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
@@ -280,13 +302,16 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 	before, after := serving(s.Pods, nil), serving(s.Pods, pod)
 	healed := sim.withoutBriefFailures(s.Pods)
 	loaded := serving(healed, nil)
-	stopsLoaded := len(serving(healed, pod)) < len(loaded) && !hasRestarted(s.Pods, groupOf(pod)) && len(ms.Status.Recoveries)+len(ms.Status.InPlaceUpdates) == 0
+	stopsLoaded := len(serving(healed, pod)) < len(loaded)
+	seen := &pass{snapshot: s, startedAt: sim.now}
+	sound := slices.DeleteFunc(slices.Clone(healed), func(p *corev1.Pod) bool { return seen.hasCrashedUnit(p) || seen.isUpdating(p) })
+	hasFailed := stopsLoaded && exceptEvictsFailed.Applies(serving(sound, nil)[groupOf(pod)] == "")
 	switch {
 	case !verdict.Allowed && loaded[groupOf(pod)] == "":
 		sim.violate("eviction refused: %s, but the group of Pod %s does not serve", verdict.Reason, pod.Name)
-	case verdict.Allowed && len(after) < min(len(before), minimum) && (verdict.Spends || !sim.groups[groupOf(pod)].failed && !isRemoving(&ms.Status, pod)):
+	case verdict.Allowed && len(after) < min(len(before), minimum) && (verdict.Spends || !hasFailed && !isRemoving(&ms.Status, pod)):
 		sim.violate("eviction admitted: Pod %s leaves %d serving groups, fewer than %d", pod.Name, len(after), minimum)
-	case verdict.Allowed && stopsLoaded && len(after) < minimum && !isRemoving(&ms.Status, pod):
+	case verdict.Allowed && stopsLoaded && !hasFailed && len(after) < minimum && !isRemoving(&ms.Status, pod):
 		sim.violate("eviction admitted: the group of Pod %s has only just failed a probe, and %d others serve", pod.Name, len(after))
 	case verdict.Spends:
 		sim.recordEviction(pod)
@@ -308,34 +333,66 @@ func (sim *simulation) checkProgress() {
 	for _, r := range ms.Spec.Template.Roles {
 		size += int(*r.Replicas) * int(1+r.WorkerReplicas)
 	}
-	if size == 0 || isPaused(&ms.Spec) || hasPartition(&ms.Spec) || byRole(&ms.Spec) {
+	if size == 0 {
 		return
 	}
-	update, outdated, partial := sim.updateHash(), 0, 0
+	update, outdated, partial, protected := sim.updateHash(), 0, 0, 0
+	waitsIn := func(g int) func(*corev1.Pod) bool {
+		return func(p *corev1.Pod) bool { return groupOf(p) == g && p.Spec.NodeName == "" }
+	}
 	for g, group := range sim.podsByReplica() {
-		if sim.newest(group) != update {
-			outdated += min(1, len(sim.scheduledReplicas(sim.ownedPods(), g)))
-			continue
-		}
 		ready := 0
 		for _, r := range group {
 			if sim.available(r) {
 				ready += len(r.pods)
 			}
 		}
-		if ready < size {
+		isUpdated := sim.newest(group) == update
+		if byRole(&ms.Spec) {
+			isUpdated = sim.hasAllRolesUpdated(ms, group)
+		}
+		switch {
+		case isUpdated && ready < size:
 			partial++
 			if size-ready <= free {
 				sim.violate("no progress: group %d lacks %d Pods, and %d GPUs are free", g, size-ready, free)
 			}
+		case isUpdated:
+		case exceptProtectedGroup.Applies(sim.isProtected(g)):
+			protected++
+		case byRole(&ms.Spec) && exceptRoleRollout.Applies(ready < size || slices.ContainsFunc(sim.ownedPods(), waitsIn(g))):
+			partial++
+		default:
+			outdated += min(1, len(sim.scheduledReplicas(sim.ownedPods(), g)))
 		}
 	}
 	switch {
-	case len(c.serving) == 0 && replicas > 0 && size <= free:
+	case len(c.serving) == 0 && replicas > protected && size <= free:
 		sim.violate("no progress: no group serves, but one of %d Pods fits on the %d free GPUs", size, free)
 	case outdated > 0 && len(c.serving) == 0:
 		sim.violate("no progress: the model is down, and the rollout keeps %d outdated groups", outdated)
 	case outdated > 0 && partial == 0 && len(c.serving) > replicas-maxUnavailable:
 		sim.violate("no progress: %d groups are outdated, although %d serve", outdated, len(c.serving))
 	}
+}
+
+// isProtected reports whether a pause or a partition may keep a group, or some of its replicas, outdated.
+func (sim *simulation) isProtected(g int) bool {
+	spec := &sim.modelServing().Spec
+	if byRole(spec) || isShare(groupPartition(spec)) {
+		return isPaused(spec) || hasPartition(spec) // The planner chooses the groups that a percentage protects.
+	}
+	return isPaused(spec) || sim.positionOf(g, "", g) < protectedOrdinals(groupPartition(spec))
+}
+
+// hasAllRolesUpdated reports whether a group has exactly the roles of the spec, each with its current template.
+func (sim *simulation) hasAllRolesUpdated(ms *workloadv1alpha1.ModelServing, group map[string]*roleReplicaPods) bool {
+	present := map[string]bool{}
+	for _, r := range group {
+		present[r.role] = true
+		if originalLabel(r.pods[0], names.LabelRoleTemplateHash) != sim.roleHashes(ms)[r.role] {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return *r.Replicas > 0 && !present[r.Name] })
 }

@@ -55,7 +55,13 @@ func (sim *simulation) runUnderQuota() {
 func (sim *simulation) checkQuota() {
 	ms := sim.modelServing()
 	wanted := sim.revision(sim.updateHash())
-	if wanted == nil || sim.gpus > 0 || ptr.Deref(ms.Spec.Replicas, 1) == 0 || hasPartition(&ms.Spec) {
+	if wanted == nil || ptr.Deref(ms.Spec.Replicas, 1) == 0 || exceptQuotaAndGPUs.Applies(sim.gpus > 0) {
+		return
+	}
+	isOlder := func(current string) bool { return current != "" && current != ms.Status.UpdateRevision }
+	keepsOlder := isOlder(ms.Status.CurrentRevision) ||
+		slices.ContainsFunc(ms.Status.Roles, func(r workloadv1alpha1.RoleStatus) bool { return isOlder(r.CurrentRevision) })
+	if exceptQuotaInPartition.Applies(hasPartition(&ms.Spec) && keepsOlder) {
 		return
 	}
 	t, err := revision.Decode(wanted)
@@ -70,26 +76,27 @@ func (sim *simulation) checkQuota() {
 	if size == 0 {
 		return
 	}
+	isOutdated := func(p *corev1.Pod) bool { return p.Labels[names.LabelRevision] != wanted.Labels[names.LabelRevision] }
+	if exceptQuotaInRollout.Applies(slices.ContainsFunc(sim.ownedPods(), isOutdated)) {
+		return
+	}
 	ofGroup := map[int][]*corev1.Pod{}
 	for _, p := range sim.ownedPods() {
-		if p.Labels[names.LabelRevision] != wanted.Labels[names.LabelRevision] {
-			return // During a rollout, groups can have different sizes.
-		}
 		ofGroup[groupOf(p)] = append(ofGroup[groupOf(p)], p)
 	}
-	complete, partial := 0, 0
+	complete, partial, kept := 0, 0, 0
 	for _, g := range slices.Sorted(maps.Keys(ofGroup)) {
 		all := ofGroup[g]
 		switch {
 		case len(all) >= size && !slices.ContainsFunc(all, func(p *corev1.Pod) bool { return !isReady(p) }):
 			complete++
-		case slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.hasBeenReady[p.UID] || p.DeletionTimestamp != nil }):
-			return // It has been Ready and keeps its quota.
+		case exceptQuotaKept.Applies(slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.hasBeenReady[p.UID] || p.DeletionTimestamp != nil })):
+			kept++
 		default:
 			partial++
 		}
 	}
-	if fit := min(int(ptr.Deref(ms.Spec.Replicas, 1)), sim.quota/size); partial > 1 || complete < fit {
+	if fit := min(int(ptr.Deref(ms.Spec.Replicas, 1)), sim.quota/size); partial > 1 || complete+kept < fit {
 		sim.violate("with a quota of %d Pods %d groups of %d Pods are complete and %d are not; %d fit: %v", sim.quota, complete, size, partial, fit, sizes(ofGroup))
 	}
 }

@@ -28,6 +28,8 @@ type groupRecord struct {
 	wasUnavailable bool
 	// cause is why the group is unavailable: "fault", "user" or "gangway"; "" while it is available.
 	cause string
+	// lostAt is the last resourceVersion of the cluster when the group became unavailable.
+	lostAt int
 	// lastPodGroup is the UID of the PodGroup of Pods that the status contains as removed.
 	lastPodGroup types.UID
 	// revision is that of the Pods that were created last.
@@ -51,6 +53,9 @@ type replicaRecord struct {
 	available      bool
 	cause          string
 	wasUnavailable bool
+	lostAt         int
+	// failed: one of its Pods had a fault, and the replica has not been available since.
+	failed bool
 	// strandedBy is the pass that decided its last deletion, if the replica had no partner left at that point.
 	strandedBy *pass
 }
@@ -126,7 +131,11 @@ func (sim *simulation) updateRecords(cause string) {
 func (sim *simulation) markFailed(pod *corev1.Pod) {
 	if a := sim.groups[groupOf(pod)]; a != nil {
 		a.failed = true
+		if r := a.replicas[originalLabel(pod, names.LabelRoleID)]; r != nil {
+			r.failed = true
+		}
 	}
+	sim.failures.roles[originalLabel(pod, names.LabelRole)] = true
 }
 
 // attributeTo returns the cause of an unavailability. If Gangway deleted a unit that was already
@@ -157,17 +166,17 @@ func (sim *simulation) updateRecord(g int, a *groupRecord, replicas map[string]*
 		now := sim.available(r)
 		switch {
 		case now:
-			ra.cause = ""
+			ra.cause, ra.failed = "", false
 			readyOf[r.role]++
 		case ra.available:
-			ra.cause = attributeTo(cause, ra.wasUnavailable)
+			ra.cause, ra.lostAt = attributeTo(cause, ra.wasUnavailable), sim.lastVersion
 		}
 		ra.available = now
 	}
 	for id, ra := range a.replicas {
 		if replicas[id] == nil {
 			if ra.available {
-				ra.cause = attributeTo(cause, ra.wasUnavailable)
+				ra.cause, ra.lostAt = attributeTo(cause, ra.wasUnavailable), sim.lastVersion
 			}
 			ra.available = false
 		}
@@ -188,7 +197,7 @@ func (sim *simulation) updateRecord(g int, a *groupRecord, replicas map[string]*
 	case now:
 		a.cause = ""
 	case a.available:
-		a.cause = attributeTo(cause, a.wasUnavailable)
+		a.cause, a.lostAt = attributeTo(cause, a.wasUnavailable), sim.lastVersion
 	}
 	a.available = now
 	a.partial = len(replicas) > 0 && sim.isServing(ms, nil, hash, readyOf)

@@ -20,12 +20,19 @@ type failures struct {
 	// recreated are the units whose Pods were all deleted and created again. The planner may observe the
 	// deletion until a pass observes the new Pods.
 	recreated map[string]bool
+	// excused are the Pods whose deletion needs no recovery. The status forgets the removal of a Pod that cannot terminate.
+	excused map[types.UID]bool
+	// roles are the roles of which some Pod has had a fault.
+	roles map[string]bool
 	// toReplace maps the UIDs of Pods that a recovery must delete to the reason.
 	toReplace map[types.UID]string
 }
 
 func newFailures() failures {
-	return failures{units: map[string]bool{}, recreated: map[string]bool{}, toReplace: map[types.UID]string{}}
+	return failures{
+		units: map[string]bool{}, recreated: map[string]bool{}, excused: map[types.UID]bool{}, roles: map[string]bool{},
+		toReplace: map[types.UID]string{},
+	}
 }
 
 // unitOf returns the role replica of a Pod, as "group/id".
@@ -54,13 +61,22 @@ func (sim *simulation) observeFailures(p *pass) {
 			}
 		}
 	}
+	for _, pod := range p.snapshot.Pods {
+		// A hold can cancel the removal of a Pod that is not terminating yet.
+		sim.failures.excused[pod.UID] = isRemoving(&p.observed.Status, pod) || pod.DeletionTimestamp != nil && sim.failures.excused[pod.UID]
+	}
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
 		return // The pass may fail to record what it has seen.
 	}
 	for _, failed := range p.snapshot.Pods {
 		deleted := failed.DeletionTimestamp != nil
-		if (!deleted && failed.Status.Phase != corev1.PodFailed) || isRemoving(&ms.Status, failed) || isRemoving(&p.plan.Status, failed) {
+		isIntended := isRemoving(&ms.Status, failed) || isRemoving(&p.plan.Status, failed) || deleted && sim.failures.excused[failed.UID]
+		if (!deleted && failed.Status.Phase != corev1.PodFailed) || isIntended {
 			continue // Gangway is deleting it, or the role replica is not wanted any more.
+		}
+		if exceptHiddenBySurge.Applies(p.isHiddenBySurge(failed)) {
+			sim.failures.excused[failed.UID] = true
+			continue
 		}
 		for _, pod := range p.snapshot.Pods {
 			sameGroup := originalLabel(pod, names.LabelGroup) == originalLabel(failed, names.LabelGroup)
@@ -72,6 +88,17 @@ func (sim *simulation) observeFailures(p *pass) {
 			}
 		}
 	}
+}
+
+// isHiddenBySurge reports whether a pass cannot tell who deleted a Pod. Once the Pod is stuck, only the number of complete replicas
+// shows that, and a surge makes up for the loss. Gangway then replaces just the Pod's role replica.
+func (p *pass) isHiddenBySurge(pod *corev1.Pod) bool {
+	st := &p.snapshot.ModelServing.Status
+	hasSurge := func(g workloadv1alpha1.GroupStatus) bool {
+		return g.SurgeReplicas[originalLabel(pod, names.LabelRole)] > 0
+	}
+	isStuck := pod.DeletionTimestamp != nil && p.startedAt.Sub(pod.DeletionTimestamp.Time) >= stopTime
+	return isStuck && (st.SurgeReplicas > 0 || slices.ContainsFunc(st.Groups, hasSurge))
 }
 
 // isWhole reports whether the entry and all workers of a role replica exist.
@@ -112,21 +139,22 @@ func (sim *simulation) isRecoveryJustified(p *pass, pod *corev1.Pod) bool {
 	moves := func(r workloadv1alpha1.FailedStartsStatus) bool {
 		return r.Group+"/"+r.RoleID == unitOf(pod) && r.State == workloadv1alpha1.ReasonMoving
 	}
-	if slices.ContainsFunc(p.plan.Status.FailedStarts, moves) && hasRestarted(p.snapshot.Pods, groupOf(pod)) {
+	if exceptMove.Applies(slices.ContainsFunc(p.plan.Status.FailedStarts, moves) && p.hasCrashedUnit(pod)) {
 		return true
 	}
 	group, wholeGroup := originalLabel(pod, names.LabelGroup), false
 	for _, r := range p.plan.Status.Removals {
 		wholeGroup = wholeGroup || (r.Group == group && r.RoleID == "")
 	}
-	for _, r := range p.snapshot.ModelServing.Status.Recoveries {
-		if wholeGroup && r.Group == group && r.ProgressingSince != nil {
-			return true // The group was not available in time after that recovery.
-		}
-	}
-	if sim.failures.units[unitOf(pod)] || (wholeGroup && sim.failures.units[group]) {
-		return true
-	}
+	hasFailed := sim.failures.units[unitOf(pod)] || (wholeGroup && sim.failures.units[group])
+	isRecovering := func(r workloadv1alpha1.RecoveryStatus) bool { return r.Group == group && r.ProgressingSince != nil }
+	return exceptEscalation.Applies(!hasFailed && wholeGroup && slices.ContainsFunc(p.snapshot.ModelServing.Status.Recoveries, isRecovering)) ||
+		exceptLookalike.Applies(!hasFailed && sim.looksLikeFailedReplica(p, pod, wholeGroup)) || hasFailed
+}
+
+// looksLikeFailedReplica reports whether the role replica of a Pod or, with wholeGroup, another one of its group could be mistaken for
+// a replica that has failed.
+func (sim *simulation) looksLikeFailedReplica(p *pass, pod *corev1.Pod, wholeGroup bool) bool {
 	// When several replicas of a role lack Pods, the planner cannot know which of them lost one unobserved. It
 	// must choose one that looks as if it had been complete.
 	observed := sim.byReplica(p.snapshot.Pods)

@@ -139,16 +139,20 @@ func (sim *simulation) drainBegan(p *corev1.Pod) time.Time {
 func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 	g, p := &sim.gateway, sim.manager.pass
 	ms := p.snapshot.ModelServing
-	if p.report == nil || reason == "Recovery" {
+	if p.report == nil || exceptRecovery.Applies(reason == "Recovery") {
 		return
 	}
 	for _, entry := range sim.ownedPods() {
-		isBehind := groupOf(entry) == groupOf(pod) && isFront(ms, entry) && originalLabel(entry, names.LabelRole) != originalLabel(pod, names.LabelRole)
+		// A worker stops after its own entry, and no request reaches it then.
+		isBehind := isEntry(pod) && groupOf(entry) == groupOf(pod) && isFront(ms, entry) && originalLabel(entry, names.LabelRole) != originalLabel(pod, names.LabelRole)
 		passes := unitOf(entry) == unitOf(pod) || isBehind && isStopping(&p.plan.Status, entry)
 		since := sim.drainBegan(entry)
 		isHeard := sim.now.Sub(since) <= shortGap || sim.now.Sub(p.report.Time) <= shortGap
-		isOwed := isReady(entry) && isHeard && sim.now.Sub(since) < maxDrainTime
-		if passes && isOwed && sim.now.Before(g.streams[entry.UID]) {
+		if !passes || !isReady(entry) || sim.isBroken(p, entry) {
+			continue
+		}
+		isOwed := !exceptSilentGateway.Applies(!isHeard) && !exceptDrainLimit.Applies(sim.now.Sub(since) >= maxDrainTime)
+		if isOwed && sim.now.Before(g.streams[entry.UID]) {
 			sim.violate("requests cut: Pod %s is stopped (%s) while %s has an open one", pod.Name, reason, entry.Name)
 		}
 	}
@@ -158,7 +162,8 @@ func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 func (sim *simulation) checkHook(pod *corev1.Pod, a action.Action) {
 	p := sim.manager.pass
 	_, isReported := p.report.Left(pod)
-	isOwed := isReported && a.Reason != "Recovery" && isFront(p.snapshot.ModelServing, pod) && sim.now.Sub(sim.drainBegan(pod)) < maxDrainTime
+	isOwed := isReported && isFront(p.snapshot.ModelServing, pod) && !exceptRecovery.Applies(a.Reason == "Recovery") &&
+		!exceptDrainLimit.Applies(sim.now.Sub(sim.drainBegan(pod)) >= maxDrainTime)
 	if isOwed && a.GracePeriodSeconds != 0 {
 		sim.violate("hook cut: Pod %s is deleted (%s) with %d s", pod.Name, a.Reason, a.GracePeriodSeconds)
 	}

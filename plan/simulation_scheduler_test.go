@@ -7,8 +7,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	estimate "github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // With the step "gpus N", each Pod needs one of N GPUs, and holds it until it no longer exists. The scheduler places
@@ -107,4 +110,21 @@ func (sim *simulation) scheduledReplicas(all []*corev1.Pod, group int) map[strin
 		}
 	}
 	return scheduled
+}
+
+// confirmCapacity does what controllers/gather does before a move. Every node has capacity, because the simulation limits only the
+// total number of GPUs.
+func (sim *simulation) confirmCapacity(s *state.Snapshot) {
+	read := func() (estimate.View, error) {
+		var nodes []corev1.Node
+		for _, name := range slices.Sorted(maps.Keys(sim.nodes)) {
+			node := *sim.nodes[name]
+			node.Status.Allocatable = nodeWithGPUs(name, "0").Status.Allocatable
+			nodes = append(nodes, node)
+		}
+		return estimate.View{Cluster: estimate.New(nodes, nil)}, nil
+	}
+	if err := moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, read); err != nil {
+		sim.violate("%v", err)
+	}
 }

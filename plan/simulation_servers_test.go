@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -158,17 +159,17 @@ func (sim *simulation) checkNamesAtRest() {
 	for _, p := range sim.ownedPods() {
 		name := flagOf(p, "--served-model-name")
 		served[name] = true
-		if name != "" && sim.getsRequests(p) && !sim.isRouted(name) && sim.routedSince[p.UID] {
+		if name != "" && sim.getsRequests(p) && !exceptNameNeverRouted.Applies(!sim.routedSince[p.UID]) && !sim.isRouted(name) {
 			sim.violate("name lost: Pod %s counts as serving, and the HTTPRoute no longer has its name %q", p.Name, name)
 		}
 	}
 	ms := sim.modelServing()
-	if sim.isHeld() && len(served) == 0 {
+	if exceptHeldAtZero.Applies(sim.isHeld() && len(served) == 0) {
 		return // The model comes back with its old version, and needs the old name then.
 	}
 	for _, name := range servedNames {
 		isWanted := ms.Spec.GatewayRef.Models == nil || slices.Contains(*ms.Spec.GatewayRef.Models, name)
-		if sim.isRouted(name) && !isWanted && !served[name] && sim.volume.has(ms.Spec.Weights) {
+		if !isWanted && !served[name] && !exceptNameAwaitsWeights.Applies(!sim.volume.has(ms.Spec.Weights)) && sim.isRouted(name) {
 			sim.violate("name kept: the HTTPRoute has %q, which no Pod serves", name)
 		}
 	}
@@ -189,7 +190,7 @@ func (sim *simulation) recordNames() {
 // rollout takes no more working servers from a group that goes on serving than their role allows.
 func (sim *simulation) checkAnswers(p *pass) {
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
-	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation || p.report != nil {
+	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
 		return
 	}
 	after := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isStopping(planned, pod) })
@@ -200,7 +201,7 @@ func (sim *simulation) checkAnswers(p *pass) {
 		if int(planned.ServingReplicas) > len(sim.capacityOf(ms, p.snapshot.Pods, noPod).serving) {
 			sim.violate("no pair: status.servingReplicas is %d, and fewer groups can answer", planned.ServingReplicas)
 		}
-		if after.serving[g] != "" && !hasRestarted(p.snapshot.Pods, g) && !sim.hasLackedRoom && countWeights(p.snapshot.Pods, g) < 3 {
+		if after.serving[g] != "" {
 			sim.checkPairedBudget(p, g, after)
 		}
 	}
@@ -220,10 +221,12 @@ func countWeights(all []*corev1.Pod, group int) int {
 
 func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 	ms := p.snapshot.ModelServing
-	before := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
-		reason := removalOf(&p.plan.Status, pod).Reason
-		return isStopping(&ms.Status, pod) || reason != "" && reason != "Rollout"
-	})
+	before := func(gone func(*corev1.Pod) bool) capacity {
+		return sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
+			reason := removalOf(&p.plan.Status, pod).Reason
+			return isStopping(&ms.Status, pod) || reason != "" && reason != "Rollout" || gone(pod)
+		})
+	}
 	for _, pool := range sim.poolsOf(p) {
 		working := func(c capacity) (n int) {
 			for _, pod := range c.entries {
@@ -233,10 +236,26 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 			}
 			return n
 		}
-		if left := working(after); left < working(before) && left < pool.wanted-pool.unavailable {
-			sim.violate("partners lost: role %s of group %d keeps %d of %d working replicas, with maxUnavailable %d", pool.role, g, left, pool.wanted, pool.unavailable)
+		left := working(after)
+		loses := func(gone func(*corev1.Pod) bool) bool { return left < working(before(gone)) }
+		if !loses(noPod) || isExempt(loses, sim.budgetExceptions(p)...) || exceptThreeWeights.Applies(countWeights(p.snapshot.Pods, g) > 2) {
+			continue
+		}
+		if exceptFreshPair.Applies(sim.isChargedToGroups(p, g)) {
+			continue
+		}
+		if wanted := sim.replicasThatFit(p, g, pool.role, pool.wanted); left < wanted-pool.unavailable {
+			sim.violate("partners lost: role %s of group %d keeps %d of %d working replicas, with maxUnavailable %d", pool.role, g, left, wanted, pool.unavailable)
 		}
 	}
+}
+
+// isChargedToGroups reports whether a group will serve only with replicas that have not been Ready for minReadySeconds, and the budget
+// for groups could spare it entirely.
+func (sim *simulation) isChargedToGroups(p *pass, g int) bool {
+	stable := sim.stableUnits(p, unitPool{}, time.Second, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) })
+	replicas, _, maxUnavailable := budget(&p.snapshot.ModelServing.Spec)
+	return !stable[member{0, g}] && len(stable) >= replicas-maxUnavailable
 }
 
 var servedNames = []string{"first", "second", "third"}

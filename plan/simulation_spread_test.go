@@ -167,26 +167,28 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 		t, _ := sim.template(hashOf(r.Name))
 		return r.Name != p.plan.Status.UpdateRevision && sim.volume.has(t.Weights)
 	}
-	if !slices.ContainsFunc(p.snapshot.Revisions, isAlternative) {
+	if exceptNoAlternative.Applies(!slices.ContainsFunc(p.snapshot.Revisions, isAlternative)) {
 		// All other versions lack their weights, or another client has deleted them. checkHistory shows that the planner does not.
 		return
 	}
-	for version, accepted := range sim.releases.accepted {
-		if accepted && sim.hasNoPods(ms, version) {
-			return // A group that is held on this version would be empty.
-		}
+	isEmpty := func(r *appsv1.ControllerRevision) bool {
+		return sim.releases.accepted[hashOf(r.Name)] && sim.hasNoPods(ms, hashOf(r.Name))
+	}
+	if pool.role == "" && exceptEmptyVersion.Applies(slices.ContainsFunc(p.snapshot.Revisions, isEmpty)) {
+		return
 	}
 	// In a role that is down, a replica without nodes takes no room of the trial.
 	hasNode := func(pod *corev1.Pod) bool {
 		return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != ""
 	}
-	isOnTrial := sim.releases.doubtful[pool.role] == pool.version && (pool.role == "" || slices.ContainsFunc(p.snapshot.Pods, hasNode))
-	switch comesBack := sim.comesBack(p, pool, unit); {
+	isOnTrial := sim.releases.doubtful[pool.role] == pool.version &&
+		(pool.role == "" || !exceptRoleHasNoNodes.Applies(!slices.ContainsFunc(p.snapshot.Pods, hasNode)))
+	switch comesBack := exceptComesBack.Applies(sim.comesBack(p, pool, unit)); {
 	case isOnTrial && n > pool.unavailable+pool.more && !comesBack:
 		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
 	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
 		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
-	case comesBack, len(p.plan.Status.StandIns) > 0: // A stand-in has the version of another unit. TestStandIns counts those.
+	case comesBack, exceptStandIn.Applies(p.isStandIn(pool, unit)): // TestStandIns checks the versions of stand-ins.
 	case isPaused(&ms.Spec):
 		sim.violate("pause ignored: unit %v of pool %q gets the new version", unit, pool.role)
 	case !pool.isShare && unit.ordinal < pool.partition:
@@ -194,18 +196,38 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	}
 }
 
+// nameOf returns the name of a unit's group and, for a role replica, its ID.
+func (pool unitPool) nameOf(unit member) (group, id string) {
+	if pool.role == "" {
+		return names.Group(modelServingName, unit.ordinal), ""
+	}
+	return names.Group(modelServingName, unit.set), names.RoleReplica(pool.role, unit.ordinal)
+}
+
+// has reports whether a Pod belongs to a unit.
+func (pool unitPool) has(unit member, pod *corev1.Pod) bool {
+	group, id := pool.nameOf(unit)
+	return originalLabel(pod, names.LabelGroup) == group && (id == "" || originalLabel(pod, names.LabelRoleID) == id)
+}
+
+// isStandIn reports whether a unit, or its whole group, is a stand-in.
+func (p *pass) isStandIn(pool unitPool, unit member) bool {
+	group, id := pool.nameOf(unit)
+	return slices.ContainsFunc(p.plan.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+		return s.Group == group && (s.RoleID == "" || s.RoleID == id)
+	})
+}
+
 // comesBack reports whether a unit had the version of the spec, or the rollout has deleted it for that.
 func (sim *simulation) comesBack(p *pass, pool unitPool, unit member) bool {
-	st, group, id := &p.snapshot.ModelServing.Status, names.Group(modelServingName, unit.ordinal), ""
-	if pool.role != "" {
-		group, id = names.Group(modelServingName, unit.set), names.RoleReplica(pool.role, unit.ordinal)
-	}
+	st := &p.snapshot.ModelServing.Status
+	group, id := pool.nameOf(unit)
 	had := func(hash string) bool {
 		t, _ := sim.template(hash)
 		return hash == pool.version || pool.role+t.RoleHashes[pool.role] == pool.version
 	}
 	for _, pod := range p.snapshot.Pods {
-		if originalLabel(pod, names.LabelGroup) == group && (id == "" || originalLabel(pod, names.LabelRoleID) == id) && had(originalLabel(pod, names.LabelRevision)) {
+		if pool.has(unit, pod) && had(originalLabel(pod, names.LabelRevision)) {
 			return true
 		}
 	}
@@ -227,13 +249,8 @@ func (sim *simulation) comesBack(p *pass, pool unitPool, unit member) bool {
 // checkFinishedWork checks that scaling down deletes no updated unit while it keeps one that the rollout must replace.
 func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after map[member]string) {
 	ms := p.snapshot.ModelServing
-	// Failures, costs and a surge come first in the order, and a role at zero proves nothing.
-	isAtZero := func(r workloadv1alpha1.Role) bool { return *r.Replicas == 0 }
-	if isPaused(&ms.Spec) || !sim.noFaults || pool.more > 0 || slices.ContainsFunc(ms.Spec.Template.Roles, isAtZero) || ms.Status.SurgeReplicas > 0 {
+	if isPaused(&ms.Spec) {
 		return
-	}
-	if pool.role != "" && hasSplitGroup(ms, p.snapshot.Pods) {
-		return // Old replicas stay for their partners.
 	}
 	for _, r := range p.plan.Status.Removals {
 		g, _ := names.GroupOrdinal(modelServingName, r.Group)
@@ -245,12 +262,22 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 		if isReplica {
 			unit, whole = member{g, number(ordinal)}, p.availability[r.Group+"/"+r.RoleID]
 		}
-		if before[unit] != pool.version || !whole || !sim.stableUnits(p, pool, time.Second, noPod)[unit] {
+		if countInSet(before, unit.set) <= pool.wanted+int(surgeOf(&ms.Status, g, role)) {
+			continue // This is the end of a surge, not a scale-down.
+		}
+		isStable := func(gone func(*corev1.Pod) bool) bool { return sim.stableUnits(p, pool, time.Second, gone)[unit] }
+		if before[unit] != pool.version || !whole || !isStable(noPod) || isExempt(isStable, sim.scaleDownExceptions(p, pool)...) {
+			continue
+		}
+		isAtZero := func(r workloadv1alpha1.Role) bool { return *r.Replicas == 0 }
+		if exceptRoleAtZero.Applies(slices.ContainsFunc(ms.Spec.Template.Roles, isAtZero)) ||
+			isReplica && exceptKeptPartner.Applies(hasTwoWeights(ms, p.snapshot.Pods, g)) {
 			continue
 		}
 		outdated := 0
 		for other, version := range after {
-			if other.set == unit.set && version != pool.version && (pool.isShare || other.ordinal >= pool.partition) {
+			isDue := other.set == unit.set && version != pool.version && (pool.isShare || other.ordinal >= pool.partition)
+			if isDue && !exceptDeletionCost.Applies(p.deletionCost(pool, other) > p.deletionCost(pool, unit)) {
 				outdated++
 			}
 		}
@@ -258,6 +285,15 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 			sim.violate("work lost: scaling down deletes the updated unit %v of pool %q, and keeps %d outdated ones", unit, pool.role, outdated)
 		}
 	}
+}
+
+func (p *pass) deletionCost(pool unitPool, unit member) (sum int) {
+	for _, pod := range p.snapshot.Pods {
+		if cost := pod.Annotations[corev1.PodDeletionCost]; cost != "" && pool.has(unit, pod) {
+			sum += number(cost)
+		}
+	}
+	return sum
 }
 
 func (sim *simulation) isWholeGroup(p *pass, g int) bool {

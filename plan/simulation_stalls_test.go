@@ -9,13 +9,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 	"github.com/gangway-serving/gangway/plan/action"
 )
-
-// After an edit or an undo, a rollout replaces the Pods that fail requests within maxUnavailable, because they may still serve most
-// requests. Only if the rollout stalls does Gangway ignore the budget, and it then takes one unit at a time (docs/held-rollouts.md).
-var exceptUnblocking = exceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
 
 // unblocksRollout reports whether a pass may stop a Pod regardless of maxUnavailable.
 func (sim *simulation) unblocksRollout(p *pass, pod *corev1.Pod) bool {
@@ -52,10 +47,11 @@ func (sim *simulation) expectsCapacity(p *pass) bool {
 
 // isStarting reports whether a Pod has not been Ready yet, and nothing suggests that it never will be.
 func (sim *simulation) isStarting(p *pass, pod *corev1.Pod) bool {
-	isUnschedulable := pod.Spec.NodeName == "" && len(pod.Status.Conditions) > 0
 	hasRun := sim.hasBeenReady[pod.UID] || slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 })
-	isLate := p.startedAt.Sub(pod.CreationTimestamp.Time) >= progressDeadline(&p.snapshot.ModelServing.Spec)
-	return !isUnschedulable && !hasRun && !isLate && !hasBrokenImage(pod) && pod.Status.Phase != corev1.PodFailed
+	spec := &p.snapshot.ModelServing.Spec
+	deadline := min(progressDeadline(spec), time.Duration(ptr.Deref(spec.Template.ProgressDeadlineSeconds, 1800))*time.Second)
+	isLate := p.startedAt.Sub(pod.CreationTimestamp.Time) >= deadline
+	return !isUnschedulable(pod) && !hasRun && !isLate && !hasBrokenImage(pod) && pod.Status.Phase != corev1.PodFailed
 }
 
 // isFresh reports whether a Pod has been Ready for less than minReadySeconds.

@@ -87,12 +87,15 @@ func (sim *simulation) drainPod(pod *corev1.Pod, ofRoles bool) {
 	})
 }
 
+// stopTime is how long after its grace period a Pod counts as stuck.
+const stopTime = 15 * time.Second
+
 // killOverduePods does what a kubelet does at the end of a grace period, unless the Pod is stuck. It happens before a pass,
 // which would otherwise take a late step of the simulation for a Pod that cannot stop.
 func (sim *simulation) killOverduePods() {
 	s := sim.stores[pods]
 	isOverdue := func(o action.Object) bool {
-		return o.GetDeletionTimestamp() != nil && sim.now.Sub(o.GetDeletionTimestamp().Time) >= 15*time.Second && !sim.stuckPods[o.GetUID()]
+		return o.GetDeletionTimestamp() != nil && sim.now.Sub(o.GetDeletionTimestamp().Time) >= stopTime && !sim.stuckPods[o.GetUID()]
 	}
 	for _, p := range sim.ownedPods() {
 		if isOverdue(p) && sim.reachable(p) {
@@ -262,7 +265,8 @@ func (c *standInCluster) checkCapacity() {
 	switch serving := len(live.serving); {
 	case serving > c.groups+1:
 		c.violate("%d groups serve instead of %d", serving, c.groups)
-	case c.level != "" && serving < c.groups, c.level == "roles" && c.change != "rollout" && full < c.groups:
+	case c.level != "" && serving < c.groups,
+		c.level == "roles" && !exceptDrainInRollout.Applies(c.change == "rollout" && c.countReady("llm:1") > 0) && full < c.groups:
 		c.violate("the drain leaves %d serving and %d complete groups of %d", serving, full, c.groups)
 	}
 }

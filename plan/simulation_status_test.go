@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // checkKeys checks that a list has no duplicate keys.
@@ -44,8 +45,10 @@ func (sim *simulation) checkStatus(old, wanted workloadv1alpha1.ModelServingStat
 			sim.violate("condition %s stays %s, but its transition time changes from %s to %s", c.Type, c.Status, was.LastTransitionTime, c.LastTransitionTime)
 		}
 	}
-	if sim.noFaults && len(wanted.Recoveries) > 0 {
-		sim.violate("nothing has failed, but there is a recovery: %+v", wanted.Recoveries[0])
+	for _, r := range wanted.Recoveries {
+		if len(sim.failures.roles) == 0 || r.RoleID != "" && !sim.failures.roles[names.RoleOf(r.RoleID)] {
+			sim.violate("nothing has failed, but there is a recovery: %+v", r)
+		}
 	}
 	if wanted.LabelSelector == "" {
 		sim.violate("status.labelSelector is empty")

@@ -83,7 +83,6 @@ func (sim *simulation) step(line string) {
 		fault := ""
 		if len(f) > 2 {
 			fault = f[2]
-			sim.noFaults = false
 		}
 		if sim.manager.pass != nil {
 			sim.manager.doWrite(number(f[1]), fault)
@@ -186,14 +185,12 @@ func (sim *simulation) step(line string) {
 		updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) {
 			gangwaytesting.ChangeSpec(ms, f[1:]...)
 			ms.Generation++
+			sim.recordLimitChanges(sim.modelServing(), ms)
 		})
 	default:
 		if !sim.standInStep(f) && !sim.departureStep(f) && !sim.gatewayStep(f) {
 			sim.podStep(f)
 		}
-	}
-	if sim.gpus > 0 || slices.Contains(f, "quota") {
-		sim.hasLackedRoom = true
 	}
 	if f[0] != "do" && f[0] != "pass" {
 		sim.updateRecords(cause(f[0]))
@@ -230,7 +227,6 @@ func (sim *simulation) podStep(f []string) {
 		return
 	}
 	if f[0] == "cost" {
-		sim.noFaults = false
 		updateObject(sim, pod, func(p *corev1.Pod) { metav1.SetMetaDataAnnotation(&p.ObjectMeta, corev1.PodDeletionCost, f[2]) })
 		return
 	}
@@ -259,7 +255,6 @@ func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 	change := func(f func(*gangwaytesting.PodWrapper)) { sim.changeStatus(pod, f) }
 	t := func() time.Time { return sim.timestamp().Time }
 	if verb != "start" && verb != "ready" && verb != "terminated" {
-		sim.noFaults = false
 		sim.markFailed(pod)
 	}
 	if starts := verb == "ready" || verb == "restart" || verb == "crashloop"; starts && (runsOtherImage(pod) || hasBrokenImage(pod)) {
@@ -366,7 +361,6 @@ func (sim *simulation) reachable(pod *corev1.Pod) bool {
 }
 
 func (sim *simulation) changeNode(verb, name string) {
-	sim.noFaults = false
 	n := sim.nodes[name]
 	switch {
 	case verb == "delete-node":
@@ -390,7 +384,6 @@ func (sim *simulation) changeNode(verb, name string) {
 func (sim *simulation) removeObject(what, name string) {
 	k := map[string]kind{"podgroup": podGroups, "service": services}[what]
 	if o := sim.stores[k].objects[name]; o != nil {
-		sim.noFaults = false
 		sim.stores[k].remove(name)
 	}
 }
@@ -399,7 +392,6 @@ func (sim *simulation) removeObject(what, name string) {
 // one exist until collectGarbage.
 func (sim *simulation) recreateModelServing() {
 	old := sim.modelServing()
-	sim.noFaults = false
 	fresh := old.DeepCopy()
 	fresh.Status = workloadv1alpha1.ModelServingStatus{}
 	fresh.Generation = 1
@@ -408,6 +400,7 @@ func (sim *simulation) recreateModelServing() {
 	sim.groups = map[int]*groupRecord{}
 	sim.failures = newFailures()
 	clear(sim.releases.doubtful)
+	clear(sim.limitsChangedIn)
 	sim.templates = map[string]decodedRevision{}
 }
 

@@ -27,7 +27,7 @@ type Observed struct {
 type summary struct {
 	Created, Recreated, Deleted, Kept []string
 	Ready                             bool
-	// Final has no conditions and no records of groups: they depend on the time.
+	// Final has no conditions, no records of groups and no resume time, because they depend on the time.
 	Final workloadv1alpha1.ModelServingStatus
 }
 
@@ -55,6 +55,7 @@ func compare(f forecast.Forecast, o Observed) string {
 	got := summary{[]string{}, []string{}, []string{}, []string{}, isReady(final), final}
 	want.Final.Conditions, got.Final.Conditions = nil, nil
 	want.Final.Groups, got.Final.Groups = nil, nil
+	want.Final.RolloutResumeTime, got.Final.RolloutResumeTime = nil, nil
 	old := map[string]types.UID{}
 	for _, p := range o.Before {
 		old[p.Name] = p.UID

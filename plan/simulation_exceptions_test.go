@@ -1,0 +1,215 @@
+package plan_test
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// These are the exceptions to the invariants, and TestSoak prints how often each one applies. An exception covers only the Pod, unit
+// or role that its reason is about. A unit is a ServingGroup or a role replica.
+
+// Exceptions to maxUnavailable.
+var (
+	// After an edit or an undo, a rollout replaces the Pods that fail requests within maxUnavailable, because they may still serve
+	// most requests. Only if the rollout stalls does Gangway ignore the budget, one unit at a time (docs/held-rollouts.md).
+	exceptUnblocking     = exceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
+	exceptCrashed        = exceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
+	exceptHung           = exceptions.New("budget: the unit's engine hangs")
+	exceptStranded       = exceptions.New("budget: the prefill or decode replica has no partner with its weights")
+	exceptStrandedLater  = exceptions.New("budget: a later step took the partner of another replica, which still counts")
+	exceptUpdating       = exceptions.New("budget: the unit has not been Ready since its in-place update began")
+	exceptScaledToZero   = exceptions.New("budget: the user has scaled all of the group's roles to zero")
+	exceptRepair         = exceptions.New("budget: the model was down when the rollout chose the unit")
+	exceptWasUnavailable = exceptions.New("budget: the unit was unavailable when an earlier pass chose it")
+	exceptLimitsChanged  = exceptions.New("budget: the size or limits of the unit's pool changed while the unit drained")
+	exceptUnseenFault    = exceptions.New("budget: another unit failed too late for the deciding pass to see it, and still counts")
+	exceptNoCapacity     = exceptions.New("budget: replicas of the role have no node or quota, and lower its minimum")
+	exceptFreshPair      = exceptions.New("budget: the group keeps only a pair that is too new to count, so the budget for groups applies")
+	exceptThreeWeights   = exceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
+)
+
+// Exceptions to the rule that no deletion or update cuts a request.
+var (
+	exceptBrokenReplica = exceptions.New("drain: the role replica has failed, so its requests may be lost anyway")
+	exceptRecovery      = exceptions.New("drain: a recovery does not wait for the Gateway's open requests")
+	exceptSilentGateway = exceptions.New("drain: the control plane has been silent for more than 40 seconds")
+	exceptDrainLimit    = exceptions.New("drain: the Pod has reached maxDrainSeconds")
+	exceptUpdateTimeout = exceptions.New("drain: the in-place update has missed its deadline")
+)
+
+// Exceptions to the order of a scale-down.
+var (
+	exceptUnresponsive = exceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
+	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
+	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no partner with its weights")
+	exceptDeletionCost = exceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
+	exceptRoleAtZero   = exceptions.New("scale-down: a role is at zero, so the updated unit does not prove the revision")
+	exceptKeptPartner  = exceptions.New("scale-down: the group has two sets of weights, and keeps old replicas as partners")
+)
+
+// Exceptions to the limits on how far a version spreads.
+var (
+	exceptNoAlternative   = exceptions.New("spread: no other revision exists and has its weights")
+	exceptEmptyVersion    = exceptions.New("spread: the group would have no Pods on an earlier revision")
+	exceptComesBack       = exceptions.New("spread: the unit already had the version")
+	exceptStandIn         = exceptions.New("spread: the unit is a replacement replica, and has the version of its original")
+	exceptRoleHasNoNodes  = exceptions.New("spread: no replica of the role has a node")
+	exceptFallbackLost    = exceptions.New("spread: another client has deleted the revisions that serve")
+	exceptRevisionUnknown = exceptions.New("spread: no object shows the revision of the group below the partition")
+	exceptAbandonedUpdate = exceptions.New("spread: the group is replaced because its in-place update has another revision")
+)
+
+// Exceptions to the rules for evictions and recoveries.
+var (
+	exceptEvictsFailed  = exceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
+	exceptLookalike     = exceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
+	exceptHiddenBySurge = exceptions.New("recovery: the deleted Pod is already stuck, and a surge hides the loss of its replica")
+	exceptMove          = exceptions.New("recovery: the replica keeps failing to start, and moves to another node")
+	exceptEscalation    = exceptions.New("recovery: the group has missed the deadline of an earlier recovery")
+)
+
+// Exceptions to the rules for creating Pods and PodGroups.
+var (
+	exceptPodGroupLost = exceptions.New("create: another client deleted the PodGroup after the pass saw it")
+	exceptStaleGroup   = exceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
+	exceptStuckPod     = exceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
+)
+
+// Exceptions to the checks at rest.
+var (
+	exceptSurveyPending     = exceptions.New("at rest: the status counts wait for a scale-down to choose its units")
+	exceptRoleSurge         = exceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
+	exceptNameNeverRouted   = exceptions.New("at rest: the HTTPRoute has never had the Pod's name")
+	exceptHeldAtZero        = exceptions.New("at rest: a held model without Pods keeps its old name")
+	exceptNameAwaitsWeights = exceptions.New("at rest: an old name stays while the new weights download")
+	exceptHangUnreported    = exceptions.New("at rest: the engine hangs, but the control plane is silent")
+	exceptRoleForgotten     = exceptions.New("at rest: no object shows that a paused group without a PodGroup had another role")
+	exceptUnlabeledRevision = exceptions.New("at rest: an unused revision that lost its label is not deleted")
+	exceptProtectedGroup    = exceptions.New("progress: a pause or a partition keeps the group outdated")
+	exceptRoleRollout       = exceptions.New("progress: the rollout of the group's roles waits for a replica that has no node")
+	exceptQuotaAndGPUs      = exceptions.New("quota: GPUs are scarce too, so the quota alone does not decide what fits")
+	exceptQuotaInRollout    = exceptions.New("quota: groups of several revisions share it, and may differ in size")
+	exceptQuotaInPartition  = exceptions.New("quota: a group could come back with another revision, so it keeps its quota")
+	exceptQuotaKept         = exceptions.New("quota: the incomplete group has been Ready, so it keeps its quota")
+)
+
+// Exceptions to the checks that only one generator makes.
+var (
+	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
+	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")
+	exceptDrainInRollout  = exceptions.New("node drain: a rollout of groups may leave fewer complete groups")
+)
+
+// podException is an exception together with the Pods that it covers in one check.
+type podException struct {
+	*exceptions.Exception
+	covers func(*corev1.Pod) bool
+}
+
+// isExempt reports whether a unit works only with the help of Pods that some exceptions cover.
+func isExempt(worksWithout func(gone func(*corev1.Pod) bool) bool, all ...podException) bool {
+	for i, e := range all {
+		gone := func(pod *corev1.Pod) bool {
+			return slices.ContainsFunc(all[:i+1], func(e podException) bool { return e.covers(pod) })
+		}
+		if e.Applies(!worksWithout(gone)) {
+			return true
+		}
+	}
+	return false
+}
+
+// budgetExceptions returns the exceptions for Pods that a pass may stop regardless of maxUnavailable.
+func (sim *simulation) budgetExceptions(p *pass) []podException {
+	return []podException{
+		{exceptCrashed, p.hasCrashedUnit},
+		{exceptHung, func(pod *corev1.Pod) bool { return p.recoversWith(pod, sim.isFrozen) }},
+		{exceptUnblocking, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) && sim.unblocksRollout(p, pod) }},
+	}
+}
+
+// isOutsideBudget reports whether one of the budgetExceptions covers the role replica of a Pod.
+func (sim *simulation) isOutsideBudget(p *pass, pod *corev1.Pod) bool {
+	return slices.ContainsFunc(sim.budgetExceptions(p), func(e podException) bool { return e.Applies(e.covers(pod)) })
+}
+
+// recoversWith reports whether the recovery policy would recreate a Pod together with one that has failed.
+func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) bool {
+	recreatesGroups := p.snapshot.ModelServing.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
+	return slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
+		return hasFailed(other) && (unitOf(other) == unitOf(pod) || recreatesGroups && groupOf(other) == groupOf(pod))
+	})
+}
+
+// crashMemory is how long a crash can count as a failure after its Pod has become Ready again.
+const crashMemory = 10 * time.Minute
+
+// hasCrashedUnit reports whether a recent crash may make the recovery policy recreate a Pod.
+func (p *pass) hasCrashedUnit(pod *corev1.Pod) bool {
+	return p.recoversWith(pod, func(other *corev1.Pod) bool {
+		return slices.ContainsFunc(other.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+			return hasCrashed(c) && (!isReady(other) || p.startedAt.Sub(c.LastTerminationState.Terminated.FinishedAt.Time) < crashMemory)
+		})
+	})
+}
+
+// isUpdating reports whether a Pod's in-place update began before a pass.
+func (p *pass) isUpdating(pod *corev1.Pod) bool {
+	return updateOf(&p.snapshot.ModelServing.Status, pod) != nil
+}
+
+// replicasThatFit returns how many of the wanted replicas of a role count toward its budget. Replicas without a node or quota would
+// otherwise use up maxUnavailable forever.
+func (sim *simulation) replicasThatFit(p *pass, group int, role string, wanted int) int {
+	fit := wanted
+	for _, r := range sim.byReplica(p.snapshot.Pods)[group] {
+		if r.role == role && slices.ContainsFunc(r.pods, isUnschedulable) {
+			fit--
+		}
+	}
+	if isOverQuota(&p.snapshot.ModelServing.Status) {
+		fit = min(fit, sim.scheduledReplicas(p.snapshot.Pods, group)[role])
+	}
+	exceptNoCapacity.Applies(fit < wanted)
+	return fit
+}
+
+func isUnschedulable(pod *corev1.Pod) bool {
+	return pod.Spec.NodeName == "" && len(pod.Status.Conditions) > 0
+}
+
+// recordLimitChanges notes the pools whose size or limits an edit changes. The size of a role also decides which groups serve.
+func (sim *simulation) recordLimitChanges(old, updated *workloadv1alpha1.ModelServing) {
+	limits := func(spec *workloadv1alpha1.ModelServingSpec, role string) (all []any) {
+		if role == "" {
+			replicas, partition, unavailable := budget(spec)
+			all = append(all, replicas, partition, unavailable, maxSurge(spec, replicas))
+		}
+		for _, r := range spec.Template.Roles {
+			if role == "" || r.Name == role {
+				all = append(all, r.Name, r.Replicas, r.MaxUnavailable, r.MaxSurge, r.Partition)
+			}
+		}
+		return all
+	}
+	for _, role := range append([]workloadv1alpha1.Role{{}}, old.Spec.Template.Roles...) {
+		if !semanticallyEqual(limits(&old.Spec, role.Name), limits(&updated.Spec, role.Name)) {
+			sim.limitsChangedIn[role.Name] = updated.Generation
+		}
+	}
+}
+
+// hasOtherLimits reports whether the size or the limits of a Pod's pool have changed since a decision.
+func (sim *simulation) hasOtherLimits(d decision, pod *corev1.Pod) bool {
+	pool := ""
+	if byRole(d.spec) {
+		pool = originalLabel(pod, names.LabelRole)
+	}
+	return sim.limitsChangedIn[pool] > d.snapshot.ModelServing.Generation
+}
