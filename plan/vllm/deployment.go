@@ -53,6 +53,7 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	if s.awaitsWeights() {
 		// The rest of the spec may only suit the new weights, so the Deployment scales with the template that it has.
 		updated.Spec.Replicas = new(s.replicas())
+		updated.Spec.Strategy = strategy(s.VLLMService.Spec.Strategy)
 	} else {
 		version := defaultsFor(s)
 		setDeployment(updated, s.VLLMService, version)
@@ -61,6 +62,7 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		carryLeftDownload(updated, s)
 	}
 	*updated.Spec.Replicas -= s.withheld
+	protectReadyPods(updated, s.Deployment)
 	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
 }
 

@@ -5,7 +5,7 @@
 // set every field that the API server would default, so an object that no client changed compares equal and
 // causes no write, and a change by another client is reverted. Some fields belong to other clients and are
 // kept: annotations of the Pod template (kubectl rollout restart), additional labels and annotations of the
-// objects, and spec.paused of the Deployment.
+// objects, and spec.paused of the Deployment, except for the short pause in resize.go.
 //
 // A change of the Pod template in this package would restart all models of all clusters at the next
 // upgrade. The golden files show such a change. A new default therefore needs a new defaultsVersion.

@@ -6,7 +6,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -68,7 +67,5 @@ func surgeOf(s Snapshot) int32 {
 	if d.Spec.Strategy.RollingUpdate == nil || d.Spec.Paused {
 		return 0
 	}
-	// The API server has validated the value.
-	surge, _ := intstr.GetScaledValueFromIntOrPercent(d.Spec.Strategy.RollingUpdate.MaxSurge, int(s.replicas()), true)
-	return max(0, min(int32(surge), d.Status.Replicas-d.Status.UpdatedReplicas))
+	return max(0, min(maxSurge(d, s.replicas()), d.Status.Replicas-d.Status.UpdatedReplicas))
 }

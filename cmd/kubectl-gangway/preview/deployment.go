@@ -3,6 +3,7 @@ package preview
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -75,7 +76,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 		return err
 	}
 	snapshot, pending := afterDownload(snapshot, p.now)
-	o.Deployment = deployment(snapshot, planAfterSurvey(snapshot, p.now))
+	o.Deployment = deployment(snapshot, p.now)
 	o.Deployment.Download = pending
 	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
 	if d := snapshot.Deployment; d != nil {
@@ -94,8 +95,21 @@ func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 	return vllm.Compute(s, now)
 }
 
-func deployment(s vllm.Snapshot, p vllm.Plan) *Deployment {
-	d := &Deployment{Writes: []forecast.Write{}}
+// afterPause returns the Deployment after one more pass. Gangway pauses a Deployment for one pass to scale it during a rollout.
+func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *appsv1.Deployment {
+	s.Deployment = paused
+	for _, sequence := range planAfterSurvey(s, now).Sequences {
+		for _, a := range slices.Concat(sequence.Stages...) {
+			if written, ok := a.Object.(*appsv1.Deployment); ok {
+				return written
+			}
+		}
+	}
+	return paused
+}
+
+func deployment(s vllm.Snapshot, now time.Time) *Deployment {
+	d, p := &Deployment{Writes: []forecast.Write{}}, planAfterSurvey(s, now)
 	after := s.Deployment
 	for _, sequence := range p.Sequences {
 		if sequence.Name == "weights" {
@@ -115,6 +129,9 @@ func deployment(s vllm.Snapshot, p vllm.Plan) *Deployment {
 		if c.Reason == aiinfrav1alpha1.ReasonNameConflict || c.Reason == aiinfrav1alpha1.ReasonPVCNotFound {
 			d.Problem = c.Message
 		}
+	}
+	if after != nil && after.Spec.Paused {
+		after = afterPause(s, after, now)
 	}
 	d.countPods(s, after)
 	return d
