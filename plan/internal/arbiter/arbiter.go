@@ -3,6 +3,7 @@
 //	gates.go     the conditions for a step of a rollout, and for an escalation
 //	budgets.go   which units maxUnavailable protects, and which ones count toward it
 //	pairs.go     the gate that keeps prefill and decode in pairs
+//	names.go     the gate that keeps a recently added model name served
 //	hangs.go     the limits on recoveries from engines that hang
 //	eviction.go  the answer to an eviction
 //	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods

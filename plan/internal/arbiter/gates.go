@@ -13,7 +13,7 @@ import (
 // gates decide on a proposal that can wait. The first one that is closed names the wait. ../target/gates.go has the
 // matching rules for units without Pods.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
-	holdGate, weightsGate, queueGate, coordinationGate, pairGate, poolGate, groupGate, proofGate,
+	holdGate, weightsGate, queueGate, coordinationGate, pairGate, namesGate, poolGate, groupGate, proofGate,
 }
 
 // gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.

@@ -24,6 +24,9 @@ const WaitEvicting action.WaitReason = "Evicting"
 // WaitProbeGrace keeps an outdated unit whose probes have just failed under the protection of the budget.
 const WaitProbeGrace action.WaitReason = "ProbeGrace"
 
+// WaitNames keeps an outdated unit that alone serves a name until it has served for minReadySeconds.
+const WaitNames action.WaitReason = "Names"
+
 // WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.
 const WaitWeights action.WaitReason = "Weights"
 
@@ -122,6 +125,8 @@ func (o *Outcome) ExhaustedBudgets() []string {
 				budgets["a revision that does not fail requests"] = true
 			case WaitWeights:
 				budgets["the weights"] = true
+			case WaitNames:
+				budgets["minReadySeconds"] = true
 			case action.WaitUnproven:
 				budgets["a proven revision"] = true
 			case WaitPartner, WaitLastPartner:
