@@ -39,3 +39,20 @@ func TestWhichNamesARouteKeeps(t *testing.T) {
 		}
 	}
 }
+
+// An alias that has become the model's name reaches the old Pods only until a new Pod serves.
+func TestPromotedAliasEndsWithTheFirstNewPod(t *testing.T) {
+	for newestServes, want := range map[bool]string{false: `{"chat":"chat"}`, true: `{}`} {
+		l := NewLineup("chat", []Replica[string]{{Revision: "first", IsAvailable: true}, {Revision: "chat", IsAvailable: newestServes}},
+			func(base string) engine.Names {
+				return engine.Names{Base: []string{base}, Others: engine.OthersRefused}
+			})
+		l.NewestServes = newestServes
+		_, aliases := l.Names(Route{
+			Models: []string{"chat"}, Dropped: []string{"first"}, Routed: []string{"first", "chat"}, RoutedAliases: reach.Aliases{"chat": "chat"},
+		})
+		if got := fmt.Sprint(aliases); got != want {
+			t.Errorf("with NewestServes %t, the aliases are %s, want %s", newestServes, got, want)
+		}
+	}
+}
