@@ -62,7 +62,7 @@ func (m *member) followAdvice() {
 	m.noteChange()
 	m.team.rest()
 	// A drain adds a second wait, for a stand-in, which no lower number can end.
-	onlyStandInWaits := m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas()
+	onlyStandInWaits := standInStillWaits.Applies(m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas())
 	if m.waitsForRoom() && !onlyStandInWaits {
 		m.violate("advice in vain: %s still waits: %s", m, m.why())
 	}

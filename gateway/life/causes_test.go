@@ -34,32 +34,11 @@ func (w *world) checkCause(a action.Action, stored client.Object) {
 			if w.deleted[old.Name] == "" {
 				w.deleted[old.Name] = a.Reason
 			}
-			if why := w.whyNeedless(ms, old, a.Reason); why != "" && !w.isExtra(old) {
+			w.deletedFor[old.UID] = a.Reason
+			if why := w.whyNeedless(ms, old, a.Reason); !podIsExtra.Applies(why != "" && w.isExtra(old)) && why != "" {
 				w.violate("needless deletion: %s, but %s", describeAction(a), why)
 			}
 		}
-	}
-}
-
-// whyNeedless returns "" if the user has given a reason to delete a Pod.
-func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, reason string) string {
-	switch reason {
-	case "Rollout":
-		w.replaced.Insert(pod.UID)
-		return w.whyNoRollout(ms, pod)
-	case "ScaleDown":
-		if !w.isIdle && *ms.Spec.Replicas > 0 {
-			w.forgetStarts(pod)
-		}
-		if w.isScaled || w.isRolling || w.isIdle || w.isStarting || w.autoscaler != nil {
-			return ""
-		}
-		return "nobody has asked for fewer replicas"
-	default:
-		if w.mayFail[pod.UID] || !w.isHealthy() || w.isStarting {
-			return ""
-		}
-		return "no Pod has failed"
 	}
 }
 
@@ -75,7 +54,7 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	if written == nil {
 		written = had.Roles
 	}
-	if !reflect.DeepEqual(had.Weights, wants.Weights) || len(had.Roles) != len(wants.Roles) || w.wereLeaving.Has(pod.Labels[names.LabelGroup]) {
+	if !reflect.DeepEqual(had.Weights, wants.Weights) || len(had.Roles) != len(wants.Roles) || removalHadBegun.Applies(w.wereLeaving.Has(pod.UID)) {
 		return ""
 	}
 	m, onlyImages := editable(ms), false
@@ -99,10 +78,16 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	switch {
 	case !onlyImages:
 		return "nothing that the user has written for it has changed"
-	case isInPlace && w.isHealthy() && !w.struck.Has(pod.UID) && !w.returnsToOtherFlags(ms, pod):
+	case isInPlace && !notUpdatedInPlace.Applies(w.isGroupDown(pod)) && !returnsToFlags.Applies(w.returnsToOtherFlags(ms, pod)):
 		return "only images have changed, which are to be updated in place"
 	}
 	return ""
+}
+
+// isGroupDown reports whether a Pod of the same ServingGroup has failed, is not Ready, or has to leave its node.
+func (w *world) isGroupDown(pod *corev1.Pod) bool {
+	isDown := func(p *corev1.Pod) bool { return replicaOf(p) == replicaOf(pod) && !isReady(p) }
+	return w.struck.Has(pod.UID) || w.displaced.Has(pod.UID) || slices.ContainsFunc(w.pods(), isDown)
 }
 
 // returnsToOtherFlags reports whether a percentage takes the replica of a Pod back to a current revision that gives the
@@ -157,7 +142,7 @@ func aspectsOfRole(role workloadv1alpha1.Role) (both [2]aspects) {
 func (w *world) forecast() map[string]string {
 	ms := w.modelServing()
 	isOnlyEdit := ms != nil && w.version == w.restedAt+1 && w.translated == w.restedAt && ms.Generation > ms.Status.ObservedGeneration
-	if !isOnlyEdit || !w.isHealthy() || w.autoscaler != nil || len(w.load) > 0 || w.isIdle {
+	if !isOnlyEdit || noForecast.Applies(!w.isHealthy() || w.autoscaler != nil || len(w.load) > 0 || w.isIdle) {
 		return nil
 	}
 	f := must(forecast.Run(forecast.Input{Snapshot: must(w.observer.ModelServing(context.Background(), clone(ms))), Now: w.now}))

@@ -74,7 +74,7 @@ func (w *world) checkSharedNames() {
 		}
 		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
 		for m := range w.choose(name) {
-			hasLostAlias := m == w && slices.Contains(list(editable(w.model()).aliases), name) && w.hasLostAdapterToPeer()
+			hasLostAlias := sharedAliasLost.Applies(m == w && slices.Contains(list(editable(w.model()).aliases), name) && w.hasLostAdapterToPeer())
 			if got := m.ask(name); got.failure != "" && canBeAnswered && !hasLostAlias {
 				w.violate("wrong model: %q gets %s from %s, although the other model can answer", name, got.failure, m.name)
 			}
@@ -104,7 +104,7 @@ func (w *world) checkShares(name string) {
 	switch {
 	case len(without) > 0 && meta.IsStatusConditionTrue(without[0].conditions(), workloadv1alpha1.ConditionRouteReady):
 		w.violate("silent conflict: %s does not get %q", without[0].name, name)
-	case own.lacksWeights(): // Until the download ends, its names keep their earlier meaning.
+	case sharesAwaitWeights.Applies(own.lacksWeights()): // Until the download ends, its names keep their earlier meaning.
 	case isShared && len(without) != 0, !isShared && len(without) != 1:
 		w.violate("wrong holders: %d routes have %q", 2-len(without), name)
 	case isShared && **own.weight+**peer.weight > 0 && w.ask(name).failure == "" && w.peer.ask(name).failure == "":

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"reflect"
 	"slices"
 	"strconv"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -25,15 +27,16 @@ type deployment struct {
 	replicas   int
 	// refusal is the error for a Pod that could not be created in the last round.
 	refusal error
-	// hasShrunkBesideBrokenSets says that the last round has scaled down while two sets had only Pods that are not Ready.
-	// Kubernetes then takes Pods from the largest set, even if they are the only ones that work.
-	hasShrunkBesideBrokenSets bool
+	// shrankAt is when the replicas were last lowered.
+	shrankAt time.Time
 }
 
 type replicaSet struct {
 	hash     string
 	template *corev1.PodTemplateSpec
 	replicas int
+	// maxTotal is the Deployment's replicas plus its maxSurge when the set was last resized.
+	maxTotal int
 	// pods are those that neither terminate nor have failed, the first to remove first.
 	pods  []*corev1.Pod
 	ready int
@@ -44,17 +47,22 @@ func (w *world) runDeployment() {
 	if d == nil {
 		return
 	}
-	broken := slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set.replicas == 0 || set.ready > 0 })
-	c.hasShrunkBesideBrokenSets = len(broken) >= 2 && int(*d.Spec.Replicas) < c.replicas
+	if int(*d.Spec.Replicas) < c.replicas {
+		c.shrankAt = w.now
+	}
+	c.count(w.pods())
+	if int(*d.Spec.Replicas) != c.replicas || d.Spec.Paused {
+		c.scale(d)
+	}
 	if d.Generation != c.generation {
 		c.generation = d.Generation
 		c.findNewest(d)
-		c.scale(int(*d.Spec.Replicas))
 	}
-	c.count(w.pods())
-	if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType {
+	switch {
+	case d.Spec.Paused:
+	case d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType:
 		c.recreate(w.pods())
-	} else {
+	default:
 		c.roll(d.Spec.Strategy.RollingUpdate)
 	}
 	c.refusal = nil
@@ -94,16 +102,47 @@ func (c *deployment) findNewest(d *appsv1.Deployment) {
 	c.sets = append(c.sets, c.newest)
 }
 
-// scale adds replicas to the largest set, or takes them from it, which comes close to the proportions that Kubernetes keeps.
-func (c *deployment) scale(replicas int) {
-	for c.replicas != replicas {
-		largest := slices.MaxFunc(append([]*replicaSet{c.newest}, c.sets...), func(a, b *replicaSet) int { return a.replicas - b.replicas })
-		step := cmp.Compare(replicas, c.replicas)
-		largest.replicas, c.replicas = max(0, largest.replicas+step), c.replicas+step
+// scale follows the function of that name in Kubernetes' pkg/controller/deployment/sync.go. If no set has replicas, Kubernetes sees
+// no scaling event, and the rollout creates the Pods.
+func (c *deployment) scale(d *appsv1.Deployment) {
+	c.replicas = int(*d.Spec.Replicas)
+	active := slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set.replicas == 0 })
+	maxTotal := c.replicas
+	if limits := d.Spec.Strategy.RollingUpdate; limits != nil && c.replicas > 0 {
+		maxTotal += must(intstr.GetScaledValueFromIntOrPercent(limits.MaxSurge, c.replicas, true))
 	}
-	for _, set := range c.sets {
-		set.replicas = min(set.replicas, replicas)
+	switch {
+	case len(active) == 1:
+		active[0].replicas, active[0].maxTotal = c.replicas, maxTotal
+	case len(active) > 1:
+		scaleInProportion(active, maxTotal)
 	}
+}
+
+// scaleInProportion ignores which Pods are Ready. Among sets of equal size, the newest grows first and the oldest shrinks first.
+func scaleInProportion(sets []*replicaSet, maxTotal int) {
+	toAdd := maxTotal
+	for _, set := range sets {
+		toAdd -= set.replicas
+	}
+	grows := toAdd > 0
+	if grows {
+		slices.Reverse(sets)
+	}
+	slices.SortStableFunc(sets, func(a, b *replicaSet) int { return b.replicas - a.replicas })
+	for _, set := range sets {
+		share := int(math.Round(float64(set.replicas*maxTotal)/float64(set.maxTotal))) - set.replicas
+		switch {
+		case toAdd == 0:
+			share = 0
+		case grows:
+			share = min(share, toAdd)
+		default:
+			share = max(share, toAdd)
+		}
+		set.replicas, set.maxTotal, toAdd = set.replicas+share, maxTotal, toAdd-share
+	}
+	sets[0].replicas = max(0, sets[0].replicas+toAdd)
 }
 
 func (c *deployment) count(pods []*corev1.Pod) {
@@ -144,7 +183,7 @@ func (c *deployment) recreate(pods []*corev1.Pod) {
 		return p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != c.newest.hash && !hasEnded(p)
 	}
 	if !slices.ContainsFunc(pods, isOld) {
-		c.newest.replicas = c.replicas
+		c.newest.resize(c.replicas, c.replicas)
 	}
 }
 
@@ -162,18 +201,26 @@ func (c *deployment) roll(limits *appsv1.RollingUpdateDeployment) {
 	for _, set := range c.old() {
 		old, ready = old+set.replicas, ready+set.ready
 	}
-	c.newest.replicas = min(c.replicas, max(c.newest.replicas, c.replicas+surge-old))
+	c.newest.resize(min(c.replicas, max(c.newest.replicas, c.replicas+surge-old)), c.replicas+surge)
 	needed := c.replicas - unavailable
 	// Old Pods that are not Ready go first, as far as the others will be enough once they are.
 	spare := old + c.newest.ready - needed
 	for _, set := range c.old() {
 		n := max(0, min(spare, set.replicas-set.ready))
-		set.replicas, spare = set.replicas-n, spare-n
+		set.resize(set.replicas-n, c.replicas+surge)
+		spare -= n
 	}
 	spare = min(spare, ready-needed)
 	for _, set := range c.old() {
 		n := max(0, min(spare, set.replicas))
-		set.replicas, spare = set.replicas-n, spare-n
+		set.resize(set.replicas-n, c.replicas+surge)
+		spare -= n
+	}
+}
+
+func (set *replicaSet) resize(replicas, maxTotal int) {
+	if replicas != set.replicas {
+		set.replicas, set.maxTotal = replicas, maxTotal
 	}
 }
 
@@ -192,8 +239,9 @@ func (c *deployment) status(d *appsv1.Deployment) appsv1.DeploymentStatus {
 	for _, set := range c.sets {
 		status.Replicas += int32(len(set.pods))
 		status.ReadyReplicas += int32(set.ready)
+		status.UnavailableReplicas += int32(set.replicas)
 	}
-	status.AvailableReplicas = status.ReadyReplicas
+	status.AvailableReplicas, status.UnavailableReplicas = status.ReadyReplicas, max(0, status.UnavailableReplicas-status.ReadyReplicas)
 	if c.refusal != nil {
 		status.Conditions = []appsv1.DeploymentCondition{
 			{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: c.refusal.Error()},

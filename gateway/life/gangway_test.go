@@ -66,6 +66,7 @@ func (w *world) runManager() (hasPlanned bool) {
 	w.planned, w.requeueAt, w.faults = w.version, time.Time{}, nil
 	var requeueAfter time.Duration
 	if ms := w.modelServing(); ms != nil {
+		w.noteGrounds(ms)
 		snapshot := must(w.observer.ModelServing(context.Background(), ms))
 		p := plan.Compute(snapshot, w.now)
 		w.carryOut(p.Before)

@@ -139,7 +139,7 @@ func (w *world) retryUnchangedRoles() {
 func (w *world) beginHold() {
 	m, t := editable(w.model()), &w.trial
 	deservesIt := func(c container) bool { return m.holdsOn(flawOf(*c.image).status) }
-	if !slices.ContainsFunc(m.containers, deservesIt) && !m.lacksWeights() {
+	if !holdAwaitsWeights.Applies(m.lacksWeights()) && !slices.ContainsFunc(m.containers, deservesIt) {
 		w.violate("false hold: the new version has no error that holdRolloutOn %s counts", t.holdRolloutOn)
 	}
 	w.holds++
@@ -161,7 +161,7 @@ func (w *world) beginHold() {
 
 func (w *world) checkHoldLasts() {
 	switch {
-	case !w.isRouted():
+	case holdWithoutRoute.Applies(!w.isRouted()):
 	case !w.saysNewRevisionFails():
 		w.violate("hold lost: no edit has ended it, and the conditions are %v", w.conditions())
 	case meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionAsleep):
@@ -180,7 +180,8 @@ func (w *world) isHeld() bool {
 // checkActionInHold gets an action of the manager, and the object before it.
 func (w *world) checkActionInHold(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
-	if isPod && w.isHeld() && a.Verb == action.Delete && a.Reason == "Rollout" && isSound(pod) && isReady(pod) && !w.trial.leaving.Has(replicaOf(pod)) {
+	if isPod && w.isHeld() && a.Verb == action.Delete && a.Reason == "Rollout" && isSound(pod) && isReady(pod) &&
+		!replacedBeforeHold.Applies(w.trial.leaving.Has(replicaOf(pod))) {
 		w.violate("replaced in a hold: %s", describeAction(a))
 	}
 }

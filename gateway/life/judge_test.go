@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 )
 
 // judge has what the promises need to know of the past.
@@ -23,12 +24,10 @@ type judge struct {
 	comparedShares int
 	// dropped are the names that an edit has taken out of the spec since the model was last at rest.
 	dropped sets.Set[string]
-	// These say what has happened since the model was last at rest. With isStarting, requests may wait for new Pods.
-	isRolling, isScaled, isStarting bool
+	// These say what has happened since the model was last at rest.
+	isRolling, isScaled bool
 	// alarm is the last message of NameNotServed which says that waiting will not help.
 	alarm string
-	// mayFail are the Pods that were there when some have failed.
-	mayFail map[types.UID]bool
 	// struck are the Pods that have failed, and the others of their ServingGroups, which a recovery may stop at once.
 	struck sets.Set[types.UID]
 	// served are the Pods that got requests at the last check.
@@ -41,21 +40,27 @@ type judge struct {
 	restedAt int
 	// deleted has the reason for each Pod that the manager has deleted since then.
 	deleted map[string]string
+	// deletedFor has the reason for each Pod that the manager has ever deleted.
+	deletedFor map[types.UID]string
 	// replaced are all Pods that a rollout has deleted.
 	replaced sets.Set[types.UID]
-	// wereLeaving are the ServingGroups whose removal had begun when the spec changed again. It is not called off.
-	wereLeaving sets.Set[string]
+	// wereLeaving are the Pods whose removal had begun when the spec changed again. It is not called off.
+	wereLeaving sets.Set[types.UID]
 	// pinned has the commit that Pods get for each additional repository, by NAME@REVISION.
 	pinned map[string]string
 	// recordedLinks are the additional repositories of the Pods in the record of a release. Their commits are from another mock hub.
 	recordedLinks []hubLink
 
+	outages
+	grounds
 	trial rolloutTrial
 	// lastResorts has the Pods of versions that were held, each with that version.
 	lastResorts           map[types.UID]string
 	holds, failedRequests int
 	starts
 	timetable
+	// aliasRounds is for how long old Pods have got a model name that a new Pod serves.
+	aliasRounds int
 	// lateRounds is for how long a stand-in has been due.
 	lateRounds int
 	// hasDepartures says that the node of some Pod has been going away.
@@ -67,9 +72,13 @@ type judge struct {
 func newJudge() judge {
 	return judge{
 		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
-		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](), struck: sets.New[types.UID](),
-		lastResorts: map[types.UID]string{},
-		starts:      starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
+		replaced: sets.New[types.UID](), wereLeaving: sets.New[types.UID](), struck: sets.New[types.UID](),
+		lastResorts: map[types.UID]string{}, deletedFor: map[types.UID]string{},
+		grounds: grounds{failedGroups: sets.New[string]()},
+		outages: outages{
+			lastServers: map[string][]*corev1.Pod{}, excusedNames: map[string]*exceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
+		},
+		starts: starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }
 
@@ -96,44 +105,40 @@ func (w *world) noteEdit(before, after manifest) {
 }
 
 func (w *world) noteRollout() {
-	if ms := w.modelServing(); ms != nil {
-		for _, removal := range ms.Status.Removals {
-			w.wereLeaving.Insert(removal.Group)
+	if w.modelServing() != nil {
+		for _, p := range only(w.pods(), w.isOnItsWayOut) {
+			w.wereLeaving.Insert(p.UID)
 		}
 	}
 	w.isRolling = true
 	// A partition of all replicas scales the canary away, even one that a surge has brought.
 	w.isScaled = w.isScaled || editable(w.model()).holdsAllReplicas()
-	w.isStarting = w.isStarting || editable(w.model()).allowsDowntime()
 }
 
 func (w *world) noteFailure(failed []*corev1.Pod) {
-	w.isStarting, w.mayFail = true, map[types.UID]bool{}
 	for _, p := range w.pods() {
-		w.mayFail[p.UID] = true
 		if replicasOf(failed).Has(replicaOf(p)) {
 			w.struck.Insert(p.UID)
+			w.failedGroups.Insert(replicaOf(p))
 		}
 	}
 }
 
 // checkAtRest ends the excuses of the promises.
 func (w *world) checkAtRest() {
-	if w.alarm != "" && w.autoscaler == nil && meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
+	isReady := meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady)
+	if isFalse := w.alarm != "" && isReady; !alarmWithAutoscale.Applies(isFalse && w.autoscaler != nil) && isFalse {
 		w.violate("false alarm: the model has become Ready by itself after it said %s", w.alarm)
 	}
-	if w.isHealthy() {
+	if !unhealthyAtRest.Applies(!w.isHealthy()) {
 		for _, name := range sets.List(w.owed) {
-			// A user who scales, or who holds a rollout back, may leave a name without Pods. The model then says so.
-			got := w.ask(name)
-			saysSo := !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) || **editable(w.model()).replicas == 0
-			// Under a partition of all replicas, a canary that fails comes back with the old revision.
-			mayHaveLostCanary := w.mayFail != nil && editable(w.model()).holdsAllReplicas()
-			if got.failure != "" && !got.wakes && (w.isScaled || (w.isRolling || mayHaveLostCanary) && saysSo) {
+			if got := w.ask(name); nameGivenUp.Applies(got.failure != "" && !got.wakes && w.hasGivenUp(name, isReady)) {
 				w.owed.Delete(name)
 			}
 		}
-		w.isScaled, w.isStarting, w.mayFail, w.restedAt = false, false, nil, w.version
+		w.isScaled, w.restedAt = false, w.version
+		clear(w.excusedNames)
+		clear(w.excusedPods)
 		clear(w.struck)
 		w.checkNoDrainIsLeft()
 	}
@@ -142,4 +147,15 @@ func (w *world) checkAtRest() {
 	clear(w.deleted)
 	clear(w.wereLeaving)
 	w.checkNames()
+}
+
+// hasGivenUp reports whether the user has left a name without Pods, by scaling or by holding a rollout back. The model must then
+// say so, unless the name has left its route.
+func (w *world) hasGivenUp(name string, isReady bool) bool {
+	m := editable(w.model())
+	saysSo := !isReady || **m.replicas == 0
+	// Under a partition of all replicas, a canary that fails comes back with the old revision.
+	hasLostCanary := w.excusedNames[name] == nameOfFailedPods && m.holdsAllReplicas()
+	isScaledAway := w.excusedNames[name] == nameScaledAway || w.isScaled && !slices.Contains(m.names(), name)
+	return isScaledAway || (w.isScaled || w.isRolling || hasLostCanary) && saysSo
 }

@@ -6,8 +6,9 @@
 //
 //  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas (names_test.go).
 //  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the
-//     user (names_test.go).
-//  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that (causes_test.go).
+//     user (names_test.go, outages_test.go).
+//  3. A Pod is deleted only for a cause that the user would name (deletions_test.go), and kubectl gangway plan foretells what a
+//     rollout replaces (causes_test.go).
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
 //     and resume, an edit that never starts and its undo (round_trips_test.go).
 //  5. Three models that share GPUs get their turns, and nobody sleeps in vain (turns_test.go). Advice ends a wait (advice_test.go).
@@ -20,6 +21,8 @@
 //  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
 //  13. During a window of its autoscaler, a model has the window's replicas, and is awake or asks for its turn (windows_test.go).
 //
+// exceptions_test.go lists the exceptions to these promises.
+//
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. team_steps_test.go has both for
 // models that share GPUs, and failure_steps_test.go for failing versions, GPUs and nodes. Stale caches and failed writes are left
 // to the simulation in package plan.
@@ -28,6 +31,7 @@ package life_test
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -38,7 +42,10 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 )
 
 var (
@@ -49,6 +56,7 @@ var (
 	windows  = flag.Int("windows", 20, "how many percent of the lives have autoscalers with windows")
 	teams    = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
 	crowds   = flag.Uint64("crowds", 20, "one in so many lives has engines that fail to start while other Pods wait for GPUs")
+	shrinks  = flag.Bool("shrink", true, "whether TestLives searches for the shortest failing script, which takes as long as 50 lives")
 	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
 
@@ -84,6 +92,7 @@ func TestLives(t *testing.T) {
 	if testing.Short() {
 		count /= 30
 	}
+	exceptions.Report(t)
 	failed, refused, n := map[string][]uint64{}, uint64(0), uint64(0)
 	for ; n < count || time.Since(began) < *soak; n++ {
 		script := l.draw(*seed + n)
@@ -96,8 +105,10 @@ func TestLives(t *testing.T) {
 		}
 		kind := kindOfViolation(w.violation)
 		failed[kind] = append(failed[kind], *seed+n)
-		if len(failed[kind]) == 1 {
+		if len(failed[kind]) == 1 && *shrinks {
 			t.Errorf("seed %d: %s", *seed+n, l.describe(l.shrink(script, kind)))
+		} else {
+			t.Errorf("seed %d: %v", *seed+n, w.violation)
 		}
 	}
 	for kind, list := range failed {
@@ -146,6 +157,30 @@ func TestASeedGivesOneRun(t *testing.T) {
 				t.Fatalf("seed %d: two runs differ from line %d on:\n%s\n%s", *seed+n, i+1, one[i], other[i])
 			}
 		}
+	}
+}
+
+// The soak runs TestLives with the default flags, so these must produce every kind of model, feature and step.
+func TestTheSoakDrawsEveryKindOfLife(t *testing.T) {
+	const firstSeedOfSoak, count = 1000000, 3000
+	l, drawn := newLives(t), sets.New[string]()
+	for n := range uint64(count) {
+		for _, line := range l.draw(firstSeedOfSoak + n) {
+			drawn.Insert(strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == ',' || r == '=' })...)
+		}
+	}
+	known := sets.New(modelServing, vllmService, stored, teamOfModels)
+	known.Insert(slices.Concat(slices.Collect(maps.Keys(edits)), slices.Collect(maps.Keys(teamSteps)))...)
+	for _, f := range slices.Concat(features, failureFeatures(nil), memberFeatures(nil)) {
+		known.Insert(f.name)
+	}
+	for _, s := range allSteps() {
+		if s.weight > 0 { // Only the scripts in testdata use the other steps.
+			known.Insert(s.name)
+		}
+	}
+	if missing := known.Difference(drawn); missing.Len() > 0 {
+		t.Errorf("%d lives lack %v", count, sets.List(missing))
 	}
 }
 
@@ -251,13 +286,14 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 			return w, false
 		}
 	}
-	w.isStarting = true
 	w.play(slices.Concat([]string{"rest"}, script[1:], []string{"rest", "end-troubles"})...)
 	return w, true
 }
 
+func allSteps() []step { return slices.Concat(steps(), peerSteps(), failureSteps(), windowSteps()) }
+
 func (w *world) play(lines ...string) {
-	known := slices.Concat(steps(), peerSteps(), failureSteps(), windowSteps())
+	known := allSteps()
 	for _, line := range lines {
 		name, argument, _ := strings.Cut(line, " ")
 		if w.violation == nil {

@@ -165,7 +165,8 @@ func (w *world) checkMove(replica, node string) {
 		w.violate("hopeless move: %s leaves %s, although its revision has never served", replica, node)
 	case r.moves == maxMoves:
 		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
-	case r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone && slices.ContainsFunc(own, isWorker) && slices.ContainsFunc(own, isThere):
+	case moveBlamesEither.Applies(r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone &&
+		slices.ContainsFunc(own, isWorker) && slices.ContainsFunc(own, isThere)):
 		// An entry and its worker then restart independently, and docs/recovery.md has the limit that the first move can blame either node.
 	case !r.failedOn.Has(node):
 		w.violate("wrong node: %s leaves %s, and has failed because of %v", replica, node, sets.List(r.failedOn))

@@ -35,29 +35,63 @@ func (w *world) routedNames() sets.Set[string] {
 // are scaled away by the user.
 func (w *world) checkNames() {
 	m := editable(w.model())
+	w.noteStoppingPods()
 	for _, name := range sets.List(w.listed().Union(w.owed)) {
-		got := w.ask(name)
-		switch {
-		case got.failure == "" && w.areLastResorts(got.pods):
-			w.owed.Delete(name) // Pods that fail requests are the first to go, even with a name of their own.
-		case got.failure == "":
-			w.owed.Insert(name)
-		case !w.owed.Has(name), got.wakes && w.isIdle:
-		case w.standsForUnstartedName(name) && w.Since(w.editedAt) <= 2*roundTime:
-		case w.hasLostToPeer(name):
-			w.owed.Delete(name) // checkSharedNames follows it from here.
-		case slices.Contains(list(m.aliases), name) && w.hasLostAdapterToPeer():
-			w.owed.Delete(name)
-		case w.hasServerFor(name, got):
-			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
-		case !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)):
-			w.owed.Delete(name)
-		case w.dropped.Has(name) && m.lacksWeights():
-			// An edit reaches no Pod before its weights are there, so the rollout that ends the name goes on.
-			w.owed.Delete(name)
-		case !w.isStarting && !w.isScaled:
-			w.violate("name lost: %q gets %s", name, got.failure)
+		got, excuse := w.ask(name), w.mayFailNow(name)
+		isServed, isAlias := got.failure == "", slices.Contains(list(m.aliases), name)
+		isLost := !isServed && w.owed.Has(name)
+		if isServed {
+			w.lastServers[name] = got.pods
 		}
+		switch {
+		case nameOfHeldPods.Applies((isServed || isLost) && w.areLastResorts(w.lastServers[name])):
+			w.owed.Delete(name) // Pods that fail requests are the first to go, even with a name of their own.
+		case isLost && got.wakes && w.isIdle:
+			w.excusedNames[name] = nameWakes
+		case aliasOfUnstarted.Applies(isLost && w.standsForUnstartedName(name) && w.Since(w.editedAt) <= 2*roundTime):
+		case nameTakenByPeer.Applies(isLost && w.hasLostToPeer(name)):
+			w.owed.Delete(name) // checkSharedNames follows it from here.
+		case adapterTakenByPeer.Applies(isLost && isAlias && w.hasLostAdapterToPeer()):
+			w.owed.Delete(name)
+		case isLost && w.hasServerFor(name, got):
+			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
+		case oldNameEnds.Applies(isLost && w.endsOldName(m, name)):
+			w.owed.Delete(name)
+		case isServed:
+			w.owed.Insert(name)
+			delete(w.excusedNames, name)
+		case !isLost:
+		case excuse == nil || slices.Contains(m.names(), name) && !w.routedNames().Has(name):
+			w.violate("name lost: %q gets %s", name, got.failure)
+		default:
+			w.excusedNames[name] = excuse
+		}
+	}
+}
+
+// endsOldName reports whether a rollout may end a name that the user has dropped. An edit reaches no Pod before its weights are
+// there, so the earlier rollout continues until then.
+func (w *world) endsOldName(m manifest, name string) bool {
+	return !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)) || w.dropped.Has(name) && m.lacksWeights()
+}
+
+// checkPromotedAliases follows each pass of the manager. An alias that has become the name of a ModelServing reaches the old
+// Pods only until a new Pod serves it, because the old Pods may have other weights.
+func (w *world) checkPromotedAliases() {
+	m := editable(w.model())
+	isLate := func(name string) bool {
+		servesIt := func(p *corev1.Pod) bool {
+			return revisionOf(p) == w.newVersion() && slices.Contains(engineOf(&p.Spec).names, name) && !w.struck.Has(p.UID)
+		}
+		return w.match(name).rules.Alias != "" && slices.ContainsFunc(w.ask(name).pods, servesIt)
+	}
+	if m.ms == nil || !w.hasOutdatedPods() || !slices.ContainsFunc(list(m.models), isLate) {
+		w.aliasRounds = 0
+		return
+	}
+	w.aliasRounds++
+	if w.aliasRounds > 3 {
+		w.violate("alias outlives its purpose: a new Pod serves %v, and the route still sends the name to old Pods", list(m.models))
 	}
 }
 
@@ -106,11 +140,11 @@ func (w *world) checkReady() {
 		return
 	}
 	promised := w.listed()
-	if adapter, _ := m.adapter(); m.loadsAdapters() && w.hasOutdatedPods() {
+	if adapter, _ := m.adapter(); adapterOfOldPods.Applies(adapter != "" && m.loadsAdapters() && w.hasOutdatedPods()) {
 		promised.Delete(adapter)
 	}
 	for _, name := range sets.List(promised) {
-		if got := w.ask(name); got.failure != "" && !got.wakes && !w.hasEndingServerFor(name) {
+		if got := w.ask(name); !serverShutsDown.Applies(w.hasEndingServerFor(name)) && got.failure != "" && !got.wakes {
 			w.violate("Ready in vain: %q gets %s", name, got.failure)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -93,14 +93,23 @@ func (w *world) upgrade(name string, objects []client.Object) {
 		w.runDeployment()
 	}
 	w.addRecordedNodes()
-	w.mayFail = map[types.UID]bool{}
+	w.noteRecordedFailures()
 	for _, p := range w.pods() {
 		if isReady(p) && len(p.Status.PodIPs) == 0 { // It was recorded without a network.
 			w.changePod(p, w.giveAddress)
 		}
-		w.mayFail[p.UID] = true // Some were recorded in the middle of a recovery or a drain.
 		w.recordedLinks = append(w.recordedLinks, hubLinksOf(&p.Spec)...)
 	}
+}
+
+// noteRecordedFailures is for the models that were recorded in the middle of a recovery.
+func (w *world) noteRecordedFailures() {
+	ms := w.modelServing()
+	w.noteFailure(only(w.pods(), func(p *corev1.Pod) bool {
+		recovers := func(r workloadv1alpha1.RecoveryStatus) bool { return belongsTo(p, r.Group, r.RoleID) }
+		hasRestarted := slices.ContainsFunc(p.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 })
+		return hasEnded(p) || hasRestarted || ms != nil && slices.ContainsFunc(ms.Status.Recoveries, recovers)
+	}))
 }
 
 // addRecordedNodes adds the nodes of the Pods, and cordons the nodes that were being drained.
@@ -123,5 +132,5 @@ func (c *deployment) adopt(d *appsv1.Deployment, sets []*appsv1.ReplicaSet) {
 		return // It was recorded without Kubernetes' controllers.
 	}
 	c.replicas = int(*d.Spec.Replicas)
-	c.sets = []*replicaSet{{hash: sets[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey], template: &d.Spec.Template, replicas: c.replicas}}
+	c.sets = []*replicaSet{{hash: sets[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey], template: &d.Spec.Template, replicas: c.replicas, maxTotal: c.replicas}}
 }

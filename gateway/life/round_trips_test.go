@@ -22,10 +22,11 @@ func (w *world) roundTrip(kind string) {
 	m := editable(w.model())
 	// Some recorded models wait for the eviction of Pods whose stand-ins run already.
 	isDrained := m.ms != nil && len(m.ms.Status.StandIns) > 0
-	if !w.isHealthy() || **m.replicas == 0 || isDrained {
+	if tripCannotBegin.Applies(!w.isHealthy() || **m.replicas == 0 || isDrained) {
 		return
 	}
 	answered, before, keepsFlags := w.owed.Clone(), w.census(), true
+	hadHeldPods := slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return !isSound(p) })
 	switch kind {
 	case "sleep":
 		load := maps.Clone(w.load)
@@ -38,7 +39,7 @@ func (w *world) roundTrip(kind string) {
 		w.play("scale 0")
 		isWarned := slices.ContainsFunc(w.warnings, func(warning validating.Warning) bool { return warning.Rule == "zero-replicas-loses-revisions" })
 		w.play("rest", fmt.Sprint("scale ", **m.replicas))
-		if isWarned {
+		if tripIsWarned.Applies(isWarned) {
 			return
 		}
 	case "pause":
@@ -47,15 +48,15 @@ func (w *world) roundTrip(kind string) {
 		}
 		w.play("gangway pause", "rest", "gangway resume")
 	default:
-		if slices.ContainsFunc(list(m.models), w.peer.lists) {
+		if tripNameOfPeer.Applies(slices.ContainsFunc(list(m.models), w.peer.lists)) {
 			return // A rename gives that name to the peer, and undo then refuses.
 		}
 		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
 		// A renamed model drops its old name with its last Pod, or at once if its engine answers any name. undo does not add it again.
-		for name := range answered.Difference(w.listed()) {
+		for name := range answered {
 			hasName := func(p *corev1.Pod) bool { return isReady(p) && engineOf(&p.Spec).knows(name) }
-			if !m.isVLLM() || !keepsFlags && !slices.ContainsFunc(w.pods(), hasName) {
+			if tripEndsOldName.Applies(!w.listed().Has(name) && (!m.isVLLM() || !keepsFlags && !slices.ContainsFunc(w.pods(), hasName))) {
 				answered.Delete(name)
 			}
 		}
@@ -67,7 +68,8 @@ func (w *world) roundTrip(kind string) {
 		}
 	}
 	// Pods of a held version do not come back.
-	if after := w.census(); w.autoscaler == nil && len(w.lastResorts) == 0 && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
+	mayDiffer := tripChangesPods.Applies(w.autoscaler != nil || hadHeldPods || slices.ContainsFunc(w.pods(), w.isLastResort))
+	if after := w.census(); !mayDiffer && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
 		w.violate("round trip changes Pods: they were %v, and are %v", before, after)
 	}
 }
@@ -90,7 +92,7 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	ofTarget := only(working, func(p *corev1.Pod) bool {
 		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
 	})
-	if w.autoscaler != nil && original.ms != nil && hasShare(original) {
+	if tripShrinksACanary.Applies(w.autoscaler != nil && original.ms != nil && hasShare(original)) {
 		working = ofTarget // A partition that is a percentage keeps fewer of the other Pods after a scale-down.
 	}
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {

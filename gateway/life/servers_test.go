@@ -74,13 +74,11 @@ func (w *world) checkServers() {
 	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
 		// More replicas do not call off a removal that has begun.
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
-		return w.struck.Has(p.UID) || w.isExtra(p) || isLeaving && wanted < **m.replicas
+		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || isLeaving && wanted < **m.replicas)
 	})
 	w.served = w.servers()
 	w.noteRemovals()
-	// The manager can put a model to sleep just before it learns of the request that wakes the model. A Deployment then stops its
-	// Pods later in that round.
-	if maySleep := w.isIdle || w.Since(w.idleAt) <= roundTime; maySleep || !w.isRouted() || w.deployment.hasShrunkBesideBrokenSets {
+	if len(before) == 0 || modelMaySleep.Applies(w.maySleep() || !w.isRouted()) {
 		return
 	}
 	replicas := replicasOf(w.served)
@@ -90,7 +88,7 @@ func (w *world) checkServers() {
 	}
 	for _, group := range sets.List(replicas) {
 		for _, role := range m.ms.Spec.Template.Roles {
-			if w.scalesPartnersDown(group, role.Name) || w.replacesOnlyPartner(group, role.Name) {
+			if partnerLeaves.Applies(w.scalesPartnersDown(group, role.Name) || w.replacesOnlyPartner(group, role.Name)) {
 				continue
 			}
 			isOther := func(p *corev1.Pod) bool { return replicaOf(p) != group || p.Labels[names.LabelRole] != role.Name }
@@ -99,6 +97,10 @@ func (w *world) checkServers() {
 		}
 	}
 }
+
+// maySleep stays true for one round after a request has woken the model. The manager can put a model to sleep just before it learns
+// of that request, and a Deployment then stops its Pods later in that round.
+func (w *world) maySleep() bool { return w.isIdle || w.Since(w.idleAt) <= roundTime }
 
 func (w *world) noteRemovals() {
 	ms := w.modelServing()
@@ -173,7 +175,7 @@ func (w *world) hasOpenRequest(p *corev1.Pod) bool { return !w.answersAt[p.UID].
 // checkOpenRequests gets an action of the manager, and the object before it. A request needs all Pods of its role replica.
 func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
-	if !isPod || w.struck.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff() {
+	if !isPod || requestMayBeCut.Applies(w.struck.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff()) {
 		return
 	}
 	changesImage := a.Reason != deletioncost.Reason && a.Object.(*corev1.Pod).Spec.Containers[0].Image != pod.Spec.Containers[0].Image

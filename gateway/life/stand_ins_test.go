@@ -93,7 +93,8 @@ func (w *world) checkStandIns() {
 
 func (w *world) lackingStandIns() sets.Set[string] {
 	ms := w.modelServing()
-	if ms == nil || !slices.ContainsFunc(w.pods(), w.isGoingAway) || w.isIdle || editable(ms).neverStarts() || len(ms.Status.Removals) > 0 {
+	if ms == nil || !slices.ContainsFunc(w.pods(), w.isGoingAway) ||
+		standInCannotStart.Applies(w.isIdle || editable(ms).neverStarts()) {
 		return nil
 	}
 	for _, p := range w.pools() {
@@ -103,7 +104,11 @@ func (w *world) lackingStandIns() sets.Set[string] {
 		if isUnproven := ms.Status.FallbackRevision != ""; isUnproven {
 			places = max(places, p.wanted+p.surgeOfRollout)
 		}
-		if leaving.Len() > 0 && places < p.wanted+min(p.surge, leaving.Len()) {
+		// A unit that is being removed keeps its place in the pool until its Pods are gone.
+		isRemoving := slices.ContainsFunc(ms.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+			return !editable(ms).rollsRoles() || len(p.pods) > 0 && r.Group == replicaOf(p.pods[0])
+		})
+		if leaving.Len() > 0 && !standInAwaitsRemoval.Applies(isRemoving) && places < p.wanted+min(p.surge, leaving.Len()) {
 			return leaving
 		}
 	}
@@ -135,7 +140,7 @@ func (w *world) isOnItsWayOut(p *corev1.Pod) bool {
 
 // checkSurge gets a Pod that the manager has just created. Pods that are being removed or have ended take no surge.
 func (w *world) checkSurge(pod *corev1.Pod) {
-	if w.modelServing() == nil || !w.hasNodeTroubles() || w.isScaled || w.autoscaler != nil {
+	if w.modelServing() == nil || !w.hasNodeTroubles() || surgeOfScaleDown.Applies((w.isScaled || w.autoscaler != nil) && w.surplus.Len() > 0) {
 		return
 	}
 	for _, p := range w.pools() {
@@ -164,7 +169,8 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	if a.Verb == action.ForceDelete && !w.hasLasted(m.unreachableAt, tolerationTime) {
 		w.violate("early force: %s, although its engine may still run", describeAction(a))
 	}
-	isAsked := a.Reason == "Rollout" || w.isScaled || w.isRolling || w.isIdle || w.autoscaler != nil
+	// checkCause verifies these two reasons. An update in place would stop the replica anyway, so its replacement takes over.
+	isAsked := a.Reason == "Rollout" || a.Reason == "ScaleDown" || w.isUpdatedInPlace(pod)
 	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.struck.Has(pod.UID) && !isAsked && !w.isExtra(pod) {
 		w.violate("deleted for a taint: %s, although it works", describeAction(a))
 	}

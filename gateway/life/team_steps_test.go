@@ -141,8 +141,6 @@ func memberFeatures(p *pace) []feature {
 // add creates a model that takes turns, with one replica and one GPU for each Pod.
 func (t *team) add(name, kind string, with []string) {
 	m := &member{world: t.newWorld(name)}
-	// Requests may wait for new Pods at any time.
-	m.isStarting = true
 	for i := range m.planes {
 		m.planes[i].Tracker = demand.NewTracker(t.now)
 	}

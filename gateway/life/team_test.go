@@ -192,7 +192,7 @@ func (t *team) wait(d time.Duration) {
 // rest lets rounds pass until nothing is written any more. If something keeps the models moving, it only waits.
 func (t *team) rest() (isAtRest bool) {
 	const quietTime = quietRounds * roundTime
-	if t.hasPausingClients() || slices.ContainsFunc(t.members, (*member).hasFailingImage) {
+	if teamNeverRests.Applies(t.hasPausingClients() || slices.ContainsFunc(t.members, (*member).hasFailingImage)) {
 		t.wait(quietTime)
 		return false
 	}

@@ -36,8 +36,9 @@ func (m *member) checkWait(elapsed time.Duration) {
 		m.upsetAt = m.now
 	}
 	isHelped := !m.helpedAt.IsZero()
+	isUpset := isHelped && turnIsUpset.Applies(!m.upsetAt.Before(m.helpedAt.Add(-lag)))
 	if isHelped && !m.standing().hasTurn() {
-		if m.upsetAt.Before(m.helpedAt.Add(-lag)) {
+		if !isUpset {
 			m.violate("slept in vain: others gave way for %s, which has got no nodes and is %+v", m, m.standing())
 		}
 		m.helpedAt = time.Time{}
@@ -64,7 +65,7 @@ func (m *member) isOwedTurn() bool {
 		return false
 	}
 	gone := m.whoMustGiveWay()
-	return m.fitsWithout(gone) && !m.hasRival(gone) && !m.team.hasForeignRival()
+	return m.fitsWithout(gone) && !turnHasRival.Applies(m.hasRival(gone) || m.team.hasForeignRival())
 }
 
 func (m *member) whoMustGiveWay() []*member {
@@ -113,8 +114,8 @@ func (m *member) checkSleep() {
 	switch {
 	case hasFailed:
 		m.noteFailedTurn()
-	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare(), m.hasOutlastedWindow():
-	case hasLostPartner:
+	case turnOutlastsWindow.Applies(m.hasOutlastedWindow()), turnLosesPartner.Applies(hasLostPartner):
+	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
 	case hasLostNodes:
 		m.checkLostNodes()
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
@@ -147,7 +148,7 @@ func (m *member) checkGivingWay() {
 	if len(helped) == 0 {
 		m.violate("slept in vain: %s gives way, and no model has a turn", m)
 	}
-	if len(helped) != 1 {
+	if turnsOverlap.Applies(len(helped) != 1) {
 		return // The judge cannot tell for which model this model gave way.
 	}
 	next := helped[0]
@@ -155,6 +156,7 @@ func (m *member) checkGivingWay() {
 	leaving := m.team.those(func(other *member) bool {
 		return other != m && other.isIdle && other.asleep().Reason != turn.ReasonCannotGiveWay
 	})
+	isNeedless := m.serves() && next.fitsWithout(leaving)
 	switch {
 	case m.outranks(next):
 		m.violate("priority: %s gives way for %s", m, next)
@@ -162,7 +164,8 @@ func (m *member) checkGivingWay() {
 		m.violate("no back-off: %s gives way for %s, whose turn has failed %d times", m, next, next.failedStarts)
 	case m.serves() && !next.isInWindow() && (m.answersFor(next) && m.Since(next.heldAt) > lag || next.fallsBackSoonTo(m)):
 		m.violate("swap for a wish: %s gives way for %s, whose requests it answers", m, next)
-	case m.serves() && next.fitsWithout(leaving) && !next.hasRival(nil) && !m.team.hasUncertainRoom():
+	case roomIsUncertain.Applies(isNeedless && (next.hasRival(nil) || m.team.hasUncertainRoom())):
+	case isNeedless:
 		m.violate("needless sleep: %s gives way, although %s has room beside it", m, next)
 	}
 }
@@ -212,8 +215,7 @@ func (m *member) checkWithholding() {
 
 // checkWithheldPods gets the Pods that a model had before a pass of the manager.
 func (m *member) checkWithheldPods(before []*corev1.Pod) {
-	hasOtherCause := m.isIdle || m.Since(m.changedAt) < time.Minute || m.hasFailingImage()
-	if hasOtherCause || !m.standing().withholds {
+	if m.isIdle || !m.standing().withholds || withheldOrChanged.Applies(m.Since(m.changedAt) < time.Minute || m.hasFailingImage()) {
 		return
 	}
 	pods, _ := m.size()

@@ -135,7 +135,7 @@ func (w *world) decideSleep() {
 	if isIdle && w.route() != nil && w.Since(w.windowAt) < idleTime {
 		w.violate("sleeps too soon: %s has held %s ago", w.lastWindow.name, w.Since(w.windowAt))
 	}
-	w.isIdle, w.isStarting, w.translated = isIdle, w.isStarting || !isIdle, 0
+	w.isIdle, w.translated = isIdle, 0
 }
 
 // dueWindow returns the zero value if no window is open, or the user has stopped the model.

@@ -181,6 +181,7 @@ func (w *world) round() {
 	if hasPlanned {
 		w.checkReady()
 	}
+	w.checkPromotedAliases()
 	w.checkStandIns()
 	w.runPeer()
 	w.runNodes()
@@ -219,7 +220,7 @@ func (w *world) rest() {
 		if w.version != before {
 			quiet = 0
 		}
-		if rounds >= crashRounds && w.keepsCrashing() {
+		if crashesNeverRest.Applies(rounds >= crashRounds && w.keepsCrashing()) {
 			break
 		}
 		if rounds == maxRounds {

@@ -1,0 +1,112 @@
+package life_test
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// This file has the part of promise 3 for deletions outside a rollout. Each reason needs evidence about the Pod that is deleted.
+
+// grounds has the Pods that the manager may delete, by cause. A removal that has begun is not called off, so a Pod that is on its
+// way out keeps its cause.
+type grounds struct {
+	// recovering Pods have failed, or belong to a ServingGroup that has not been Ready since one of its Pods failed.
+	recovering sets.Set[types.UID]
+	// failedGroups has these ServingGroups. A recovery that misses its deadline deletes their new Pods too.
+	failedGroups sets.Set[string]
+	// surplus Pods belong to a model or a role that has more replicas than it should have.
+	surplus sets.Set[types.UID]
+	// displaced Pods belong to a ServingGroup with a Pod on a node that is going away.
+	displaced sets.Set[types.UID]
+	// unplaced Pods belong to a ServingGroup that waits for a node or for quota.
+	unplaced sets.Set[types.UID]
+}
+
+func roleOf(p *corev1.Pod) string { return p.Labels[names.LabelRole] }
+
+// noteGrounds precedes each pass of the manager.
+func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
+	pods := w.pods()
+	keep := func(before sets.Set[types.UID], holds func(*corev1.Pod) bool) sets.Set[types.UID] {
+		now := sets.New[types.UID]()
+		for _, p := range pods {
+			if holds(p) || before.Has(p.UID) && w.isOnItsWayOut(p) {
+				now.Insert(p.UID)
+			}
+		}
+		return now
+	}
+	leaving := replicasOf(only(pods, func(p *corev1.Pod) bool { return w.hasHadNotice(p) || w.isOnCordonedNode(p) }))
+	staying := only(pods, func(p *corev1.Pod) bool { return w.removalReason(p) != "ScaleDown" })
+	w.forgetRecoveredGroups(pods)
+	w.recovering = keep(w.recovering, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.failedGroups.Has(replicaOf(p)) })
+	w.surplus = keep(w.surplus, func(p *corev1.Pod) bool { return w.isSurplus(ms, staying, p) })
+	w.displaced = keep(w.displaced, func(p *corev1.Pod) bool { return leaving.Has(replicaOf(p)) || w.isStandIn(p) })
+	w.unplaced = keep(w.unplaced, func(p *corev1.Pod) bool {
+		isPendingSibling := func(other *corev1.Pod) bool { return isPending(other) && replicaOf(other) == replicaOf(p) }
+		return !w.haveServed.Has(p.UID) && (w.quota() != nil || slices.ContainsFunc(pods, isPendingSibling))
+	})
+	for _, p := range pods {
+		podMayRecover.Applies(w.recovering.Has(p.UID))
+		podMayBeScaledAway.Applies(w.surplus.Has(p.UID))
+		podMayBeDisplaced.Applies(w.displaced.Has(p.UID))
+		podMayYield.Applies(w.unplaced.Has(p.UID))
+	}
+}
+
+func (w *world) forgetRecoveredGroups(pods []*corev1.Pod) {
+	if w.failedGroups.Len() == 0 {
+		return
+	}
+	replaced := replicasOf(only(pods, func(p *corev1.Pod) bool { return !w.struck.Has(p.UID) }))
+	down := replicasOf(only(pods, func(p *corev1.Pod) bool { return !isReady(p) }))
+	w.failedGroups = w.failedGroups.Difference(replaced.Difference(down))
+}
+
+func (w *world) isOnCordonedNode(p *corev1.Pod) bool {
+	node := named[*corev1.Node](w.store, p.Spec.NodeName)
+	return node != nil && node.Spec.Unschedulable
+}
+
+// isSurplus gets the Pods that no scale-down is removing yet.
+func (w *world) isSurplus(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pod *corev1.Pod) bool {
+	groups, ofRole := replicasOf(pods), sets.New[string]()
+	for _, p := range pods {
+		if replicaOf(p) == replicaOf(pod) && roleOf(p) == roleOf(pod) {
+			ofRole.Insert(p.Labels[names.LabelRoleID])
+		}
+	}
+	i := slices.IndexFunc(ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool { return role.Name == roleOf(pod) })
+	return w.maySleep() || groups.Len() > int(*ms.Spec.Replicas) || i < 0 || ofRole.Len() > int(*ms.Spec.Template.Roles[i].Replicas)
+}
+
+// whyNeedless returns "" if there is a cause for deleting a Pod.
+func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, reason string) string {
+	unless := func(hasCause bool, why string) string {
+		if hasCause {
+			return ""
+		}
+		return why
+	}
+	switch reason {
+	case "Rollout":
+		w.replaced.Insert(pod.UID)
+		return w.whyNoRollout(ms, pod)
+	case "ScaleDown":
+		if !w.isIdle && *ms.Spec.Replicas > 0 {
+			w.forgetStarts(pod)
+		}
+		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
+	case "StandIn":
+		return unless(w.displaced.Has(pod.UID), "no node of its ServingGroup is going away")
+	case "MakeRoom", "Withheld", "Quota", "Regroup":
+		return unless(w.unplaced.Has(pod.UID), "it has served, or its ServingGroup has all its nodes")
+	}
+	return unless(w.recovering.Has(pod.UID), "no Pod of its ServingGroup has failed")
+}

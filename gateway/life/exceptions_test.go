@@ -1,0 +1,68 @@
+package life_test
+
+import "github.com/gangway-serving/gangway/internal/testing/exceptions"
+
+// These are the exceptions to the promises. TestLives prints how often each applies. The number is that of the promise.
+var (
+	adapterOfOldPods   = exceptions.New("01 Ready: old Pods that load adapters may lack an adapter that the flags add")
+	serverShutsDown    = exceptions.New("01 Ready: the server of a name shuts down during a rollout")
+	alarmWithAutoscale = exceptions.New("01 Ready: an autoscaler ends NameNotServed")
+
+	nameOfFailedPods   = exceptions.New("02 names: all Pods that served the name have failed")
+	nameScaledAway     = exceptions.New("02 names: the user has scaled the name's last Pod away")
+	nameWakes          = exceptions.New("02 names: the model has scaled to zero, and has not served the name since")
+	nameInDowntime     = exceptions.New("02 names: maxUnavailable lets a rollout stop the name's last Pod")
+	nameOfHeldPods     = exceptions.New("02 names: only Pods of a held version serve the name")
+	aliasOfUnstarted   = exceptions.New("02 names: a second rename drops an alias's name before any Pod has it")
+	nameTakenByPeer    = exceptions.New("02 names: another model takes the name")
+	adapterTakenByPeer = exceptions.New("02 names: another model takes the adapter behind an alias")
+	oldNameEnds        = exceptions.New("02 names: a rollout ends a name that the user has dropped")
+	nameGivenUp        = exceptions.New("02 names: at rest, a scale-down, pause or partition leaves no replica for the name")
+	sharedAliasLost    = exceptions.New("02 names: another model takes the adapter behind a shared alias")
+
+	podMayRecover      = exceptions.New("03 deletions: the ServingGroup has had a failure")
+	podMayBeScaledAway = exceptions.New("03 deletions: the model or the role has too many replicas")
+	podMayBeDisplaced  = exceptions.New("03 deletions: a node of the ServingGroup is going away")
+	podMayYield        = exceptions.New("03 deletions: the Pod has never served, and its ServingGroup waits for nodes or quota")
+	podIsExtra         = exceptions.New("03 deletions: the Pod is an unused replacement, or a held version that yields")
+	removalHadBegun    = exceptions.New("03 deletions: the removal had begun before the spec changed again")
+	notUpdatedInPlace  = exceptions.New("03 deletions: a replica that is down is recreated instead of updated in place")
+	returnsToFlags     = exceptions.New("03 deletions: a percentage partition returns a replica to other flags")
+	noForecast         = exceptions.New("03 forecast: the model has requests, an autoscaler, no Pods or unhealthy Pods")
+
+	tripCannotBegin    = exceptions.New("04 round trips: the model is unhealthy, has no replicas or is being drained")
+	tripIsWarned       = exceptions.New("04 round trips: admission warns that zero replicas lose a revision")
+	tripNameOfPeer     = exceptions.New("04 round trips: a rename would give the name to another model")
+	tripEndsOldName    = exceptions.New("04 round trips: undo does not restore an old name that has ended")
+	tripChangesPods    = exceptions.New("04 round trips: an autoscaler or a held version changes the Pods")
+	tripShrinksACanary = exceptions.New("04 round trips: an autoscaler shrinks a percentage partition")
+
+	turnIsUpset        = exceptions.New("05 swaps: an unforeseeable event takes the freed GPUs")
+	turnHasRival       = exceptions.New("05 swaps: Pods that are never withheld wait for the same GPUs")
+	turnLosesPartner   = exceptions.New("05 swaps: a failed Pod of an outdated ServingGroup loses its GPUs")
+	turnOutlastsWindow = exceptions.New("05 swaps: a model that only a schedule has woken scales to zero")
+	turnsOverlap       = exceptions.New("05 swaps: several models have a turn, so the beneficiary is unknown")
+	roomIsUncertain    = exceptions.New("05 swaps: a model yields although GPUs are free, because other Pods may take them")
+	withheldOrChanged  = exceptions.New("05 swaps: a model that withholds replicas was just changed, or cannot start")
+	standInStillWaits  = exceptions.New("05 advice: only the replacement for a drained node still waits")
+	teamNeverRests     = exceptions.New("05 rest: pausing clients or failing images keep the models busy")
+
+	sharesAwaitWeights = exceptions.New("06 shares: names keep their meaning until a download ends")
+
+	serverMayLeave   = exceptions.New("07 servers: the server has failed, is extra, or was leaving before a scale-up")
+	modelMaySleep    = exceptions.New("07 servers: the model is idle or has no route")
+	partnerLeaves    = exceptions.New("07 servers: the role's partner is scaled down or replaced")
+	requestMayBeCut  = exceptions.New("07 requests: the ServingGroup has failed, the model has no route, or draining is off")
+	crashesNeverRest = exceptions.New("08 rest: engines keep crashing")
+	unhealthyAtRest  = exceptions.New("08 rest: the model is unhealthy, so drains and lost names are checked later")
+
+	holdAwaitsWeights  = exceptions.New("09 holds: the held version is older than a spec that waits for weights")
+	holdWithoutRoute   = exceptions.New("09 holds: another model has taken all names")
+	replacedBeforeHold = exceptions.New("09 holds: the replacement had begun before the hold")
+
+	moveBlamesEither = exceptions.New("10 moves: without a recovery policy, the first move can blame the entry's or the worker's node")
+
+	standInAwaitsRemoval = exceptions.New("11 replacements: a replica of the same pool is being removed")
+	standInCannotStart   = exceptions.New("11 replacements: the model is idle, or its spec cannot start")
+	surgeOfScaleDown     = exceptions.New("11 replacements: a scale-down has not removed the surplus replicas yet")
+)
