@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 )
 
 // deployOnSpotNodes starts two replicas on three nodes with one GPU each. It returns a Pod on which streams are open.
@@ -93,12 +94,16 @@ func TestReplicaOnATerminatingNodeGetsNoNewRequests(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	m, s, pod := deployOnSpotNodes(t, 4*time.Second)
-	node, taint := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}, corev1.Taint{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}
+	taint := corev1.Taint{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}
 	edit(t, node, func(n *corev1.Node) { n.Spec.Taints = append(n.Spec.Taints, taint) })
 	s.waitOpenOn(t, "llm-2-serve-0-0")
 
 	isOnNode := func(r stream) bool { return r.server == pod.Name }
 	gangwaytesting.Eventually(t, "the old replica finishes its streams", func(context.Context) error {
+		if m.pods(t)[0].Annotations[servers.AnnotationStandby] == "" {
+			return errors.New("it is not on standby")
+		}
 		return gangwaytesting.Equal(0, len(s.where(func(r stream) bool { return isOnNode(r) && r.ended.IsZero() })))
 	})
 	served := len(s.where(isOnNode))

@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -77,5 +78,13 @@ func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
 	}}
 	if err := gangwaytesting.Equal(want, models.LineupOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestCacheKeepsTheStandbyAnnotation(t *testing.T) {
+	pod := &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server"}}}}
+	pod.Annotations = map[string]string{servers.AnnotationStandby: "true", "example.com/other": "true"}
+	if _, err := strip(pod); err != nil || !models.IsStandby(pod) || len(pod.Annotations) != 1 {
+		t.Errorf("the cache keeps the annotations %v: %v", pod.Annotations, err)
 	}
 }
