@@ -149,7 +149,7 @@ func (e *Entry) awaitsRoom(m *target.Model) bool {
 		m.Clock.RequeueAt(m.Clock.Now) // The next plan reads the record, and ends the surge.
 		return true
 	}
-	return m.FreesFailingRoom()
+	return m.FreesFailingCapacity()
 }
 
 func (e *Entry) mayInterrupt(now time.Time) bool {

@@ -12,8 +12,9 @@ import (
 // gates are the reasons why a unit without Pods does not get the update revision. Each gate sees the revisions that the earlier
 // gates have chosen for all units.
 //
-// Each gate has a counterpart in ../arbiter/gates.go, which keeps the rollout from deleting a running unit for the same reason. The
-// two must agree. Otherwise the rollout would delete a unit, the unit would come back with an old revision, and that would repeat.
+// The same five reasons keep the rollout from deleting a running unit, through holdGate, weightsGate, coordinationGate, proofGate and
+// pairGate in ../arbiter/gates.go. The two lists must agree. Otherwise the rollout would delete a unit again and again, because the
+// unit would keep coming back with an old revision.
 var gates = []func(*Model, iter.Seq[member]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.

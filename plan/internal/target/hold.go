@@ -54,8 +54,8 @@ func oldReplicaNeedsCapacity(f *facts.Model) bool {
 	return false
 }
 
-// FreesFailingRoom reports whether Pods that fail requests are being removed, so that their nodes will soon have free capacity.
-func (m *Model) FreesFailingRoom() bool {
+// FreesFailingCapacity reports whether Pods that fail requests are being removed, so that their nodes will soon have free capacity.
+func (m *Model) FreesFailingCapacity() bool {
 	return slices.ContainsFunc(m.Groups, func(g *Group) bool {
 		return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
 			return m.FailsRequests(r) && (!g.Wanted || g.isSurplus(r) || r.ActivePods == 0)

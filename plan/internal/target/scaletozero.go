@@ -38,9 +38,11 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 	switch why := coldStartObstacle(m); {
 	case why == "":
 	case modelinfo.TakesTurns(m.View.Route.ScaleToZero):
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, turn.ReasonCannotGiveWay, "the model does not scale to zero or yield its GPUs, because it would be unable to scale up again: "+why
+		c.Status, c.Reason = metav1.ConditionFalse, turn.ReasonCannotGiveWay
+		c.Message = "the model does not scale to zero or yield its GPUs, because it would be unable to scale up again: " + why
 	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake, "the model is idle, but would be unable to scale up again from zero: "+why
+		c.Status, c.Reason = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake
+		c.Message = "the model is idle, but would be unable to scale up again from zero: " + why
 	}
 	return c
 }

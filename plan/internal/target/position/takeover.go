@@ -36,8 +36,7 @@ func (t *Table) await(replacement, holder int, departure facts.Departure) {
 
 // compare chooses between a replacement with Pods and its position's holder. A replacement that neither waits nor takes over is deleted.
 func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (waitsFor facts.Departure, takesOver bool) {
-	node := t.records[replacement.Ordinal].Node
-	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, node)
+	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
 		// The holder's nodes stay, so it must not give up GPUs that the replacement lacks.
@@ -49,6 +48,14 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 	case departure.Node != "":
 		// An evicted Pod still occupies its GPUs, so a replacement that starts beside it counts toward maxSurge.
 		return departure, false
+	default:
+		return t.compareAfterDisruption(replacement, holder, hasLeft)
+	}
+}
+
+// compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node stays.
+func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.Departure, takesOver bool) {
+	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:
 		// Both must load the model, and the replacement is ahead. But the holder's other Pods stay if the replacement cannot start.
 		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
