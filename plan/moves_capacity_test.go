@@ -169,6 +169,10 @@ func TestAReplacementAsksForANodeWhileTheReplicaKeepsItsGPUs(t *testing.T) {
 			f.now = f.now.Add(time.Minute)
 			f.expectRemovals("")
 			f.expectMoves("NoCapacity")
+			if ready := meta.FindStatusCondition(f.ModelServing.Status.Conditions, workloadv1alpha1.ConditionReady); !strings.Contains(ready.Message, eccError) {
+				t.Errorf("the pending replacement hides the error: %+v", ready)
+			}
+			f.expectWhy("restarts in place and keeps its GPUs")
 			return f
 		}
 		t.Run(name+"/a node is added", func(t *testing.T) {

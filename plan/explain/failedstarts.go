@@ -81,7 +81,8 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	case record.State == workloadv1alpha1.ReasonAnotherReplicaMoves:
 		f.Next = []Step{{Action: moveIt, WaitsFor: "another replica to finish moving, because only one replica moves at a time"}}
 	default:
-		f.Next = []Step{{Action: fmt.Sprintf("%s after %d failed startups on the current node", moveIt, modelinfo.MaxFailedStarts)}}
+		when := fmt.Sprintf(" after %d failed startups on the current node, if another node has capacity", modelinfo.MaxFailedStarts)
+		f.Next = []Step{{Action: moveIt + when}}
 	}
 	return append(findings, f)
 }

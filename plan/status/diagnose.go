@@ -74,7 +74,12 @@ func (d *diagnoser) diagnose(groups []Group) *problem {
 			unavailable = append(unavailable, g)
 		}
 	}
-	for _, check := range checks {
+	ordered := checks
+	if d.replacesFailingReplica() {
+		// The pending replacement is only an effect of the crashes, so it must not hide them.
+		ordered = slices.Concat([]check{eachPod(configError), eachPod(crashLooping)}, checks)
+	}
+	for _, check := range ordered {
 		for _, g := range unavailable {
 			if p := check(d, g); p != nil {
 				if !strings.Contains(p.message, g.PendingRecovery) {
@@ -91,6 +96,15 @@ func (d *diagnoser) diagnose(groups []Group) *problem {
 		}
 	}
 	return nil
+}
+
+// replacesFailingReplica reports whether a stand-in waits to take over from a replica that fails to start.
+func (d *diagnoser) replacesFailingReplica() bool {
+	return slices.ContainsFunc(d.Base.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+		return slices.ContainsFunc(d.Base.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool {
+			return slices.ContainsFunc(r.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == s.Node })
+		})
+	})
 }
 
 // noPair explains a group that has all of its replicas and does not serve, for which there is no other cause.
