@@ -3,7 +3,6 @@ package life_test
 import (
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,22 +26,34 @@ type lastMove struct {
 	rivals sets.Set[types.UID]
 }
 
+// crowdFeatures are drawn for the model whose engines fail, each for so many percent of the lives.
+var crowdFeatures = []feature{
+	{name: "never-sleeps", percent: 70}, {name: "recovers-in-place", percent: 70}, {name: "surge", percent: 60},
+	{name: "two-replicas", percent: 40}, {name: "workers", percent: 25}, {name: "pair", percent: 15}, {name: "rolls-roles", percent: 25},
+	{name: "loads-slowly", percent: 40}, {name: "stops-slowly", percent: 40},
+}
+
 func drawCrowd(random *rand.Rand) life {
 	nodes := pick(random, "1+1", "1+1", "1+1+1", "2+1", "2+2", "1+1+1+1", "1")
 	limit := pick(random, "", "", "", " quota=2", " quota=3", " queue=1", " queue=2")
-	model := []string{"a", modelServing, "never-sleeps"}
-	for _, feature := range []string{"recovers-in-place", "recovers-in-place", "surge", "two-replicas", "workers", "loads-slowly", "stops-slowly"} {
-		if random.IntN(2) == 0 {
-			model = append(model, feature)
+	model := "a " + modelServing
+	for _, f := range crowdFeatures {
+		if random.IntN(100) < f.percent {
+			model += " " + f.name
 		}
 	}
-	script := life{teamOfModels + " nodes=" + nodes + limit + pick(random, "", " packs"), strings.Join(slices.Compact(model), " "), "a edit leave=true", "rest"}
+	script := life{teamOfModels + " nodes=" + nodes + limit + pick(random, "", " packs"), model, "a edit leave=true", "clients a=1", "wait 5m"}
 	if random.IntN(3) == 0 {
 		script = append(script, "b "+pick(random, modelServing, vllmService), "clients b=1", "wait 2m")
 	}
-	script = append(script, "foreign "+pick(random, "1", "1", "2"), "wait 10s", "a "+pick(random, "break-gpu one", "break-gpu last", "crash-everywhere one"))
+	script = append(script, "foreign "+pick(random, "0", "1", "1", "2"), "wait 10s")
+	script = append(script, "a "+pick(random, "break-gpu one", "break-gpu last", "crash-everywhere one"))
+	steps := []string{
+		"foreign 0", "foreign 1", "nodes " + nodes + "+1", "nodes " + nodes + "+1", "repair-gpus", "wait 0s",
+		"a edit image=v0.36.1", "a edit partition=1,flag=4096", "a scale 1", "a scale 2",
+	}
 	for range 3 {
-		script = append(script, pick(random, "wait 2m", "wait 4m", "wait 6m"), pick(random, "foreign 0", "foreign 1", "nodes "+nodes+"+1", "repair-gpus", "wait 0s"))
+		script = append(script, pick(random, "wait 2m", "wait 4m", "wait 6m"), pick(random, steps...))
 	}
 	return append(script, "wait 3m", "repair-gpus")
 }

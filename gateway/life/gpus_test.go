@@ -193,6 +193,9 @@ func (t *team) bind(p *gangwaytesting.PodWrapper) {
 	})
 	p.Status.Conditions = nil
 	p.Scheduled(t.now, best.Name)
+	if modelOf(p.Obj()) == "" {
+		t.foreignPlacedAt = t.now
+	}
 }
 
 // setNodes gets the GPUs of each node, as in 2+1.

@@ -118,7 +118,14 @@ func (w *world) lackingStandIns() sets.Set[string] {
 // isExtra reports whether a Pod can go without a request of the user. A stand-in goes if its notice is withdrawn, and a held
 // version gives way to a stand-in, or to a replica that cannot start.
 func (w *world) isExtra(p *corev1.Pod) bool {
-	return w.modelServing() != nil && (w.isLastResort(p) && (w.hasDepartures || !w.isHealthy()) || w.isStandIn(p))
+	return w.modelServing() != nil && (w.belongsToHeldVersion(p) && (w.hasDepartures || !w.isHealthy()) || w.isStandIn(p))
+}
+
+// belongsToHeldVersion also covers a Pod that a recovery has recreated in a ServingGroup of the held version.
+func (w *world) belongsToHeldVersion(p *corev1.Pod) bool {
+	return w.isLastResort(p) || !editable(w.model()).rollsRoles() && slices.ContainsFunc(w.pods(), func(other *corev1.Pod) bool {
+		return replicaOf(other) == replicaOf(p) && w.isLastResort(other)
+	})
 }
 
 // isStandIn is false once the stand-in has taken over.

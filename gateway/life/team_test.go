@@ -33,6 +33,8 @@ type team struct {
 	packs bool
 	// roundBegan is the version of the store before the last round.
 	roundBegan int
+	// foreignPlacedAt is when a Pod that belongs to no model last got a node.
+	foreignPlacedAt time.Time
 	// hasRefusal says that admission has refused a new model.
 	hasRefusal bool
 }
@@ -219,7 +221,7 @@ func (t *team) rest() (isAtRest bool) {
 func (t *team) endTroubles() {
 	t.tell("# All troubles end.")
 	t.clients = nil
-	clear(t.machines)
+	t.repairGPUs()
 	t.play("uncordon", "foreign 0", "nodes 64+64", "quota 128", "queue 128")
 	for _, m := range t.members {
 		m.pace = pace{}

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -135,10 +136,14 @@ func (m *member) checkSleep() {
 	}
 }
 
+var foreignPodTookRoom = exceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
+
 // checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
 func (m *member) checkLostNodes() {
 	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.placedReplicas() == 1 })
-	if len(takers) > 0 && m.fitsWithout(takers) {
+	lostToForeignPod := !m.team.foreignPlacedAt.Before(m.hadNodesAt) &&
+		!slices.ContainsFunc(takers, func(other *member) bool { return other.turnAt.Before(m.team.foreignPlacedAt) })
+	if len(takers) > 0 && m.fitsWithout(takers) && !foreignPodTookRoom.Applies(lostToForeignPod) {
 		m.violate("room not kept: %v got a turn while the Pods of %s were replaced", takers, m)
 	}
 }
