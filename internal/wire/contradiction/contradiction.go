@@ -1,73 +1,84 @@
-// Package contradiction decides whether the new version of a model fails requests that the old version answers.
+// Package contradiction decides whether the new version of a model, or one of its Pods, fails requests that the old version serves.
 //
-// A contradiction is a request that fails at one Pod before any output, and that another Pod then answers. For a failure at a new
-// Pod, that other Pod must be old. A client's own mistakes fail everywhere, and so count for nothing. Each data plane keeps a Tally,
-// and reports its Evidence. The control plane adds the reports up, and asks whether the sum IsEnough.
-//
-//	contradictions of new Pods  of old Pods  enough?
-//	4 in 4 requests             0 in 200     no: too few
-//	5 in 50                     0 in 200     yes
-//	5 in 50                     4 in 200     no: chance explains that
-//	50 in 5,000                 0 in 20,000  no: too small a share
+// A contradiction is a request that fails on one Pod before any output and then succeeds on another. If it failed on a new Pod,
+// the other Pod must be old. Invalid requests fail everywhere, so they are never contradictions. Each proxy Pod keeps a Tally and
+// reports its Evidence. The control plane adds up the reports and asks for a verdict (verdict.go).
 package contradiction
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 	"unicode"
 )
 
+// These limits keep Evidence small enough for a Lease and a status.
 const (
-	minContradictions = 5
-	// minShare is well below a tenth, because a Pod that has just failed gets fewer requests of the kind that it fails.
-	minShare = 1.0 / 40
-	// minFactor is how many times the share of the new version must exceed the share of the old version.
-	minFactor = 3
-	// maxChance is that small because the evidence is judged again after each contradiction.
-	maxChance = 0.001
-
-	// maxExamples and maxExampleSize limit the room that Evidence takes in a Lease and in a status.
 	maxExamples, maxExampleSize = 3, 128
+	maxSenders, maxServers      = 16, 16
 )
 
-// Counts belong to one version.
-type Counts struct {
-	Requests       int `json:"requests,omitempty"`
-	Contradictions int `json:"contradictions,omitempty"`
-}
-
-func (c Counts) share() float64 { return float64(c.Contradictions) / float64(max(1, c.Requests)) }
-
-func (c Counts) plus(other Counts) Counts {
-	return Counts{c.Requests + other.Requests, c.Contradictions + other.Contradictions}
-}
-
-// Evidence is what the requests of the last ten minutes have shown.
+// Evidence summarizes the requests of the last ten minutes. Proxy Pods before 0.8.0 report neither Senders nor Servers.
 type Evidence struct {
 	// Comparison says which version is new, as servers.ComparisonKey.
 	Comparison string `json:"comparison"`
 	New        Counts `json:"new,omitzero"`
 	Old        Counts `json:"old,omitzero"`
+	// Senders lists the clients and conversations with the most failures. Their requests are included in New and Old.
+	Senders []Sender `json:"senders,omitempty"`
+	// Servers lists new servers, starting with the one that has the most contradictions.
+	Servers []Server `json:"servers,omitempty"`
 	// Statuses, Clients and RequestIDs are examples from the contradictions of the new version.
 	Statuses   []int32  `json:"statuses,omitempty"`
 	Clients    []string `json:"clients,omitempty"`
 	RequestIDs []string `json:"requestIDs,omitempty"`
 }
 
+// SenderID identifies a client, or one of its conversations, by hashes that are the same in every proxy Pod.
+type SenderID struct {
+	Client uint32 `json:"client"`
+	// Conversation is 0 for the client as a whole.
+	Conversation uint32 `json:"conversation,omitempty"`
+}
+
+// Sender holds the results of one client or conversation.
+type Sender struct {
+	SenderID
+	Sample
+}
+
+// Server holds the results of one new server. It covers only the kinds of request that have failed on some new server, because
+// serving plain chats does not show that a server could serve tool calls.
+type Server struct {
+	Address string `json:"address"`
+	Counts
+}
+
 // Sum adds up the parts that belong to a comparison. Parts can be nil. The sum is nil if no part belongs to the comparison.
 func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
+	senders, servers := map[SenderID]Sample{}, map[string]Counts{}
 	for _, part := range parts {
-		if part != nil && part.Comparison == comparison {
-			sum = cmp.Or(sum, &Evidence{Comparison: comparison})
-			sum.add(part)
+		if part == nil || part.Comparison != comparison {
+			continue
 		}
+		sum = cmp.Or(sum, &Evidence{Comparison: comparison})
+		sum.addTotals(part)
+		for _, s := range part.Senders {
+			senders[s.SenderID] = senders[s.SenderID].plus(s.Sample)
+		}
+		for _, s := range part.Servers {
+			address := printable(s.Address)
+			servers[address] = servers[address].plus(s.Counts)
+		}
+	}
+	if sum != nil {
+		sum.Senders, sum.Servers = worstSenders(senders), worstServers(servers)
 	}
 	return sum
 }
 
-func (e *Evidence) add(other *Evidence) {
+// addTotals adds everything except Senders and Servers.
+func (e *Evidence) addTotals(other *Evidence) {
 	e.New, e.Old = e.New.plus(other.New), e.Old.plus(other.Old)
 	for _, status := range other.Statuses {
 		e.Statuses = withExample(e.Statuses, status)
@@ -80,6 +91,26 @@ func (e *Evidence) add(other *Evidence) {
 	}
 }
 
+func worstSenders(all map[SenderID]Sample) (senders []Sender) {
+	for id, sample := range all {
+		senders = append(senders, Sender{id, sample})
+	}
+	slices.SortFunc(senders, func(a, b Sender) int {
+		return cmp.Or(cmp.Compare(b.failures(), a.failures()), cmp.Compare(a.Client, b.Client), cmp.Compare(a.Conversation, b.Conversation))
+	})
+	return slices.Clone(senders[:min(len(senders), maxSenders)])
+}
+
+func worstServers(all map[string]Counts) (servers []Server) {
+	for address, counts := range all {
+		servers = append(servers, Server{address, counts})
+	}
+	slices.SortFunc(servers, func(a, b Server) int {
+		return cmp.Or(cmp.Compare(b.Contradictions, a.Contradictions), cmp.Compare(b.Requests, a.Requests), cmp.Compare(a.Address, b.Address))
+	})
+	return slices.Clone(servers[:min(len(servers), maxServers)])
+}
+
 func withExample[T comparable](examples []T, next T) []T {
 	var none T
 	if next == none || len(examples) >= maxExamples || slices.Contains(examples, next) {
@@ -88,7 +119,7 @@ func withExample[T comparable](examples []T, next T) []T {
 	return append(examples, next)
 }
 
-// printable shortens a text that a client has chosen, and removes what a terminal would take for a command.
+// printable shortens text that a client has chosen, and removes terminal control characters.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {
@@ -96,27 +127,4 @@ func printable(text string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(text[:min(len(text), maxExampleSize)], ""))
-}
-
-// IsEnough reports whether the new version is to blame. The Evidence can be nil.
-func (e *Evidence) IsEnough() bool {
-	return e != nil && e.New.Contradictions >= minContradictions &&
-		e.New.share() >= max(minShare, minFactor*e.Old.share()) && e.chance() <= maxChance
-}
-
-// chance returns how likely exactly this division of the contradictions is if both versions are equally good. It is the first
-// term of Fisher's exact test. Beyond minFactor, the other terms together are smaller than the first.
-func (e *Evidence) chance() float64 {
-	return math.Exp(e.New.logWays() + e.Old.logWays() - e.New.plus(e.Old).logWays())
-}
-
-// logWays returns the logarithm of the number of ways to choose the contradictions among the requests.
-func (c Counts) logWays() float64 {
-	logFactorial := func(n int) float64 {
-		value, _ := math.Lgamma(float64(n + 1))
-		return value
-	}
-	// A contradiction is counted later than its request, and so stays longer in the window.
-	others := max(0, c.Requests-c.Contradictions)
-	return logFactorial(others+c.Contradictions) - logFactorial(others) - logFactorial(c.Contradictions)
 }

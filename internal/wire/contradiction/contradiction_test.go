@@ -1,12 +1,15 @@
 package contradiction
 
 import (
+	"encoding/json"
 	"math/rand/v2"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
 func TestHowMuchEvidenceIsEnough(t *testing.T) {
@@ -40,9 +43,9 @@ func holds(random *rand.Rand, planes, steps int, failuresOfOld, failuresOfNew fl
 		return Counts{1, 0}
 	}
 	for request := range 240 * steps {
-		shown, plane := Evidence{Comparison: "a", Old: draw(failuresOfOld)}, random.IntN(planes)
+		shown, plane := Observation{Comparison: "a", Sample: Sample{Old: draw(failuresOfOld)}}, random.IntN(planes)
 		if random.IntN(5) <= request/240 {
-			shown = Evidence{Comparison: "a", New: draw(failuresOfNew)}
+			shown.Sample = Sample{New: draw(failuresOfNew)}
 		}
 		now = now.Add(time.Second / 4)
 		tallies[plane].Follow("a")
@@ -92,20 +95,20 @@ func TestATallyReportsOnlyRecentContradictionsOfItsComparison(t *testing.T) {
 	now := time.Now()
 	expect := func(when string, want *Evidence) {
 		t.Helper()
-		if diff := cmp.Diff(want, tally.Report(now)); diff != "" {
+		if diff := cmp.Diff(want, tally.Report(now), cmpopts.IgnoreFields(Evidence{}, "Senders")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", when, diff)
 		}
 	}
 	tally.Follow("a")
-	tally.Add(&Evidence{Comparison: "a", New: Counts{100, 0}}, now)
-	tally.Add(&Evidence{Comparison: "earlier", New: Counts{1, 1}}, now)
+	tally.Add(&Observation{Comparison: "a", Sample: Sample{New: Counts{100, 0}}}, now)
+	tally.Add(&Observation{Comparison: "earlier", Sample: Sample{New: Counts{1, 1}}}, now)
 	expect("without contradictions", nil)
 
-	failure := &Evidence{Comparison: "a", New: Counts{0, 1}, RequestIDs: []string{"\x1b[2J\n" + strings.Repeat("é", 1000)}}
+	failure := &Observation{Comparison: "a", Sample: Sample{New: Counts{0, 1}}, RequestID: "\x1b[2J\n" + strings.Repeat("é", 1000)}
 	tally.Add(failure, now)
 	first := &Evidence{Comparison: "a", New: Counts{100, 1}, RequestIDs: []string{"[2J" + strings.Repeat("é", 61)}}
 	expect("with a contradiction", first)
-	tally.Add(&Evidence{Comparison: "a", New: Counts{10, 0}}, now)
+	tally.Add(&Observation{Comparison: "a", Sample: Sample{New: Counts{10, 0}}}, now)
 	expect("after a few more requests", first)
 
 	now = now.Add(Window + time.Second)
@@ -113,4 +116,21 @@ func TestATallyReportsOnlyRecentContradictionsOfItsComparison(t *testing.T) {
 	tally.Add(failure, now)
 	tally.Follow("")
 	expect("after the verdict", nil)
+}
+
+func TestEvidenceStaysSmall(t *testing.T) {
+	var tally Tally
+	tally.Follow("a")
+	now, failure := time.Now(), Counts{1, 1}
+	for i := range 100_000 {
+		name := strconv.Itoa(i)
+		tally.Add(&Observation{Comparison: "a", Request: Request{Client: name}, Sample: Sample{New: failure}, Server: name, OnServer: failure}, now)
+	}
+	if p := tally.periods[0]; len(p.senders) > maxTracked || len(p.servers) > maxTracked {
+		t.Errorf("the tally tracks %d senders and %d servers", len(p.senders), len(p.servers))
+	}
+	report, err := json.Marshal(Sum("a", tally.Report(now), tally.Report(now)))
+	if err != nil || len(report) > 4<<10 {
+		t.Errorf("the report has %d bytes, and the error is %v", len(report), err)
+	}
 }

@@ -115,10 +115,16 @@ func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.Standing) []q
 	return []quarantine.Failure{f}
 }
 
-// HasDied asks the server whether its engine has died. That can take a second.
-func (s *Server) HasDied() bool {
+// HasCrashedSince reports whether the server's engine is down now, or has been seen down since a time. It asks the server, which
+// can take a second.
+func (s *Server) HasCrashedSince(since time.Time) bool {
 	found := s.port.askHealth()
-	return found == quarantine.Dead || found == quarantine.Gone
+	s.group.mu.Lock()
+	defer s.group.mu.Unlock()
+	if found == quarantine.Dead || found == quarantine.Gone {
+		s.port.lastDown = time.Now()
+	}
+	return !s.port.lastDown.Before(since)
 }
 
 // askHealth implements quarantine.Failure.Ask.

@@ -85,6 +85,8 @@ func (c *Call) countFailure(f Fault) {
 	if f.mayBeDueToRequests() {
 		s.streak, s.lastFailure = s.streak+1, now
 		s.noteFailedClient(c.client)
+	} else {
+		s.port.lastDown = now
 	}
 	switch {
 	case f <= s.ejectedFor && !c.isProbe:

@@ -102,6 +102,8 @@ type port struct {
 	// pod is equal for the ports of one Pod. It is empty without ranks.
 	pod     string
 	servers []*Server
+	// lastDown is when the port last refused a connection, was unreachable, or reported a dead engine. The mutex of the Group guards it.
+	lastDown time.Time
 }
 
 // NewServers returns the servers behind a port, in the order of their ranks.

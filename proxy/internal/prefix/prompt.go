@@ -41,6 +41,17 @@ type Prompt struct {
 // Size returns the size of the whole prompt.
 func (p *Prompt) Size() int { return p.size }
 
+// Conversation returns a hash that stays the same as a conversation grows, or 0 for a nil Prompt.
+func (p *Prompt) Conversation() uint64 {
+	switch {
+	case p == nil:
+		return 0
+	case p.session != 0 || len(p.marks) == 0:
+		return p.session
+	}
+	return p.marks[0].hash
+}
+
 // sizeAfter returns the size of what follows a number of checkpoints.
 func (p *Prompt) sizeAfter(checkpoints int) int {
 	if checkpoints == 0 {

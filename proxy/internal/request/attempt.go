@@ -38,6 +38,8 @@ type Attempt struct {
 	// Affinity is what ties the request to a server, and Preferred are the addresses that an endpoint picker has named.
 	picking.Affinity
 	Preferred []string
+	// SessionID is 0 unless the request continues a persistent session.
+	SessionID uint64
 	// Ticket has the slot and the server that the queue has given the request. It is nil if the backend has no queue.
 	Ticket *queue.Ticket
 
@@ -73,12 +75,12 @@ func (a *Attempt) begin(req *Request, to *routing.Destination) {
 func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 	sent := upstream.Request{
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
-		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
+		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred, SessionID: a.SessionID,
 		Decompress: a.Decompress, KeepID: a.KeepID, HasOwnID: a.HasOwnID,
 		Span: req.Span, Informational: req.Client.Inform, KeepAlives: req.Client.KeepAlives, Chosen: a.Chosen,
 	}
 	if a.ToModel() {
-		sent.Operation = req.Operation()
+		sent.Operation, sent.User = req.Operation(), req.Client.Accounts.Verified().User
 	}
 	return a.delivery.Send(a.Cluster, sent, r)
 }

@@ -29,6 +29,9 @@ type Request struct {
 	Ticket *queue.Ticket
 	// Affinity chooses the server if no queue has, and each further server.
 	picking.Affinity
+	// SessionID identifies the persistent session, and User the authenticated user. A rollout uses them to tell conversations apart.
+	SessionID uint64
+	User      string
 	// Preferred are the addresses of the servers that get the request before a balancer is asked. Those that the Cluster does not
 	// have are ignored.
 	Preferred []string

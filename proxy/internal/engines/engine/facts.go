@@ -14,6 +14,7 @@ const (
 	MetNewVersion
 	FailedAtOldVersion
 	FailedAtNewVersion
+	FailedAtBothVersions
 )
 
 // Note records a Fact, and reports whether it is new.

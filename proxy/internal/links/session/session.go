@@ -18,8 +18,8 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		cluster, wanted := attempt.Cluster, sessions.Server(r, time.Now())
-		attempt.Session = wanted
+		attempt.Session, attempt.SessionID = sessions.Find(r, time.Now())
+		cluster, wanted := attempt.Cluster, attempt.Session
 		startIfMoved := func(h http.Header, address string) {
 			server := affinity.Hash(address)
 			if hasMoved := server != 0 && server != wanted; hasMoved && (!cluster.Picker().Continues(wanted) || attempt.Avoids(wanted)) {

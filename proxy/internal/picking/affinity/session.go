@@ -43,6 +43,12 @@ func New(settings balancing.Session, cluster string) *Sessions {
 
 // Server returns the ID of the server of a request's session, or 0 if it has no valid token.
 func (s *Sessions) Server(r *http.Request, now time.Time) uint64 {
+	server, _ := s.Find(r, now)
+	return server
+}
+
+// Find is like Server, but also returns a hash that identifies the session.
+func (s *Sessions) Find(r *http.Request, now time.Time) (server, session uint64) {
 	var tokens []string
 	if s.settings.Header {
 		tokens = r.Header.Values(s.settings.Name)
@@ -62,10 +68,10 @@ func (s *Sessions) Server(r *http.Request, now time.Time) uint64 {
 		}
 		start := time.UnixMilli(int64(binary.BigEndian.Uint64(plain[8:])))
 		if s.settings.Lifetime == 0 || now.Sub(start) < s.settings.Lifetime {
-			return binary.BigEndian.Uint64(plain)
+			return binary.BigEndian.Uint64(plain), Hash(token)
 		}
 	}
-	return 0
+	return 0, 0
 }
 
 // Start sets the token of a new session in the headers of a response.

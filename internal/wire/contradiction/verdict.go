@@ -1,0 +1,93 @@
+package contradiction
+
+import "slices"
+
+// The verdict compares the new version's rate of contradictions with the old version's:
+//
+//	new Pods        old Pods        enough?
+//	4 in 4          0 in 200        no: too few
+//	5 in 50         0 in 200        yes
+//	5 in 50         4 in 200        no: chance explains it
+//	50 in 5,000     0 in 20,000     no: the rate is too low
+//
+// That comparison is fair only if both versions get the same mix of requests, and if the failures are not all one Pod's. So the
+// same test is also applied to each conversation, to each client, and to the Pod that fails most.
+
+const (
+	minContradictions = 5
+	// minRate is well below a tenth, because a Pod that has just failed gets fewer requests of the kind that it fails.
+	minRate = 1.0 / 40
+	// maxChance is so small because the evidence is judged again after each contradiction.
+	maxChance = 0.001
+	// maxChanceOfRepeats lets five failures in a row of a single pinned conversation hold a rollout.
+	maxChanceOfRepeats = 0.005
+	// maxChanceOfServer is lenient because a mistake costs little: the rollout is held either way, and the comparison continues
+	// on the other new Pods.
+	maxChanceOfServer = 0.05
+	// minNoise is the number of failures on old Pods from which a client's requests count as unreliable.
+	minNoise = 3
+)
+
+// IsEnough reports whether new Pods fail requests that old Pods serve. The Evidence can be nil.
+func (e *Evidence) IsEnough() bool {
+	if e == nil {
+		return false
+	}
+	all := Sample{New: e.New, Old: e.Old}
+	return showsFailure(all, e.Senders) || showsFailure(withoutUnreliableClients(all, e.Senders))
+}
+
+// showsFailure judges the total of some requests, of which the senders are parts.
+//
+// Affinity keeps a conversation on one Pod, so its repeated failures may show only where it happened to land. They therefore
+// weigh only as much as the conversation's own comparison between the versions. A conversation that has failed on both versions
+// is left out, unless that comparison is conclusive by itself.
+func showsFailure(total Sample, senders []Sender) bool {
+	counted, oncePerConversation, chanceOfRepeats := total, total, 1.0
+	for _, s := range senders {
+		if s.Conversation == 0 || s.failures() < 2 {
+			continue
+		}
+		own := s.ownChance()
+		if s.FailedOnBoth > 0 && own > maxChance {
+			counted, oncePerConversation = counted.minus(s.Sample), oncePerConversation.minus(s.Sample)
+			continue
+		}
+		oncePerConversation, chanceOfRepeats = oncePerConversation.minus(s.repeats()), chanceOfRepeats*own
+		if own == 1 {
+			counted = counted.minus(s.repeats())
+		}
+	}
+	isFrequent := counted.New.Contradictions >= minContradictions && counted.New.rate() >= minRate
+	isNotDueToAffinity := chanceOfRepeats <= maxChanceOfRepeats || chanceOfRepeats*chance(oncePerConversation.New, oncePerConversation.Old) <= maxChance
+	return isFrequent && chance(counted.New, counted.Old) <= maxChance && isNotDueToAffinity
+}
+
+// withoutUnreliableClients removes the clients whose requests fail on both versions. Their failures would otherwise hide a new
+// version that fails the requests of a smaller client.
+func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender) {
+	others := slices.Clone(senders)
+	for _, client := range senders {
+		if client.Conversation == 0 && client.Old.Contradictions+client.FailedOnBoth >= minNoise {
+			total = total.minus(client.Sample)
+			others = slices.DeleteFunc(others, func(s Sender) bool { return s.Client == client.Client })
+		}
+	}
+	return total, others
+}
+
+// Suspect returns the server that fails requests of a kind that the other new servers serve, or nil. If there is such a server,
+// evidence that IsEnough points to its Pod and not to the version.
+func (e *Evidence) Suspect() *Server {
+	if len(e.Servers) == 0 {
+		return nil
+	}
+	worst, others := e.Servers[0], Counts{}
+	for _, s := range e.Servers[1:] {
+		others = others.plus(s.Counts)
+	}
+	if chance(worst.Counts, others) > maxChanceOfServer {
+		return nil
+	}
+	return &worst
+}

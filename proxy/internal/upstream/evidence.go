@@ -1,0 +1,205 @@
+package upstream
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+)
+
+// This file counts what happens to requests during a rollout. Package contradiction draws the conclusions.
+
+// versionFailure is an error that a server returned instead of any output.
+type versionFailure struct {
+	version balancing.Version
+	status  int
+	// servers starts with the server that returned the error, followed by its prefill server if it has one.
+	servers  []*server
+	pickedAt time.Time
+}
+
+// description is what the evidence needs from a request's body.
+type description struct {
+	contradiction.Request
+	// mayFetchURL says that the client could steer the outcome with a URL that fails only the first time.
+	mayFetchURL bool
+}
+
+// isCounted reports whether the current server's result is evidence. A name that only some servers know allows no comparison.
+func (d *round) isCounted() bool {
+	return d.isComparable() && d.versions().Comparison != "" && d.version != balancing.FailedVersion &&
+		d.cluster.names.Servers(d.request.Name) == nil
+}
+
+// compareFailure notes that the current server has not served the request.
+func (d *round) compareFailure(r result, e resend.Ending) {
+	d.wantsOld = d.wantsOld || d.version != balancing.OldVersion && e != resend.Unsent && e != resend.Full
+	if e != resend.Refused && e != resend.Errored || !d.isCounted() {
+		return
+	}
+	d.countRequest()
+	f, servers := d.failureOf(r), d.serversOf(r.lease)
+	isDraining := slices.ContainsFunc(servers, func(s *server) bool { return s.Draining })
+	if f == nil || !isEvidence(f) || isDraining || d.described.mayFetchURL {
+		return
+	}
+	hasFailedOnNew := slices.ContainsFunc(d.failures, func(f versionFailure) bool { return f.version == balancing.NewVersion })
+	if hasFailedOnNew && d.version == balancing.OldVersion {
+		d.countOnce(engine.FailedAtBothVersions, contradiction.Sample{FailedOnBoth: 1})
+	}
+	d.failures = append(slices.Clip(d.failures), versionFailure{d.version, f.Status, servers, d.pickedAt})
+}
+
+func isEvidence(f *inference.Failure) bool {
+	return (isServerError(f.Status) || resend.ToOldVersion(f.Status)) && !f.LacksModel() && !f.Aborted()
+}
+
+func isServerError(status int) bool {
+	return status == http.StatusInternalServerError || status == http.StatusBadGateway
+}
+
+// serversOf returns the server of a lease, followed by the prefill server that it depends on.
+func (d *round) serversOf(l *lease) []*server {
+	if d.prefill == nil || d.prefill.Record == l.Record {
+		return []*server{l.server}
+	}
+	return []*server{l.server, d.prefill}
+}
+
+// compareAnswer notes that the client gets the current server's response.
+func (d *round) compareAnswer(r result) {
+	if !d.isCounted() {
+		return
+	}
+	d.countRequest()
+	l := r.lease
+	switch {
+	case r.response.StatusCode/100 != 2:
+	case !l.answer.IsStream() || l.answer.HasOutput():
+		d.countSuccess(l)
+	default: // A stream can still fail after its status.
+		kept, ofPair := *d, l.output
+		l.output = func() {
+			if ofPair != nil {
+				ofPair()
+			}
+			kept.countSuccess(l)
+		}
+	}
+}
+
+func (d *round) countRequest() {
+	if d.described == nil {
+		d.described = d.describe()
+	}
+	if d.version == balancing.NewVersion {
+		d.countOnce(engine.MetNewVersion, contradiction.Sample{New: contradiction.Counts{Requests: 1}})
+	} else {
+		d.countOnce(engine.MetOldVersion, contradiction.Sample{Old: contradiction.Counts{Requests: 1}})
+	}
+}
+
+// countOnce adds a sample, unless another part or attempt of the same request has already added it.
+func (d *round) countOnce(fact engine.Fact, sample contradiction.Sample) {
+	isFirst := d.request.Call.Note(fact)
+	if isFirst {
+		d.cluster.observe(&contradiction.Observation{Request: d.described.Request, Sample: sample})
+	}
+}
+
+// countSuccess credits the new servers that have served the request, and turns its earlier failures into contradictions.
+func (d *round) countSuccess(l *lease) {
+	for _, s := range d.serversOf(l) {
+		if s.Version == balancing.NewVersion {
+			d.cluster.observe(d.onServer(s, contradiction.Counts{Requests: 1}))
+		}
+	}
+	for _, f := range d.failures {
+		fact := engine.FailedAtOldVersion
+		o := &contradiction.Observation{Request: d.described.Request, Sample: contradiction.Sample{Old: contradiction.Counts{Contradictions: 1}}}
+		if f.version == balancing.NewVersion {
+			if d.version != balancing.OldVersion {
+				continue
+			}
+			fact, o = engine.FailedAtNewVersion, d.contradictionOfNew(f)
+		}
+		isFirst := d.request.Call.Note(fact)
+		if isFirst {
+			go d.cluster.observeUnlessCrashed(f, o)
+		}
+	}
+}
+
+func (d *round) contradictionOfNew(f versionFailure) *contradiction.Observation {
+	o := &contradiction.Observation{Request: d.described.Request}
+	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against one server.
+	if i := slices.IndexFunc(f.servers, func(s *server) bool { return s.Version == balancing.NewVersion }); i >= 0 && isServerError(f.status) {
+		o = d.onServer(f.servers[i], contradiction.Counts{Requests: 1, Contradictions: 1})
+	}
+	o.New.Contradictions = 1
+	o.Status, o.ClientName, o.RequestID = f.status, asInAccessLog(o.Client), d.message.Header.Get(idHeader)
+	return o
+}
+
+func (d *round) onServer(s *server, counts contradiction.Counts) *contradiction.Observation {
+	role := balancing.Decode
+	if p := d.cluster.prefill; p != nil && slices.ContainsFunc(p.servers, func(other server) bool { return other.Record == s.Record }) {
+		role = balancing.Prefill
+	}
+	return &contradiction.Observation{Request: d.described.Request, Server: s.Address, Role: role, OnServer: counts}
+}
+
+// asInAccessLog leaves out the policy of a client. The client is an address, or has the form NAMESPACE/POLICY:NAME.
+func asInAccessLog(client string) string {
+	if policy, name, _ := strings.Cut(client, ":"); strings.Contains(policy, "/") {
+		return name
+	}
+	return client
+}
+
+// observeUnlessCrashed checks the servers first. An engine that crashes can fail all of its open requests with a plain 500, and a
+// decode engine returns 500 for each request whose KV cache was lost with its prefill engine.
+func (c *Cluster) observeUnlessCrashed(f versionFailure, o *contradiction.Observation) {
+	hasCrashed := slices.ContainsFunc(f.servers, func(s *server) bool { return s.Health.HasCrashedSince(f.pickedAt) })
+	if !hasCrashed {
+		c.observe(o)
+	}
+}
+
+func (c *Cluster) observe(o *contradiction.Observation) {
+	o.Comparison = c.settings.Balancing.Versions.Comparison
+	c.load.Tally.Add(o, time.Now())
+}
+
+func (d *round) describe() *description {
+	call, p := d.request.Call, scanLoaded(d.message, d.content)
+	described := &description{Request: contradiction.Request{Client: call.Client, Kind: call.Name}, mayFetchURL: p == nil || p.HasURLs()}
+	user := d.request.User
+	if p != nil {
+		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, p.Text(payload.SafetyIdentifier), p.Text(payload.User))
+	}
+	// Whatever routes the request identifies its conversation. A prompt comes last, because one user can have many.
+	described.Conversation = cmp.Or(d.request.Key, d.request.SessionID)
+	if described.Conversation == 0 && user != "" {
+		described.Conversation = xxhash.Sum64String(user)
+	}
+	described.Conversation = cmp.Or(described.Conversation, d.request.Prompt.Conversation())
+	return described
+}
+
+// kindOf lists the features for which a version typically breaks. Sizes are grouped by factors of 16, starting at 4 KiB.
+func kindOf(operation string, p *payload.Request) string {
+	return fmt.Sprint(operation, p.Bool(payload.Stream), p.Has(payload.Tools), len(p.Media) > 0, (bits.Len(uint(len(p.Data)>>12))+3)/4)
+}
