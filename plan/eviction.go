@@ -38,8 +38,12 @@ func CheckEviction(s state.Snapshot, pod string, minimum EvictionMinimum, now ti
 		return EvictionVerdict{Allowed: true}
 	}
 	spends, refusal := arbiter.Evict(m, pod, minimum.Groups, minimum.Roles)
-	if refusal != "" && m.Held {
+	switch {
+	case refusal == "" || !m.Held:
+	case m.WouldFailRequests("", m.Update):
 		refusal += "; the held rollout's new Pods do not count, so undo the rollout or add a replica"
+	default:
+		refusal += "; the new Pod that fails requests does not count, so replace that Pod or add a replica"
 	}
 	return EvictionVerdict{Allowed: refusal == "", Spends: spends, Reason: refusal}
 }

@@ -47,6 +47,7 @@ var generators = []generatorEntry{
 	{test: "TestSimulationWithPlaces", run: runWithPlaces, oneIn: 20, shortOneIn: 60, perRound: 1},
 	{test: "TestSimulationWithOtherServers", run: runWithOtherServers, oneIn: 10, shortOneIn: 50, perRound: 1},
 	{test: "TestSimulationWithFailingVersions", run: runWithFailingVersions, oneIn: 20, shortOneIn: 100, perRound: 2},
+	{test: "TestSimulationWithSuspectPods", run: runWithSuspectPods, oneIn: 20, shortOneIn: 100, perRound: 2},
 	{test: "TestWithholding", run: runWithholding, oneIn: 10, shortOneIn: 100, perRound: 2},
 	{test: "TestDepartures", run: runDepartures, oneIn: 40, shortOneIn: 200, perRound: 2},
 	{test: "TestStandbyInPairs", run: runStandbyInPairs, oneIn: 40, shortOneIn: 200, perRound: 1},

@@ -32,9 +32,9 @@ func (sim *simulation) isHeld() bool {
 	return meta.IsStatusConditionTrue(sim.modelServing().Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
 }
 
-// failsRequests reports whether a pass knows that the version of a Pod fails requests.
+// failsRequests reports whether a pass knows that a Pod's replica or version fails requests.
 func (p *pass) failsRequests(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
+	return p.isSuspect(pod) || slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
 		selector, err := labels.Parse(e.PodSelector)
 		return err == nil && e.Failure != nil && selector.Matches(labels.Set(pod.Labels))
 	})

@@ -77,6 +77,8 @@ func (sim *simulation) gatewayStep(f []string) bool {
 		sim.freeze(sim.pod(f[1]))
 	case "contradict":
 		sim.contradict()
+	case "suspect":
+		sim.suspect(sim.pod(f[1]))
 	case "silence":
 		g.silent = true
 	default:

@@ -21,6 +21,7 @@ data:
       InvalidSpec = true, NameConflict = true, CreateFailed = true, ImagePullFailed = true,
       ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, NoPair = true, RolloutStalled = true,
       QueueNotFound = true, QueueNotOpen = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true,
+      NewPodFails = true,
     }
     local conditions = {}
     for _, condition in ipairs(obj.status.conditions or {}) do
@@ -49,7 +50,8 @@ data:
     if obj.status == nil or obj.status.observedGeneration ~= obj.metadata.generation then
       return health
     end
-    local degraded = {ReplicaFailure = true, CreateFailed = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true}
+    local degraded = {ReplicaFailure = true, CreateFailed = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true,
+      NewPodFails = true}
     for _, condition in ipairs(obj.status.conditions or {}) do
       if condition.type == "Ready" then
         health.message = condition.message

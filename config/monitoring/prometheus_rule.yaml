@@ -168,5 +168,5 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The new revision of model {{ $labels.namespace }}/{{ $labels.name }} is failing requests
-        description: The old Pods served the same requests successfully. A ModelServing's rollout is held, but a VLLMService's rollout continues.
+        summary: New Pods of model {{ $labels.namespace }}/{{ $labels.name }} are failing requests
+        description: The old Pods served the same requests successfully. A ModelServing's rollout is held, but a VLLMService's rollout continues. Run kubectl gangway why to see whether the revision or one Pod is at fault.

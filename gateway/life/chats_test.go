@@ -4,10 +4,10 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -90,6 +90,9 @@ func (w *world) sendChats() {
 // deliver gives a chat that fails a second try at an old Pod, and counts what that shows.
 func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	status, counts := c.statusAt(first), contradiction.Counts{Requests: 1}
+	if w.hasFaultyGPU(first) && !c.isMistake {
+		status = http.StatusInternalServerError
+	}
 	old := slices.IndexFunc(got.pods, func(p *corev1.Pod) bool { return p != first && got.versionOf[p] == balancing.OldVersion })
 	isRefusedByVersion := status == http.StatusBadRequest && got.versions.AllErrors && got.versionOf[first] != balancing.OldVersion
 	switch isRepeated := status == http.StatusInternalServerError || isRefusedByVersion; {
@@ -101,9 +104,13 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	if got.restrictedTo != "" || got.versionOf[first] == balancing.FailedVersion {
 		return
 	}
-	shown := contradiction.Evidence{Comparison: got.versions.Comparison, Old: counts}
+	request := contradiction.Request{Conversation: uint64(w.chats[first.UID]), Kind: strconv.FormatBool(c.hasTools)}
+	shown := contradiction.Observation{Comparison: got.versions.Comparison, Request: request, Sample: contradiction.Sample{Old: counts}}
 	if got.versionOf[first] == balancing.NewVersion {
 		shown.Old, shown.New = shown.New, shown.Old
+		if status == http.StatusOK || status == http.StatusInternalServerError && counts.Contradictions > 0 {
+			shown.Server, shown.OnServer = servers.Key(first), counts
+		}
 	}
 	w.tally.Follow(shown.Comparison)
 	w.tally.Add(&shown, w.now)
@@ -112,12 +119,7 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 // failure returns the verdict of the control plane on the version that is being judged, or nil.
 func (w *world) failure() *servers.Failure {
 	e := contradiction.Sum(servers.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
-	if !e.IsEnough() {
-		return nil
-	}
-	return &servers.Failure{Comparison: e.Comparison, Evidence: workloadv1alpha1.RevisionFailure{
-		Time: metav1.NewTime(w.now), Requests: int32(e.New.Requests), Contradictions: int32(e.New.Contradictions),
-	}}
+	return servers.Verdict(e, func(key string) string { return key }, w.now)
 }
 
 func (w *world) judgedRevisions() []workloadv1alpha1.JudgedRevision {

@@ -37,6 +37,7 @@ func failureSteps() []step {
 	return []step{
 		{"edit", 6, failingVersions, (*world).edit},
 		{"edit", 3, []string{"hold=AllErrors", "hold=Never", "hold=", "leave=true", "leave=false"}, (*world).edit},
+		{"roll-onto-faulty-gpu", 2, nil, func(w *world, _ string) { w.rollOntoFaultyGPU() }},
 		{"break-gpu", 5, whichPod, onNode("A GPU of %s breaks.", func(w *world, node string) { w.machine(node).hasBrokenGPU = true })},
 		{"crash-everywhere", 1, whichPod, onNode("The engines on %s crash, and no engine can start on any node.", (*world).crashEverywhere)},
 		{"report-gpus", 1, whichPod, onNode("The device plugin of %s calls its GPUs unhealthy.", (*world).reportGPUs)},
@@ -183,6 +184,7 @@ var measures = map[string]func(*world) int{
 	"doomed-servers":  func(w *world) int { return len(only(w.servers(), w.isGoingAway)) },
 	"failed-requests": func(w *world) int { return w.failedRequests },
 	"holds":           func(w *world) int { return w.holds },
+	"suspects":        func(w *world) int { return w.suspects },
 	"moves":           func(w *world) int { return w.allMoves },
 	// writes are counted from the last statement of results.
 	"writes": func(w *world) int { return w.version - w.expectedAt },

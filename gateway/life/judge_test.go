@@ -55,8 +55,8 @@ type judge struct {
 	grounds
 	trial rolloutTrial
 	// lastResorts has the Pods of versions that were held, each with that version.
-	lastResorts           map[types.UID]string
-	holds, failedRequests int
+	lastResorts                     map[types.UID]string
+	holds, suspects, failedRequests int
 	starts
 	timetable
 	// aliasRounds is for how long old Pods have got a model name that a new Pod serves.

@@ -15,7 +15,8 @@
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
-//  9. A version that fails requests which the old version answers is held, and no other version is (holds_test.go).
+//  9. A version that fails requests which the old version answers is held, and no other version is (holds_test.go). A single
+//     Pod that fails them is blamed instead of its version (suspects_test.go).
 //  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go).
 //  11. A replica whose node is going away gets its stand-in at once, within maxSurge (stand_ins_test.go).
 //  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).

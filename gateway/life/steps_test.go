@@ -8,6 +8,7 @@ import (
 	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
+	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -267,6 +268,10 @@ func (w *world) lose(which string) {
 	case which == "last":
 		pods = pods[len(pods)-1:]
 	}
+	w.evictPods(pods)
+}
+
+func (w *world) evictPods(pods []*corev1.Pod) {
 	w.noteFailure(pods)
 	for _, p := range pods {
 		w.tell("# Pod %s is evicted by its node.", p.Name)

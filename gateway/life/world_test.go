@@ -85,6 +85,8 @@ type world struct {
 	// chats counts the requests that each Pod has got.
 	chats map[types.UID]int
 	tally contradiction.Tally
+	// faultyPod passes its probes and fails every request, because of its GPU.
+	faultyPod types.UID
 	// decided has the route's conditions for windows and, in a team, for sleep and turns.
 	decided []metav1.Condition
 

@@ -172,3 +172,20 @@ func TestAPairOnStandbyKeepsOnlyItsDecodeServer(t *testing.T) {
 	r.change(2, putOnStandby)
 	r.expectSettings("on standby", "decode true, prefill false, decode false", describeDrainingRoles)
 }
+
+func TestASuspectPodIsAvoidedWhileTheComparisonContinues(t *testing.T) {
+	eachKindOfRollout(t, func(r *rollout) {
+		r.start()
+		r.edit("first", 9000)
+		r.start()
+		r.start()
+		r.judge(nil, 1, 2)
+		suspects := []workloadv1alpha1.SuspectPod{{Name: r.Pods[2].Name, UID: string(r.Pods[2].UID)}, {Name: r.Pods[1].Name, UID: "earlier"}}
+		if len(r.VLLMServices) > 0 {
+			r.VLLMServices[0].Status.JudgedRevisions[0].SuspectPods = suspects
+		} else {
+			r.ModelServings[0].Status.JudgedRevisions[0].SuspectPods = suspects
+		}
+		r.expectSettings("with a suspect", "{2/AllErrors/7 true [2:9000] [3:9000]}", describeStanding)
+	})
+}

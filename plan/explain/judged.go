@@ -2,49 +2,94 @@ package explain
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/judged"
 )
 
-// heldRollout explains a ModelServing whose update revision fails requests.
+// heldRollout explains a ModelServing whose update revision, or one of its Pods, fails requests.
 func (x *explanation) heldRollout() []Finding {
 	st := &x.plan.Status
-	failure := judged.FailureOf(st.JudgedRevisions, st.UpdateRevision)
-	if failure == nil {
-		return nil
+	if judged.FailureOf(st.JudgedRevisions, st.UpdateRevision) == nil {
+		found := suspectPods(judged.Suspects(st.JudgedRevisions, st.UpdateRevision), x.ms.Namespace, x.Now)
+		for i := range found {
+			found[i].Next = []Step{{Action: "holds the rollout until the Pod is deleted, and sends it a request only if no other Pod can take it"}}
+		}
+		return found
 	}
 	object := fmt.Sprintf("ms/%s -n %s", x.ms.Name, x.ms.Namespace)
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "rollout held because revision " + st.UpdateRevision + " is failing requests",
-		Why:    describeFailure(failure, x.Now),
+		Why:    append(whyRevisionFails(st.JudgedRevisions, st.UpdateRevision, x.Now), x.onlyNewPod()...),
 		Next:   []Step{{Action: "keeps the old Pods, and sends a request to the new Pods only if no old Pod can take it"}},
 		Advice: fmt.Sprintf("roll back with kubectl gangway undo %s, or continue the rollout with %s", object, acceptCommand(object)),
 	}}
 }
 
-// failingDeployment explains a VLLMService whose template fails requests. st is its new status.
-func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMServiceStatus, now time.Time) []Finding {
-	ready := meta.FindStatusCondition(st.Conditions, aiinfrav1alpha1.ConditionReady)
-	if ready == nil || ready.Reason != workloadv1alpha1.ReasonNewRevisionFails || len(st.JudgedRevisions) == 0 {
+// onlyNewPod points out that the evidence cannot tell the revision from the node if the revision has only one Pod.
+func (x *explanation) onlyNewPod() []string {
+	st := &x.plan.Status
+	isNew := servers.PodsOf(slices.DeleteFunc(slices.Clone(st.JudgedRevisions), func(e judged.Entry) bool { return e.Revision != st.UpdateRevision })...)
+	pods := slices.DeleteFunc(slices.Clone(x.snapshot.Pods), func(p *corev1.Pod) bool { return !isNew.Include(p.Labels) || p.Spec.NodeName == "" })
+	if len(pods) != 1 || len(judged.DeletedSuspects(st.JudgedRevisions, st.UpdateRevision)) > 0 {
 		return nil
 	}
-	deployed := st.JudgedRevisions[len(st.JudgedRevisions)-1]
+	return []string{fmt.Sprintf("%s is the only new Pod, so a faulty GPU on node %s would look the same", pods[0].Name, pods[0].Spec.NodeName)}
+}
+
+// failingDeployment explains a VLLMService whose template, or one of its Pods, fails requests. st is its new status.
+func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMServiceStatus, now time.Time) []Finding {
+	ready := meta.FindStatusCondition(st.Conditions, aiinfrav1alpha1.ConditionReady)
+	if ready == nil || len(st.JudgedRevisions) == 0 {
+		return nil
+	}
+	deployed := st.JudgedRevisions[len(st.JudgedRevisions)-1].Revision
+	if ready.Reason != workloadv1alpha1.ReasonNewRevisionFails {
+		return suspectPods(judged.Suspects(st.JudgedRevisions, deployed), v.Namespace, now)
+	}
 	return []Finding{{
-		Subject: "VLLMService", Names: []string{v.Name}, State: "new version is failing requests", Why: describeFailure(deployed.Failure, now),
+		Subject: "VLLMService", Names: []string{v.Name}, State: "new version is failing requests", Why: whyRevisionFails(st.JudgedRevisions, deployed, now),
 		Advice: "apply the previous manifest, or accept the new version with " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
 	}}
 }
 
-func describeFailure(f *workloadv1alpha1.RevisionFailure, now time.Time) []string {
-	why := []string{fmt.Sprintf("%s ago, %s", duration.HumanDuration(now.Sub(f.Time.Time)), judged.Describe(f))}
+func suspectPods(suspects []judged.Suspect, namespace string, now time.Time) (found []Finding) {
+	for _, s := range suspects {
+		cordon := "cordon the faulty node"
+		if len(s.Nodes) == 1 {
+			cordon = "run kubectl cordon " + s.Nodes[0]
+		}
+		found = append(found, Finding{
+			Subject: "Pod", Names: []string{s.Name}, State: "failing requests on " + judged.DescribeNodes(&s),
+			Why: describeFailure(judged.DescribeSuspect(&s), &s.Failure, now),
+			Advice: fmt.Sprintf("check kubectl logs %[1]s -n %[2]s for GPU or node errors, and if there are any, %[3]s; "+
+				"then replace the Pod with kubectl delete pod %[1]s -n %[2]s", s.Name, namespace, cordon),
+		})
+	}
+	return found
+}
+
+func whyRevisionFails(entries []judged.Entry, revision string, now time.Time) []string {
+	f := judged.FailureOf(entries, revision)
+	why := describeFailure(judged.Describe(f), f, now)
+	for _, s := range judged.DeletedSuspects(entries, revision) {
+		why = append(why, fmt.Sprintf("Pod %s failed requests on %s earlier, and replacing it did not help", s.Name, judged.DescribeNodes(&s)))
+	}
+	return why
+}
+
+func describeFailure(evidence string, f *workloadv1alpha1.RevisionFailure, now time.Time) []string {
+	why := []string{fmt.Sprintf("%s ago, %s", duration.HumanDuration(now.Sub(f.Time.Time)), evidence)}
 	if len(f.Clients) > 0 {
 		why = append(why, "the requests came from "+words.Join(f.Clients))
 	}

@@ -113,6 +113,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonRolloutStalled:       {advice: "check the Pods of the new revision; to roll back, apply the previous template"},
 	workloadv1alpha1.ReasonRouteNotReady:        {advice: "fix the problem shown in the message"},
 	workloadv1alpha1.ReasonNewRevisionFails:     {},
+	workloadv1alpha1.ReasonNewPodFails:          {},
 	workloadv1alpha1.ReasonNameNotServed:        {},
 	workloadv1alpha1.ReasonAllGroupsAvailable:   {},
 	workloadv1alpha1.ReasonScaledToZero:         {},

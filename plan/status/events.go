@@ -28,6 +28,7 @@ func normalEvent(reason, message string) []action.Event {
 var warningReasons = []struct{ condition, reason string }{
 	{workloadv1alpha1.ConditionUpdateInProgress, workloadv1alpha1.ReasonRolloutStalled},
 	{workloadv1alpha1.ConditionRolloutStalled, workloadv1alpha1.ReasonNewRevisionFails},
+	{workloadv1alpha1.ConditionRolloutStalled, workloadv1alpha1.ReasonNewPodFails},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonGangPending},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotFound},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotOpen},

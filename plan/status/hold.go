@@ -7,14 +7,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/judged"
 )
 
-// holdCondition returns the condition RolloutStalled, or nil unless the update revision fails requests.
+// holdCondition returns the condition RolloutStalled, or nil unless the update revision or one of its Pods fails requests.
 func holdCondition(in *Input) *metav1.Condition {
-	failure := judged.FailureOf(in.Base.JudgedRevisions, in.Update.Name)
-	if failure == nil {
+	reason, evidence := judged.Blame(in.Base.JudgedRevisions, in.Update.Name)
+	if reason == "" {
 		return nil
 	}
-	message := "the rollout is held: " + judged.Describe(failure)
-	return new(condition(workloadv1alpha1.ConditionRolloutStalled, true, workloadv1alpha1.ReasonNewRevisionFails, message))
+	return new(condition(workloadv1alpha1.ConditionRolloutStalled, true, reason, "the rollout is held: "+evidence))
 }
 
 // withHold lets the condition Ready name a hold, unless a group is down for a reason that needs a person too.

@@ -32,7 +32,7 @@ type rolloutState struct {
 // haltReasons are those of the condition UpdateInProgress during which the progress deadline does not run.
 var haltReasons = []string{
 	workloadv1alpha1.ReasonScaledToZero, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonNewRevisionFails,
-	workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed,
+	workloadv1alpha1.ReasonNewPodFails, workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed,
 }
 
 // observeRollout returns the state of the rollout. roles are those of the new status.

@@ -25,7 +25,13 @@ func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
 	if v.Spec.GatewayRef == nil || !s.ownsDeployment() {
 		return nil
 	}
-	judge := judged.Judge{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: servers.Read(s.Route.HTTPRoute, v.UID)}
+	judge := judged.Judge{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: servers.Read(s.Route.HTTPRoute, v.UID), Now: now}
+	judge.Replica = func(name string) []*corev1.Pod {
+		if i := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return p.Name == name }); i >= 0 {
+			return s.Pods[i : i+1]
+		}
+		return nil
+	}
 	failed, open := judge.Review(v.Status.JudgedRevisions)
 	deployed, pods := deployedRevision(s.Deployment), currentPods(s)
 	failed = slices.DeleteFunc(failed, func(e judged.Entry) bool {
@@ -34,12 +40,16 @@ func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
 	if i := slices.IndexFunc(failed, func(e judged.Entry) bool { return e.Revision == deployed }); i >= 0 {
 		return slices.Concat(failed[:i], failed[i+1:], failed[i:i+1])
 	}
+	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
+	if open != nil && judge.Compares() && len(judged.Suspects([]judged.Entry{*open}, deployed)) > 0 {
+		return append(failed, *open)
+	}
 	// No version is compared with Pods that fail requests, or the return to an earlier manifest could be blamed.
 	if !judge.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
 		return failed
 	}
 	if open == nil || open.Revision != deployed {
-		open = cmp.Or(openComparison(s, judge, now), open)
+		open = cmp.Or(openComparison(s, judge), open)
 	}
 	if open == nil {
 		return failed
@@ -73,12 +83,12 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 // The manager reads no ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the Deployment counts
 // its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the new
 // ReplicaSet is the last to have got its first Pod.
-func openComparison(s Snapshot, judge judged.Judge, now time.Time) *judged.Entry {
+func openComparison(s Snapshot, judge judged.Judge) *judged.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
 		return nil
 	}
-	entry := judge.Open(deployedRevision(d), now)
+	entry := judge.Open(deployedRevision(d))
 	ofOtherTemplates := slices.DeleteFunc(slices.Clone(s.VLLMService.Status.JudgedRevisions), func(e judged.Entry) bool { return e.Revision == entry.Revision })
 	byCreation := func(a, b *corev1.Pod) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
@@ -97,13 +107,16 @@ func openComparison(s Snapshot, judge judged.Judge, now time.Time) *judged.Entry
 	return entry
 }
 
-// checkRequests fails if the Deployment's template fails requests. It has no condition of its own: Ready reports it.
+// checkRequests fails if the Deployment's template or one of its Pods fails requests. It has no condition of its own: Ready reports it.
 func checkRequests(s Snapshot, entries []judged.Entry) result {
 	if len(entries) == 0 {
 		return passed("", "")
 	}
-	if failure := judged.FailureOf(entries, deployedRevision(s.Deployment)); failure != nil {
-		return pending(workloadv1alpha1.ReasonNewRevisionFails, judged.Describe(failure)+"; a Deployment does not stop its rollout for failed requests, so apply the previous manifest")
+	switch reason, evidence := judged.Blame(entries, deployedRevision(s.Deployment)); reason {
+	case workloadv1alpha1.ReasonNewRevisionFails:
+		return pending(reason, evidence+"; a Deployment does not stop its rollout for failed requests, so apply the previous manifest")
+	case workloadv1alpha1.ReasonNewPodFails:
+		return pending(reason, evidence+", so check its node and delete the Pod")
 	}
 	return passed("", "")
 }

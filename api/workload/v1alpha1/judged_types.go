@@ -28,7 +28,7 @@ type JudgedRevision struct {
 
 	// Earlier requests do not count.
 
-	// Since is when the Gateway began checking the revision for errors.
+	// Since is when the Gateway began checking the revision for errors, or when it last found a suspect Pod.
 	// Since: Gangway 0.7.0.
 	Since metav1.Time `json:"since"`
 
@@ -39,6 +39,39 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`
+
+	// SuspectPods lists the new Pods that failed requests of a kind that other new Pods served.
+	// Since: Gangway 0.8.0.
+	// +optional
+	// +listType=atomic
+	SuspectPods []SuspectPod `json:"suspectPods,omitempty"`
+}
+
+// SuspectPod is a new Pod that Gangway blames for failed requests instead of its revision. Until the Pod is deleted, the rollout
+// is held, and the Pod receives a request only if no other Pod can serve it.
+type SuspectPod struct {
+	// Name is the name of the Pod. For a multi-node replica, it is the name of the entry Pod.
+	// Since: Gangway 0.8.0.
+	Name string `json:"name"`
+
+	// UID distinguishes the Pod from a replacement with the same name.
+	// Since: Gangway 0.8.0.
+	UID string `json:"uid"`
+
+	// Nodes lists the nodes on which the Pod and its workers run.
+	// Since: Gangway 0.8.0.
+	// +optional
+	// +listType=atomic
+	Nodes []string `json:"nodes,omitempty"`
+
+	// Failure describes the requests that failed on the Pod.
+	// Since: Gangway 0.8.0.
+	Failure RevisionFailure `json:"failure"`
+
+	// Deleted is true after the Pod is deleted. If its replacement then fails on other nodes, Gangway marks the revision as failing.
+	// Since: Gangway 0.8.0.
+	// +optional
+	Deleted bool `json:"deleted,omitempty"`
 }
 
 // RevisionFailure describes the requests that failed on a new revision but succeeded on the old one. The record omits

@@ -88,6 +88,8 @@ const (
 	// ReasonNewRevisionFails: new Pods have failed requests that old Pods then answered. It is also the reason of
 	// ConditionRolloutStalled, and a VLLMService has it too.
 	ReasonNewRevisionFails = "NewRevisionFails"
+	// ReasonNewPodFails takes the place of ReasonNewRevisionFails if one new Pod fails requests while other new Pods serve them.
+	ReasonNewPodFails = "NewPodFails"
 	// ReasonUpToDate: no ServingGroup is waiting for the update revision.
 	ReasonUpToDate = "UpToDate"
 	// ReasonInvalidSpec: the spec is invalid and was stored while the validating webhook was not in use.

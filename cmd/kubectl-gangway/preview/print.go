@@ -209,6 +209,8 @@ func whyOutdated(f *forecast.Forecast) string {
 		return "the partition keeps the others at an earlier revision"
 	case c.Reason == workloadv1alpha1.ReasonNewRevisionFails:
 		return "the rollout stays held until the Pods or gatewayRef.holdRolloutOn change"
+	case c.Reason == workloadv1alpha1.ReasonNewPodFails:
+		return "the rollout stays held until the failing Pod is deleted"
 	case c.Reason == workloadv1alpha1.ReasonRolloutPaused:
 		return "the rollout is paused"
 	case c.Reason == workloadv1alpha1.ReasonScaledToZero:

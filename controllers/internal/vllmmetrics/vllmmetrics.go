@@ -25,7 +25,7 @@ var (
 
 	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_new_revision_fails",
-		Help: "Equals 1 if the model's new revision returned errors for requests that the old Pods served successfully, and 0 otherwise.",
+		Help: "Equals 1 if the model's new Pods returned errors for requests that the old Pods served successfully, and 0 otherwise.",
 	}, []string{"namespace", "name"})
 )
 
@@ -42,7 +42,7 @@ func Report(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceS
 
 	fails := 0.0
 	ready := meta.FindStatusCondition(status.Conditions, aiinfrav1alpha1.ConditionReady)
-	if ready != nil && ready.Reason == workloadv1alpha1.ReasonNewRevisionFails {
+	if ready != nil && (ready.Reason == workloadv1alpha1.ReasonNewRevisionFails || ready.Reason == workloadv1alpha1.ReasonNewPodFails) {
 		fails = 1
 	}
 	revisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)

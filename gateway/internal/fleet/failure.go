@@ -3,9 +3,6 @@ package fleet
 import (
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -29,12 +26,5 @@ func (m *model) failure(last *servers.Failure, planes []demand.Plane, key string
 	for i, p := range planes {
 		loads[i] = p.Report[key]
 	}
-	e := m.evidenceIn(loads)
-	if !e.IsEnough() {
-		return nil
-	}
-	return &servers.Failure{Comparison: m.comparison, Evidence: workloadv1alpha1.RevisionFailure{
-		Time: metav1.NewTime(now), Requests: int32(max(e.New.Requests, e.New.Contradictions)), Contradictions: int32(e.New.Contradictions),
-		Statuses: e.Statuses, Clients: e.Clients, RequestIDs: e.RequestIDs,
-	}}
+	return servers.Verdict(m.evidenceIn(loads), m.podAt, now)
 }

@@ -44,3 +44,21 @@ func TestTheEvidenceOfAllDataPlanesAddsUpToOneVerdict(t *testing.T) {
 		b.expect("when the manager has the verdict", &servers.Report{}, b.servers())
 	})
 }
+
+func TestAVerdictNamesTheSuspectPod(t *testing.T) {
+	for address, want := range map[string]string{"10.0.0.2:8000": "qwen-1/qwen-1-uid", "10.9.9.9:8000": ""} {
+		run(t, func(b *bed) {
+			b.queue, b.versions = balancing.Queue{}, &balancing.Versions{Comparison: "second"}
+			b.publish()
+			for _, plane := range []string{"a", "b"} {
+				report := threeContradictions("second", plane)
+				report[service].Evidence.Servers = []contradiction.Server{
+					{Address: address, Counts: contradiction.Counts{Requests: 3, Contradictions: 3}},
+					{Address: "10.0.0.1:8000", Counts: contradiction.Counts{Requests: 2}},
+				}
+				b.report("llm", plane, report)
+			}
+			b.expect(address, &servers.Suspect{Pod: want, Requests: 6, Contradictions: 6}, b.servers().Failure.Suspect)
+		})
+	}
+}

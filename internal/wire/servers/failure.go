@@ -3,18 +3,33 @@ package servers
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 )
 
-// Failure says that a new version of a model fails requests which the old version answers.
+// Failure says that the new version of a model, or one of its Pods, fails requests that the old version serves.
 type Failure struct {
 	// Comparison is the ComparisonKey of the version.
 	Comparison string `json:"comparison"`
 	// Evidence is what the manager copies to the status of the model.
 	Evidence workloadv1alpha1.RevisionFailure `json:"evidence"`
+	// Suspect is set if the evidence points to one Pod and not to the version.
+	Suspect *Suspect `json:"suspect,omitempty"`
+}
+
+// Suspect is a new Pod that fails requests of a kind that other new Pods serve.
+type Suspect struct {
+	// Pod is the Key of the entry Pod. It is empty if no Pod runs at the failing address anymore.
+	Pod string `json:"pod,omitempty"`
+	// Requests and Contradictions are the Pod's own counts.
+	Requests       int32 `json:"requests"`
+	Contradictions int32 `json:"contradictions"`
 }
 
 // ComparisonKey names one comparison of versions, so that its evidence says nothing about a later rollout of the same revision.
@@ -32,12 +47,34 @@ func OpenComparison(judged []workloadv1alpha1.JudgedRevision) string {
 	return ""
 }
 
-// FailureOf returns the evidence against a revision, or nil if there is not enough.
-func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *workloadv1alpha1.RevisionFailure {
+// FailureOf returns the verdict of a revision's current comparison, or nil if there is none yet.
+func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *Failure {
 	if r == nil || r.Failure == nil || r.Failure.Comparison != ComparisonKey(judged) {
 		return nil
 	}
-	return r.Failure.Evidence.DeepCopy()
+	return r.Failure
+}
+
+// Verdict returns nil unless the evidence, which can be nil, is enough. podAt returns the Key of the Pod at an address, or "".
+func Verdict(e *contradiction.Evidence, podAt func(address string) string, now time.Time) *Failure {
+	if !e.IsEnough() {
+		return nil
+	}
+	f := &Failure{Comparison: e.Comparison, Evidence: workloadv1alpha1.RevisionFailure{
+		Time: metav1.NewTime(now), Requests: int32(max(e.New.Requests, e.New.Contradictions)), Contradictions: int32(e.New.Contradictions),
+		Statuses: e.Statuses, Clients: e.Clients, RequestIDs: e.RequestIDs,
+	}}
+	if s := e.Suspect(); s != nil {
+		f.Suspect = &Suspect{Pod: podAt(s.Address), Requests: int32(s.Requests), Contradictions: int32(s.Contradictions)}
+	}
+	return f
+}
+
+// IsSuspect reports whether a Pod is blamed for failed requests instead of its revision.
+func IsSuspect(judged []workloadv1alpha1.JudgedRevision, pod *corev1.Pod) bool {
+	return slices.ContainsFunc(judged, func(j workloadv1alpha1.JudgedRevision) bool {
+		return slices.ContainsFunc(j.SuspectPods, func(s workloadv1alpha1.SuspectPod) bool { return s.Name == pod.Name && s.UID == string(pod.UID) })
+	})
 }
 
 // JudgedPods selects the Pods of some judged revisions.

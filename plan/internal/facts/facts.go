@@ -67,9 +67,11 @@ type Model struct {
 	Survey survey.Survey
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
-	// Judged is the new status.judgedRevisions. Held is true if it says that the update revision fails requests.
+	// Judged is the new status.judgedRevisions. Held is true if it says that the update revision, or one of its Pods, fails requests.
 	Judged []judged.Entry
 	Held   bool
+	// HasSuspect is true if the hold is due to a single Pod, and the update revision itself works.
+	HasSuspect bool
 
 	// failing are the Pods of the entries of Judged that have a failure.
 	failing    servers.JudgedPods

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -59,7 +60,7 @@ func (m *Model) readJudged(byRole bool) {
 	if m.Spec.GatewayRef == nil {
 		return
 	}
-	judge := judged.Judge{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers}
+	judge := judged.Judge{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
 	failed, open := judge.Review(m.Status.JudgedRevisions)
 	outdated := m.outdatedVersions(byRole)
 	m.Judged = m.lastingFailures(failed, outdated, byRole)
@@ -68,14 +69,35 @@ func (m *Model) readJudged(byRole bool) {
 	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
 	successors := m.successorsOf(old, byRole)
-	if m.Held || !judge.Compares() || len(successors) == 0 {
+	if m.Held || !judge.Compares() {
 		return
 	}
 	if open == nil || open.Revision != m.Update.Name {
-		open = judge.Open(m.Update.Name, m.Clock.Now)
+		open = judge.Open(m.Update.Name)
 	}
-	open.PodSelector = selectorOf(successors, byRole)
-	m.Judged = append(m.Judged, *open)
+	if len(successors) > 0 {
+		open.PodSelector = selectorOf(successors, byRole)
+	}
+	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
+	m.HasSuspect = len(judged.Suspects([]judged.Entry{*open}, m.Update.Name)) > 0
+	m.Held = m.HasSuspect
+	if m.Held || len(successors) > 0 {
+		m.Judged = append(m.Judged, *open)
+	}
+}
+
+// replicaOfEntryPod implements judged.Judge.Replica.
+func (m *Model) replicaOfEntryPod(name string) (pods []*corev1.Pod) {
+	for _, g := range m.View.Groups {
+		for _, r := range g.Replicas {
+			if entry := r.Entry(); entry != nil && entry.Name == name {
+				for _, p := range r.Pods {
+					pods = append(pods, p.Pod)
+				}
+			}
+		}
+	}
+	return pods
 }
 
 func (m *Model) isOutdated(v podVersion, byRole bool) bool {
@@ -151,14 +173,15 @@ func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVer
 	return successors
 }
 
-// FailsRequests reports whether a role replica has a version that has failed requests which an older version answered.
+// FailsRequests reports whether a role replica, or its version, has failed requests that an older version served.
 func (m *Model) FailsRequests(r *state.Replica) bool {
-	return r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
+	isSuspect := m.HasSuspect && r.Entry() != nil && servers.IsSuspect(m.Judged, r.Entry().Pod)
+	return isSuspect || r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
 }
 
 // GroupFailsRequests reports whether a group depends on role replicas that fail requests.
 func (m *Model) GroupFailsRequests(g *Observed) bool {
-	return len(m.failing) > 0 && slices.ContainsFunc(g.Replicas, m.FailsRequests) && !m.IsGroupLoaded(g, m.FailsRequests)
+	return (len(m.failing) > 0 || m.HasSuspect) && slices.ContainsFunc(g.Replicas, m.FailsRequests) && !m.IsGroupLoaded(g, m.FailsRequests)
 }
 
 // WouldFailRequests reports whether Pods of a role would fail requests with a revision, which may be nil. "" means any role.

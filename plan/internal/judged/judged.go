@@ -2,7 +2,8 @@
 //
 // An entry asks Gangway's own Gateway to compare the answers of a new version with the answers of the old Pods. If the new
 // version fails, the Gateway reports the evidence, and the manager copies it to the entry once. So the verdict outlasts
-// Pods and leaders, and further requests cause no writes.
+// Pods and leaders, and further requests cause no writes. If the evidence points to one Pod, the entry lists that Pod instead, and
+// the comparison continues (suspects.go).
 package judged
 
 import (
@@ -11,6 +12,7 @@ import (
 	"strconv"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -27,6 +29,10 @@ type Judge struct {
 	HoldRolloutOn string
 	// Report is nil behind another Gateway than Gangway's own.
 	Report *servers.Report
+	// Replica returns the Pods of the replica whose entry Pod has a name, starting with that Pod. It returns nil if the entry Pod
+	// does not exist.
+	Replica func(name string) []*corev1.Pod
+	Now     time.Time
 }
 
 func (j Judge) countedErrors() string {
@@ -42,7 +48,11 @@ func (j Judge) Compares() bool {
 // holdRolloutOn drops all entries.
 func (j Judge) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
-		e.Failure = cmp.Or(e.Failure.DeepCopy(), j.Report.FailureOf(&e))
+		e = *e.DeepCopy()
+		j.markDeleted(e.SuspectPods)
+		if verdict := j.Report.FailureOf(&e); verdict != nil && e.Failure == nil {
+			j.record(&e, verdict)
+		}
 		switch {
 		case e.HoldRolloutOn != j.countedErrors():
 		case e.Failure != nil:
@@ -55,23 +65,40 @@ func (j Judge) Review(recorded []Entry) (failed []Entry, open *Entry) {
 }
 
 // Open returns an entry that begins a comparison.
-func (j Judge) Open(revision string, now time.Time) *Entry {
-	return &Entry{Revision: revision, HoldRolloutOn: j.countedErrors(), Since: metav1.NewTime(now.Truncate(time.Second))}
+func (j Judge) Open(revision string) *Entry {
+	return &Entry{Revision: revision, HoldRolloutOn: j.countedErrors(), Since: metav1.NewTime(j.Now.Truncate(time.Second))}
 }
 
 // FailureOf returns the evidence against a revision, or nil.
 func FailureOf(entries []Entry, revision string) *workloadv1alpha1.RevisionFailure {
-	for _, e := range entries {
-		if e.Revision == revision {
-			return e.Failure
-		}
-	}
-	return nil
+	return entryOf(entries, revision).Failure
 }
 
-// Describe returns the evidence as a part of a message.
-func Describe(f *workloadv1alpha1.RevisionFailure) string {
-	text := fmt.Sprintf("the new Pods failed %d of %d requests", f.Contradictions, f.Requests)
+func entryOf(entries []Entry, revision string) Entry {
+	for _, e := range entries {
+		if e.Revision == revision {
+			return e
+		}
+	}
+	return Entry{}
+}
+
+// Blame returns the reason and the message of a condition if a revision or one of its Pods fails requests, or two empty strings.
+func Blame(entries []Entry, revision string) (reason, message string) {
+	if f := FailureOf(entries, revision); f != nil {
+		return workloadv1alpha1.ReasonNewRevisionFails, Describe(f)
+	}
+	if suspects := Suspects(entries, revision); len(suspects) > 0 {
+		return workloadv1alpha1.ReasonNewPodFails, DescribeSuspect(&suspects[0])
+	}
+	return "", ""
+}
+
+// Describe returns the evidence against a revision as a part of a message.
+func Describe(f *workloadv1alpha1.RevisionFailure) string { return describe("the new Pods", f) }
+
+func describe(subject string, f *workloadv1alpha1.RevisionFailure) string {
+	text := fmt.Sprintf("%s failed %d of %d requests", subject, f.Contradictions, f.Requests)
 	var statuses []string
 	for _, status := range f.Statuses {
 		statuses = append(statuses, strconv.Itoa(int(status)))

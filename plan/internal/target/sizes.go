@@ -78,8 +78,8 @@ func existingHolders[T member](members []T) []T {
 func sizePool(m *Model, p *Pool, surge int) size.Pool {
 	isProven := m.Trial.byRole[p.Role] == nil
 	return size.Pool{
-		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: m.Held,
-		Halted: m.Paused || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !m.Held,
+		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: m.Held && !m.HasSuspect,
+		Halted: m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !m.Held,
 		YieldsSurge: m.Held && surge > 0 && oldReplicaNeedsCapacity(m.Model),
 	}
 }

@@ -129,7 +129,7 @@ var stages = map[string]string{
 var (
 	lastingFaults = []string{
 		workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled, workloadv1alpha1.ReasonNameNotServed,
-		workloadv1alpha1.ReasonNewRevisionFails,
+		workloadv1alpha1.ReasonNewRevisionFails, workloadv1alpha1.ReasonNewPodFails,
 	}
 	weightsFaults = []string{
 		"ModelNotFound", "RevisionNotFound", "ModelGated", "AccessDenied", "InvalidSecret", "NoWeights", "ClaimNotFound",

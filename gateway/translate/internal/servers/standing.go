@@ -92,7 +92,7 @@ func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) 
 	all, failed := wire.PodsOf(judged...), wire.PodsOf(slices.DeleteFunc(slices.Clone(judged), isOpen)...)
 	return func(pod *corev1.Pod) balancing.Version {
 		switch {
-		case failed.Include(pod.Labels):
+		case failed.Include(pod.Labels), wire.IsSuspect(judged, pod):
 			return balancing.FailedVersion
 		case all.Include(pod.Labels):
 			return balancing.NewVersion

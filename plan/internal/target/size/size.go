@@ -103,7 +103,8 @@ func (c Change) Removes(n int) bool {
 // Decide returns a pool's new surge, and the positions to add and remove so that the pool has Wanted + surge units.
 func Decide(p Pool, units []Unit) (surge int, change Change) {
 	decide := decideRolling
-	if p.Held {
+	// If only a suspect Pod fails requests, the other new units work, so the surge ends only to free that Pod's GPUs.
+	if p.Held || p.YieldsSurge && slices.ContainsFunc(units, func(u Unit) bool { return u.FailsRequests }) {
 		decide = decideHeld
 	}
 	surge, change = decide(p, units)

@@ -1,0 +1,115 @@
+package judged
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// A rollback does not repair a GPU. If one new Pod fails requests that other new Pods serve, that Pod is the suspect, and it holds
+// the rollout only until it is deleted. If its replacement fails on other nodes too, the revision is to blame after all.
+
+// Suspect is an element of an Entry's SuspectPods.
+type Suspect = workloadv1alpha1.SuspectPod
+
+// maxDeletedSuspects limits the size of the status. The most recent ones are kept.
+const maxDeletedSuspects = 8
+
+// Suspects returns a revision's suspect Pods that still exist. There are none once the revision itself is blamed.
+func Suspects(entries []Entry, revision string) []Suspect {
+	e := entryOf(entries, revision)
+	if e.Failure != nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(e.SuspectPods), isDeleted)
+}
+
+// DeletedSuspects returns the Pods that were suspects during a revision's rollout.
+func DeletedSuspects(entries []Entry, revision string) []Suspect {
+	return slices.DeleteFunc(slices.Clone(entryOf(entries, revision).SuspectPods), func(s Suspect) bool { return !s.Deleted })
+}
+
+func isDeleted(s Suspect) bool { return s.Deleted }
+
+// DescribeSuspect returns the evidence against a Pod as a part of a message.
+func DescribeSuspect(s *Suspect) string {
+	return describe("the new Pod "+s.Name+" on "+DescribeNodes(s), &s.Failure) + "; other new Pods serve the same kind of request"
+}
+
+// DescribeNodes returns "node a", or "nodes a and b".
+func DescribeNodes(s *Suspect) string {
+	if len(s.Nodes) == 1 {
+		return "node " + s.Nodes[0]
+	}
+	return "nodes " + words.Join(s.Nodes)
+}
+
+func (j Judge) markDeleted(suspects []Suspect) {
+	for i := range suspects {
+		suspects[i].Deleted = j.runningReplica(suspects[i].Name+"/"+suspects[i].UID) == nil
+	}
+}
+
+// runningReplica returns the Pods of the replica whose entry Pod has a servers.Key, or nil if that Pod is gone, is terminating,
+// or has been evicted by its kubelet.
+func (j Judge) runningReplica(key string) []*corev1.Pod {
+	name, _, _ := strings.Cut(key, "/")
+	pods := j.Replica(name)
+	if len(pods) == 0 || servers.Key(pods[0]) != key || pods[0].DeletionTimestamp != nil || pods[0].Status.Phase == corev1.PodFailed {
+		return nil
+	}
+	return pods
+}
+
+// record adds the Gateway's verdict to an entry that has no failure yet.
+func (j Judge) record(e *Entry, verdict *servers.Failure) {
+	if verdict.Suspect == nil {
+		e.Failure = verdict.Evidence.DeepCopy()
+		return
+	}
+	if pods := j.runningReplica(verdict.Suspect.Pod); pods != nil {
+		suspect := newSuspect(pods, verdict)
+		if slices.ContainsFunc(e.SuspectPods, func(earlier Suspect) bool { return j.clearsNodesOf(&earlier, &suspect, pods[0]) }) {
+			e.Failure = verdict.Evidence.DeepCopy()
+			return
+		}
+		e.SuspectPods = append(withoutOldestDeleted(e.SuspectPods), suspect)
+	}
+	// A later time starts a new comparison, so the suspect's failures do not count against the other Pods.
+	e.Since = metav1.NewTime(time.Unix(max(j.Now.Unix(), e.Since.Unix()+1), 0).UTC())
+}
+
+func newSuspect(pods []*corev1.Pod, verdict *servers.Failure) Suspect {
+	s := Suspect{Name: pods[0].Name, UID: string(pods[0].UID), Failure: *verdict.Evidence.DeepCopy()}
+	s.Failure.Requests, s.Failure.Contradictions = verdict.Suspect.Requests, verdict.Suspect.Contradictions
+	for _, p := range pods {
+		if node := p.Spec.NodeName; node != "" && !slices.Contains(s.Nodes, node) {
+			s.Nodes = append(s.Nodes, node)
+		}
+	}
+	return s
+}
+
+// clearsNodesOf reports whether a new suspect has replaced an earlier one and fails on entirely different nodes. A replacement
+// normally has the same name. Where names are not reused, as in a Deployment, any Pod that was created later can be it.
+func (j Judge) clearsNodesOf(earlier, suspect *Suspect, pod *corev1.Pod) bool {
+	namesakes := j.Replica(earlier.Name)
+	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID
+	isLater := !pod.CreationTimestamp.Before(&earlier.Failure.Time)
+	isReplacement := earlier.Deleted && (earlier.Name == suspect.Name || isLater && !isNameReused)
+	return isReplacement && !slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
+}
+
+func withoutOldestDeleted(suspects []Suspect) []Suspect {
+	if i := slices.IndexFunc(suspects, isDeleted); i >= 0 && len(suspects) >= maxDeletedSuspects {
+		return slices.Delete(suspects, i, i+1)
+	}
+	return suspects
+}

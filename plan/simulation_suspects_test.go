@@ -1,0 +1,80 @@
+package plan_test
+
+import (
+	"slices"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// suspect reports enough evidence against one Pod of the revision that the Gateway is judging. Other Pods, and nil, are ignored.
+func (sim *simulation) suspect(pod *corev1.Pod) {
+	if pod == nil || !sim.canBeSuspect(pod) {
+		return
+	}
+	sim.contradict()
+	sim.gateway.failure.Suspect = &servers.Suspect{Pod: servers.Key(pod), Requests: 5, Contradictions: 5}
+	sim.reportRequests()
+}
+
+func (sim *simulation) canBeSuspect(pod *corev1.Pod) bool {
+	judged := sim.modelServing().Status.JudgedRevisions
+	return servers.OpenComparison(judged) != "" && servers.PodsOf(judged[len(judged)-1]).Include(pod.Labels) &&
+		isEntry(pod) && pod.Spec.NodeName != "" && !servers.IsSuspect(judged, pod)
+}
+
+// isSuspect reports whether a pass blames the role replica of a Pod.
+func (p *pass) isSuspect(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(p.snapshot.Pods, func(entry *corev1.Pod) bool {
+		return servers.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && unitOf(entry) == unitOf(pod)
+	})
+}
+
+func TestSuspectPods(t *testing.T) {
+	const (
+		twoNew      = tryVersion + nextReplica
+		blamesPod   = "run; expect condition 1 RolloutStalled NewPodFails; expect condition 1 Ready NewPodFails; "
+		suspect     = twoNew + "suspect POD3; " + blamesPod
+		blamesNoPod = "expect condition 0 RolloutStalled NewPodFails; "
+		replace     = "delete POD3; run-now; "
+	)
+	playWithBothTypes(t, "4", map[string]string{
+		"the hold":                  suspect + versions(2, 2) + isNotHeld + "expect events 1 NewPodFails",
+		"a new leader":              suspect + "gateway; crash; tick 2h; " + blamesPod + versions(2, 2),
+		"the Pod is replaced":       suspect + replace + blamesNoPod + "run; " + versions(0, 4),
+		"the Pod is evicted":        suspect + "evicted POD3; run; " + versions(0, 4),
+		"the Pod has already gone":  twoNew + "suspect POD3; delete POD3; run; " + versions(0, 4),
+		"an old Pod is lost":        suspect + "delete POD0; " + blamesPod + "expect ready 4",
+		"a scale-down takes it":     suspect + "set REPLICAS 3; run; " + versions(0, 3),
+		"another Pod fails too":     suspect + hold + versions(2, 2),
+		"it fails on the same node": suspect + replace + "suspect POD3; " + blamesPod + isNotHeld,
+		"it fails on another node":  suspect + "cordon node-0; " + replace + "suspect POD3; run; " + isHeld,
+		"undo":                      suspect + "set image a 1; run; " + versions(4, 0) + blamesNoPod,
+		"Never":                     suspect + "set hold Never; run; " + versions(0, 4) + blamesNoPod,
+		"with a surge":              withSurge + twoNew + "tick 31s; run-now; suspect POD4; " + blamesPod + "delete POD4; run; " + versions(0, 4),
+	})
+}
+
+// TestSimulationWithSuspectPods blames single Pods at any moment in the clusters of TestSimulationWithOtherServers.
+func TestSimulationWithSuspectPods(t *testing.T) { runGenerator(t) }
+
+func runWithSuspectPods(g *generator) ([]string, error) {
+	header := g.serversHeader()
+	g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
+	next := func(sim *simulation) string {
+		if len(g.opening) > 0 {
+			return g.serversStep(sim)
+		}
+		candidates := slices.DeleteFunc(slices.Clone(sim.ownedPods()), func(p *corev1.Pod) bool { return !sim.canBeSuspect(p) })
+		if len(candidates) > 0 && g.IntN(4) == 0 {
+			return "suspect " + candidates[g.IntN(len(candidates))].Name
+		}
+		if g.IntN(8) == 0 {
+			return g.Pick("run-now", "run-now", "streams 2m")
+		}
+		return g.serversStep(sim)
+	}
+	return runSteps(header, next, 80)
+}
