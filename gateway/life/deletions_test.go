@@ -22,7 +22,7 @@ type grounds struct {
 	failedGroups sets.Set[string]
 	// surplus Pods belong to a model or a role that has more replicas than it should have.
 	surplus sets.Set[types.UID]
-	// displaced Pods belong to a ServingGroup with a Pod on a node that is going away.
+	// displaced Pods belong to a ServingGroup with a Pod on a node that is going away, or on which it cannot start.
 	displaced sets.Set[types.UID]
 	// unplaced Pods belong to a ServingGroup that waits for a node or for quota.
 	unplaced sets.Set[types.UID]
@@ -42,7 +42,9 @@ func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 		}
 		return now
 	}
-	leaving := replicasOf(only(pods, func(p *corev1.Pod) bool { return w.hasHadNotice(p) || w.isOnCordonedNode(p) }))
+	leaving := replicasOf(only(pods, func(p *corev1.Pod) bool {
+		return w.hasHadNotice(p) || w.isOnCordonedNode(p) || w.mayBeReplacedForFailedStarts(p)
+	}))
 	staying := only(pods, func(p *corev1.Pod) bool { return w.removalReason(p) != "ScaleDown" })
 	w.forgetRecoveredGroups(pods)
 	w.recovering = keep(w.recovering, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.failedGroups.Has(replicaOf(p)) })
@@ -104,7 +106,7 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		}
 		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
 	case "StandIn":
-		return unless(w.displaced.Has(pod.UID), "no node of its ServingGroup is going away")
+		return unless(w.displaced.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
 	case "MakeRoom", "Withheld", "Quota", "Regroup":
 		return unless(w.unplaced.Has(pod.UID), "it has served, or its ServingGroup has all its nodes")
 	}

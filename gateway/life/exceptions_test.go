@@ -22,7 +22,7 @@ var (
 
 	podMayRecover      = exceptions.New("03 deletions: the ServingGroup has had a failure")
 	podMayBeScaledAway = exceptions.New("03 deletions: the model or the role has too many replicas")
-	podMayBeDisplaced  = exceptions.New("03 deletions: a node of the ServingGroup is going away")
+	podMayBeDisplaced  = exceptions.New("03 deletions: a Pod of the ServingGroup has to leave its node")
 	podMayYield        = exceptions.New("03 deletions: the Pod has never served, and its ServingGroup waits for nodes or quota")
 	podIsExtra         = exceptions.New("03 deletions: the Pod is an unused replacement, or a held version that yields")
 	removalHadBegun    = exceptions.New("03 deletions: the removal had begun before the spec changed again")
