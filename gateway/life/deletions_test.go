@@ -78,7 +78,7 @@ func (w *world) isOnCordonedNode(p *corev1.Pod) bool {
 
 // isSurplus gets the Pods that no scale-down is removing yet.
 func (w *world) isSurplus(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pod *corev1.Pod) bool {
-	groups, ofRole := replicasOf(pods), sets.New[string]()
+	groups, ofRole := replicasOf(pods).Insert(replicaOf(pod)), sets.New(pod.Labels[names.LabelRoleID])
 	for _, p := range pods {
 		if replicaOf(p) == replicaOf(pod) && roleOf(p) == roleOf(pod) {
 			ofRole.Insert(p.Labels[names.LabelRoleID])
@@ -106,7 +106,8 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		}
 		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
 	case "StandIn":
-		return unless(w.displaced.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
+		// A replacement also takes over from a ServingGroup that has already lost the Pod on that node.
+		return unless(w.displaced.Has(pod.UID) || w.recovering.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
 	case "MakeRoom", "Withheld", "Quota", "Regroup":
 		return unless(w.unplaced.Has(pod.UID), "it has served, or its ServingGroup has all its nodes")
 	}

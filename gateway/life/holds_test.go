@@ -97,14 +97,16 @@ func (w *world) areLastResorts(pods []*corev1.Pod) bool {
 // checkHold follows each pass of the manager.
 func (w *world) checkHold() {
 	m, t := editable(w.model()), &w.trial
-	// Until its Deployment has seen an edit, the status of a VLLMService describes the version before.
-	d := named[*appsv1.Deployment](w.store, w.name)
-	if m.holdRolloutOn == nil || d != nil && d.Generation != d.Status.ObservedGeneration {
+	if m.holdRolloutOn == nil {
 		return
 	}
 	holdRolloutOn := cmp.Or(*m.holdRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 	if t.holdRolloutOn != holdRolloutOn {
 		clear(w.lastResorts)
+	}
+	// Until its Deployment has seen an edit, the status of a VLLMService describes the version before.
+	if d := named[*appsv1.Deployment](w.store, w.name); d != nil && d.Generation != d.Status.ObservedGeneration {
+		return
 	}
 	if t.version != w.newVersion() && m.rollsRoles() {
 		w.retryUnchangedRoles()
