@@ -29,8 +29,9 @@
 //  12. A bad version costs no request that can be repeated. Its rollout is held, and it then gets a request only if no old server
 //     has room. A good version is not blamed.
 //  13. No request waits for a lost worker for more than half a minute after its node is known to be unreachable.
+//  14. Side effects happen at most once. No second server or fallback gets a Responses request with side effects.
 //
-// An exception stands beside its check, with the page of the manual that states the limit.
+// An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //
 // A new feature is an entry in life_features_test.go, and a new trouble an entry in life_troubles_test.go. life_covering_test.go
 // combines them, life_promises_test.go has the promises, and parsers_test.go has what real clients make of an answer. The lives

@@ -124,6 +124,10 @@ func (a *answer) fail(d defect) {
 	if d.Status != http.StatusInternalServerError {
 		details = fmt.Sprintf(`"error":{"code":%d,"type":"BadRequestError","message":"The engine has failed."}`, d.Status)
 	}
+	if d.ClosesResponses && a.stream && a.api == responsesAPI {
+		a.begin()
+		panic(http.ErrAbortHandler)
+	}
 	if !d.InEvent || !a.stream || a.api == ollamaAPI {
 		refuse(a.w, d.Status, "The engine has failed.")
 		return

@@ -96,8 +96,12 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "The prompt is not allowed.")
 		return
 	}
+	api.world.noteSideEffects(api.engine, sender, body)
 	found := api.world.meet(api.engine, sender)
 	if found.Status != 0 {
+		if sender != nil {
+			api.world.locked(func() { sender.metEngineError = true })
+		}
 		a.fail(found)
 		return
 	}

@@ -52,8 +52,9 @@ func (j *judge) answersNameTheirModel() {
 		for _, line := range j.world.log.lines[r.number] {
 			expect(line.Cluster == backend && line.AnsweredBy == named, "the access log does not name the model")
 			// Keep-alives send the headers before it is known who answers, and HTTP/1.0 has no trailers.
-			mayBeSilent := line.KeepAlives > 0 && r.UsesHTTP10
-			expect(r.told.header == named || r.told.header == "" && line.KeepAlives > 0, "the header does not name the model")
+			isLate := namedAfterKeepAlives.Applies(named != "" && r.told.header == "" && line.KeepAlives > 0)
+			mayBeSilent := namedWithoutTrailers.Applies(isLate && r.UsesHTTP10)
+			expect(r.told.header == named || isLate, "the header does not name the model")
 			expect(r.told.trailer == named || r.told.trailer == "" && (r.told.header != "" || mayBeSilent), "the trailer does not name the model")
 		}
 	}
@@ -106,7 +107,7 @@ func (d *deployment) hasSoundReplica(now time.Duration) bool {
 func (j *judge) conversationsStayWithTheirModel() {
 	latest := map[string]*request{}
 	for r := range j.requests {
-		if !j.SharesAlias || r.api() == completionsAPI || !j.hasMetNoFailure(r) {
+		if !j.SharesAlias || r.api() == completionsAPI || r.result.outcome != answered || conversationMayMove.Applies(!j.hasMetNoFailure(r)) {
 			continue
 		}
 		if earlier := latest[r.topic]; earlier != nil && earlier.lastEngine().model != r.lastEngine().model {
@@ -117,10 +118,18 @@ func (j *judge) conversationsStayWithTheirModel() {
 	}
 }
 
-// hasMetNoFailure reports whether a request was answered by the first choice among models that were all serving.
+// hasMetNoFailure reports whether the first choice among models that were all serving has answered a request.
 func (j *judge) hasMetNoFailure(r *request) bool {
-	return r.result.outcome == answered && !r.wasCut && j.sharersWereServing[r.sent] &&
-		r.lastEngine().SharesAlias && len(j.modelsTriedBy(r)) == 1
+	return !r.wasCut && j.sharersWereServing[r.sent] && r.lastEngine().SharesAlias && len(j.modelsTriedBy(r)) == 1
+}
+
+// noteRoutedEngines is for each step.
+func (r *record) noteRoutedEngines(w *world) {
+	for _, d := range w.deployments {
+		for _, e := range d.routed() {
+			r.lastRouted[e.ip] = w.now
+		}
+	}
 }
 
 func (j *judge) storedResponsesAreFound() {
@@ -130,7 +139,7 @@ func (j *judge) storedResponsesAreFound() {
 		}
 		// A response ends with its engine.
 		e := r.lastEngine()
-		if e.lastCut == 0 && e.Rollout == 0 && !e.WorkerLoss.LeavesEndpoints && !e.isProvider {
+		if !storingServerIsGone.Applies(!e.isProvider && j.lastRouted[e.ip] <= r.closed) {
 			j.violate(violation{kind: "a stored response is not found", detail: fmt.Sprintf("%v is stored at %s", r, e.name)}, r)
 		}
 	}

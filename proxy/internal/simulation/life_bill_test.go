@@ -90,11 +90,11 @@ func (r *request) generated() (tokens int64) {
 // faultOfBill returns what is wrong with the tokens of a request in the access log, or "".
 func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
 	billed, work := bill{line.InputTokens, line.OutputTokens}, r.work()
-	isWhole := r.result.outcome == answered && len(r.result.flaws) == 0 && !r.InBackground
+	isWhole := !billOfPartialAnswer.Applies(r.result.outcome != answered || len(r.result.flaws) > 0 || r.InBackground)
 	// An engine can generate some more tokens before it notices that its client has left.
 	isWhatEnginesDid := billed.input == work.input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
 	// vLLM's usage for a list has the cached tokens of only one prompt, so those of the others can only be estimated.
-	usageLacksCache := r.Prompts > 1 && j.PricesCache
+	usageLacksCache := billOfListCache.Applies(r.Prompts > 1 && j.PricesCache)
 	switch {
 	case isWhole && (billed != work || line.Estimated && !usageLacksCache):
 		return "an answer does not cost its usage"
@@ -117,7 +117,7 @@ func (r *request) losesItsCache(line *accesslog.Record) bool {
 		return false
 	}
 	// The cached tokens of a pair are those of prefill.
-	return line.Estimated || !r.deployment.PrefillDecode && line.CachedTokens != int64(r.lastJob().sequences[0].cached)
+	return line.Estimated || !billOfPairCache.Applies(r.deployment.PrefillDecode) && line.CachedTokens != int64(r.lastJob().sequences[0].cached)
 }
 
 // rowOf returns what a request adds to the usage: its line in the access log, unless a fetch has corrected that.

@@ -53,6 +53,8 @@ var features = []feature{
 			}
 		}
 	}},
+	{"side-effects", addSideEffects},
+	{"coding-agents", useCodingAgents},
 	{"ranks", func(s *setup, _ *rand.Rand) { s.Ranks = 2 }},
 	{"prefill-decode", func(s *setup, _ *rand.Rand) {
 		s.PrefillDecode = true

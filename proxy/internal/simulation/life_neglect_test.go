@@ -79,7 +79,7 @@ func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Du
 		if r.result != nil && r.firstToken > 0 {
 			n.answerTimes[r] = r.closed - r.firstToken
 		}
-		if r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)]) {
+		if heldAtLimit.Applies(r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)])) {
 			n.lastServed[r] = now
 		}
 		if len(empty) > 0 && now-max(r.sent, n.lastServed[r]) > neglectTime && d.holds(r) {
@@ -94,7 +94,8 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
 			n.waitsSince[j] = now
-			n.isExcused[j] = j.request.isListOnTrial() || j.isSpreadChoice() || j.waitsBehindUnknownWork() || n.expectsShortWait(j, now)
+			n.isExcused[j] = inEngineOnTrial.Applies(j.request.isListOnTrial()) || inEngineSpread.Applies(j.isSpreadChoice()) ||
+				inEngineUnknownWork.Applies(j.waitsBehindUnknownWork()) || inEngineForCache.Applies(n.expectsShortWait(j, now))
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
@@ -122,7 +123,7 @@ func (j *job) waitsBehindUnknownWork() bool {
 		switch r := ahead.request; {
 		case r == nil, r.InBackground, ahead.isSpreadChoice(), j.engine.PrefillDecode && r.number > j.request.number:
 		case r.plane != j.request.plane && r.isTooShortForNotice():
-		case ahead.arrived == j.arrived, j.engine.PrefillDecode && ahead.arrived == j.request.sent:
+		case ahead.arrived == j.arrived, j.engine.PrefillDecode && (ahead.arrived == j.request.sent || ahead.arrived == j.request.paired):
 			atOnce[r.plane] += len(ahead.sequences)
 		default:
 			earlier += len(ahead.sequences)
@@ -202,7 +203,7 @@ func (v vacancies) longestOfRole(d *deployment, now time.Duration, role func(*en
 	since = now
 	for _, e := range d.engines {
 		for _, server := range role(e).ranks() {
-			if !v.isVacant(server) || !e.isRouted || server.mayBeAvoided(now) {
+			if !v.isVacant(server) || !e.isRouted || serverMayBeAvoided.Applies(server.mayBeAvoided(now)) {
 				v.lastTaken[server] = now
 			}
 			if taken := v.lastTaken[server]; taken < since {
@@ -236,7 +237,7 @@ func (e *engine) mayBeAvoided(now time.Duration) bool {
 // a priority that has to leave a reserve.
 func (d *deployment) holds(r *request) bool {
 	leavesReserve := d.ReservedPercent > 0 && !r.mayUseReserve()
-	return r.undelivered() > 0 && !r.wasCut && !r.isListOnTrial() && !leavesReserve
+	return r.undelivered() > 0 && !heldAsSuspect.Applies(r.wasCut || r.isListOnTrial()) && !heldForReserve.Applies(leavesReserve)
 }
 
 // waitingJobs returns the jobs of clients of which a working engine has not begun any sequence. Without a queue, a list is not
@@ -249,7 +250,7 @@ func (d *deployment) waitingJobs(now time.Duration) (waiting []*job) {
 				if j.request == nil || hasBegun || server.isFrozen(now) {
 					continue
 				}
-				if !d.NoQueue || j.request.firstToken == 0 {
+				if !inEngineListBegun.Applies(d.NoQueue && j.request.firstToken > 0) {
 					waiting = append(waiting, j)
 				}
 			}

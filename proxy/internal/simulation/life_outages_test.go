@@ -54,7 +54,18 @@ func outagesOf(lives []life) (all []life) {
 
 // hasNoStandIn reports whether a call's model is down, and its only fallback is a provider that lacks the call's API.
 func (c *call) hasNoStandIn() bool {
-	return c.deployment.Outage.Kind != "" && c.way().host == ownHost && c.api() != chatAPI && c.api() != completionsAPI
+	return c.deployment.Outage.Kind != "" && c.way().host == ownHost && (c.api() == messagesAPI || c.api() == ollamaAPI)
+}
+
+// metUnnoticedOutage reports whether a request was open during an outage that the data planes did not have to know about yet.
+// They know at once that a model has no servers.
+func (r *record) metUnnoticedOutage(try *request) bool {
+	hasVanished := slices.ContainsFunc(r.models, func(m *model) bool { return m.Outage.Kind == vanishes })
+	noticed := r.noticed
+	if hasVanished {
+		noticed = r.troubleBegins + time.Second
+	}
+	return try.sent < noticed && try.closed >= r.troubleBegins
 }
 
 // lostRequests returns the requests of bystanders that have got no answer although the outage was known.
@@ -62,7 +73,12 @@ func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 	for try := range r.requests {
 		isBystander := slices.ContainsFunc(bystanders, func(c *client) bool { return c.Name == try.Name && c.BudgetTokens == 0 })
 		isAfterwards := try.Way != way{}
-		if isBystander && !isAfterwards && try.sent >= r.noticed && try.result.outcome != answered && !try.hasNoStandIn() {
+		if !isBystander || isAfterwards || try.result.outcome == answered {
+			continue
+		}
+		isExcused := lostWithoutStandIn.Applies(try.hasNoStandIn()) || lostAfterEffects.Applies(try.failedWithSideEffects()) ||
+			lostUnnoticed.Applies(r.metUnnoticedOutage(try))
+		if !isExcused {
 			lost = append(lost, try)
 		}
 	}
@@ -76,11 +92,11 @@ func (j *judge) standInsAnswer() {
 	}
 	var lost [planes]int
 	for _, r := range j.lostRequests(j.bystanders) {
-		if j.wasRefusedOnPurpose(r) || r.firstToken > 0 || r.waitsAtWorkingEngine() {
+		if lostAtBusyModel.Applies(j.wasRefusedOnPurpose(r) || r.firstToken > 0 || r.waitsAtWorkingEngine()) {
 			continue
 		}
 		lost[r.plane]++
-		if lost[r.plane] > maxProbes {
+		if !lostAsProbe.Applies(lost[r.plane] <= maxProbes) {
 			j.violate(violation{kind: "requests are lost at a model that is down", detail: fmt.Sprintf("%v %s", r, r.result.outcome)}, r)
 		}
 	}
@@ -93,7 +109,7 @@ func (r *request) waitsAtWorkingEngine() bool {
 // furtherModelsLoseNothing has one exception, which docs/shares.md states: a canary needs the replicas for its share. So it
 // compares the lives in which the model that would have answered is down. noFeatureLosesCalls judges the other lives.
 func (j *judge) furtherModelsLoseNothing() {
-	if j.Outage.Kind == "" || len(j.lostRequests(j.bystanders)) <= unluckyCalls {
+	if len(j.models) == 1 || canaryNeedsReplicas.Applies(j.Outage.Kind == "") || len(j.lostRequests(j.bystanders)) <= unluckyCalls {
 		return
 	}
 	for _, name := range []string{sharedAliasFeature, ownFallbackFeature} {

@@ -32,6 +32,7 @@ var lifePromises = []struct {
 	{"A bad version costs no request", []func(*judge){
 		(*judge).oldVersionAnswers, (*judge).failedVersionComesLast, (*judge).onlyBadVersionsAreBlamed, (*judge).badVersionsAreHeld,
 	}},
+	{"Side effects happen at most once", []func(*judge){(*judge).sideEffectsHappenOnce}},
 	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
 	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},
 }
@@ -145,13 +146,18 @@ func (r *record) wasRefusedOnPurpose(try *request) bool {
 func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	for _, bystander := range bystanders {
 		for _, c := range r.callsOf(bystander.Name) {
-			isExcused := c.began < r.noticed || c.hasNoStandIn() || c.last.hasNoSecondTry() || r.wasRefusedOnPurpose(c.last)
-			if !c.succeeded() && !isExcused && !slices.Contains(r.hanging, c) {
+			if !c.succeeded() && !slices.Contains(r.hanging, c) && !r.excusesFailure(c.last) {
 				failed = append(failed, c)
 			}
 		}
 	}
 	return failed
+}
+
+// excusesFailure is for the last try of a call that has failed.
+func (r *record) excusesFailure(last *request) bool {
+	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutStandIn.Applies(last.hasNoStandIn()) ||
+		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last))
 }
 
 func (j *judge) noFeatureLosesCalls() {
@@ -162,7 +168,7 @@ func (j *judge) noFeatureLosesCalls() {
 		twin := j.life.without(f.name).run(j.t)
 		failed, failedInTwin := j.failedCalls(twin.bystanders), twin.failedCalls(twin.bystanders)
 		switch {
-		case len(twin.hanging) > 0:
+		case twinHangsToo.Applies(len(twin.hanging) > 0):
 		case len(j.hanging) > 0:
 			detail := fmt.Sprintf("%d calls are still open after %v, and none without %s", len(j.hanging), hangTime, f.name)
 			j.violate(violation{kind: "calls hang", detail: detail}, j.hanging[0].last)
@@ -213,7 +219,7 @@ func (s *setup) loadedSince() time.Duration {
 
 // bystandersGetTheirTurn needs a queue, since an engine serves its requests in their order of arrival.
 func (j *judge) bystandersGetTheirTurn() {
-	if !j.life.trouble.isLoad || !j.life.has(queueFeature) {
+	if !j.life.trouble.isLoad || noTurnWithoutQueue.Applies(!j.life.has(queueFeature)) {
 		return
 	}
 	twin := sync.OnceValue(func() *record { return life{j.life.seed, noTrouble, j.life.features}.run(j.t) })
@@ -237,7 +243,7 @@ func (j *judge) idleClientChangesNothing() {
 	twin := sync.OnceValue(func() *record { return j.life.without(idleClientFeature).run(j.t) })
 	for _, c := range j.bystanders {
 		wait := j.medianWait(j.loadedSince(), c)
-		if wait <= waitMargin || len(j.waits(j.loadedSince(), c)) < leastCalls {
+		if wait <= waitMargin || tooFewCallsToJudge.Applies(len(j.waits(j.loadedSince(), c)) < leastCalls) {
 			continue
 		}
 		usual := twin().medianWait(j.loadedSince(), c)
@@ -245,7 +251,7 @@ func (j *judge) idleClientChangesNothing() {
 		// With the race detector, the twin also differs in the order of its events. In a flood, that order alone moves the median
 		// of a few calls by more than the margin, within the range of their waits.
 		isChance := hasRaceDetector && slices.ContainsFunc(twin().waits(j.loadedSince(), c), func(w time.Duration) bool { return w >= wait })
-		if isLonger && !isChance {
+		if isLonger && !orderDiffersInRace.Applies(isChance) {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)
 			j.violate(violation{kind: "others wait longer", detail: detail}, nil)
 		}

@@ -239,7 +239,7 @@ func (s *setup) commandsOf(c *client) []string {
 	}
 	forms := c.Forms
 	if forms == nil {
-		forms = []form{{c.API, c.Prompts, c.Choices}}
+		forms = []form{{c.API, c.Prompts, c.Choices, c.SideEffect}}
 	}
 	for _, f := range forms {
 		example := &call{client: c.withForm(f), deployment: &deployment{model: s.model}, topic: "'$RANDOM'", tokens: c.Tokens}

@@ -16,7 +16,9 @@ var finalRefusals = []string{"the limit of ", " is spent", "status 400"}
 
 // mayLeaveQuarantine is the one exception, which docs/own-routes.md states. In a user's own route, a provider has always answered
 // the requests that crash the user's engines, and an unchanged manifest must keep that.
-func (r *request) mayLeaveQuarantine() bool { return r.way().host == ownHost }
+func (r *request) mayLeaveQuarantine() bool {
+	return providerTakesCrashers.Applies(r.way().host == ownHost)
+}
 
 func (j *judge) refusalsCauseNoFallback() {
 	for r := range j.requests {
@@ -35,11 +37,12 @@ func (j *judge) refusalsCauseNoFallback() {
 func (j *judge) quarantinedRequestsReachNoEngine() {
 	var refused [planes]*request
 	for r := range j.requests {
-		if !r.CrashesEngines || r.mayLeaveQuarantine() {
+		if !r.CrashesEngines {
 			continue
 		}
-		if earlier := refused[r.plane]; earlier != nil && r.seenBy != nil {
-			detail := fmt.Sprintf("%v has got status 422, and %v reaches %s", earlier, r, r.seenBy[0].name)
+		reached := slices.IndexFunc(r.seenBy, func(e *engine) bool { return !e.isProvider || !r.mayLeaveQuarantine() })
+		if earlier := refused[r.plane]; earlier != nil && reached >= 0 {
+			detail := fmt.Sprintf("%v has got status 422, and %v reaches %s", earlier, r, r.seenBy[reached].name)
 			j.violate(violation{kind: "a request in quarantine reaches an engine", detail: detail}, r)
 		}
 		for _, line := range j.world.log.lines[r.number] {

@@ -111,6 +111,8 @@ type record struct {
 	afterwards
 	// sharersWereServing has the result of sharersAreServing for each step.
 	sharersWereServing map[time.Duration]bool
+	// lastRouted has the last time at which the data planes had each address.
+	lastRouted map[string]time.Duration
 	// oldVacancies has an entry for each step in which the rollout is held.
 	oldVacancies map[time.Duration]vacancy
 }
@@ -121,6 +123,7 @@ func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *
 // runAndThen lets the clients begin their calls, and calls then when the bystanders have ended theirs.
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
+	r.lastRouted = map[string]time.Duration{}
 	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w
@@ -134,6 +137,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 				r.neglect.watch(w.deployments, w.now)
 				r.watchOldServers(d, w.now)
 				r.sharersWereServing[w.now] = w.sharersAreServing()
+				r.noteRoutedEngines(w)
 				d.forgetChecked()
 				r.hanging = r.openCalls()
 			})

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 )
 
 var (
@@ -26,8 +28,9 @@ type life struct {
 
 // TestLives prints the life with the fewest features that it finds for each kind of violation.
 func TestLives(t *testing.T) {
+	exceptions.Report(t)
 	hasFailed, count := map[string]bool{}, 0
-	for seed := range seedsFor(uint64(len(troubles)), 2*uint64(len(troubles))) {
+	for seed := range seedsFor(uint64(len(troubles)), 2*uint64(len(troubles)), soakOfLives) {
 		for _, l := range livesToRun(t, seed) {
 			count++
 			for kind, v := range l.violations(t) {
@@ -64,6 +67,10 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"failing prefill servers kept their share of an alias", 129, "a model that fails each request", "queue,prefill-decode,streams,shared-alias"},
 		{"a guess at a peer's burst sent a request to a failed version", 1000069, "a new version that fails requests", "responses,messages,shared-alias"},
 		{"a request waited for its cache behind unusually long answers", 1000086, "a flood", "queue,priorities,messages,ranks,fallback,scale-to-zero,streams,two-data-planes,own-fallback"},
+		{
+			"a pair was picked after a fallback, as a peer sent a list", 1000007, "a model without servers",
+			"lists,prefill-decode,keep-alives,limits,fallback,scale-to-zero,alias,two-data-planes,idle-client,cached-price,shared-alias,own-fallback",
+		},
 		{"a peer repeated a list at the moment of a pick", 1000023, "a request that crashes engines", "responses,lists,prefill-decode,limits,scale-to-zero,two-data-planes,private"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {

@@ -30,14 +30,11 @@ func (s *setup) holdOnAllErrors() {
 	s.set(gatewayRef, "holdRolloutOn: AllErrors")
 }
 
-// hasNoSecondTry is the exception that docs/engines.md states: the engine may have stored a response before it has failed.
-func (r *request) hasNoSecondTry() bool { return r.metDefect && r.api() == responsesAPI }
-
 // oldVersionAnswers needs no twin, since this trouble leaves a healthy old server until the end of a life.
 func (j *judge) oldVersionAnswers() {
 	for r := range j.requests {
 		hasFailed := r.result.outcome == refused || r.result.outcome == broken
-		if hasFailed && r.metDefect && !r.hasNoSecondTry() && !j.wasRefusedOnPurpose(r) {
+		if hasFailed && r.metDefect && !notRetriedAtOldServer.Applies(r.failedWithSideEffects()) && !oldServerIsBusy.Applies(j.wasRefusedOnPurpose(r)) {
 			j.violate(violation{kind: "a request is lost beside an old server", detail: fmt.Sprintf("%v: %s", r, r.result.detail)}, r)
 		}
 	}
@@ -49,9 +46,9 @@ func (r *record) watchOldServers(d *deployment, now time.Duration) {
 	if !d.isHeld(now) {
 		return
 	}
-	vacant := r.neglect.empty
-	if d.NoQueue && len(r.client("app").Planes) < planes && d.Ranks == 0 {
-		vacant = r.neglect.withRoom
+	vacant := r.neglect.withRoom
+	if onlyEmptyOldServers.Applies(!d.NoQueue || len(r.client("app").Planes) == planes || d.Ranks > 0) {
+		vacant = r.neglect.empty
 	}
 	server, since := vacant.longest(d, now)
 	r.oldVacancies[now] = vacancy{server, since}
@@ -90,7 +87,7 @@ func (j *judge) onlyBadVersionsAreBlamed() {
 func (j *judge) badVersionsAreHeld() {
 	const plenty = 15
 	contradictions := slices.DeleteFunc(slices.Collect(j.requests), func(r *request) bool {
-		return !r.metDefect || r.hasNoSecondTry() || r.result.outcome != answered || r.sent > j.duration-sharesMove
+		return !r.metDefect || r.result.outcome != answered || reportedTooLate.Applies(r.sent > j.duration-sharesMove)
 	})
 	if len(contradictions) >= plenty && j.world.deployments[0].evidence == nil {
 		j.violate(violation{kind: "a bad version is not held", detail: fmt.Sprintf("it has failed %d requests", len(contradictions))}, nil)

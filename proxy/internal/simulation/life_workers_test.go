@@ -65,7 +65,7 @@ func (j *judge) noRequestWaitsForLostWorker() {
 	lost := j.world.deployments[0].withoutWorker
 	for r := range j.requests {
 		hasMetLoss := lost != nil && slices.ContainsFunc(r.seenBy, func(e *engine) bool { return e.ip == lost.ip })
-		if hasMetLoss && !r.InBackground && r.closed > max(r.sent, j.WorkerLoss.known())+rescueTime {
+		if hasMetLoss && !backgroundAtLostNode.Applies(r.InBackground) && r.closed > max(r.sent, j.WorkerLoss.known())+rescueTime {
 			j.violate(violation{kind: "a request waits for a lost worker", detail: fmt.Sprintf("%v is open until %v", r, r.closed)}, r)
 		}
 	}

@@ -33,8 +33,8 @@ func TestOrdinaryDays(t *testing.T) {
 		}
 		t.Run(d.name, func(t *testing.T) {
 			var all twins
-			for seed := uint64(1); seed <= *runsOfADay; seed++ {
-				all.add(t, d, seed)
+			for n := range *runsOfADay {
+				all.add(t, d, *firstSeed+n)
 			}
 			v := all.judge(d)
 			t.Logf("%d runs: %s", len(all.withRules), strings.Join(v.figures, "; "))

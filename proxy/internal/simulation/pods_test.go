@@ -146,6 +146,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 	case isForPrefill(body): // The token of prefill is not the first token of the answer, so the jobs have no request.
 		jobs = spread(ranks, nil, readPrompts(body, 1))
 		r.atPrefill++
+		r.paired = w.now
 		return jobs, func() { abort(); r.atPrefill-- }
 	}
 	prompts, d := readPrompts(body, min(r.tokens, cmp.Or(limitOf(body), r.tokens))), r.deployment

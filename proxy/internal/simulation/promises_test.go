@@ -101,7 +101,7 @@ func noEngineIdles(m moment) error {
 		}
 		allowed := step + m.preferenceTime()
 		hasAllSlots := m.throughout(sharesMove+allowed, func(c *census) bool { return c.open[1-plane] == 0 })
-		if !hasAllSlots {
+		if slotsMoveSlowly.Applies(!hasAllSlots) {
 			allowed += sharesMove
 		}
 		// While the other data plane needs less and less, some slots are always on their way. This one must then gain some.
@@ -127,15 +127,18 @@ func (m *model) preferenceTime() (longest time.Duration) {
 }
 
 func noLowerPriorityOvertakes(m moment) error {
-	if m.preferenceTime() > 0 {
-		return nil // From outside, nobody can tell which server a request prefers.
-	}
 	for _, j := range m.arrivals {
 		for _, r := range m.latest().waiting {
-			if m.slotsToBegin(r) > 1 && m.Engines > 1 {
+			if r.Priority <= j.request.Priority || !j.engine.isHealthy(m.now) {
+				continue
+			}
+			if collectsSlots.Applies(m.slotsToBegin(r) > 1 && m.Engines > 1) {
 				continue // It collects its slots on one engine, which need not be this one.
 			}
-			if r.Priority > j.request.Priority && j.engine.isHealthy(m.now) && m.wasKnownToWait(r, j.request.plane) {
+			if prefersOtherServer.Applies(m.preferenceTime() > 0 && r.SystemBytes+r.PromptBytes > 0) {
+				continue // From outside, nobody can tell which server a request prefers.
+			}
+			if m.wasKnownToWait(r, j.request.plane) {
 				return fmt.Errorf("%v got a slot of %s, while %v has waited since %v", j.request, j.engine.name, r, r.sent)
 			}
 		}
@@ -151,11 +154,11 @@ func (m moment) wasKnownToWait(r *request, plane int) bool {
 	}
 	// Each data plane finds out for itself that an engine works again. The first one counts on slots that the other still avoids.
 	isRecovering := func(e *engine) bool { return !e.isFrozen(m.now) && !e.isHealthy(m.now) }
-	if slices.ContainsFunc(m.engines, isRecovering) {
+	if engineIsRecovering.Applies(slices.ContainsFunc(m.engines, isRecovering)) {
 		return false
 	}
 	held := m.latest().held[r.plane][r.Priority]
-	return m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > held })
+	return !peerDemandIsTooNew.Applies(!m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > held }))
 }
 
 func noRequestFailsWithoutCause(m moment) error {
@@ -163,7 +166,7 @@ func noRequestFailsWithoutCause(m moment) error {
 		if r.result == nil {
 			continue
 		}
-		if r.result.outcome == broken || r.result.outcome == refused && !m.explainsRefusal(r) {
+		if r.result.outcome == broken || r.result.outcome == refused && !refusalHasOwnCause.Applies(m.explainsRefusal(r)) {
 			return fmt.Errorf("%v %s: %s", r, r.result.outcome, r.result.detail)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/testing/exceptions"
 )
 
 // busyTime is the part of a random scenario in which clients come and go, and engines freeze.
@@ -13,7 +15,8 @@ const busyTime = 30 * time.Second
 var bothPlanes = []int{0, 1}
 
 func TestRandomScenarios(t *testing.T) {
-	for seed := range seedsFor(6, 24) {
+	exceptions.Report(t)
+	for seed := range seedsFor(6, 24, soakOfScenarios) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			run(t, randomScenario(rand.New(rand.NewPCG(seed, 1))), seed)
 		})

@@ -39,6 +39,8 @@ type request struct {
 	jobs []*job
 	// atPrefill is the number of calls that prefill servers have open for it.
 	atPrefill int
+	// paired is when the data plane last picked a pair for it. That is later than sent if another model failed the request first.
+	paired time.Duration
 	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
 	reached, firstToken time.Duration
 	// engines have got some of its sequences. spread is when the second of them did.
@@ -50,6 +52,10 @@ type request struct {
 	// atBadVersion has the times at which it has come to an engine with a defect. metDefect says that it has failed there.
 	atBadVersion []time.Duration
 	metDefect    bool
+	// metEngineError says that an engine has returned an error for it, because of a defect or an outage.
+	metEngineError bool
+	// actedOnBy are the engines that have started it, if it has side effects.
+	actedOnBy []*engine
 	// wasNotFound says that a fetch of its stored response has got status 404.
 	wasNotFound bool
 	// result is nil while the request is open.
@@ -107,10 +113,7 @@ func (c *call) body() []byte {
 	}
 	switch c.api() {
 	case responsesAPI:
-		fields["input"], fields["max_output_tokens"] = c.messages(), c.tokens
-		if c.InBackground {
-			fields["background"], fields["max_output_tokens"] = true, 10*c.tokens
-		}
+		c.addResponsesFields(fields)
 	case messagesAPI:
 		fields["messages"], fields["max_tokens"] = c.messages(), c.tokens
 	case ollamaAPI:

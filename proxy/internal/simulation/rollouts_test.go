@@ -52,6 +52,10 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 		"all requests":                 func(m *model, _ *client) { m.Defect = engineError },
 		"a tenth":                      func(m *model, _ *client) { m.Defect = withTools },
 		"a tenth with a cached prefix": func(m *model, agent *client) { m.Defect, agent.SystemBytes = withTools, 20_000 },
+		"a tenth with the Responses API": func(m *model, agent *client) {
+			m.Defect, agent.API, agent.Parser = withTools, responsesAPI, strictParser
+			m.Defect.ClosesResponses = true
+		},
 		"a tenth is refused behind a queue": func(m *model, agent *client) {
 			m.Defect, m.HoldsOnAllErrors = defect{Status: http.StatusBadRequest, OnlyWithTools: true}, true
 			m.NoQueue, agent.SystemBytes = false, 20_000
@@ -59,7 +63,7 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			byOldReplicas := map[int]int{}
-			for seed := range seedsFor(1, rolloutsToRun()) {
+			for seed := range seedsFor(1, rolloutsToRun(), soakOfEachRollout) {
 				w := rollOut(t, rolloutWith(change), seed)
 				d := w.deployments[0]
 				old := len(d.oldEngines())
@@ -85,7 +89,7 @@ func TestAGoodVersionIsHardlyEverHeld(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			all, held := 0, 0
-			for seed := range seedsFor(1, rolloutsToRun()) {
+			for seed := range seedsFor(1, rolloutsToRun(), soakOfEachRollout) {
 				all++
 				d := rollOut(t, rolloutWith(change), seed).deployments[0]
 				if d.evidence != nil {

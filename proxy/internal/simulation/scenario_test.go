@@ -177,6 +177,8 @@ type client struct {
 	Tenants      int
 	SendsPhoto   bool
 	UsesTools    bool
+	// SideEffect is empty, or a key of sideEffects.
+	SideEffect string
 	// RepeatsItself makes each of the Workers ask the same again and again.
 	RepeatsItself  bool
 	CrashesEngines bool
@@ -211,11 +213,12 @@ type client struct {
 type form struct {
 	API              apiPath
 	Prompts, Choices int
+	SideEffect       string
 }
 
 func (c *client) withForm(f form) *client {
 	other := *c
-	other.API, other.Prompts, other.Choices = f.API, f.Prompts, f.Choices
+	other.API, other.Prompts, other.Choices, other.SideEffect = f.API, f.Prompts, f.Choices, f.SideEffect
 	return &other
 }
 

@@ -8,13 +8,16 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 1, "the first seed of TestLives and TestRandomScenarios")
+	firstSeed = flag.Uint64("seed", 1, "the first seed of the tests with seeds")
 	seeds     = flag.Uint64("seeds", 0, "how many seeds they run at least; 0: their own number, which is lower with -short")
-	soak      = flag.Duration("soak", 0, "how long each of them goes on with further seeds")
+	soak      = flag.Duration("soak", 0, "how long the tests with seeds run at least, in total")
 )
 
-// seedsFor returns the seeds of a test that has so many with and without -short.
-func seedsFor(short, full uint64) iter.Seq[uint64] {
+// The tests with seeds divide the time of a soak in these fractions.
+const soakOfLives, soakOfScenarios, soakOfEachRollout, soakOfRepeats = 0.6, 0.15, 0.03, 0.04
+
+// seedsFor returns the seeds of a test that has so many with and without -short, and that gets a fraction of a soak.
+func seedsFor(short, full uint64, fractionOfSoak float64) iter.Seq[uint64] {
 	count, began := full, time.Now()
 	if testing.Short() {
 		count = short
@@ -23,7 +26,7 @@ func seedsFor(short, full uint64) iter.Seq[uint64] {
 		count = *seeds
 	}
 	return func(yield func(uint64) bool) {
-		for n := uint64(0); n < count || time.Since(began) < *soak; n++ {
+		for n := uint64(0); n < count || time.Since(began).Seconds() < fractionOfSoak*soak.Seconds(); n++ {
 			if !yield(*firstSeed + n) {
 				return
 			}

@@ -29,7 +29,7 @@ func (d *deployment) mayHaveListOnTrial(now time.Duration) bool {
 // outsideTrials is for the promises that take each slot for a sequence in an engine.
 func outsideTrials(check func(moment) error) func(moment) error {
 	return func(m moment) error {
-		if m.mayHaveListOnTrial(m.now) {
+		if slotsOfListOnTrial.Applies(m.mayHaveListOnTrial(m.now)) {
 			return nil
 		}
 		return check(m)

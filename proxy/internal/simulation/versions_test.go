@@ -22,6 +22,8 @@ type defect struct {
 	Status int
 	// InEvent lets a stream begin with status 200.
 	InEvent bool
+	// ClosesResponses makes a Responses stream end after its opening without an error event, as it does in vLLM.
+	ClosesResponses bool
 	// OnlyWithTools spares the requests without tools.
 	OnlyWithTools bool
 }

@@ -1,0 +1,66 @@
+package simulation
+
+import "github.com/gangway-serving/gangway/internal/testing/exceptions"
+
+// Each exception is explained where it applies. TestLives and TestRandomScenarios print the counts with -v.
+
+// These exceptions excuse a failed request.
+var (
+	notRetriedAtOldServer = exceptions.New("bad version: a failed request has side effects")
+	oldServerIsBusy       = exceptions.New("bad version: a failed request got status 429")
+	reportedTooLate       = exceptions.New("bad version: evidence arrived in the last seconds of a life")
+	onlyEmptyOldServers   = exceptions.New("bad version: with a queue, ranks or two data planes, only an empty old server has room")
+
+	failedUnnoticed       = exceptions.New("failed call: it met an outage that the data plane had not yet detected")
+	failedWithoutStandIn  = exceptions.New("failed call: its model is down, and the provider lacks its API")
+	failedAfterEffects    = exceptions.New("failed call: it has side effects, and an engine returned an error")
+	failedOnPurpose       = exceptions.New("failed call: it got status 429")
+	twinHangsToo          = exceptions.New("failed calls: calls also hang in the twin")
+	lostUnnoticed         = exceptions.New("outage: a lost request met an outage that the data plane had not yet detected")
+	lostWithoutStandIn    = exceptions.New("outage: the provider lacks the API of a lost request")
+	lostAfterEffects      = exceptions.New("outage: a lost request has side effects, and an engine returned an error")
+	lostAtBusyModel       = exceptions.New("outage: a lost request got status 429, or waited at a working model")
+	lostAsProbe           = exceptions.New("outage: a lost request was its data plane's probe")
+	canaryNeedsReplicas   = exceptions.New("further model: it is compared with its twin only during an outage")
+	resentWithoutRank     = exceptions.New("side effects: the same Pod gets a rejected request again without its rank")
+	storingServerIsGone   = exceptions.New("stored response: its server has left")
+	backgroundAtLostNode  = exceptions.New("lost worker: a background response has no open request")
+	providerTakesCrashers = exceptions.New("quarantine: the provider in a user's own route takes the request")
+)
+
+// These exceptions excuse a wait.
+var (
+	noTurnWithoutQueue  = exceptions.New("load: without a queue, an engine serves in order of arrival")
+	tooFewCallsToJudge  = exceptions.New("idle client: a bystander has too few calls for a median")
+	orderDiffersInRace  = exceptions.New("idle client: the race detector changes the order of events")
+	serverMayBeAvoided  = exceptions.New("free server: it failed recently, or runs a bad version")
+	inEngineOnTrial     = exceptions.New("wait in an engine: the list is on trial")
+	inEngineSpread      = exceptions.New("wait in an engine: the engine chose the rank")
+	inEngineUnknownWork = exceptions.New("wait in an engine: the data plane cannot know the work ahead")
+	inEngineForCache    = exceptions.New("wait in an engine: the engine has the prompt, and should be free soon")
+	inEngineListBegun   = exceptions.New("wait in an engine: without a queue, another rank has begun the list")
+	heldAtLimit         = exceptions.New("wait in the data plane: the request is at prefill or at its client's limit")
+	heldAsSuspect       = exceptions.New("wait in the data plane: the quarantine restricts the request")
+	heldForReserve      = exceptions.New("wait in the data plane: the priority must leave a reserve")
+)
+
+// These exceptions excuse what a response reports or costs.
+var (
+	namedAfterKeepAlives = exceptions.New("model name: keep-alives sent the headers first")
+	namedWithoutTrailers = exceptions.New("model name: keep-alives sent the headers first, and HTTP/1.0 has no trailers")
+	conversationMayMove  = exceptions.New("conversation: a model of the alias failed or was not serving")
+	billOfPartialAnswer  = exceptions.New("bill: an incomplete or background response is estimated")
+	billOfListCache      = exceptions.New("bill: the cached tokens of a list are estimated")
+	billOfPairCache      = exceptions.New("bill: the cached tokens of a pair are those of prefill")
+)
+
+// These exceptions belong to the checks of a queue's slots in promises_test.go.
+var (
+	slotsOfListOnTrial = exceptions.New("slots: a list is on trial")
+	slotsMoveSlowly    = exceptions.New("slots: an engine may idle while slots move between data planes")
+	prefersOtherServer = exceptions.New("priority: the waiting request may prefer the server that has its prompt")
+	collectsSlots      = exceptions.New("priority: the waiting request collects several slots on one engine")
+	engineIsRecovering = exceptions.New("priority: the data planes disagree about a recovering engine")
+	peerDemandIsTooNew = exceptions.New("priority: the other data plane's demand is too recent to be known")
+	refusalHasOwnCause = exceptions.New("refusal: a limit, a full queue or a timeout explains it")
+)
