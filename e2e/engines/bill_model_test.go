@@ -50,7 +50,7 @@ func (a tokens) picos() int64 {
 	return (a.input-a.cached)*200_000 + a.cached*20_000 + a.output*800_000
 }
 
-func withPrice(t *testing.T, vllm *server) *billedModel {
+func withPrice(t *testing.T, vllm *server, changes ...func(*ir.Snapshot)) *billedModel {
 	const policy = "TokenPolicy/ai/prices"
 	config := configurationFor(t, vllm)
 	config.Filters = []ir.Filter{
@@ -63,6 +63,9 @@ func withPrice(t *testing.T, vllm *server) *billedModel {
 	withTimeout.Name, withTimeout.RequestTimeout = hurried, 500*time.Millisecond
 	withTimeout.Match.Query = []ir.NamedValue{{Name: hurried, Value: ir.Value{Kind: ir.Exact, Value: "true"}}}
 	host.Routes = slices.Insert(host.Routes, 0, &withTimeout)
+	for _, change := range changes {
+		change(config)
+	}
 
 	file, err := os.Create(filepath.Join(t.TempDir(), "access.log"))
 	if err != nil {
