@@ -102,6 +102,12 @@ var workloads = []workload{
 			return c.chat("", n)
 		})
 	}},
+	{name: "responses-request", unit: "µs", warmUp: 1, rounds: 10, measure: func(c *contender, b *testing.B) float64 {
+		return c.cpuPer(b, 4, 30, func(c *client, n int) error {
+			c.path, c.body = "/v1/responses", agentRequest
+			return c.chat("", n)
+		})
+	}},
 	{name: "event", unit: "µs", rounds: 8, measure: func(c *contender, b *testing.B) float64 {
 		return c.cpuPer(b, 10, pacedEvents, func(c *client, n int) error {
 			c.prepareChat(true)
@@ -118,6 +124,13 @@ var workloads = []workload{
 }
 
 var longChat = strings.Replace(prompt, "What is", strings.Repeat("A ship has a bridge to the pier. ", 3000)+"What is", 1)
+
+// agentRequest is like a request from a coding agent: it has about 40 KB, and half of that describes tools.
+var agentRequest = strings.Replace(prompt, `"messages":`, `"store":false,"instructions":"`+strings.Repeat("Run the tests. ", 1400)+`","tools":[`+
+	strings.Repeat(agentTool+",", 19)+agentTool+`],"input":`, 1)
+
+var agentTool = `{"type":"function","name":"run","description":"` + strings.Repeat("It runs a command. ", 45) +
+	`","parameters":{"type":"object","properties":{"command":{"type":"string"},"seconds":{"type":"number"}},"required":["command"]}}`
 
 // BenchmarkAgainstBaseline compares the CPU time, the memory and the time to the first token with those of an earlier commit.
 func BenchmarkAgainstBaseline(b *testing.B) {

@@ -128,8 +128,8 @@ func (c *contender) memoryWith(b *testing.B, open int) float64 {
 type client struct {
 	net.Conn
 	responses *bufio.Reader
-	// headers and body are those of its requests.
-	headers, body string
+	// path, headers and body are those of its requests.
+	path, headers, body string
 }
 
 func (c *contender) connect(b *testing.B, n int) (all []*client) {
@@ -140,7 +140,7 @@ func (c *contender) connect(b *testing.B, n int) (all []*client) {
 			b.Fatal(err)
 		}
 		_ = conn.SetDeadline(time.Now().Add(2 * time.Minute))
-		all = append(all, &client{Conn: conn, responses: bufio.NewReader(conn), body: prompt})
+		all = append(all, &client{Conn: conn, responses: bufio.NewReader(conn), path: "/v1/chat/completions", body: prompt})
 	}
 	return all
 }
@@ -152,8 +152,8 @@ func disconnect(all []*client) {
 }
 
 func (c *client) send(query string) error {
-	_, err := fmt.Fprintf(c, "POST /v1/chat/completions%s HTTP/1.1\r\nHost: llm.example.com\r\nUser-Agent: bench\r\n"+
-		"Content-Type: application/json\r\nContent-Length: %d\r\n%s\r\n%s", query, len(c.body), c.headers, c.body)
+	_, err := fmt.Fprintf(c, "POST %s%s HTTP/1.1\r\nHost: llm.example.com\r\nUser-Agent: bench\r\n"+
+		"Content-Type: application/json\r\nContent-Length: %d\r\n%s\r\n%s", c.path, query, len(c.body), c.headers, c.body)
 	return err
 }
 
