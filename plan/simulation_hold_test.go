@@ -40,14 +40,21 @@ func (p *pass) failsRequests(pod *corev1.Pod) bool {
 	})
 }
 
-// wasRemoving reports whether an earlier pass began to remove a Pod. It is false if this pass cancels the removal, as a hold does.
-func (p *pass) wasRemoving(pod *corev1.Pod) bool {
-	return isRemoving(&p.snapshot.ModelServing.Status, pod) && isRemoving(&p.plan.Status, pod)
-}
-
-// wasStopping is like wasRemoving, but also covers in-place updates.
-func (p *pass) wasStopping(pod *corev1.Pod) bool {
-	return isStopping(&p.snapshot.ModelServing.Status, pod) && isStopping(&p.plan.Status, pod)
+// withoutCanceledSteps returns the observed ModelServing without the removals and in-place updates that this pass cancels, as a
+// hold does. Their Pods return to service, so they count as capacity both before and after the pass.
+func (p *pass) withoutCanceledSteps() *workloadv1alpha1.ModelServing {
+	isCanceled := func(step workloadv1alpha1.ModelServingStatus) bool {
+		stopped := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isStopping(&step, pod) })
+		return len(stopped) > 0 && !slices.ContainsFunc(stopped, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) })
+	}
+	ms := *p.snapshot.ModelServing
+	ms.Status.Removals = slices.DeleteFunc(slices.Clone(ms.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
+		return isCanceled(workloadv1alpha1.ModelServingStatus{Removals: []workloadv1alpha1.RemovalStatus{r}})
+	})
+	ms.Status.InPlaceUpdates = slices.DeleteFunc(slices.Clone(ms.Status.InPlaceUpdates), func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
+		return isCanceled(workloadv1alpha1.ModelServingStatus{InPlaceUpdates: []workloadv1alpha1.InPlaceUpdateStatus{u}})
+	})
+	return &ms
 }
 
 // The steps of the scripts below, which are separated by semicolons.

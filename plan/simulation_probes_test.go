@@ -88,8 +88,8 @@ func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
 
 // workingUnits returns the groups that serve or, for the pool of a role, its whole replicas.
 func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[member]bool {
-	ms, working := p.snapshot.ModelServing, map[member]bool{}
-	isGone := func(pod *corev1.Pod) bool { return p.wasStopping(pod) || gone(pod) }
+	ms, working := p.withoutCanceledSteps(), map[member]bool{}
+	isGone := func(pod *corev1.Pod) bool { return isStopping(&ms.Status, pod) || gone(pod) }
 	if pool.role == "" {
 		for g := range sim.capacityOf(ms, all, isGone).serving {
 			working[member{0, g}] = true
@@ -139,7 +139,7 @@ func removalOf(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) workloa
 // serves: if enough others have served for minReadySeconds.
 func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
-	if !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return stops(pod) && !p.wasStopping(pod) }) {
+	if !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return stops(pod) && !isStopping(&p.snapshot.ModelServing.Status, pod) }) {
 		return
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)

@@ -24,7 +24,7 @@ import (
 
 // checkDisruptions checks the removals that a pass is about to record.
 func (sim *simulation) checkDisruptions(p *pass) {
-	ms := p.snapshot.ModelServing
+	ms := p.withoutCanceledSteps()
 	reasonFor := func(pod *corev1.Pod) string {
 		if !isRemoving(&p.plan.Status, pod) {
 			return ""
@@ -44,7 +44,7 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		})
 	}
 	isUseless := func(pod *corev1.Pod) bool {
-		return p.wasRemoving(pod) || p.surveyed(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
+		return isRemoving(&ms.Status, pod) || p.surveyed(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
 	}
 	isUselessOrScaledDown := func(pod *corev1.Pod) bool { return isUseless(pod) || reasonFor(pod) == "ScaleDown" }
 	sim.checkScaleDown(p, sim.capacityOf(ms, p.snapshot.Pods, isUseless), sim.capacityOf(ms, p.snapshot.Pods, isUselessOrScaledDown))

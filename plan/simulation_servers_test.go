@@ -189,7 +189,7 @@ func (sim *simulation) recordNames() {
 // checkAnswers checks a plan against the Pods that it could see: its status counts no group that cannot answer, and its
 // rollout takes no more working servers from a group that goes on serving than their role allows.
 func (sim *simulation) checkAnswers(p *pass) {
-	ms, planned := p.snapshot.ModelServing, &p.plan.Status
+	ms, planned := p.withoutCanceledSteps(), &p.plan.Status
 	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
 		return
 	}
@@ -220,7 +220,7 @@ func countWeights(all []*corev1.Pod, group int) int {
 }
 
 func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
-	ms := p.snapshot.ModelServing
+	ms := p.withoutCanceledSteps()
 	before := func(gone func(*corev1.Pod) bool) capacity {
 		return sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
 			reason := removalOf(&p.plan.Status, pod).Reason
