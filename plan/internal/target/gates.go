@@ -43,9 +43,18 @@ func applyGates(m *Model, members iter.Seq[member]) {
 func holdGate(m *Model, members iter.Seq[member]) {
 	for x := range members {
 		if u := x.unit(); u.Pool.rolls && !u.origin.Pinned && m.WouldFailRequests(u.Pool.Role, u.target) {
-			retarget(m, u, cmp.Or(x.fallback(m), m.Update))
+			retarget(m, u, cmp.Or(x.fallback(m), protectedRevision(m, u), m.Update))
 		}
 	}
+}
+
+// protectedRevision returns the current revision if a partition or a pause keeps a unit from the update revision, and if that revision
+// works. Otherwise it returns nil.
+func protectedRevision(m *Model, u *Unit) *state.Revision {
+	if current := u.Pool.current; (u.Protected || m.Paused) && isAlternative(m.Model, u.Pool.Role, current) && !facts.LacksWeights(current) {
+		return current
+	}
+	return nil
 }
 
 // weightsGate chooses a revision that has its weights, and prefers one that is known to work. If no revision has its weights, the
