@@ -85,8 +85,8 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 }
 
 // isOnlyWayOn reports whether a replica must strand too many, because the roles would otherwise wait for each other. That
-// happens if the weights change again during a rollout: the other role has spent its budget on a new replica, and each replica
-// that could become its partner is still the last one of older ones. The one with the fewest goes.
+// happens if the weights change again during a rollout: the other role has spent its budget on a new replica, or depends on this
+// role, and each replica that could become its partner is still the last one of older ones. The one with the fewest goes.
 func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 	o, other := k.outcome, g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {
@@ -100,7 +100,9 @@ func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
 		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
 	}
-	return slices.ContainsFunc(other.Replicas, isIdle) && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
+	dependsOnRole := other.Progress != nil && slices.Contains(other.Progress.Missing, r.Role)
+	otherWaits := dependsOnRole || slices.ContainsFunc(other.Replicas, isIdle)
+	return otherWaits && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
 }
 
 // isStranded reports whether an old replica has lost its last partner, and would not pair with a new one. It is of no use
