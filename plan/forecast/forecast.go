@@ -19,6 +19,7 @@ package forecast
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -186,6 +187,9 @@ func (s *simulation) plan() (recorded, done bool) {
 	recorded = s.record(snapshot.ModelServing, p, writes, &status, s.now)
 	s.finishDownload(&status)
 	changed := s.setStatus(status)
+	if len(writes) > 0 && addsRole(s.modelServing) {
+		s.recordServingDuringStartup()
+	}
 	podsChanged := s.advancePods()
 	if podsChanged || len(writes) > 0 {
 		changed, s.lastChange = true, s.now
@@ -204,6 +208,20 @@ func (s *simulation) plan() (recorded, done bool) {
 		s.now = s.now.Add(p.RequeueAfter)
 	}
 	return recorded, false
+}
+
+// addsRole reports whether a model that serves is about to get the first replicas of a role.
+func addsRole(ms *workloadv1alpha1.ModelServing) bool {
+	return ms.Status.ServingReplicas > 0 && slices.ContainsFunc(ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
+		isEmpty := func(r workloadv1alpha1.RoleStatus) bool { return r.Name == role.Name && r.Replicas == 0 }
+		return ptr.Deref(role.Replicas, 1) > 0 && slices.ContainsFunc(ms.Status.Roles, isEmpty)
+	})
+}
+
+// recordServingDuringStartup counts the groups that serve while the new Pods are not Ready yet. A group needs a role as soon as it has
+// Pods of that role. The next plan would miss that gap, because simulated Pods start at once.
+func (s *simulation) recordServingDuringStartup() {
+	s.MinServing = min(s.MinServing, int(plan.Compute(s.snapshot(), s.now).Status.ServingReplicas))
 }
 
 // withoutNewWaits keeps drains from waiting for reports of open requests, which nobody writes here. Waits that were observed
