@@ -30,7 +30,9 @@ var (
 	exceptLimitsChanged  = exceptions.New("budget: the size or limits of the unit's pool changed while the unit drained")
 	exceptUnseenFault    = exceptions.New("budget: another unit failed too late for the deciding pass to see it, and still counts")
 	exceptNoCapacity     = exceptions.New("budget: replicas of the role have no node or quota, and lower its minimum")
-	exceptFreshPair      = exceptions.New("budget: the group keeps only a pair that is too new to count, so the budget for groups applies")
+	exceptFreshPair      = exceptions.New("budget: the group keeps only a pair that is too new or being evicted, so the budget for groups applies")
+	exceptOnlyPartner    = exceptions.New("budget: the role loses its only partner with the new weights, which is outdated too")
+	exceptOptionalRole   = exceptions.New("budget: minRoleReplicas is 0 for the role, so Gangway keeps no partners for it")
 	exceptThreeWeights   = exceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
 )
 
@@ -48,6 +50,7 @@ var (
 	exceptUnresponsive = exceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
 	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
 	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no partner with its weights")
+	exceptKeptName     = exceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")
 	exceptDeletionCost = exceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
 	exceptRoleAtZero   = exceptions.New("scale-down: a role is at zero, so the updated unit does not prove the revision")
 	exceptKeptPartner  = exceptions.New("scale-down: the group has two sets of weights, and keeps old replicas as partners")
@@ -102,6 +105,7 @@ var (
 // Exceptions to the checks that only one generator makes.
 var (
 	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
+	exceptAddedGroups     = exceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
 	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")
 	exceptDrainInRollout  = exceptions.New("node drain: a rollout of groups may leave fewer complete groups")
 )

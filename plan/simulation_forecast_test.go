@@ -30,12 +30,19 @@ func runForecasts(g *generator) ([]string, error) {
 		for changes == nil || g.IntN(3) == 0 {
 			changes = append(changes, g.Change(c.modelServing()))
 		}
+		groups := *c.modelServing().Spec.Replicas
 		predicted, observed, err := changeSpec(c, g, changes)
 		if err != nil {
 			return c.script, err
 		}
 		if exceptBrokenImage.Applies(hasNewBrokenImage(observed)) {
 			continue
+		}
+		// The forecast assumes that all Pods of a new group start together. Otherwise the group can serve, and so count toward
+		// maxUnavailable, before it is available.
+		spec := &c.modelServing().Spec
+		if added := int(*spec.Replicas - groups); exceptAddedGroups.Applies(byRole(spec) && added > 0 && len(predicted.Recreated) > 0) {
+			predicted.MinAvailable -= added
 		}
 		g.covered[comparedForecast]++
 		if diff := forecasttest.Compare(predicted, observed); diff != "" {
@@ -104,4 +111,18 @@ func runForecastToItsEnd(g *generator) ([]string, error) {
 		err = fmt.Errorf("after the end of the forecast, there are more steps: %v", again.Steps)
 	}
 	return c.script, err
+}
+
+// The partition keeps the group on a revision that had no replicas of role b. The group needs that role as soon as it has Pods.
+func TestForecastShowsTheGapWhileARoleScalesUpFromZero(t *testing.T) {
+	sim := playSteps(t, "cluster type=group partition=1 replicas=1 roles=a:1:0,b:0:0; run; set image a 2; run; set roleReplicas b 1; sync modelservings")
+	f, err := forecast.Run(forecast.Input{Snapshot: sim.manager.snapshot(sim.modelServing()), Now: sim.now})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sim.step("round")
+	sim.step("round")
+	if serving := sim.modelServing().Status.ServingReplicas; serving != 0 || f.MinServing != 0 {
+		t.Errorf("%d groups serve while the role starts, and the forecast says %d; want 0", serving, f.MinServing)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -18,6 +19,13 @@ import (
 
 // contradict reports enough evidence against the revision that the status asks the Gateway to judge.
 func (sim *simulation) contradict() {
+	// The second in which a drain began identifies it. A drain, a hold and a new edit cannot all happen within that second.
+	beganJustNow := func(p *corev1.Pod) bool {
+		return servers.DrainKey(p) != "" && sim.drainBegan(p).Equal(sim.timestamp().Time)
+	}
+	if slices.ContainsFunc(sim.ownedPods(), beganJustNow) {
+		sim.now = sim.now.Add(time.Second)
+	}
 	for _, e := range sim.modelServing().Status.JudgedRevisions {
 		if e.Failure == nil {
 			evidence := workloadv1alpha1.RevisionFailure{Time: sim.timestamp(), Requests: 8, Contradictions: 5, Statuses: []int32{500}}

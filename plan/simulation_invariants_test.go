@@ -225,6 +225,9 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 // checkRolloutStep checks that a rollout's deletion respects the partition and maxUnavailable. finish is true if an earlier pass
 // decided it.
 func (sim *simulation) checkRolloutStep(d decision, pod *corev1.Pod, a action.Action, finish bool) {
+	if awaitsImages(&d.snapshot.ModelServing.Status, pod) {
+		return // It is already draining, and recordUpdates has checked that step.
+	}
 	if exceptLimitsChanged.Applies(finish && sim.hasOtherLimits(d, pod)) {
 		return
 	}

@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -206,8 +207,26 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	stable := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.stableUnits(p, pool, time.Second, gone) }
 	loaded := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.workingUnits(p, pool, healed, gone) }
 	isUnhealthy := func(pod *corev1.Pod) bool { return p.hasCrashedUnit(pod) || p.isUpdating(pod) }
-	check("stable", stable, sim.stableUnits(p, pool, 0, isScaledDown), exempt)
+	kept := sim.stableUnits(p, pool, 0, isScaledDown)
+	for _, unit := range slices.SortedFunc(maps.Keys(loaded(isScaledDown)), func(a, b member) int { return a.ordinal - b.ordinal }) {
+		kept[unit] = kept[unit] || exceptKeptName.Applies(p.addsName(pool, unit, kept))
+	}
+	maps.DeleteFunc(kept, func(_ member, counts bool) bool { return !counts })
+	check("stable", stable, kept, exempt)
 	check("loaded", loaded, loaded(isScaledDown), append(exempt, podException{exceptUnhealthy, isUnhealthy}))
+}
+
+// addsName reports whether a unit serves a model name that none of the other units of its set does.
+func (p *pass) addsName(pool unitPool, unit member, others map[member]bool) bool {
+	nameOf := func(unit member) string {
+		return flagOf(p.snapshot.Pods[slices.IndexFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return pool.has(unit, pod) })], "--served-model-name")
+	}
+	for other, counts := range others {
+		if counts && other.set == unit.set && nameOf(other) == nameOf(unit) {
+			return false
+		}
+	}
+	return nameOf(unit) != ""
 }
 
 // checkProof checks that a version which has never served for minReadySeconds stays within maxUnavailable + maxSurge, once

@@ -139,12 +139,12 @@ func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 			status = &ms.Status // A group keeps its revision while its last Pod is replaced.
 		}
 		if own == hash && other.DeletionTimestamp == nil && !isRemoving(status, other) {
-			reached[groupOf(other)] = true
+			reached[sim.groupPosition(other)] = true // A stand-in and its original count once.
 		}
 	}
 	p.createdPods = append(p.createdPods, pod)
 	most := maxUnavailable + maxSurge(&ms.Spec, replicas)
-	if reached[groupOf(pod)] || len(reached) < most {
+	if reached[sim.groupPosition(pod)] || len(reached) < most {
 		return
 	}
 	provesNothing := func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) || p.failsRequests(pod) }

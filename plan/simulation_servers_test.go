@@ -65,14 +65,18 @@ func hasTwoWeights(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, group i
 	if prefilldecode.Of(ms).Protocol == "" {
 		return false
 	}
+	return slices.ContainsFunc(all, func(p *corev1.Pod) bool {
+		differs := func(q *corev1.Pod) bool { return groupOf(q) == group && !sharesCache(p, q) }
+		return groupOf(p) == group && weightsOf(p) != "" && (!hasWantedWeights(ms, p) || slices.ContainsFunc(all, differs))
+	})
+}
+
+func hasWantedWeights(ms *workloadv1alpha1.ModelServing, p *corev1.Pod) bool {
 	wanted := weightsOf(&corev1.Pod{Spec: ms.Spec.Template.Roles[0].EntryTemplate.Spec})
 	if w := ms.Spec.Weights; w != nil {
 		wanted = "/" + strings.ReplaceAll(w.Model, "/", "--") + "/"
 	}
-	return slices.ContainsFunc(all, func(p *corev1.Pod) bool {
-		differs := func(q *corev1.Pod) bool { return groupOf(q) == group && !sharesCache(p, q) }
-		return groupOf(p) == group && weightsOf(p) != "" && (!strings.Contains(weightsOf(p), wanted) || slices.ContainsFunc(all, differs))
-	})
+	return strings.Contains(weightsOf(p), wanted)
 }
 
 // isStranded reports whether the role replica of a Pod is of no use because of its weights: no server of the other role
@@ -193,6 +197,9 @@ func (sim *simulation) checkAnswers(p *pass) {
 	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
 		return
 	}
+	// A hold can cancel the in-place updates in the snapshot.
+	ms = new(*ms)
+	ms.Status.InPlaceUpdates = planned.InPlaceUpdates
 	after := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isStopping(planned, pod) })
 	for g := range after.whole {
 		if !hasTwoWeights(ms, p.snapshot.Pods, g) {
@@ -207,16 +214,16 @@ func (sim *simulation) checkAnswers(p *pass) {
 	}
 }
 
-// countWeights returns how many different weights the Pods of a group have. With three, a role can have no replica to spare
-// for the newest, and the budget of groups applies instead.
-func countWeights(all []*corev1.Pod, group int) int {
-	seen := map[string]bool{}
+// countWeights returns how many different weights the spec and the Pods of a group have. With three, a role can have no replica to
+// spare for the newest, and the budget of groups applies instead.
+func countWeights(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, group int) int {
+	older := map[string]bool{}
 	for _, p := range all {
-		if groupOf(p) == group && isEntry(p) {
-			seen[weightsOf(p)] = true
+		if groupOf(p) == group && isEntry(p) && !hasWantedWeights(ms, p) {
+			older[weightsOf(p)] = true
 		}
 	}
-	return len(seen)
+	return 1 + len(older)
 }
 
 func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
@@ -224,7 +231,7 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 	before := func(gone func(*corev1.Pod) bool) capacity {
 		return sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
 			reason := removalOf(&p.plan.Status, pod).Reason
-			return isStopping(&ms.Status, pod) || reason != "" && reason != "Rollout" || gone(pod)
+			return p.wasStopping(pod) || reason != "" && reason != "Rollout" || gone(pod)
 		})
 	}
 	for _, pool := range sim.poolsOf(p) {
@@ -238,10 +245,13 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 		}
 		left := working(after)
 		loses := func(gone func(*corev1.Pod) bool) bool { return left < working(before(gone)) }
-		if !loses(noPod) || isExempt(loses, sim.budgetExceptions(p)...) || exceptThreeWeights.Applies(countWeights(p.snapshot.Pods, g) > 2) {
+		if !loses(noPod) || isExempt(loses, sim.budgetExceptions(p)...) || exceptThreeWeights.Applies(countWeights(ms, p.snapshot.Pods, g) > 2) {
 			continue
 		}
-		if exceptFreshPair.Applies(sim.isChargedToGroups(p, g)) {
+		if exceptFreshPair.Applies(sim.isChargedToGroups(p, g)) || exceptOptionalRole.Applies(!sim.isNeeded(ms, pool.role)) {
+			continue
+		}
+		if exceptOnlyPartner.Applies(!loses(p.onlyPartnerIn(g, pool.role))) {
 			continue
 		}
 		if wanted := sim.replicasThatFit(p, g, pool.role, pool.wanted); left < wanted-pool.unavailable {
@@ -250,10 +260,24 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 	}
 }
 
-// isChargedToGroups reports whether a group will serve only with replicas that have not been Ready for minReadySeconds, and the budget
-// for groups could spare it entirely.
+// onlyPartnerIn returns a test for the only server of a group that has the spec's weights and another role than the given one. If the
+// rollout has to replace that server too, waiting would not give its partners another one.
+func (p *pass) onlyPartnerIn(g int, role string) func(*corev1.Pod) bool {
+	isPartner := func(pod *corev1.Pod) bool {
+		return groupOf(pod) == g && isEntry(pod) && originalLabel(pod, names.LabelRole) != role && hasWantedWeights(p.snapshot.ModelServing, pod)
+	}
+	partners := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isPartner(pod) })
+	return func(pod *corev1.Pod) bool {
+		return len(partners) == 1 && pod == partners[0] && isStopping(&p.plan.Status, pod)
+	}
+}
+
+// isChargedToGroups reports whether a group will serve only with replicas that are being evicted or have not been Ready for
+// minReadySeconds, and the budget for groups could spare it entirely.
 func (sim *simulation) isChargedToGroups(p *pass, g int) bool {
-	stable := sim.stableUnits(p, unitPool{}, time.Second, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) })
+	stable := sim.stableUnits(p, unitPool{}, time.Second, func(pod *corev1.Pod) bool {
+		return isStopping(&p.plan.Status, pod) || sim.isEvicted(p.snapshot.ModelServing, pod)
+	})
 	replicas, _, maxUnavailable := budget(&p.snapshot.ModelServing.Spec)
 	return !stable[member{0, g}] && len(stable) >= replicas-maxUnavailable
 }
