@@ -197,9 +197,6 @@ func (sim *simulation) checkAnswers(p *pass) {
 	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
 		return
 	}
-	// A hold can cancel the in-place updates in the snapshot.
-	ms = new(*ms)
-	ms.Status.InPlaceUpdates = planned.InPlaceUpdates
 	after := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isStopping(planned, pod) })
 	for g := range after.whole {
 		if !hasTwoWeights(ms, p.snapshot.Pods, g) {
@@ -231,7 +228,7 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 	before := func(gone func(*corev1.Pod) bool) capacity {
 		return sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
 			reason := removalOf(&p.plan.Status, pod).Reason
-			return p.wasStopping(pod) || reason != "" && reason != "Rollout" || gone(pod)
+			return isStopping(&ms.Status, pod) || reason != "" && reason != "Rollout" || gone(pod)
 		})
 	}
 	for _, pool := range sim.poolsOf(p) {
