@@ -158,6 +158,8 @@ func TestAFailingSurgeGivesWayToTheOnlyOldReplica(t *testing.T) {
 		"not Ready, and undo":  held + "sicken POD0; set image a 1; run; expect pods 0 llm:2; expect ready 1",
 		"a move waits for the room": held + "hang POD1; " + breakGPU + "run-now; tick 31s; run-now; expect pods 0 llm:2; expect events 0 moving; " +
 			"unhang POD1; run; expect events 1 moving; " + versions(1, 0),
+		"no capacity without the surge": held + "hang POD1; " + breakGPU + "run-now; gpus 1; unhang POD1; tick 31s; run-now; tick 2m; run-now; " +
+			"expect condition 1 StartsFailing NoCapacity; expect events 0 moving; expect events 1 restarts in place; expect pods 0 llm:2",
 	})
 }
 

@@ -112,10 +112,13 @@ func (sim *simulation) scheduledReplicas(all []*corev1.Pod, group int) map[strin
 	return scheduled
 }
 
-// confirmCapacity does what controllers/gather does before a move. Every node has capacity, because the simulation limits only the
-// total number of GPUs.
+// confirmCapacity does what controllers/gather does before a move. The simulation limits only the total number of GPUs, so every
+// node has capacity unless all GPUs are in use.
 func (sim *simulation) confirmCapacity(s *state.Snapshot) {
 	read := func() (estimate.View, error) {
+		if sim.gpus > 0 && sim.freeGPUs() <= 0 {
+			return estimate.View{Cluster: estimate.New(nil, nil)}, nil
+		}
 		var nodes []corev1.Node
 		for _, name := range slices.Sorted(maps.Keys(sim.nodes)) {
 			node := *sim.nodes[name]
