@@ -96,8 +96,8 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *exceptions.Exce
 	return nil
 }
 
-// excuseForName returns nil if the name has to be served. An autoscaler's scale-down is no excuse by itself, but it can coincide
-// with the loss of the other servers.
+// excuseForName returns nil if the name has to be served. Any other removal, such as an autoscaler's scale-down, is no excuse by
+// itself, but it can coincide with the loss of the other servers.
 func (w *world) excuseForName(name string) *exceptions.Exception {
 	excuse := w.excusedNames[name]
 	if excuse != nil {
@@ -107,7 +107,7 @@ func (w *world) excuseForName(name string) *exceptions.Exception {
 		switch own := w.excuseForServer(p); {
 		case own != nil:
 			excuse = own
-		case w.removalReason(p) != "ScaleDown":
+		case w.removalReason(p) == "":
 			return nil
 		}
 	}

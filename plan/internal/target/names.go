@@ -2,12 +2,14 @@ package target
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/target/size"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -27,6 +29,26 @@ func (m *Model) MissingNames(u *Unit) int {
 		m.missingNames[u.target] = missing
 	}
 	return missing
+}
+
+// spareEarlierCanary makes a scale-down keep one of the outdated units that lack the fewest names, as long as no updated unit works.
+// After a second edit, only the units from the first edit may serve the model's new name. units[i] describes existing[i].
+func spareEarlierCanary[T member](m *Model, existing []T, units []size.Unit) {
+	fewest, most := math.MaxInt, 0
+	for i, x := range existing {
+		switch works := units[i].Health > facts.Down; {
+		case works && !units[i].Outdated:
+			return
+		case works && units[i].Due:
+			missing := m.MissingNames(x.unit())
+			fewest, most = min(fewest, missing), max(most, missing)
+		}
+	}
+	for i, x := range existing {
+		if fewest < most && units[i].Due && m.MissingNames(x.unit()) == fewest {
+			units[i].Kind = "earlier canary"
+		}
+	}
 }
 
 // templates returns a key that is equal for units whose Pods have the same templates, and therefore the same names. A unit without

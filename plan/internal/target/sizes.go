@@ -97,6 +97,9 @@ func sizeUnits[T member](m *Model, p *Pool, existing []T) []size.Unit {
 		}
 		units[i] = s
 	}
+	if m.Status.NameSplit != nil && !m.Paused && p.Limits.Partition < p.Wanted {
+		spareEarlierCanary(m, existing, units)
+	}
 	return units
 }
 
