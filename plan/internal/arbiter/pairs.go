@@ -100,16 +100,23 @@ func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
 		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
 	}
-	dependsOnRole := other.Progress != nil && slices.Contains(other.Progress.Missing, r.Role)
-	otherWaits := dependsOnRole || slices.ContainsFunc(other.Replicas, isIdle)
+	otherWaits := waitsForRole(other, r.Role) || slices.ContainsFunc(other.Replicas, isIdle)
 	return otherWaits && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
 }
 
-// isStranded reports whether an old replica has lost its last partner, and would not pair with a new one. It is of no use
+// waitsForRole reports whether roleCoordination keeps a role from starting until another role has a new replica.
+func waitsForRole(role *target.Role, other string) bool {
+	return role.Progress != nil && slices.Contains(role.Progress.Missing, other)
+}
+
+// isStranded reports whether an old replica has lost its last partner, and will not get a new one. It is of no use
 // then, so no budget protects it. In a model that is down, decode servers get requests even without a partner.
 func (c *capacity) isStranded(o *Outcome, g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
-	if other == nil || c.isDown || o.WouldPair(r.Replica, nil, other.Replicas[0].Replica, o.Update) {
+	if other == nil || c.isDown {
+		return false
+	}
+	if getsNewPartner := o.WouldPair(r.Replica, nil, other.Replicas[0].Replica, o.Update) && !waitsForRole(other, r.Role); getsNewPartner {
 		return false
 	}
 	return r.Due && !o.HasPartner(r.Replica, func(partner *state.Replica) bool { return o.StaysLoaded(g, partner) })
