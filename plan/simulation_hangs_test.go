@@ -49,7 +49,8 @@ func (sim *simulation) checkHangs(p *pass) {
 	var groups []string
 	for _, r := range p.plan.Status.Recoveries {
 		isOld := func(old workloadv1alpha1.RecoveryStatus) bool {
-			return old.Group == r.Group && old.RoleID == r.RoleID && old.Count == r.Count
+			isEscalated := r.RoleID == "" && old.RoleID != "" && old.HungPod == r.HungPod
+			return old.Group == r.Group && (isEscalated || old.RoleID == r.RoleID && old.Count == r.Count)
 		}
 		if r.HungPod != "" && !slices.ContainsFunc(p.observed.Status.Recoveries, isOld) {
 			groups = append(groups, r.Group)

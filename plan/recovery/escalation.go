@@ -33,7 +33,7 @@ func (d *decision) escalate() {
 	default:
 		d.recoverGroup(workloadv1alpha1.EventRecoveryEscalated, &failure{
 			what: fmt.Sprintf("role replica %s is still not Ready %s after it was recreated", late, d.Deadline),
-			exit: d.records[late].LastExit,
+			exit: d.records[late].LastExit, hungPod: d.records[late].HungPod,
 		})
 	}
 }

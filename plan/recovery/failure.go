@@ -25,6 +25,8 @@ type failure struct {
 	what string
 	// exit is the exit code and the last error line of its container; "" if the container left no message.
 	exit string
+	// hungPod is set if the failure is the escalation of a recovery from that Pod's hang.
+	hungPod string
 	// due is the end of the grace period.
 	due time.Time
 	// podDeleted is true if another client deleted the Pod. Once the Pod no longer exists, only a record shows the

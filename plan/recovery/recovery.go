@@ -335,7 +335,8 @@ func (d *decision) postpone(unit string, f *failure) bool {
 // recoverGroup recreates the whole group and deletes the records of its role replicas.
 func (d *decision) recoverGroup(reason string, f *failure) {
 	d.records.ForgetReplicas()
-	d.records.Add(d.Group, "", d.Revision, f.exit, d.Now)
+	record := d.records.Add(d.Group, "", d.Revision, f.exit, d.Now)
+	record.HungPod = f.hungPod
 	d.out.Group = true
 	d.out.Blocked, d.out.Waits = nil, nil
 	d.out.Pending = ""
