@@ -70,11 +70,11 @@ var (
 
 // Exceptions to the rules for evictions and recoveries.
 var (
-	exceptEvictsFailed  = exceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
-	exceptLookalike     = exceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
-	exceptHiddenBySurge = exceptions.New("recovery: the deleted Pod is already stuck, and a surge hides the loss of its replica")
-	exceptMove          = exceptions.New("recovery: the replica keeps failing to start, and moves to another node")
-	exceptEscalation    = exceptions.New("recovery: the group has missed the deadline of an earlier recovery")
+	exceptEvictsFailed = exceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
+	exceptLookalike    = exceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
+	exceptHiddenLoss   = exceptions.New("recovery: the deleted Pod is already stuck, and a new replica hides the loss")
+	exceptMove         = exceptions.New("recovery: the replica keeps failing to start, and moves to another node")
+	exceptEscalation   = exceptions.New("recovery: the group has missed the deadline of an earlier recovery")
 )
 
 // Exceptions to the rules for creating Pods and PodGroups.

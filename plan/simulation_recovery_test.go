@@ -74,7 +74,7 @@ func (sim *simulation) observeFailures(p *pass) {
 		if (!deleted && failed.Status.Phase != corev1.PodFailed) || isIntended {
 			continue // Gangway is deleting it, or the role replica is not wanted any more.
 		}
-		if exceptHiddenBySurge.Applies(p.isHiddenBySurge(failed)) {
+		if exceptHiddenLoss.Applies(sim.isLossHidden(p, failed)) {
 			sim.failures.excused[failed.UID] = true
 			continue
 		}
@@ -90,15 +90,22 @@ func (sim *simulation) observeFailures(p *pass) {
 	}
 }
 
-// isHiddenBySurge reports whether a pass cannot tell who deleted a Pod. Once the Pod is stuck, only the number of complete replicas
-// shows that, and a surge makes up for the loss. Gangway then replaces just the Pod's role replica.
-func (p *pass) isHiddenBySurge(pod *corev1.Pod) bool {
-	st := &p.snapshot.ModelServing.Status
-	hasSurge := func(g workloadv1alpha1.GroupStatus) bool {
-		return g.SurgeReplicas[originalLabel(pod, names.LabelRole)] > 0
+// isLossHidden reports whether a pass cannot tell who deleted a Pod. Once the Pod is stuck, only the number of complete replicas
+// shows that, and a replica that was created meanwhile makes up for the loss. Gangway then replaces just the Pod's role replica.
+func (sim *simulation) isLossHidden(p *pass, pod *corev1.Pod) bool {
+	if pod.DeletionTimestamp == nil || p.startedAt.Sub(pod.DeletionTimestamp.Time) < stopTime {
+		return false
 	}
-	isStuck := pod.DeletionTimestamp != nil && p.startedAt.Sub(pod.DeletionTimestamp.Time) >= stopTime
-	return isStuck && (st.SurgeReplicas > 0 || slices.ContainsFunc(st.Groups, hasSurge))
+	role, complete := originalLabel(pod, names.LabelRole), int32(0)
+	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
+		for _, r := range replicas {
+			if r.role == role && sim.isWhole(r) {
+				complete++
+			}
+		}
+	}
+	showsLoss := func(r workloadv1alpha1.RoleStatus) bool { return r.Name == role && r.Replicas > complete }
+	return !slices.ContainsFunc(p.snapshot.ModelServing.Status.Roles, showsLoss)
 }
 
 // isWhole reports whether the entry and all workers of a role replica exist.

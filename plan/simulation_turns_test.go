@@ -13,6 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/unplaced"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -74,6 +75,11 @@ func (sim *simulation) checkWithheld() {
 	}
 }
 
+// hasForeignPod reports whether another client's Pod has a name that the model may need. The model cannot come to rest then.
+func (sim *simulation) hasForeignPod() bool {
+	return slices.ContainsFunc(sim.stores[pods].list(), func(o action.Object) bool { return metav1.GetControllerOfNoCopy(o) == nil })
+}
+
 // TestWithholding lets the clusters of TestSimulation withhold their further replicas now and then. All invariants must hold.
 func TestWithholding(t *testing.T) { runGenerator(t) }
 
@@ -86,7 +92,7 @@ func runWithholding(g *generator) ([]string, error) {
 			return "turn withhold"
 		case n < 8:
 			return "turn awake"
-		case n < 10 && sim.turn == "withhold" && sim.quota == 0:
+		case n < 10 && sim.turn == "withhold" && sim.quota == 0 && !sim.hasForeignPod():
 			return "check-withheld"
 		default:
 			return next(sim)
