@@ -184,9 +184,10 @@ logs: ## Pack the logs of the last tests into dist/logs.tar.gz
 	tar --create --gzip --file=dist/logs.tar.gz dist/test-logs $(wildcard .cluster*/logs*)
 
 SOAK ?= 10m
-soak: ## Run simulated clusters, and then the lives of models and of requests, with new seeds: each for at least SOAK (10m)
-	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=10000 -timeout=0 -v
-	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=10000 -seed=1000000 -timeout=0 -v
+SOAK_SEEDS ?= 10000
+soak: ## Run the three simulations with new seeds and count their exceptions: each for at least SOAK (10m), the first two for at least SOAK_SEEDS (10000)
+	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=$(SOAK_SEEDS) -timeout=0 -v
+	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=$(SOAK_SEEDS) -seed=1000000 -timeout=0 -v
 	go test ./proxy/internal/simulation -count=1 -run='^TestLives$$' -soak=$(SOAK) -seed=1000001 -timeout=0 -v
 
 FUZZ ?= 10m
