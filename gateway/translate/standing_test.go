@@ -180,11 +180,13 @@ func TestASuspectPodIsAvoidedWhileTheComparisonContinues(t *testing.T) {
 		r.start()
 		r.start()
 		r.judge(nil, 1, 2)
-		suspects := []workloadv1alpha1.SuspectPod{{Name: r.Pods[2].Name, UID: string(r.Pods[2].UID)}, {Name: r.Pods[1].Name, UID: "earlier"}}
+		suspects := &workloadv1alpha1.Suspects{
+			Pods: []workloadv1alpha1.SuspectPod{{Name: r.Pods[2].Name, UID: string(r.Pods[2].UID)}, {Name: r.Pods[1].Name, UID: "earlier"}},
+		}
 		if len(r.VLLMServices) > 0 {
-			r.VLLMServices[0].Status.JudgedRevisions[0].SuspectPods = suspects
+			r.VLLMServices[0].Status.JudgedRevisions[0].Suspects = suspects
 		} else {
-			r.ModelServings[0].Status.JudgedRevisions[0].SuspectPods = suspects
+			r.ModelServings[0].Status.JudgedRevisions[0].Suspects = suspects
 		}
 		r.expectSettings("with a suspect", "{2/AllErrors/7 true [2:9000] [3:9000]}", describeStanding)
 	})

@@ -40,15 +40,29 @@ type JudgedRevision struct {
 	// +optional
 	Failure *RevisionFailure `json:"failure,omitempty"`
 
-	// SuspectPods lists the new Pods that failed requests of a kind that other new Pods served.
+	// Suspects is set if a new Pod has failed requests of a kind that other new Pods served.
+	// Since: Gangway 0.8.0.
+	// +optional
+	Suspects *Suspects `json:"suspects,omitempty"`
+}
+
+// Suspects lists the new Pods that Gangway has blamed for failed requests instead of their revision.
+type Suspects struct {
+	// Pods lists the suspects that still exist. They hold the rollout, and receive a request only if no other Pod can serve it.
 	// Since: Gangway 0.8.0.
 	// +optional
 	// +listType=atomic
-	SuspectPods []SuspectPod `json:"suspectPods,omitempty"`
+	Pods []SuspectPod `json:"pods,omitempty"`
+
+	// DeletedPods lists up to eight earlier suspects. If the replacement for one of them fails on other nodes, Gangway marks the
+	// revision as failing.
+	// Since: Gangway 0.8.0.
+	// +optional
+	// +listType=atomic
+	DeletedPods []SuspectPod `json:"deletedPods,omitempty"`
 }
 
-// SuspectPod is a new Pod that Gangway blames for failed requests instead of its revision. Until the Pod is deleted, the rollout
-// is held, and the Pod receives a request only if no other Pod can serve it.
+// SuspectPod identifies a Pod that failed requests.
 type SuspectPod struct {
 	// Name is the name of the Pod. For a multi-node replica, it is the name of the entry Pod.
 	// Since: Gangway 0.8.0.
@@ -67,11 +81,6 @@ type SuspectPod struct {
 	// Failure describes the requests that failed on the Pod.
 	// Since: Gangway 0.8.0.
 	Failure RevisionFailure `json:"failure"`
-
-	// Deleted is true after the Pod is deleted. If its replacement then fails on other nodes, Gangway marks the revision as failing.
-	// Since: Gangway 0.8.0.
-	// +optional
-	Deleted bool `json:"deleted,omitempty"`
 }
 
 // RevisionFailure describes the requests that failed on a new revision but succeeded on the old one. The record omits

@@ -5520,91 +5520,172 @@ spec:
                         0.7.0.'
                       format: date-time
                       type: string
-                    suspectPods:
-                      description: 'SuspectPods lists the new Pods that failed requests
+                    suspects:
+                      description: 'Suspects is set if a new Pod has failed requests
                         of a kind that other new Pods served. Since: Gangway 0.8.0.'
-                      items:
-                        description: |-
-                          SuspectPod is a new Pod that Gangway blames for failed requests instead of its revision. Until the Pod is deleted, the rollout
-                          is held, and the Pod receives a request only if no other Pod can serve it.
-                        properties:
-                          deleted:
-                            description: 'Deleted is true after the Pod is deleted.
-                              If its replacement then fails on other nodes, Gangway
-                              marks the revision as failing. Since: Gangway 0.8.0.'
-                            type: boolean
-                          failure:
-                            description: 'Failure describes the requests that failed
-                              on the Pod. Since: Gangway 0.8.0.'
+                      properties:
+                        deletedPods:
+                          description: 'DeletedPods lists up to eight earlier suspects.
+                            If the replacement for one of them fails on other nodes,
+                            Gangway marks the revision as failing. Since: Gangway
+                            0.8.0.'
+                          items:
+                            description: SuspectPod identifies a Pod that failed requests.
                             properties:
-                              clients:
-                                description: 'Clients lists some of the affected clients.
-                                  Since: Gangway 0.7.0.'
+                              failure:
+                                description: 'Failure describes the requests that
+                                  failed on the Pod. Since: Gangway 0.8.0.'
+                                properties:
+                                  clients:
+                                    description: 'Clients lists some of the affected
+                                      clients. Since: Gangway 0.7.0.'
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  contradictions:
+                                    description: 'Contradictions is the number of
+                                      requests that failed on a new Pod but succeeded
+                                      on an old Pod. Since: Gangway 0.7.0.'
+                                    format: int32
+                                    type: integer
+                                  requestIDs:
+                                    description: 'RequestIDs lists the IDs of some
+                                      of the failed requests, so that you can find
+                                      them in the access log. Since: Gangway 0.7.0.'
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  requests:
+                                    description: 'Requests is the number of requests
+                                      that new Pods received in the 10 minutes before
+                                      the revision was marked as failing. Since: Gangway
+                                      0.7.0.'
+                                    format: int32
+                                    type: integer
+                                  statuses:
+                                    description: 'Statuses lists the HTTP status codes
+                                      of the failed requests. Since: Gangway 0.7.0.'
+                                    items:
+                                      format: int32
+                                      type: integer
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  time:
+                                    description: 'Time is when Gangway marked the
+                                      revision as failing. Since: Gangway 0.7.0.'
+                                    format: date-time
+                                    type: string
+                                required:
+                                - contradictions
+                                - requests
+                                - time
+                                type: object
+                              name:
+                                description: 'Name is the name of the Pod. For a multi-node
+                                  replica, it is the name of the entry Pod. Since:
+                                  Gangway 0.8.0.'
+                                type: string
+                              nodes:
+                                description: 'Nodes lists the nodes on which the Pod
+                                  and its workers run. Since: Gangway 0.8.0.'
                                 items:
                                   type: string
                                 type: array
                                 x-kubernetes-list-type: atomic
-                              contradictions:
-                                description: 'Contradictions is the number of requests
-                                  that failed on a new Pod but succeeded on an old
-                                  Pod. Since: Gangway 0.7.0.'
-                                format: int32
-                                type: integer
-                              requestIDs:
-                                description: 'RequestIDs lists the IDs of some of
-                                  the failed requests, so that you can find them in
-                                  the access log. Since: Gangway 0.7.0.'
-                                items:
-                                  type: string
-                                type: array
-                                x-kubernetes-list-type: atomic
-                              requests:
-                                description: 'Requests is the number of requests that
-                                  new Pods received in the 10 minutes before the revision
-                                  was marked as failing. Since: Gangway 0.7.0.'
-                                format: int32
-                                type: integer
-                              statuses:
-                                description: 'Statuses lists the HTTP status codes
-                                  of the failed requests. Since: Gangway 0.7.0.'
-                                items:
-                                  format: int32
-                                  type: integer
-                                type: array
-                                x-kubernetes-list-type: atomic
-                              time:
-                                description: 'Time is when Gangway marked the revision
-                                  as failing. Since: Gangway 0.7.0.'
-                                format: date-time
+                              uid:
+                                description: 'UID distinguishes the Pod from a replacement
+                                  with the same name. Since: Gangway 0.8.0.'
                                 type: string
                             required:
-                            - contradictions
-                            - requests
-                            - time
+                            - failure
+                            - name
+                            - uid
                             type: object
-                          name:
-                            description: 'Name is the name of the Pod. For a multi-node
-                              replica, it is the name of the entry Pod. Since: Gangway
-                              0.8.0.'
-                            type: string
-                          nodes:
-                            description: 'Nodes lists the nodes on which the Pod and
-                              its workers run. Since: Gangway 0.8.0.'
-                            items:
-                              type: string
-                            type: array
-                            x-kubernetes-list-type: atomic
-                          uid:
-                            description: 'UID distinguishes the Pod from a replacement
-                              with the same name. Since: Gangway 0.8.0.'
-                            type: string
-                        required:
-                        - failure
-                        - name
-                        - uid
-                        type: object
-                      type: array
-                      x-kubernetes-list-type: atomic
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        pods:
+                          description: 'Pods lists the suspects that still exist.
+                            They hold the rollout, and receive a request only if no
+                            other Pod can serve it. Since: Gangway 0.8.0.'
+                          items:
+                            description: SuspectPod identifies a Pod that failed requests.
+                            properties:
+                              failure:
+                                description: 'Failure describes the requests that
+                                  failed on the Pod. Since: Gangway 0.8.0.'
+                                properties:
+                                  clients:
+                                    description: 'Clients lists some of the affected
+                                      clients. Since: Gangway 0.7.0.'
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  contradictions:
+                                    description: 'Contradictions is the number of
+                                      requests that failed on a new Pod but succeeded
+                                      on an old Pod. Since: Gangway 0.7.0.'
+                                    format: int32
+                                    type: integer
+                                  requestIDs:
+                                    description: 'RequestIDs lists the IDs of some
+                                      of the failed requests, so that you can find
+                                      them in the access log. Since: Gangway 0.7.0.'
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  requests:
+                                    description: 'Requests is the number of requests
+                                      that new Pods received in the 10 minutes before
+                                      the revision was marked as failing. Since: Gangway
+                                      0.7.0.'
+                                    format: int32
+                                    type: integer
+                                  statuses:
+                                    description: 'Statuses lists the HTTP status codes
+                                      of the failed requests. Since: Gangway 0.7.0.'
+                                    items:
+                                      format: int32
+                                      type: integer
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  time:
+                                    description: 'Time is when Gangway marked the
+                                      revision as failing. Since: Gangway 0.7.0.'
+                                    format: date-time
+                                    type: string
+                                required:
+                                - contradictions
+                                - requests
+                                - time
+                                type: object
+                              name:
+                                description: 'Name is the name of the Pod. For a multi-node
+                                  replica, it is the name of the entry Pod. Since:
+                                  Gangway 0.8.0.'
+                                type: string
+                              nodes:
+                                description: 'Nodes lists the nodes on which the Pod
+                                  and its workers run. Since: Gangway 0.8.0.'
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              uid:
+                                description: 'UID distinguishes the Pod from a replacement
+                                  with the same name. Since: Gangway 0.8.0.'
+                                type: string
+                            required:
+                            - failure
+                            - name
+                            - uid
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
                   required:
                   - holdRolloutOn
                   - podSelector

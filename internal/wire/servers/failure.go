@@ -72,8 +72,9 @@ func Verdict(e *contradiction.Evidence, podAt func(address string) string, now t
 
 // IsSuspect reports whether a Pod is blamed for failed requests instead of its revision.
 func IsSuspect(judged []workloadv1alpha1.JudgedRevision, pod *corev1.Pod) bool {
+	isPod := func(s workloadv1alpha1.SuspectPod) bool { return s.Name == pod.Name && s.UID == string(pod.UID) }
 	return slices.ContainsFunc(judged, func(j workloadv1alpha1.JudgedRevision) bool {
-		return slices.ContainsFunc(j.SuspectPods, func(s workloadv1alpha1.SuspectPod) bool { return s.Name == pod.Name && s.UID == string(pod.UID) })
+		return j.Suspects != nil && slices.ContainsFunc(j.Suspects.Pods, isPod)
 	})
 }
 

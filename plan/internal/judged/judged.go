@@ -49,7 +49,7 @@ func (j Judge) Compares() bool {
 func (j Judge) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
 		e = *e.DeepCopy()
-		j.markDeleted(e.SuspectPods)
+		j.noteDeletions(e.Suspects)
 		if verdict := j.Report.FailureOf(&e); verdict != nil && e.Failure == nil {
 			j.record(&e, verdict)
 		}

@@ -1,6 +1,7 @@
 package judged
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -16,7 +17,7 @@ import (
 // A rollback does not repair a GPU. If one new Pod fails requests that other new Pods serve, that Pod is the suspect, and it holds
 // the rollout only until it is deleted. If its replacement fails on other nodes too, the revision is to blame after all.
 
-// Suspect is an element of an Entry's SuspectPods.
+// Suspect is a Pod that is blamed instead of its revision.
 type Suspect = workloadv1alpha1.SuspectPod
 
 // maxDeletedSuspects limits the size of the status. The most recent ones are kept.
@@ -25,18 +26,19 @@ const maxDeletedSuspects = 8
 // Suspects returns a revision's suspect Pods that still exist. There are none once the revision itself is blamed.
 func Suspects(entries []Entry, revision string) []Suspect {
 	e := entryOf(entries, revision)
-	if e.Failure != nil {
+	if e.Failure != nil || e.Suspects == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(e.SuspectPods), isDeleted)
+	return e.Suspects.Pods
 }
 
-// DeletedSuspects returns the Pods that were suspects during a revision's rollout.
+// DeletedSuspects returns the Pods that were suspects earlier in a revision's rollout.
 func DeletedSuspects(entries []Entry, revision string) []Suspect {
-	return slices.DeleteFunc(slices.Clone(entryOf(entries, revision).SuspectPods), func(s Suspect) bool { return !s.Deleted })
+	if all := entryOf(entries, revision).Suspects; all != nil {
+		return all.DeletedPods
+	}
+	return nil
 }
-
-func isDeleted(s Suspect) bool { return s.Deleted }
 
 // DescribeSuspect returns the evidence against a Pod as a part of a message.
 func DescribeSuspect(s *Suspect) string {
@@ -51,10 +53,20 @@ func DescribeNodes(s *Suspect) string {
 	return "nodes " + words.Join(s.Nodes)
 }
 
-func (j Judge) markDeleted(suspects []Suspect) {
-	for i := range suspects {
-		suspects[i].Deleted = j.runningReplica(suspects[i].Name+"/"+suspects[i].UID) == nil
+// noteDeletions moves the suspects that have gone to DeletedPods. all can be nil.
+func (j Judge) noteDeletions(all *workloadv1alpha1.Suspects) {
+	if all == nil {
+		return
 	}
+	var running []Suspect
+	for _, s := range all.Pods {
+		if j.runningReplica(s.Name+"/"+s.UID) == nil {
+			all.DeletedPods = append(all.DeletedPods, s)
+		} else {
+			running = append(running, s)
+		}
+	}
+	all.Pods, all.DeletedPods = running, all.DeletedPods[max(0, len(all.DeletedPods)-maxDeletedSuspects):]
 }
 
 // runningReplica returns the Pods of the replica whose entry Pod has a servers.Key, or nil if that Pod is gone, is terminating,
@@ -76,11 +88,12 @@ func (j Judge) record(e *Entry, verdict *servers.Failure) {
 	}
 	if pods := j.runningReplica(verdict.Suspect.Pod); pods != nil {
 		suspect := newSuspect(pods, verdict)
-		if slices.ContainsFunc(e.SuspectPods, func(earlier Suspect) bool { return j.clearsNodesOf(&earlier, &suspect, pods[0]) }) {
+		e.Suspects = cmp.Or(e.Suspects, &workloadv1alpha1.Suspects{})
+		if slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool { return j.clearsNodesOf(&earlier, &suspect, pods[0]) }) {
 			e.Failure = verdict.Evidence.DeepCopy()
 			return
 		}
-		e.SuspectPods = append(withoutOldestDeleted(e.SuspectPods), suspect)
+		e.Suspects.Pods = append(e.Suspects.Pods, suspect)
 	}
 	// A later time starts a new comparison, so the suspect's failures do not count against the other Pods.
 	e.Since = metav1.NewTime(time.Unix(max(j.Now.Unix(), e.Since.Unix()+1), 0).UTC())
@@ -97,19 +110,12 @@ func newSuspect(pods []*corev1.Pod, verdict *servers.Failure) Suspect {
 	return s
 }
 
-// clearsNodesOf reports whether a new suspect has replaced an earlier one and fails on entirely different nodes. A replacement
+// clearsNodesOf reports whether a new suspect has replaced a deleted one and fails on entirely different nodes. A replacement
 // normally has the same name. Where names are not reused, as in a Deployment, any Pod that was created later can be it.
 func (j Judge) clearsNodesOf(earlier, suspect *Suspect, pod *corev1.Pod) bool {
 	namesakes := j.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID
 	isLater := !pod.CreationTimestamp.Before(&earlier.Failure.Time)
-	isReplacement := earlier.Deleted && (earlier.Name == suspect.Name || isLater && !isNameReused)
+	isReplacement := earlier.Name == suspect.Name || isLater && !isNameReused
 	return isReplacement && !slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
-}
-
-func withoutOldestDeleted(suspects []Suspect) []Suspect {
-	if i := slices.IndexFunc(suspects, isDeleted); i >= 0 && len(suspects) >= maxDeletedSuspects {
-		return slices.Delete(suspects, i, i+1)
-	}
-	return suspects
 }
