@@ -87,9 +87,10 @@ var (
 // Exceptions to the checks at rest.
 var (
 	exceptSurveyPending     = exceptions.New("at rest: the status counts wait for a scale-down to choose its units")
+	exceptColdStart         = exceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
 	exceptRoleSurge         = exceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
 	exceptNameNeverRouted   = exceptions.New("at rest: the HTTPRoute has never had the Pod's name")
-	exceptHeldAtZero        = exceptions.New("at rest: a held model without Pods keeps its old name")
+	exceptOldNameAtZero     = exceptions.New("at rest: a model without Pods keeps its old name for a hold, a pause or a partition")
 	exceptNameAwaitsWeights = exceptions.New("at rest: an old name stays while the new weights download")
 	exceptHangUnreported    = exceptions.New("at rest: the engine hangs, but the control plane is silent")
 	exceptRoleForgotten     = exceptions.New("at rest: no object shows that a paused group without a PodGroup had another role")
@@ -106,6 +107,7 @@ var (
 var (
 	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
 	exceptAddedGroups     = exceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
+	exceptEmptyGroups     = exceptions.New("forecast: the change scales all running roles to zero, so no budget limits the rollout")
 	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")
 	exceptDrainInRollout  = exceptions.New("node drain: a rollout of groups may leave fewer complete groups")
 )

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/forecast/forecasttest"
@@ -43,6 +45,11 @@ func runForecasts(g *generator) ([]string, error) {
 		spec := &c.modelServing().Spec
 		if added := int(*spec.Replicas - groups); exceptAddedGroups.Applies(byRole(spec) && added > 0 && len(predicted.Recreated) > 0) {
 			predicted.MinAvailable -= added
+		}
+		// A group without Pods counts as available until the rollout takes it, which no budget delays.
+		isWanted := func(p *corev1.Pod) bool { return hasWantedRole(spec, observed.Before, groupOf(p)) }
+		if exceptEmptyGroups.Applies(len(observed.Before) > 0 && !slices.ContainsFunc(observed.Before, isWanted)) {
+			predicted.MinAvailable = 0
 		}
 		g.covered[comparedForecast]++
 		if diff := forecasttest.Compare(predicted, observed); diff != "" {

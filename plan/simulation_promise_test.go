@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -237,7 +238,13 @@ func (sim *simulation) checkAtRest() {
 		}
 	}
 	if len(preferred) == 0 {
-		preferred = ready
+		// If a model can scale to zero, the Gateway buffers its requests until a group serves, or until the progress deadline.
+		deadline := time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second
+		isLeftOut := func(name string) bool {
+			isNew := sim.now.Sub(sim.pod(name).CreationTimestamp.Time) < deadline
+			return exceptColdStart.Applies(sim.turn != "" && isNew && !slices.Contains(got, name))
+		}
+		preferred = slices.DeleteFunc(ready, isLeftOut)
 	}
 	if ms.Spec.GatewayRef != nil && !slices.Equal(got, preferred) {
 		sim.violate("requests go to %v instead of %v", got, preferred)

@@ -168,8 +168,9 @@ func (sim *simulation) checkNamesAtRest() {
 		}
 	}
 	ms := sim.modelServing()
-	if exceptHeldAtZero.Applies(sim.isHeld() && len(served) == 0) {
-		return // The model comes back with its old version, and needs the old name then.
+	mayReturnWithOldVersion := sim.isHeld() || isPaused(&ms.Spec) || hasPartition(&ms.Spec)
+	if exceptOldNameAtZero.Applies(len(served) == 0 && mayReturnWithOldVersion) {
+		return
 	}
 	for _, name := range servedNames {
 		isWanted := ms.Spec.GatewayRef.Models == nil || slices.Contains(*ms.Spec.GatewayRef.Models, name)
