@@ -139,13 +139,32 @@ func (d *deployment) takeCensus(now time.Duration) {
 			c.held[r.plane][r.Priority] += d.slotsToBegin(r) - 1
 		}
 	}
-	free, freeOutsideReserve := d.freeSlots(healthy)
+	free, freeOutsideReserve := d.freeSlots(d.withoutSilentEngines(healthy, now))
+	// A data plane may not know yet that an engine is frozen, so the work there also uses up the slots outside the reserve.
+	if left := d.leftOutsideReserve(d.engines); reserveAtFrozenEngine.Applies(left < freeOutsideReserve) {
+		freeOutsideReserve = left
+	}
 	for _, r := range c.waiting {
-		if freeOutsideReserve >= needed || r.mayUseReserve() && free >= needed {
+		usable := freeOutsideReserve
+		if r.mayUseReserve() {
+			usable = free
+		}
+		// Data planes tell each other how many slots they use, but not where. So slots stay free for work at a frozen engine.
+		if usable >= needed && !keptForFrozenPeer.Applies(usable-needed < d.loadAtUnhealthy(1-r.plane, now)) {
 			c.neglected[r.plane] = r
 		}
 	}
 	d.history = append(d.history, c)
+}
+
+// loadAtUnhealthy returns the sequences that a data plane has on engines that are frozen or recovering.
+func (d *deployment) loadAtUnhealthy(plane int, now time.Duration) (sequences int) {
+	for _, e := range d.engines {
+		if !e.isHealthy(now) {
+			sequences += e.load(through(plane))
+		}
+	}
+	return sequences
 }
 
 // runsAPart reports whether a list of prompts is being served.
@@ -164,14 +183,21 @@ func (d *deployment) slotsToBegin(r *request) int {
 
 // freeSlots returns the most that one of the engines has, for requests that may use the reserve and for the others.
 func (d *deployment) freeSlots(engines []*engine) (free, outsideReserve int) {
-	leftOfAll := d.unreserved(len(engines))
 	for _, e := range engines {
 		left, low := d.Slots-e.load(anyRequest), e.load(isBelowReserve)
 		free = max(free, left)
 		outsideReserve = max(outsideReserve, min(left, d.unreserved(1)-low))
-		leftOfAll -= low
 	}
-	return free, min(outsideReserve, leftOfAll)
+	return free, min(outsideReserve, d.leftOutsideReserve(engines))
+}
+
+// leftOutsideReserve returns how many more slots the priorities below the reserve may use on all these engines together.
+func (d *deployment) leftOutsideReserve(engines []*engine) int {
+	left := d.unreserved(len(engines))
+	for _, e := range engines {
+		left -= e.load(isBelowReserve)
+	}
+	return left
 }
 
 // unreserved returns how many slots of so many engines any priority may use.

@@ -124,6 +124,9 @@ func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
 		options.AccessLog = proxy.NewAccessLog(&w.log)
 		t.Cleanup(options.AccessLog.Close)
 	}
+	if s.FollowsEjections {
+		options.Log = w.followEjections(plane)
+	}
 	*twin.Of(&options) = twin.Settings{
 		LacksRules: s.WithoutRules,
 		Seed:       chance.Seed(w.order.placeOf(planeName(plane))),

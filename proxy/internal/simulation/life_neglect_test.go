@@ -95,7 +95,8 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 		if n.waitsSince[j] == 0 {
 			n.waitsSince[j] = now
 			n.isExcused[j] = inEngineOnTrial.Applies(j.request.isListOnTrial()) || inEngineSpread.Applies(j.isSpreadChoice()) ||
-				inEngineUnknownWork.Applies(j.waitsBehindUnknownWork()) || inEngineForCache.Applies(n.expectsShortWait(j, now))
+				inEngineUnknownWork.Applies(j.waitsBehindUnknownWork()) || inEngineForCache.Applies(n.expectsShortWait(j, now)) ||
+				inEngineUnevenPeer.Applies(d.fillsEvenShare(j))
 		}
 		picked := n.waitsSince[j] - step
 		if d.PrefillDecode { // The decode server is picked before prefill.
@@ -131,6 +132,27 @@ func (j *job) waitsBehindUnknownWork() bool {
 	}
 	own, ofPeer := atOnce[j.request.plane], atOnce[1-j.request.plane]
 	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
+}
+
+// fillsEvenShare is an exception that docs/queue.md states. A queue assumes that the other data plane's requests are spread evenly,
+// and a list takes all of the remaining slots at once. It reports whether a part of a list would have a slot under that assumption.
+func (d *deployment) fillsEvenShare(j *job) bool {
+	if d.NoQueue || j.request.Prompts == 0 {
+		return false
+	}
+	var servers, ofPeer, own int
+	for _, e := range d.routed() {
+		for _, server := range e.ranks() {
+			servers, ofPeer = servers+1, ofPeer+server.load(through(1-j.request.plane))
+		}
+	}
+	for _, ahead := range j.engine.jobs[:slices.Index(j.engine.jobs, j)] {
+		if ahead.request != nil && ahead.request.plane == j.request.plane && !ahead.isSpreadChoice() {
+			own += len(ahead.sequences)
+		}
+	}
+	evenShare := ofPeer / max(1, servers)
+	return j.engine.load(through(1-j.request.plane)) > evenShare && own+evenShare < j.engine.Slots
 }
 
 // isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.

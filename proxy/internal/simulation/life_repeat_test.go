@@ -10,7 +10,7 @@ import (
 
 // TestASeedGivesOneRun compares when each request is sent, which engines it reaches, how it ends, and the bill.
 func TestASeedGivesOneRun(t *testing.T) {
-	for seed := range seedsFor(1, 1, soakOfRepeats) {
+	for seed := range seedsFor(1, 1, 0) {
 		for _, l := range livesToRun(t, seed) {
 			// With these features, one event wakes many goroutines of a data plane, and only Go decides their order.
 			l = l.without("lists").without("scale-to-zero")

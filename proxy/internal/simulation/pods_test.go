@@ -23,6 +23,13 @@ type pod struct {
 	isProvider bool
 	// lastCut is when it has last died or lost its connections, or 0.
 	lastCut time.Duration
+	// isEjectedAsSilent and lastEjection have an element for each data plane.
+	isEjectedAsSilent [planes]bool
+	lastEjection      [planes]time.Duration
+	// lastSilence is when an ejection as silent last ended, or 0.
+	lastSilence time.Duration
+	// hadImpatientClient says that a client has given up on the engine.
+	hadImpatientClient bool
 }
 
 // equip gives a new engine its further ranks, its prefill Pod, and the freezes that await them.

@@ -62,10 +62,11 @@ func noSlotIsLost(m moment) error {
 func noSlotIsGivenTwice(m moment) error {
 	for _, j := range m.arrivals {
 		r := j.request
-		if held := m.slotsHeld(through(r.plane), j.engine); held > max(m.Slots, m.StatedSlots) {
+		held := m.slotsHeld(through(r.plane), j.engine)
+		if held > max(m.Slots, m.StatedSlots) && !movedByEjection.Applies(m.hasJustEjected(r.plane, j.engine, m.now)) {
 			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
 		}
-		healthy := m.healthyEngines(m.now)
+		healthy := m.withoutSilentEngines(m.healthyEngines(m.now), m.now) // The probe of an ejected engine has a slot of its own.
 		low := m.slotsHeld(func(other *request) bool { return other.plane == r.plane && isBelowReserve(other) }, healthy...)
 		if limit := m.unreserved(m.Engines); isBelowReserve(r) && low > limit {
 			return fmt.Errorf("with %v, its priority has %d sequences, but the reserve leaves it %d slots", r, low, limit)
@@ -106,13 +107,21 @@ func noEngineIdles(m moment) error {
 		}
 		// While the other data plane needs less and less, some slots are always on their way. This one must then gain some.
 		standsStill := func(c *census) bool {
-			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane)
+			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane) && !dueToOtherPlane.Applies(c.isOutranked(plane))
 		}
 		if m.throughout(allowed, standsStill) {
 			return fmt.Errorf("for %v, a healthy engine has had room for waiting requests such as %v", allowed, r)
 		}
 	}
 	return nil
+}
+
+// isOutranked reports whether the free slot is due to a higher priority in the other data plane. noEngineIdles then judges that
+// data plane.
+func (c *census) isOutranked(plane int) bool {
+	return c.neglected[1-plane] != nil && slices.ContainsFunc(c.waiting, func(other *request) bool {
+		return other.plane != plane && other.Priority > c.neglected[plane].Priority
+	})
 }
 
 // preferenceTime returns how long a request may wait for the server with its prompt while another is free.

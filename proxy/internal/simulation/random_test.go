@@ -31,7 +31,7 @@ func randomScenario(r *rand.Rand) *scenario {
 		flood.From = f.Until + recoveryTime - probeTime
 	}
 	m.Clients = append(m.Clients, flood)
-	s := &scenario{Duration: flood.From + probeTime + sharesMove + time.Second}
+	s := &scenario{Duration: flood.From + probeTime + sharesMove + time.Second, FollowsEjections: true}
 
 	// The other team's model is slow or loads, and its requests can fill the memory for bodies.
 	neighbour := &client{Name: "neighbour", Planes: bothPlanes, From: seconds(r, 0, 10), AtOnce: 40, Tokens: 100}

@@ -20,6 +20,8 @@ const (
 
 // scenario says what happens in one run. All times count from its start.
 type scenario struct {
+	// FollowsEjections lets the checks read the ejections in the logs of the data planes.
+	FollowsEjections bool
 	// Duration is how long the clients send requests.
 	Duration time.Duration
 	// BodyBudget and MaxConnections are the sizes of the pools that the teams share in each data plane. 0: the default.

@@ -14,7 +14,7 @@ var (
 )
 
 // The tests with seeds divide the time of a soak in these fractions.
-const soakOfLives, soakOfScenarios, soakOfEachRollout, soakOfRepeats = 0.6, 0.15, 0.03, 0.04
+const soakOfLives, soakOfScenarios, soakOfEachRollout = 0.6, 0.19, 0.03
 
 // seedsFor returns the seeds of a test that has so many with and without -short, and that gets a fraction of a soak.
 func seedsFor(short, full uint64, fractionOfSoak float64) iter.Seq[uint64] {

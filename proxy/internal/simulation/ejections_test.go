@@ -1,0 +1,61 @@
+package simulation
+
+import (
+	"slices"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/go-logr/logr/funcr"
+	"github.com/tidwall/gjson"
+)
+
+// A data plane cannot tell a frozen engine from one whose clients all disconnect before its first output. It then ejects a healthy
+// engine until the next token or probe, as docs/engines.md states under "Unresponsive servers". Random scenarios have such clients.
+
+// followEjections returns a log that notes which engines a data plane has ejected as silent.
+func (w *world) followEjections(plane int) logr.Logger {
+	return funcr.NewJSON(func(text string) {
+		line := gjson.Parse(text)
+		w.locked(func() {
+			for _, d := range w.deployments {
+				for _, e := range d.engines {
+					if line.Get("server").Str == e.address() {
+						e.noteEjection(plane, line, w.now)
+					}
+				}
+			}
+		})
+	}, funcr.Options{})
+}
+
+func (e *engine) noteEjection(plane int, line gjson.Result, now time.Duration) {
+	isEjected := line.Get("msg").Str == "A server is ejected"
+	if e.isEjectedAsSilent[plane] {
+		e.lastSilence = now
+	}
+	e.isEjectedAsSilent[plane] = isEjected && line.Get("reason").Str == "silent"
+	if isEjected {
+		e.lastEjection[plane] = now
+	}
+}
+
+// hasJustEjected reports whether a data plane has ejected another engine in this step. A request that already had a slot there
+// goes to a healthy engine without waiting again, as a retry does.
+func (d *deployment) hasJustEjected(plane int, except *engine, now time.Duration) bool {
+	return slices.ContainsFunc(d.engines, func(e *engine) bool {
+		return e != except && e.lastEjection[plane] > 0 && now-e.lastEjection[plane] <= step
+	})
+}
+
+// withoutSilentEngines removes the engines that were ejected after a client gave up on them.
+func (d *deployment) withoutSilentEngines(engines []*engine, now time.Duration) []*engine {
+	for _, r := range d.requests {
+		for _, e := range r.engines {
+			e.hadImpatientClient = e.hadImpatientClient || r.result != nil && r.result.outcome == givenUp
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(engines), func(e *engine) bool {
+		hasJustReturned := e.lastSilence > 0 && now-e.lastSilence <= step
+		return ejectedByImpatience.Applies(e.hadImpatientClient && (hasJustReturned || slices.Contains(e.isEjectedAsSilent[:], true)))
+	})
+}
