@@ -55,16 +55,24 @@ func TemplateOf(ms *workloadv1alpha1.ModelServing) Template {
 // value of the current spec or, for a role that was removed from the spec, the recorded value. It is 0
 // for a role that t does not have.
 func RoleReplicas(ms *workloadv1alpha1.ModelServing, t Template, role string) int {
-	old, ok := t.Role(role)
+	old, ok := replicasOf(t.Roles, role)
 	if !ok {
 		return 0
 	}
-	for i := range ms.Spec.Template.Roles {
-		if ms.Spec.Template.Roles[i].Name == role {
-			return int(ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
+	if n, ok := replicasOf(ms.Spec.Template.Roles, role); ok {
+		return n
+	}
+	return old
+}
+
+// replicasOf avoids copying the roles, because they are large and a plan looks them up several times for each group.
+func replicasOf(roles []workloadv1alpha1.Role, name string) (n int, found bool) {
+	for i := range roles {
+		if roles[i].Name == name {
+			return int(ptr.Deref(roles[i].Replicas, 1)), true
 		}
 	}
-	return int(ptr.Deref(old.Replicas, 1))
+	return 0, false
 }
 
 // data is the format of a ControllerRevision's data. It is hashed, so a new field needs omitempty.

@@ -11,7 +11,7 @@ import (
 
 func newGroup(m *Model, observed *state.Group) *Group {
 	g := &Group{Group: m.ReadGroup(observed)}
-	g.Unit = Unit{Key: g.Name, ordinal: g.Ordinal, isActive: g.ActivePods > 0, group: g, origin: m.Strategy.groupOrigin(m, g)}
+	g.Unit = Unit{Key: g.Name, isActive: g.ActivePods > 0, group: g, origin: m.Strategy.groupOrigin(m, g)}
 	return g
 }
 
@@ -36,7 +36,7 @@ func decideGroups(m *Model, wanted int) {
 	for _, g := range m.Groups {
 		g.Wanted = isWanted(ordinals, g)
 		if !g.HasPods() {
-			m.Pool.place(&g.Unit)
+			m.Pool.place(g)
 			inheritFromStuckGroup(m, g)
 		}
 	}

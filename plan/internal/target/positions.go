@@ -64,19 +64,19 @@ func findPositions[T member](m *Model, p *Pool, members []T) {
 		for _, x := range members {
 			if x.HasPods() {
 				u, described := x.unit(), x.forPosition(m)
-				described.Ordinal, described.Terminating = u.ordinal, !u.isActive
-				described.Dismissed = !u.isActive && m.IsDismissed(name.unit(m.Model, u.ordinal))
+				described.Ordinal, described.Terminating = x.ordinal(), !u.isActive
+				described.Dismissed = !u.isActive && m.IsDismissed(name.unit(m.Model, x.ordinal()))
 				units = append(units, described)
 			}
 		}
 		p.positions = position.Decide(units, m.recordedPositions[name], poolCluster{m.Model, name})
 	}
 	for _, x := range members {
-		p.place(x.unit())
+		p.place(x)
 	}
 }
 
-func (p *Pool) place(u *Unit) { u.Pool, u.Place = p, p.positions.Of(u.ordinal) }
+func (p *Pool) place(x member) { x.unit().Pool, x.unit().Place = p, p.positions.Of(x.ordinal()) }
 
 // A group is stuck only if it has no active Pods. Otherwise it is enough to replace its stuck role replica.
 func (g *Group) forPosition(m *Model) position.Unit {

@@ -73,7 +73,7 @@ func decideReplicas(m *Model, g *Group, role *Role) {
 }
 
 func newReplica(m *Model, g *Group, r *state.Replica) Replica {
-	u := Unit{Key: r.ID, ordinal: r.Ordinal, isActive: r.ActivePods > 0, group: g, origin: m.Strategy.replicaOrigin(m, g, r)}
+	u := Unit{Key: r.ID, isActive: r.ActivePods > 0, group: g, origin: m.Strategy.replicaOrigin(m, g, r)}
 	return Replica{Replica: r, Unit: u}
 }
 
@@ -82,7 +82,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 	wanted := role.Replicas[:0]
 	for _, r := range role.Replicas {
 		if ordinals.Adds(r.Ordinal) {
-			role.place(&r.Unit) // Only its Services were left.
+			role.place(r) // Only its Services were left.
 		}
 		if isWanted(ordinals, r) {
 			wanted = append(wanted, r)
@@ -94,7 +94,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 		inheritFromStuckReplica(g, role, ordinal)
 		if g.Replica(role.Role, ordinal) == nil {
 			r := newReplica(m, g, &state.Replica{Group: g.Observed, Role: role.Role, Ordinal: ordinal, ID: names.RoleReplica(role.Role, ordinal)})
-			role.place(&r.Unit)
+			role.place(&r)
 			wanted = append(wanted, &r)
 		}
 	}

@@ -202,5 +202,5 @@ func replicasAreSettled(m *Model, role *Role, existing []*Replica, p size.Pool) 
 
 // isWanted reports whether a unit is in its pool after a change of the ordinals.
 func isWanted(ordinals size.Change, x member) bool {
-	return ordinals.Adds(x.unit().ordinal) || x.HasPods() && !ordinals.Removes(x.unit().ordinal)
+	return ordinals.Adds(x.ordinal()) || x.HasPods() && !ordinals.Removes(x.ordinal())
 }

@@ -49,7 +49,6 @@ type Unit struct {
 
 	// isActive is true if the unit has a Pod that is not terminating.
 	isActive bool
-	ordinal  int
 	// group is the unit itself, or the group that contains it.
 	group  *Group
 	origin version.Origin
@@ -65,6 +64,7 @@ func (u *Unit) isGroup() bool { return u.Pool.group == nil }
 // member is a Group or a Replica. The rules for pools are written once, and use these methods where the two kinds differ.
 type member interface {
 	unit() *Unit
+	ordinal() int
 	HasPods() bool
 	// forPosition and forSize fill in the fields whose meaning depends on the kind. addServerState adds what the Gateway reports.
 	forPosition(*Model) position.Unit
@@ -75,6 +75,9 @@ type member interface {
 	// claim returns how strong the unit's claim to an unproven revision is.
 	claim(*Model) claimKind
 }
+
+func (g *Group) ordinal() int   { return g.Ordinal }
+func (r *Replica) ordinal() int { return r.Ordinal }
 
 // allGroups yields the groups that exist or are wanted.
 func (m *Model) allGroups(yield func(member) bool) {
