@@ -1,4 +1,4 @@
-"""A reasoning parser with a bug. vLLM stays healthy with it, but fails each request after the model has generated a token."""
+"""A reasoning parser with a bug. vLLM stays healthy with it, but fails each request after generating a token."""
 
 from typing import NoReturn
 
@@ -6,7 +6,7 @@ from vllm.reasoning import ReasoningParserManager
 from vllm.reasoning.identity_reasoning_parser import IdentityReasoningParser
 
 
-class BrokenParser(IdentityReasoningParser):
+class BrokenParser(IdentityReasoningParser):  # type: ignore[misc]
     def is_reasoning_end(self, *_args: object, **_kwargs: object) -> bool:
         return False
 
