@@ -149,22 +149,22 @@ func (d *deployment) takeCensus(now time.Duration) {
 		if r.mayUseReserve() {
 			usable = free
 		}
-		// Data planes tell each other how many slots they use, but not where. So slots stay free for work at a frozen engine.
-		if usable >= needed && !keptForFrozenPeer.Applies(usable-needed < d.loadAtUnhealthy(1-r.plane, now)) {
+		if usable >= needed && !keptForUnevenPeer.Applies(usable-needed < d.keptForPeer(1-r.plane, now)) {
 			c.neglected[r.plane] = r
 		}
 	}
 	d.history = append(d.history, c)
 }
 
-// loadAtUnhealthy returns the sequences that a data plane has on engines that are frozen or recovering.
-func (d *deployment) loadAtUnhealthy(plane int, now time.Duration) (sequences int) {
-	for _, e := range d.engines {
-		if !e.isHealthy(now) {
-			sequences += e.load(through(plane))
-		}
+// keptForPeer returns the most free slots of an engine that a data plane attributes to its peer. As docs/queue.md states, it assumes
+// that the peer's requests are spread evenly over the engines that it has not ejected.
+func (d *deployment) keptForPeer(peer int, now time.Duration) (slots int) {
+	engines := max(1, len(d.withoutSilentEngines(d.engines, now)))
+	evenShare := (d.load(through(peer)) + engines - 1) / engines
+	for _, e := range d.healthyEngines(now) {
+		slots = max(slots, evenShare-e.load(through(peer)))
 	}
-	return sequences
+	return slots
 }
 
 // runsAPart reports whether a list of prompts is being served.

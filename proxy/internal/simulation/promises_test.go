@@ -141,6 +141,9 @@ func noLowerPriorityOvertakes(m moment) error {
 			if r.Priority <= j.request.Priority || !j.engine.isHealthy(m.now) {
 				continue
 			}
+			if probeOvertakes.Applies(len(m.withoutSilentEngines([]*engine{j.engine}, m.now)) == 0) {
+				continue // The probe of an ejected engine has a slot of its own.
+			}
 			if collectsSlots.Applies(m.slotsToBegin(r) > 1 && m.Engines > 1) {
 				continue // It collects its slots on one engine, which need not be this one.
 			}
