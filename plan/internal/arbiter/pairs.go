@@ -100,7 +100,11 @@ func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
 		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
 	}
-	otherWaits := waitsForRole(other, r.Role) || slices.ContainsFunc(other.Replicas, isIdle)
+	addsToBudgetSoon := func(x *target.Replica) bool {
+		return !x.AwaitsDependency && !o.DoesNotFit(x) && (!x.IsWhole(g.Gone) || o.IsFresh(x.Replica))
+	}
+	onlyAwaitsDependency := waitsForRole(other, r.Role) && !slices.ContainsFunc(other.Replicas, addsToBudgetSoon)
+	otherWaits := onlyAwaitsDependency || slices.ContainsFunc(other.Replicas, isIdle)
 	return otherWaits && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
 }
 
