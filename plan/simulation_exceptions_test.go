@@ -33,6 +33,7 @@ var (
 	exceptFreshPair      = exceptions.New("budget: the group keeps only a pair that is too new or being evicted, so the budget for groups applies")
 	exceptOnlyPartner    = exceptions.New("budget: the role loses its only partner with the new weights, which is outdated too")
 	exceptOptionalRole   = exceptions.New("budget: minRoleReplicas is 0 for the role, so Gangway keeps no partners for it")
+	exceptDependency     = exceptions.New("budget: the role waits for an updated replica of its partners, so the budget for groups applies")
 	exceptThreeWeights   = exceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
 )
 
@@ -60,6 +61,7 @@ var (
 var (
 	exceptNoAlternative   = exceptions.New("spread: no other revision exists and has its weights")
 	exceptEmptyVersion    = exceptions.New("spread: the group would have no Pods on an earlier revision")
+	exceptHeldPair        = exceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
 	exceptComesBack       = exceptions.New("spread: the unit already had the version")
 	exceptStandIn         = exceptions.New("spread: the unit is a replacement replica, and has the version of its original")
 	exceptRoleHasNoNodes  = exceptions.New("spread: no replica of the role has a node")

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -249,7 +250,7 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 		if exceptFreshPair.Applies(sim.isChargedToGroups(p, g)) || exceptOptionalRole.Applies(!sim.isNeeded(ms, pool.role)) {
 			continue
 		}
-		if exceptOnlyPartner.Applies(!loses(p.onlyPartnerIn(g, pool.role))) {
+		if exceptOnlyPartner.Applies(!loses(p.onlyPartnerIn(g, pool.role))) || exceptDependency.Applies(sim.onlyAwaitsDependency(p, g, pool.role)) {
 			continue
 		}
 		if wanted := sim.replicasThatFit(p, g, pool.role, pool.wanted); left < wanted-pool.unavailable {
@@ -268,6 +269,36 @@ func (p *pass) onlyPartnerIn(g int, role string) func(*corev1.Pod) bool {
 	return func(pod *corev1.Pod) bool {
 		return len(partners) == 1 && pod == partners[0] && isStopping(&p.plan.Status, pod)
 	}
+}
+
+// hasOnlyNewPartners reports whether a rollout is held after all partners of a role in a group got new weights. A replica with the
+// old weights could not serve there.
+func (p *pass) hasOnlyNewPartners(g int, role string) bool {
+	ms := p.snapshot.ModelServing
+	isPartner := func(pod *corev1.Pod) bool { return groupOf(pod) == g && originalLabel(pod, names.LabelRole) != role }
+	isOld := func(pod *corev1.Pod) bool { return !hasWantedWeights(ms, pod) }
+	isOldPartner := func(pod *corev1.Pod) bool { return isPartner(pod) && isOld(pod) && !isStopping(&p.plan.Status, pod) }
+	isHeld := meta.IsStatusConditionTrue(p.plan.Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
+	return isHeld && prefilldecode.Of(ms).Protocol != "" && slices.ContainsFunc(p.snapshot.Pods, isPartner) &&
+		slices.ContainsFunc(p.snapshot.Pods, isOld) && !slices.ContainsFunc(p.snapshot.Pods, isOldPartner)
+}
+
+// onlyAwaitsDependency reports whether all replicas of a role in a group are Ready, and roleCoordination keeps the role from starting
+// until the other role has an updated replica.
+func (sim *simulation) onlyAwaitsDependency(p *pass, g int, role string) bool {
+	ms := p.snapshot.ModelServing
+	coordination := ms.Spec.RolloutStrategy.RoleCoordination
+	if coordination == nil || !strings.Contains(string(coordination.Raw), fmt.Sprintf(`"role":%q`, role)) {
+		return false
+	}
+	return !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool {
+		if groupOf(pod) != g || isStopping(&ms.Status, pod) {
+			return false
+		}
+		own := originalLabel(pod, names.LabelRole)
+		isUpdated := originalLabel(pod, names.LabelRoleTemplateHash) == sim.roleHashes(ms)[own]
+		return own == role && !isReady(pod) && !isUnschedulable(pod) || own != role && isReady(pod) && isUpdated
+	})
 }
 
 // isChargedToGroups reports whether a group will serve only with replicas that are being evicted or have not been Ready for

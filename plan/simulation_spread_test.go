@@ -177,6 +177,9 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	if pool.role == "" && exceptEmptyVersion.Applies(slices.ContainsFunc(p.snapshot.Revisions, isEmpty)) {
 		return
 	}
+	if pool.role != "" && exceptHeldPair.Applies(p.hasOnlyNewPartners(unit.set, pool.role)) {
+		return
+	}
 	// In a role that is down, a replica without nodes takes no room of the trial.
 	hasNode := func(pod *corev1.Pod) bool {
 		return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != ""
