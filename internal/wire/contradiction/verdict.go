@@ -86,7 +86,9 @@ func (e *Evidence) Suspect() *Server {
 	for _, s := range e.Servers[1:] {
 		others = others.plus(s.Counts)
 	}
-	if chance(worst.Counts, others) > maxChanceOfServer {
+	// A GPU can break after its Pod has served many requests. These dilute the Pod's rate, so the comparison alone would miss it.
+	failsAlone := worst.Contradictions >= minContradictions && others.Contradictions == 0 && others.Requests >= minContradictions
+	if !failsAlone && chance(worst.Counts, others) > maxChanceOfServer {
 		return nil
 	}
 	return &worst
