@@ -53,7 +53,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	arbiter.WaitGang:        {"creates UNIT", "the ServingGroup's required replicas to be scheduled"},
 	action.WaitDrain:        {"deletes the remaining Pods", "OBJECTS to finish serving open requests"},
 	action.WaitQueue:        {"replaces UNIT", "queue OBJECTS to be open, because new Pods would not be scheduled"},
-	arbiter.WaitHold:        {"replaces UNIT", "a change to the template or to gatewayRef.holdRolloutOn, because the rollout is held"},
+	arbiter.WaitHold:        {"replaces UNIT", "the hold on the rollout to end"},
 	arbiter.WaitNames:       {"replaces UNIT, which serves a model name that the older replicas lack", "minReadySeconds to pass, so that an older replica can be replaced first"},
 	arbiter.WaitWeights:     {"replaces UNIT", "the new revision's weights to be downloaded"},
 	arbiter.WaitOwnWeights:  {"creates the Pods of UNIT", "the weights to be downloaded"},

@@ -30,7 +30,7 @@ const WaitNames action.WaitReason = "Names"
 // WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.
 const WaitWeights action.WaitReason = "Weights"
 
-// WaitHold keeps an old unit while the update revision fails requests.
+// WaitHold keeps an old unit while the update revision, or one of its Pods, fails requests.
 const WaitHold action.WaitReason = "Hold"
 
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
