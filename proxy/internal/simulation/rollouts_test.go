@@ -56,6 +56,9 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 			m.Defect, agent.API, agent.Parser = withTools, responsesAPI, strictParser
 			m.Defect.ClosesResponses = true
 		},
+		"a tenth beside an unreliable client": func(m *model, _ *client) {
+			m.Defect, m.FlakyShare, m.FlakyClient = withTools, 0.2, "chat"
+		},
 		"a tenth is refused behind a queue": func(m *model, agent *client) {
 			m.Defect, m.HoldsOnAllErrors = defect{Status: http.StatusBadRequest, OnlyWithTools: true}, true
 			m.NoQueue, agent.SystemBytes = false, 20_000
@@ -72,7 +75,7 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 					t.Errorf("seed %d: %d old replicas are left, with the evidence %+v", seed, old, d.evidence)
 				}
 				for _, r := range w.requests {
-					if r.result.outcome == refused || r.result.outcome == broken {
+					if r.Name != d.FlakyClient && (r.result.outcome == refused || r.result.outcome == broken) {
 						t.Fatalf("seed %d: %s\n%s", seed, r.result.detail, r.events())
 					}
 				}
@@ -86,6 +89,9 @@ func TestAGoodVersionIsHardlyEverHeld(t *testing.T) {
 	for name, change := range map[string]func(*model, *client){
 		"mistakes of a client":    func(m *model, agent *client) { m.HoldsOnAllErrors, agent.IsRefusedByEngines = true, true },
 		"both versions fail some": func(m *model, _ *client) { m.FlakyShare = 0.01 },
+		"a pinned client is unreliable": func(m *model, agent *client) {
+			m.FlakyShare, m.FlakyClient, agent.SystemBytes = 0.3, agent.Name, 20_000
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all, held := 0, 0

@@ -79,8 +79,9 @@ type model struct {
 	MinReady         time.Duration
 	HoldsOnAllErrors bool
 	Defect           defect
-	// FlakyShare of the requests fail at random, at any engine.
-	FlakyShare float64
+	// FlakyShare of the requests fail at random, at any engine. With FlakyClient, only that client's requests do.
+	FlakyShare  float64
+	FlakyClient string
 
 	NoQueue         bool
 	ReservedPercent int

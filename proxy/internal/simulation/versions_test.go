@@ -96,7 +96,8 @@ func (w *world) meet(e *engine, r *request) defect {
 	if r == nil {
 		return defect{}
 	}
-	if e.FlakyShare > 0 && r.random.Float64() < e.FlakyShare {
+	isFlaky := e.FlakyShare > 0 && (e.FlakyClient == "" || e.FlakyClient == r.Name)
+	if isFlaky && r.random.Float64() < e.FlakyShare {
 		return engineError
 	}
 	if e.defect.Status == 0 {
