@@ -91,9 +91,6 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		}
 		if byRole(&ms.Spec) && paused {
 			wanted = sim.rolesOf(sim.groups[g])
-			if exceptRoleForgotten.Applies(!sim.gangWanted() && !maps.Equal(wanted, got) && maps.Equal(wantedReplicas(ms, target), got)) {
-				wanted = got
-			}
 		}
 		if diff := cmp.Diff(wanted, got); diff != "" {
 			sim.violate("after convergence, role replicas of group %d (-wanted +existing):\n%s", g, diff)

@@ -95,7 +95,6 @@ var (
 	exceptOldNameAtZero     = exceptions.New("at rest: a model without Pods keeps its old name for a hold, a pause or a partition")
 	exceptNameAwaitsWeights = exceptions.New("at rest: an old name stays while the new weights download")
 	exceptHangUnreported    = exceptions.New("at rest: the engine hangs, but the control plane is silent")
-	exceptRoleForgotten     = exceptions.New("at rest: no object shows that a paused group without a PodGroup had another role")
 	exceptUnlabeledRevision = exceptions.New("at rest: an unused revision that lost its label is not deleted")
 	exceptProtectedGroup    = exceptions.New("progress: a pause or a partition keeps the group outdated")
 	exceptRoleRollout       = exceptions.New("progress: the rollout of the group's roles waits for a replica that has no node")
