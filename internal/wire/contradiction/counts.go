@@ -61,6 +61,10 @@ func (s Sample) minus(other Sample) Sample {
 
 func (s Sample) failures() int { return s.New.Contradictions + s.Old.Contradictions + s.FailedOnBoth }
 
+func (s Sample) hasFailedOnBothVersions() bool {
+	return s.FailedOnBoth > 0 || s.New.Contradictions > 0 && s.Old.Contradictions > 0
+}
+
 // repeats returns the contradictions after the first on each version.
 func (s Sample) repeats() Sample {
 	return Sample{New: Counts{Contradictions: max(0, s.New.Contradictions-1)}, Old: Counts{Contradictions: max(0, s.Old.Contradictions-1)}}

@@ -49,7 +49,7 @@ func showsFailure(total Sample, senders []Sender) bool {
 			continue
 		}
 		own := s.ownChance()
-		if s.FailedOnBoth > 0 && own > maxChance {
+		if s.hasFailedOnBothVersions() && own > maxChance {
 			counted, oncePerConversation = counted.minus(s.Sample), oncePerConversation.minus(s.Sample)
 			continue
 		}

@@ -144,6 +144,16 @@ func TestAnUnreliableUserDoesNotHoldAGoodVersion(t *testing.T) {
 	}
 }
 
+func TestAConversationThatHasFailedOnAnOldPodNeedsConclusiveEvidence(t *testing.T) {
+	for onNew, want := range map[Counts]bool{{16, 7}: false, {16, 12}: true} {
+		own := Sample{New: onNew, Old: Counts{23, 1}}
+		e := Evidence{New: own.New.plus(Counts{70, 0}), Old: own.Old.plus(Counts{192, 0}), Senders: []Sender{{SenderID{1, 1}, own}}}
+		if got := e.IsEnough(); got != want {
+			t.Errorf("with %+v on the new version, IsEnough is %t", onNew, got)
+		}
+	}
+}
+
 func TestABadVersionIsHeldAsQuicklyAsByTheTotalsAlone(t *testing.T) {
 	for name, streams := range map[string][]stream{
 		"every request":               {{client: "app", weight: 1, broken: 1}},
