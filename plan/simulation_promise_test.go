@@ -12,6 +12,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -58,7 +59,10 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
 		servesWithout := func(gone func(*corev1.Pod) bool) bool { return without(gone, forced...).serving[g] != "" }
-		if sim.isPositionServed(g, after) || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
+		// Prefill replicas alone serve no requests, even if their revision has recorded zero decode replicas.
+		isDecode := func(pod *corev1.Pod) bool { return groupOf(pod) == g && isFront(ms, pod) }
+		lacksDecode := prefilldecode.Of(ms).Protocol != "" && !slices.ContainsFunc(before.entries, isDecode)
+		if sim.isPositionServed(g, after) || lacksDecode || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
 			continue
 		}
 		if !isExempt(servesWithout, sim.budgetExceptions(p)...) && len(left.serving) < replicas-maxUnavailable {
