@@ -79,6 +79,17 @@ func TestRoomToMove(t *testing.T) {
 					t.Errorf("got %v, want %v", got, tc.want)
 				}
 			}
+			if !tc.isPartial {
+				var summary capacity.Summary
+				pods[0].Labels = map[string]string{naming.LabelModelServing: "chat"}
+				for i := range pods {
+					summary.Add(&pods[i])
+				}
+				view := summary.View(all, tc.rules)
+				if got := view.Cluster.HasRoomToMove(capacity.Move{Pods: []*corev1.Pod{&pods[0]}, From: "node-0"}, view.Pods); got != tc.want {
+					t.Errorf("got %v from a summary, want %v", got, tc.want)
+				}
+			}
 		})
 	}
 }

@@ -90,8 +90,10 @@ func parseQuotaKey(key corev1.ResourceName) (_ corev1.ResourceName, measure func
 	return "", nil
 }
 
-func resourceLimits(pod *corev1.Pod) Amounts {
-	return amountsOf(resourcehelper.PodLimits(pod, resourcehelper.PodResourcesOptions{UseStatusResources: true}))
+func resourceLimits(pod *corev1.Pod) Amounts { return amountsOf(limitList(pod)) }
+
+func limitList(pod *corev1.Pod) corev1.ResourceList {
+	return resourcehelper.PodLimits(pod, resourcehelper.PodResourcesOptions{UseStatusResources: true})
 }
 
 func isInScopes(pod *corev1.Pod, quota *corev1.ResourceQuotaSpec) bool {

@@ -4,7 +4,6 @@ package inventory
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -65,9 +64,7 @@ func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Tim
 	rules.UnreadPods = capacity.Unread{Any: !in.AllPods, Except: in.Namespace}
 	in.Limits = capacity.NewLimits(rules, in.Pods)
 	if hasNodes {
-		for i := range nodes.Items {
-			nodes.Items[i].ManagedFields, nodes.Items[i].Status.Images = nil, nil
-		}
+		slimNodes(nodes.Items)
 		in.Cluster = capacity.New(nodes.Items, in.Pods)
 		in.Cluster.IsPartial, in.Cluster.Limits = !in.AllPods, in.Limits
 	}
@@ -89,19 +86,28 @@ const pageSize = 2000
 var unfinished = client.MatchingFieldsSelector{Selector: fields.ParseSelectorOrDie("status.phase!=Succeeded,status.phase!=Failed")}
 
 func (in *Inventory) listPods(ctx context.Context, c client.Reader, namespace string) error {
+	return visitPods(ctx, c, namespace, func(pod *corev1.Pod) { in.Pods = append(in.Pods, Slim(pod)) })
+}
+
+func visitPods(ctx context.Context, c client.Reader, namespace string, visit func(*corev1.Pod)) error {
 	for next := ""; ; {
 		var page corev1.PodList
 		if err := c.List(ctx, &page, client.InNamespace(namespace), unfinished, client.Limit(pageSize), client.Continue(next)); err != nil {
 			return err
 		}
-		in.Pods = slices.Grow(in.Pods, len(page.Items))
 		for i := range page.Items {
-			in.Pods = append(in.Pods, Slim(&page.Items[i]))
+			visit(&page.Items[i])
 		}
 		next = page.Continue
 		if next == "" {
 			return nil
 		}
+	}
+}
+
+func slimNodes(nodes []corev1.Node) {
+	for i := range nodes {
+		nodes[i].ManagedFields, nodes[i].Status.Images = nil, nil
 	}
 }
 

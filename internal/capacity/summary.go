@@ -1,0 +1,70 @@
+package capacity
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// Summary collects just enough about the Pods of a cluster for HasRoomToMove. Most Pods only add to a total for their node, so
+// its size does not depend on their number. The zero value is empty.
+type Summary struct {
+	pods []corev1.Pod
+	used map[string]Amounts
+}
+
+// Add counts an existing Pod. It keeps the Pod only if the Pod may take a node, may move, or affects a queue or a DRA resource.
+func (s *Summary) Add(pod *corev1.Pod) {
+	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || pod.Status.ExtendedResourceClaimStatus != nil
+	switch {
+	case isNeeded || isWaiting(pod):
+		s.pods = append(s.pods, schedulingFields(pod))
+	case IsHolding(pod):
+		if s.used == nil {
+			s.used = map[string]Amounts{}
+		}
+		if s.used[pod.Spec.NodeName] == nil {
+			s.used[pod.Spec.NodeName] = Amounts{}
+		}
+		s.used[pod.Spec.NodeName].add(Requests(pod), 1)
+	}
+}
+
+// View returns the cluster. Quotas count the Pods that were not kept through the usage in their status.
+func (s *Summary) View(nodes []corev1.Node, rules Rules) View {
+	rules.UnreadPods = Unread{Any: true}
+	c := New(nodes, s.pods)
+	c.Limits = NewLimits(rules, s.pods)
+	for i := range c.Nodes {
+		c.Nodes[i].Free.add(s.used[c.Nodes[i].Name], -1)
+	}
+	return View{Cluster: c, Limits: c.Limits, Pods: s.pods}
+}
+
+// schedulingFields returns a Pod with one container for all of its resources, and with the fields that nodes, quotas and queues read.
+func schedulingFields(pod *corev1.Pod) corev1.Pod {
+	resources := corev1.ResourceRequirements{Requests: RequestList(pod), Limits: limitList(pod)}
+	small := corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: pod.Namespace, Name: pod.Name, ResourceVersion: pod.ResourceVersion,
+			DeletionTimestamp: pod.DeletionTimestamp, DeletionGracePeriodSeconds: pod.DeletionGracePeriodSeconds,
+		},
+		Spec: corev1.PodSpec{
+			NodeName: pod.Spec.NodeName, SchedulerName: pod.Spec.SchedulerName, SchedulingGates: pod.Spec.SchedulingGates,
+			PriorityClassName: pod.Spec.PriorityClassName, ActiveDeadlineSeconds: pod.Spec.ActiveDeadlineSeconds,
+			Containers: []corev1.Container{{Resources: resources}},
+		},
+		Status: corev1.PodStatus{Phase: pod.Status.Phase, QOSClass: pod.Status.QOSClass, ExtendedResourceClaimStatus: pod.Status.ExtendedResourceClaimStatus},
+	}
+	if usesVolcano(pod) {
+		small.Annotations = map[string]string{
+			naming.AnnotationGroupName: pod.Annotations[naming.AnnotationGroupName], naming.AnnotationQueue: pod.Annotations[naming.AnnotationQueue],
+		}
+	}
+	if isWaiting(pod) || hasAffinityToOtherNamespaces(pod) {
+		small.Spec.Affinity, small.Spec.NodeSelector, small.Spec.Tolerations = pod.Spec.Affinity, pod.Spec.NodeSelector, pod.Spec.Tolerations
+		small.Spec.ResourceClaims = pod.Spec.ResourceClaims
+	}
+	return small
+}
