@@ -96,6 +96,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	start := time.Now()
 	defer func() { metrics.ObservePass(modelServingController, time.Since(start)) }()
 
+	defer r.gather.Moves.Release(ms)
 	snapshot, err := r.gather.Snapshot(ctx, ms)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -107,6 +108,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
 	p := r.compute(ctx, snapshot, now)
+	r.gather.Moves.Planned(ms, snapshot.Pods, &p.Status)
 	r.pace.passed(req.NamespacedName, len(snapshot.Pods))
 	metrics.ObservePlan(modelServingController, time.Since(planStart))
 

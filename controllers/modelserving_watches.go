@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -24,6 +23,8 @@ import (
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
@@ -36,9 +37,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// inventoryMaxAge limits how often the manager lists all Pods while replicas wait for capacity to move. An outage of a bucket
-// can put many models in that state at once.
-const inventoryMaxAge = 10 * time.Second
+// newMoveGate logs a failed read of the cluster. The gate caches the failure, so the log has one entry for all models.
+func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
+	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
+		view, err := inventory.ReadSummary(ctx, mgr.GetAPIReader())
+		if err != nil {
+			mgr.GetLogger().Error(err, "Cannot check the cluster's capacity, so failing replicas restart in place until the next check")
+		}
+		return view, err
+	}}
+}
 
 func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
@@ -55,7 +63,8 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		client:   mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),
-			Live:      &inventory.Throttled{Reader: mgr.GetAPIReader(), MaxAge: inventoryMaxAge},
+			Live:      mgr.GetAPIReader(),
+			Moves:     newMoveGate(mgr, opts),
 			Gang:      gangSupport(capabilities),
 			Route:     routes.ForModelServing,
 			Scheduler: gangScheduler.get,

@@ -33,6 +33,8 @@ type ModelServings struct {
 	Cache client.Reader
 	// Live reads from the API server. It is used for a Node that is not in the cache, and to find capacity for a move.
 	Live client.Reader
+	// Moves confirms the capacity for moves. Default: each Snapshot that needs capacity reads the cluster from Live.
+	Moves *moveroom.Gate
 	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
 	// served, their index is registered.
 	Gang func(context.Context) (state.GangSupport, error)
@@ -117,6 +119,10 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 	}
 	if err := g.addOtherNodes(ctx, s); err != nil {
 		return err
+	}
+	if g.Moves != nil {
+		g.Moves.Confirm(ctx, s.ModelServing, s.Pods, s.Nodes)
+		return nil
 	}
 	return moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
 		found, err := inventory.Read(ctx, g.Live, s.ModelServing.Namespace)

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,38 +20,75 @@ import (
 	"github.com/gangway-serving/gangway/internal/naming"
 )
 
-// annotationPrefix is followed by the name of a Pod. The value is the node that the Pod's replica can leave.
-const annotationPrefix = "room-to-move.gangway.dev/"
+// These prefixes of annotations are followed by the name of a Pod.
+const (
+	// The value is the node that the Pod's replica can leave.
+	annotationPrefix = "room-to-move.gangway.dev/"
+	// The value is how long to wait before asking again.
+	postponedPrefix = "move-postponed.gangway.dev/"
+)
+
+// candidate is a Pod whose replica lacks only capacity in order to move. other is a node that matches it.
+type candidate struct {
+	record *workloadv1alpha1.FailedStartsStatus
+	pod    *corev1.Pod
+	other  string
+}
 
 // Confirm notes in nodes which replicas of a model have room to move. It calls read at most once, and only if a replica lacks
-// nothing else in order to move.
+// nothing else in order to move. It suits a caller that does not act on the result. The manager uses a Gate.
 func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node, read func() (capacity.View, error)) error {
-	var view *capacity.View
+	all := candidates(ms, pods, nodes)
+	if len(all) == 0 {
+		return nil
+	}
+	view, err := read()
+	if err != nil {
+		return fmt.Errorf("find capacity to move Pod %q: %w", all[0].pod.Name, err)
+	}
+	confirm(nodes, withRoom(&view, ms, pods, all))
+	return nil
+}
+
+func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) (all []candidate) {
 	for i := range ms.Status.FailedStarts {
 		record := &ms.Status.FailedStarts[i]
 		if !modelinfo.NeedsCapacity(record) {
 			continue
 		}
 		for _, pod := range podsOf(pods, record.Group, record.RoleID) {
-			other := capacity.OtherNode(pod, maps.Values(nodes))
-			if other == nil || !hasFailedOn(record, pod.Spec.NodeName) {
-				continue
-			}
-			if view == nil {
-				found, err := read()
-				if err != nil {
-					return fmt.Errorf("find capacity to move Pod %q: %w", pod.Name, err)
-				}
-				view = &found
-			}
-			if hasRoom(view, ms, record, pods, pod.Spec.NodeName) {
-				other = other.DeepCopy()
-				metav1.SetMetaDataAnnotation(&other.ObjectMeta, annotationPrefix+pod.Name, pod.Spec.NodeName)
-				nodes[other.Name] = other
+			if other := capacity.OtherNode(pod, maps.Values(nodes)); other != nil && hasFailedOn(record, pod.Spec.NodeName) {
+				all = append(all, candidate{record, pod, other.Name})
 			}
 		}
 	}
-	return nil
+	return all
+}
+
+func withRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, all []candidate) []candidate {
+	return slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return !hasRoom(view, ms, c.record, pods, c.pod.Spec.NodeName) })
+}
+
+func confirm(nodes map[string]*corev1.Node, fitting []candidate) {
+	annotate(nodes, fitting, annotationPrefix, func(c candidate) string { return c.pod.Spec.NodeName })
+}
+
+func annotate(nodes map[string]*corev1.Node, all []candidate, prefix string, value func(candidate) string) {
+	for _, c := range all {
+		node := nodes[c.other].DeepCopy()
+		metav1.SetMetaDataAnnotation(&node.ObjectMeta, prefix+c.pod.Name, value(c))
+		nodes[c.other] = node
+	}
+}
+
+// Postponed returns how long to wait if the Gate cannot say yet whether the replica of a Pod has room. Otherwise it returns 0.
+func Postponed(pod *corev1.Pod, nodes map[string]*corev1.Node) time.Duration {
+	for _, node := range nodes {
+		if wait, err := time.ParseDuration(node.Annotations[postponedPrefix+pod.Name]); err == nil {
+			return wait
+		}
+	}
+	return 0
 }
 
 // IsConfirmed reports whether Confirm has found room for the replica of a scheduled Pod to leave that Pod's node.

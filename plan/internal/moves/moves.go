@@ -121,11 +121,18 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 
 // decideByCapacity is the rest of decide for a replica that another node matches.
 func (e *Entry) decideByCapacity(m *target.Model) {
+	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
 	e.Record.State = ""
 	switch {
 	case e.awaitsRoom(m):
 	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
 		e.IsDue = e.mayInterrupt(m.Clock.Now)
+	case wait > 0:
+		// A replica must not get a replacement yet, which could take the capacity that another model is moving to.
+		if lackedCapacity {
+			e.Record.State = workloadv1alpha1.ReasonNoCapacity
+		}
+		m.Clock.RequeueAt(m.Clock.Now.Add(wait))
 	case e.hasCheckedCapacity:
 		e.Record.State = workloadv1alpha1.ReasonNoCapacity
 		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
