@@ -208,6 +208,36 @@ func TestAReplacementAsksForANodeWhileTheReplicaKeepsItsGPUs(t *testing.T) {
 	}
 }
 
+func TestAQuotaThatRejectsTheReplacementDoesNotHideTheCrash(t *testing.T) {
+	for name, tc := range surgeModels {
+		t.Run(name, func(t *testing.T) {
+			f := newFullFixture(t, tc.model())
+			f.failToStart(failingPod, eccError)
+			for range 3 {
+				f.checkCapacity()
+				p := f.compute()
+				var faults []action.Fault
+				for _, sequence := range p.Sequences {
+					for _, a := range slices.Concat(sequence.Stages...) {
+						if _, isPod := a.Object.(*corev1.Pod); isPod && a.Verb == action.Create {
+							faults = append(faults, action.Fault{Action: a, Kind: action.QuotaExceeded, Message: "exceeded quota: gpus"})
+						}
+					}
+				}
+				f.ModelServing.Status, _ = p.StatusAfter(f.Snapshot, faults, f.now)
+			}
+			answer := explain.ModelServing(f.Snapshot, explain.Observed{Now: f.now})
+			if !strings.Contains(answer.Summary, eccError) || strings.Contains(fmt.Sprint(answer), "raise the quota") {
+				t.Errorf("why blames the quota: %+v", answer)
+			}
+			f.expectWhy("a quota rejects the replacement replica", "exceeded quota: gpus", "add a node")
+
+			f.Nodes["added"] = nodeWithGPUs("added", "1")
+			f.expectRemovals("ms-0/a-0/Recovery")
+		})
+	}
+}
+
 func TestAReplacementWithFewerGPUsDoesNotTakeOver(t *testing.T) {
 	f := newFullFixture(t, gpuModel(gpuRole("a").Replicas(2)).MaxSurge("1").MinRoleReplicas("a", 1))
 	f.failToStart(failingPod, eccError)

@@ -6,6 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -84,7 +85,17 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 		when := fmt.Sprintf(" after %d failed startups on the current node, if another node has capacity", modelinfo.MaxFailedStarts)
 		f.Next = []Step{{Action: moveIt + when}}
 	}
+	f.Why = append(f.Why, x.rejectedReplacement()...)
 	return append(findings, f)
+}
+
+// rejectedReplacement explains why a replacement replica has no Pods. If a quota rejects other Pods too, failedWrites reports it.
+func (x *explanation) rejectedReplacement() []string {
+	c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionProgressing)
+	if c == nil || c.Reason != workloadv1alpha1.ReasonQuotaExceeded || len(x.plan.Sequences) == 0 || len(x.failedWrites()) > 0 {
+		return nil
+	}
+	return []string{"a quota rejects the replacement replica, so no pending Pod requests a node from a node autoscaler: " + c.Message}
 }
 
 // adviceForCapacity does not suggest deleting the Pod, because a waiting Pod could then take its GPUs.

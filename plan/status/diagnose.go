@@ -100,11 +100,7 @@ func (d *diagnoser) diagnose(groups []Group) *problem {
 
 // replacesFailingReplica reports whether a stand-in waits to take over from a replica that fails to start.
 func (d *diagnoser) replacesFailingReplica() bool {
-	return slices.ContainsFunc(d.Base.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
-		return slices.ContainsFunc(d.Base.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool {
-			return slices.ContainsFunc(r.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == s.Node })
-		})
-	})
+	return slices.ContainsFunc(d.Base.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return isForFailedStarts(&d.Base, s) })
 }
 
 // noPair explains a group that has all of its replicas and does not serve, for which there is no other cause.

@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -77,10 +78,13 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		restore(st, ms, conditionType)
 		set(st, ms.Generation, now, condition(conditionType, status, reason, message))
 	}
+	report(workloadv1alpha1.ConditionProgressing, true, progressing)
+	if onlyReplacementsExceedQuota(&planned, faults) {
+		return *st, nil // The model is not Ready because an engine fails to start, and a larger quota would not fix that.
+	}
 	if !meta.IsStatusConditionTrue(planned.Conditions, workloadv1alpha1.ConditionAvailable) {
 		report(workloadv1alpha1.ConditionAvailable, false, reason)
 	}
-	report(workloadv1alpha1.ConditionProgressing, true, progressing)
 	report(workloadv1alpha1.ConditionReady, false, reason)
 
 	was := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionReady)
@@ -88,6 +92,24 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		return *st, nil
 	}
 	return *st, []action.Event{{Type: corev1.EventTypeWarning, Reason: reason, Message: message}}
+}
+
+// onlyReplacementsExceedQuota reports whether each fault is a quota's rejection of a Pod that would replace a failing replica.
+func onlyReplacementsExceedQuota(st *workloadv1alpha1.ModelServingStatus, faults []action.Fault) bool {
+	return !slices.ContainsFunc(faults, func(f action.Fault) bool {
+		pod, isPod := f.Action.Object.(*corev1.Pod)
+		ownsPod := func(s workloadv1alpha1.StandInStatus) bool {
+			return s.Group == pod.Labels[names.LabelGroup] && (s.RoleID == "" || s.RoleID == pod.Labels[names.LabelRoleID]) && isForFailedStarts(st, s)
+		}
+		return severity(&f) > 0 && (!isPod || f.Kind != action.QuotaExceeded || !slices.ContainsFunc(st.StandIns, ownsPod))
+	})
+}
+
+// isForFailedStarts reports whether a replacement replica was added because an engine fails to start on a node.
+func isForFailedStarts(st *workloadv1alpha1.ModelServingStatus, s workloadv1alpha1.StandInStatus) bool {
+	return slices.ContainsFunc(st.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool {
+		return slices.ContainsFunc(r.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == s.Node })
+	})
 }
 
 func isReadyButForRoute(st *workloadv1alpha1.ModelServingStatus) bool {
