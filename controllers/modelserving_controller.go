@@ -83,11 +83,15 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 			r.pace.forget(req.NamespacedName)
 			r.memos.forget(req.NamespacedName)
 			r.own.forget(req.NamespacedName)
+			r.gather.Moves.Forget(req.NamespacedName)
 			metrics.DeleteModelServing(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if terminating, err := isTerminating(ctx, r.client, ms); terminating || err != nil {
+		if terminating {
+			r.gather.Moves.Forget(req.NamespacedName)
+		}
 		return ctrl.Result{}, err
 	}
 	if r.awaitsAdapter(ctx, ms) {

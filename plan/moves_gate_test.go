@@ -32,7 +32,7 @@ func newGatedCluster(t *testing.T, spareGPUs string, names ...string) *gatedClus
 	c := &gatedCluster{spareGPUs: spareGPUs}
 	c.Gate = &moveroom.Gate{Now: time.Now, Read: c.read}
 	for _, name := range names {
-		ms := gpuModel(gpuRole("a")).MaxSurge("1").UID(name)
+		ms := gpuModel(gpuRole("a")).MaxSurge("1")
 		ms.ObjectMeta.Namespace = name
 		f := newMovingFixture(t, ms)
 		f.pod(failingPod).Spec.NodeName = "of-" + name
@@ -119,10 +119,22 @@ func TestAModelThatDoesNotMoveDoesNotBlockOthers(t *testing.T) {
 		c.reconcile(second)
 		second.expectMoves("Moving of-second")
 
-		// The second model is deleted during its move.
+		// The second model never gets its new Pod.
 		second.removePods(failingPod)
 		c.run(5*time.Minute+4*time.Second, first)
 		first.expectMoves("Moving of-first")
+	})
+}
+
+func TestAModelThatIsDeletedDuringItsMoveDoesNotBlockOthers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newGatedCluster(t, "1", "first", "second")
+		first, second := c.models[0], c.models[1]
+		c.run(4*time.Second, first)
+		first.expectMoves("Moving of-first")
+		c.Forget(types.NamespacedName{Namespace: "first", Name: "ms"})
+		c.run(12*time.Second, second)
+		second.expectMoves("Moving of-second")
 	})
 }
 

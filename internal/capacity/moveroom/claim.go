@@ -11,12 +11,12 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// claimTimeout keeps a model that was deleted, or that cannot create its Pods, from blocking all other moves.
+// claimTimeout keeps a model that cannot create its Pods from blocking all other moves.
 const claimTimeout = 5 * time.Minute
 
 // claim follows a confirmed move until its new Pods exist. Until then, no view shows that the move needs capacity.
 type claim struct {
-	model types.UID
+	model types.NamespacedName
 	since time.Time
 	// leaving are the Pods of the moving replica, and dismissed are those of its pending replacement.
 	leaving, dismissed sets.Set[types.UID]

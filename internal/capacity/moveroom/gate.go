@@ -57,7 +57,7 @@ func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, p
 	if view != nil {
 		fitting = withRoom(view, ms, pods, all)
 	}
-	if len(fitting) > 0 && !g.tryClaim(view, ms.UID) {
+	if len(fitting) > 0 && !g.tryClaim(view, keyOf(ms)) {
 		wait = movePoll
 	}
 	if wait > 0 {
@@ -123,7 +123,7 @@ func (g *Gate) read(ctx context.Context) {
 }
 
 // tryClaim gives a model the sole use of a view.
-func (g *Gate) tryClaim(view *capacity.View, model types.UID) bool {
+func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.claim != nil || g.view != view {
@@ -144,7 +144,7 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 	defer g.mu.Unlock()
 	g.missesPods = g.missesPods || moved != nil || addsReplacement(&ms.Status, planned)
 	switch c := g.claim; {
-	case c == nil || c.model != ms.UID:
+	case c == nil || c.model != keyOf(ms):
 	case c.hasBegun():
 		if c.isComplete(pods, planned) {
 			g.claim = nil
@@ -159,7 +159,20 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.claim != nil && g.claim.model == ms.UID && !g.claim.hasBegun() {
+	if g.claim != nil && g.claim.model == keyOf(ms) && !g.claim.hasBegun() {
 		g.claim = nil
 	}
+}
+
+// Forget ends the move of a model that is being deleted, so that other models need not wait for its Pods.
+func (g *Gate) Forget(model types.NamespacedName) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.claim != nil && g.claim.model == model {
+		g.claim = nil
+	}
+}
+
+func keyOf(ms *workloadv1alpha1.ModelServing) types.NamespacedName {
+	return types.NamespacedName{Namespace: ms.Namespace, Name: ms.Name}
 }
