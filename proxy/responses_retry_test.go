@@ -265,3 +265,20 @@ func testFailedResponsesAtPair(t *testing.T, engine roleEngine, failing string, 
 	}
 	b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.New.Contradictions > 0 })
 }
+
+func TestASecondProviderDoesNotRepeatSideEffects(t *testing.T) {
+	for name, tc := range map[string]struct {
+		first         http.HandlerFunc
+		members, want string
+	}{
+		"no side effects":            {answerWith(502, ""), `"input":"hi"`, "^200 "},
+		"a tool may have run":        {answerWith(502, ""), `"tools":[{"type":"mcp"}]`, "^502 "},
+		"the connection is closed":   {closing, `"background":true`, "^502 "},
+		"the provider is overloaded": {answerWith(503, ""), `"tools":[{"type":"mcp"}]`, "^200 "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newProviderBed(t, addProvider(t, addProvider(t, snapshot(), tc.first), echo))
+			b.expectAnswers(t, map[string]string{`POST /v1/responses {"model":"chat",` + tc.members + `}`: tc.want})
+		})
+	}
+}

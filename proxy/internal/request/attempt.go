@@ -59,6 +59,8 @@ type Attempt struct {
 	// ProviderHost and ProviderCalls are set if the backend is an AIService.
 	ProviderHost  string
 	ProviderCalls int
+	// ProviderMayHaveActed is like Call.MayHaveActed. A request to a provider can lack a Call.
+	ProviderMayHaveActed bool
 
 	delivery upstream.Delivery
 	// parts is nil unless the request is sent in parts.

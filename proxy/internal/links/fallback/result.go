@@ -47,8 +47,11 @@ func (r result) backendFailed() bool {
 
 // mayGoElsewhere reports whether a failed request can be sent again. While the data plane stops, its answer would be cut.
 func (r result) mayGoElsewhere(sent *http.Request) bool {
-	mayHaveActed := r.attempt.Call != nil && r.attempt.Call.MayHaveActed
-	return canRepeat(sent) && !mayHaveActed && !errors.Is(r.err, request.ErrStopping)
+	return canRepeat(sent) && !r.mayHaveActed() && !errors.Is(r.err, request.ErrStopping)
+}
+
+func (r result) mayHaveActed() bool {
+	return r.attempt.ProviderMayHaveActed || r.attempt.Call != nil && r.attempt.Call.MayHaveActed
 }
 
 // showsOutage reports whether a failure shows that the servers of a model are gone, dying, failing or not yet ready. The

@@ -65,7 +65,7 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []*
 	req.Log.NoteFallback(reason)
 	for i, service := range services {
 		next := send(t.Rest(link.Fallback, service), req, req.NewAttempt(first.attempt, service), r)
-		isLast := i == len(services)-1 || !canRepeat(r)
+		isLast := i == len(services)-1 || !canRepeat(r) || next.mayHaveActed()
 		if !next.refused() && (isLast || !next.backendFailed()) {
 			noteDemand(req, r, first.attempt, next)
 			return next

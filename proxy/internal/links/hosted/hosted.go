@@ -3,13 +3,19 @@ package hosted
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
+	"net/http/httptrace"
+	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
@@ -56,7 +62,7 @@ func New(providers *provider.Clients) link.Func {
 			}
 			call.Span, call.Decompress = req.Span, attempt.Decompress
 			call.Budget = req.Body.Budget
-			response, err := call.Do(r.Context())
+			response, err := do(r.Context(), call, attempt, req.Operation(), p)
 			attempt.ProviderHost = client.Host()
 			attempt.ProviderCalls += call.Attempts
 			if err != nil {
@@ -65,6 +71,19 @@ func New(providers *provider.Clients) link.Func {
 			return response, nil
 		}
 	}
+}
+
+// do makes a call, and keeps a fallback from repeating the side effects that the provider may have caused before it failed.
+func do(ctx context.Context, call *provider.Call, attempt *request.Attempt, o *inference.Operation, p *payload.Request) (*http.Response, error) {
+	if !o.MayHaveEffects {
+		return call.Do(ctx)
+	}
+	var wasSent atomic.Bool
+	response, err := call.Do(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { wasSent.Store(true) }}))
+	// With status 503 or 529, a provider rejects a request because it is overloaded, before it starts any work.
+	hasFailed := err != nil || slices.Contains([]int{http.StatusInternalServerError, http.StatusBadGateway, http.StatusGatewayTimeout}, response.StatusCode)
+	attempt.ProviderMayHaveActed = hasFailed && wasSent.Load() && inference.EffectsOf(p) != inference.NoEffects
+	return response, err
 }
 
 // answerAlone answers a request that the provider must not get, because it could reach the files and settings of the account.
