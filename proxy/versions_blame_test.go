@@ -43,8 +43,8 @@ func TestOneServerIsSuspectOnlyIfAnotherServesTheSameKindOfRequest(t *testing.T)
 					<-b.records
 				}
 			}
-			e := b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.IsEnough() && (e.Suspect() != nil) == tc.isSuspect })
-			if tc.isSuspect && e.Suspect().Address != sortedAddresses(servers[firstNew])[0] || !tc.isSuspect && len(e.Servers) != 1 {
+			e := b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.IsEnough() && (len(e.Suspects()) == 1) == tc.isSuspect })
+			if tc.isSuspect && e.Suspects()[0].Address != sortedAddresses(servers[firstNew])[0] || !tc.isSuspect && len(e.Servers) != 1 {
 				t.Errorf("the evidence is %+v", e)
 			}
 		})
@@ -124,4 +124,33 @@ func TestTheCacheThatACrashedPrefillServerLosesIsNoEvidence(t *testing.T) {
 	}
 	isBack.Store(true)
 	chatUntil("a failure after the restart counts", func() bool { e := b.evidence(); return e != nil && slices.Contains(e.Statuses, 502) })
+}
+
+func TestAnEjectedNewServerStillProducesEvidence(t *testing.T) {
+	b := newRollout(t, always(answerWith(500, engineError)), always(streaming(answered)))
+	// The ejection after three failures lasts for an hour, and a verdict needs five.
+	for range 200 {
+		if r, got := b.ask(t, "alice", "", streamedChat); r.StatusCode != http.StatusOK || got != answered {
+			t.Fatalf("the client got status %d and %q", r.StatusCode, got)
+		}
+		<-b.records
+		if b.evidence().IsEnough() {
+			return
+		}
+	}
+	t.Errorf("the evidence is %+v", b.evidence())
+}
+
+func TestInvalidRequestsDoNotDiluteTheEvidence(t *testing.T) {
+	for _, allErrors := range []bool{false, true} {
+		refusing := always(answerWith(400, clientError))
+		b := newRollout(t, refusing, refusing, func(s *ir.Snapshot) { s.Backends[0].Balancing.Versions.AllErrors = allErrors })
+		b.ask(t, "alice", "", pairedChatWith(`"stream":true,"stream_options":{"include_usage":true}`))
+		b.expectContradictions(t, 0)
+		e := b.evidence()
+		// The only other requests are those with which expectContradictions causes its contradiction.
+		if i := slices.IndexFunc(e.Senders, func(s contradiction.Sender) bool { return s.Conversation == 0 }); e.New != e.Senders[i].New {
+			t.Errorf("with AllErrors=%t, the evidence is %+v", allErrors, e)
+		}
+	}
 }

@@ -109,7 +109,7 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	if got.versionOf[first] == balancing.NewVersion {
 		shown.Old, shown.New = shown.New, shown.Old
 		if status == http.StatusOK || status == http.StatusInternalServerError && counts.Contradictions > 0 {
-			shown.Server, shown.OnServer = servers.Key(first), counts
+			shown.Servers, shown.OnServers = []contradiction.ServerID{{Address: servers.Key(first)}}, counts
 		}
 	}
 	w.tally.Follow(shown.Comparison)

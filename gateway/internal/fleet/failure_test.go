@@ -53,12 +53,12 @@ func TestAVerdictNamesTheSuspectPod(t *testing.T) {
 			for _, plane := range []string{"a", "b"} {
 				report := threeContradictions("second", plane)
 				report[service].Evidence.Servers = []contradiction.Server{
-					{Address: address, Counts: contradiction.Counts{Requests: 3, Contradictions: 3}},
-					{Address: "10.0.0.1:8000", Counts: contradiction.Counts{Requests: 2}},
+					{ServerID: contradiction.ServerID{Address: address}, Counts: contradiction.Counts{Requests: 3, Contradictions: 3}},
+					{ServerID: contradiction.ServerID{Address: "10.0.0.1:8000"}, Counts: contradiction.Counts{Requests: 2}},
 				}
 				b.report("llm", plane, report)
 			}
-			b.expect(address, &servers.Suspect{Pod: want, Requests: 6, Contradictions: 6}, b.servers().Failure.Suspect)
+			b.expect(address, []servers.Suspect{{Pod: want, Requests: 6, Contradictions: 6}}, b.servers().Failure.Suspects)
 		})
 	}
 }

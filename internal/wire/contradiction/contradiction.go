@@ -50,13 +50,20 @@ type Sender struct {
 // Server holds the results of one new server. It covers only the kinds of request that have failed on some new server, because
 // serving plain chats does not show that a server could serve tool calls.
 type Server struct {
-	Address string `json:"address"`
+	ServerID
 	Counts
+}
+
+// ServerID identifies a new server. All ports and data-parallel ranks of one replica share an Address.
+type ServerID struct {
+	Address string `json:"address"`
+	// Role is empty except for a prefill server.
+	Role string `json:"role,omitempty"`
 }
 
 // Sum adds up the parts that belong to a comparison. Parts can be nil. The sum is nil if no part belongs to the comparison.
 func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
-	senders, servers := map[SenderID]Sample{}, map[string]Counts{}
+	senders, servers := map[SenderID]Sample{}, map[ServerID]Counts{}
 	for _, part := range parts {
 		if part == nil || part.Comparison != comparison {
 			continue
@@ -67,8 +74,8 @@ func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
 			senders[s.SenderID] = senders[s.SenderID].plus(s.Sample)
 		}
 		for _, s := range part.Servers {
-			address := printable(s.Address)
-			servers[address] = servers[address].plus(s.Counts)
+			id := ServerID{printable(s.Address), printable(s.Role)}
+			servers[id] = servers[id].plus(s.Counts)
 		}
 	}
 	if sum != nil {
@@ -101,9 +108,9 @@ func worstSenders(all map[SenderID]Sample) (senders []Sender) {
 	return slices.Clone(senders[:min(len(senders), maxSenders)])
 }
 
-func worstServers(all map[string]Counts) (servers []Server) {
-	for address, counts := range all {
-		servers = append(servers, Server{address, counts})
+func worstServers(all map[ServerID]Counts) (servers []Server) {
+	for id, counts := range all {
+		servers = append(servers, Server{id, counts})
 	}
 	slices.SortFunc(servers, func(a, b Server) int {
 		return cmp.Or(cmp.Compare(b.Contradictions, a.Contradictions), cmp.Compare(b.Requests, a.Requests), cmp.Compare(a.Address, b.Address))

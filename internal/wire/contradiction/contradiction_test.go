@@ -124,7 +124,8 @@ func TestEvidenceStaysSmall(t *testing.T) {
 	now, failure := time.Now(), Counts{1, 1}
 	for i := range 100_000 {
 		name := strconv.Itoa(i)
-		tally.Add(&Observation{Comparison: "a", Request: Request{Client: name}, Sample: Sample{New: failure}, Server: name, OnServer: failure}, now)
+		servers := []ServerID{{Address: name}}
+		tally.Add(&Observation{Comparison: "a", Request: Request{Client: name}, Sample: Sample{New: failure}, Servers: servers, OnServers: failure}, now)
 	}
 	if p := tally.periods[0]; len(p.senders) > maxTracked || len(p.servers) > maxTracked {
 		t.Errorf("the tally tracks %d senders and %d servers", len(p.senders), len(p.servers))

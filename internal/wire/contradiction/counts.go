@@ -76,6 +76,10 @@ func (s Sample) repeats() Sample {
 // again must count against both versions. But invalid requests also fail on both, and would hide the failures of the valid
 // ones. The second comparison therefore leaves out the retries, and uses only the requests that went to an old Pod first.
 func (s Sample) ownChance() float64 {
-	repeated, retries := Counts{Contradictions: s.FailedOnBoth}, Counts{Requests: s.New.Contradictions + s.FailedOnBoth}
-	return min(chance(s.New.plus(repeated), s.Old.plus(repeated)), chance(s.New, s.Old.minus(retries)))
+	repeated := Counts{Contradictions: s.FailedOnBoth}
+	return min(chance(s.New.plus(repeated), s.Old.plus(repeated)), chance(s.New, s.firstAttemptsOnOld()))
+}
+
+func (s Sample) firstAttemptsOnOld() Counts {
+	return s.Old.minus(Counts{Requests: s.New.Contradictions + s.FailedOnBoth})
 }

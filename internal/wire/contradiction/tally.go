@@ -35,9 +35,9 @@ type Observation struct {
 	Request
 	// Sample is added to the totals and to the request's client and conversation.
 	Sample
-	// OnServer is added to the new server with the address Server. Role tells prefill servers from decode servers.
-	OnServer     Counts
-	Server, Role string
+	// OnServers is added to each of Servers, which are the new servers that handled the request.
+	OnServers Counts
+	Servers   []ServerID
 	// Status, ClientName, and RequestID are set for a contradiction of the new version, and become examples.
 	Status                int
 	ClientName, RequestID string
@@ -65,7 +65,10 @@ type period struct {
 	servers map[serverAndKind]Counts
 }
 
-type serverAndKind struct{ address, kind string }
+type serverAndKind struct {
+	server ServerID
+	kind   string
+}
 
 func (p *period) add(o *Observation) {
 	p.totals.addTotals(&Evidence{
@@ -76,8 +79,10 @@ func (p *period) add(o *Observation) {
 			p.senders[id] = p.senders[id].plus(o.Sample)
 		}
 	}
-	if key := (serverAndKind{o.Server, o.Role + " " + o.Kind}); o.OnServer != (Counts{}) && canTrack(p.servers, key, o.OnServer.Contradictions > 0) {
-		p.servers[key] = p.servers[key].plus(o.OnServer)
+	for _, server := range o.Servers {
+		if key := (serverAndKind{server, o.Kind}); canTrack(p.servers, key, o.OnServers.Contradictions > 0) {
+			p.servers[key] = p.servers[key].plus(o.OnServers)
+		}
 	}
 }
 
@@ -148,7 +153,7 @@ func (t *Tally) failingSenders() []Sender {
 }
 
 func (t *Tally) serversOfFailingKinds() []Server {
-	hasFailed, servers := map[string]bool{}, map[string]Counts{}
+	hasFailed, servers := map[string]bool{}, map[ServerID]Counts{}
 	for _, p := range t.periods {
 		for key, counts := range p.servers {
 			hasFailed[key.kind] = hasFailed[key.kind] || counts.Contradictions > 0
@@ -157,7 +162,7 @@ func (t *Tally) serversOfFailingKinds() []Server {
 	for _, p := range t.periods {
 		for key, counts := range p.servers {
 			if hasFailed[key.kind] {
-				servers[key.address] = servers[key.address].plus(counts)
+				servers[key.server] = servers[key.server].plus(counts)
 			}
 		}
 	}

@@ -1,6 +1,9 @@
 package contradiction
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // The verdict compares the new version's rate of contradictions with the old version's:
 //
@@ -44,10 +47,7 @@ func (e *Evidence) IsEnough() bool {
 // is left out, unless that comparison is conclusive by itself.
 func showsFailure(total Sample, senders []Sender) bool {
 	counted, oncePerConversation, chanceOfRepeats := total, total, 1.0
-	for _, s := range senders {
-		if s.Conversation == 0 || s.failures() < 2 {
-			continue
-		}
+	for _, s := range conversations(senders) {
 		own := s.ownChance()
 		if s.hasFailedOnBothVersions() && own > maxChance {
 			counted, oncePerConversation = counted.minus(s.Sample), oncePerConversation.minus(s.Sample)
@@ -63,12 +63,27 @@ func showsFailure(total Sample, senders []Sender) bool {
 	return isFrequent && chance(counted.New, counted.Old) <= maxChance && isNotDueToAffinity
 }
 
-// withoutUnreliableClients removes the clients whose requests fail on both versions. Their failures would otherwise hide a new
-// version that fails the requests of a smaller client.
+// conversations returns the conversations that have failed repeatedly. A client that hardly ever reaches an old Pod first counts as
+// one conversation, because something, such as a shared prompt prefix, keeps all of its requests on the new version.
+func conversations(senders []Sender) []Sender {
+	isPinned := map[uint32]bool{}
+	for _, s := range senders {
+		if s.Conversation == 0 {
+			isPinned[s.Client] = 10*s.firstAttemptsOnOld().Requests < s.New.Requests
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(senders), func(s Sender) bool {
+		isClient := s.Conversation == 0
+		return s.failures() < 2 || isClient != isPinned[s.Client]
+	})
+}
+
+// withoutUnreliableClients removes the clients whose requests fail about as often on the old version. Their failures would
+// otherwise hide a new version that fails the requests of a smaller client.
 func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender) {
 	others := slices.Clone(senders)
 	for _, client := range senders {
-		if client.Conversation == 0 && client.Old.Contradictions+client.FailedOnBoth >= minNoise {
+		if client.Conversation == 0 && client.Old.Contradictions+client.FailedOnBoth >= minNoise && client.ownChance() > maxChance {
 			total = total.minus(client.Sample)
 			others = slices.DeleteFunc(others, func(s Sender) bool { return s.Client == client.Client })
 		}
@@ -76,20 +91,29 @@ func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender)
 	return total, others
 }
 
-// Suspect returns the server that fails requests of a kind that the other new servers serve, or nil. If there is such a server,
-// evidence that IsEnough points to its Pod and not to the version.
-func (e *Evidence) Suspect() *Server {
-	if len(e.Servers) == 0 {
+// Suspects returns the servers that fail requests of a kind that other new servers serve. If there are any, evidence that IsEnough
+// points to their Pods and not to the version.
+//
+// There is normally at most one. But if a prefill server and a decode server have shared all of their requests, either can be at
+// fault, so both are returned.
+func (e *Evidence) Suspects() []Server {
+	outliers := slices.DeleteFunc(slices.Clone(e.Servers), func(s Server) bool { return !e.isOutlier(s) })
+	if len(outliers) == 0 {
 		return nil
 	}
-	worst, others := e.Servers[0], Counts{}
-	for _, s := range e.Servers[1:] {
-		others = others.plus(s.Counts)
+	worst := slices.MaxFunc(outliers, func(a, b Server) int { return cmp.Compare(a.rate(), b.rate()) })
+	return slices.DeleteFunc(outliers, func(s Server) bool { return s != worst && (s.Role == worst.Role || s.Counts != worst.Counts) })
+}
+
+// isOutlier compares a server with the other new servers of its role.
+func (e *Evidence) isOutlier(s Server) bool {
+	var others Counts
+	for _, other := range e.Servers {
+		if other.Role == s.Role && other.Address != s.Address {
+			others = others.plus(other.Counts)
+		}
 	}
 	// A GPU can break after its Pod has served many requests. These dilute the Pod's rate, so the comparison alone would miss it.
-	failsAlone := worst.Contradictions >= minContradictions && others.Contradictions == 0 && others.Requests >= minContradictions
-	if !failsAlone && chance(worst.Counts, others) > maxChanceOfServer {
-		return nil
-	}
-	return &worst
+	failsAlone := s.Contradictions >= minContradictions && others.Contradictions == 0 && others.Requests >= minContradictions
+	return failsAlone || chance(s.Counts, others) <= maxChanceOfServer
 }

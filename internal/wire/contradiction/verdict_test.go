@@ -52,8 +52,8 @@ func (r *rollout) run(random *rand.Rand, requests int) (result outcome) {
 		}
 		if e.IsEnough() {
 			result.requests = i
-			if s := e.Suspect(); s != nil {
-				result.suspect = s.Address
+			for _, s := range e.Suspects() {
+				result.suspect += s.Address
 			}
 		}
 	}
@@ -85,18 +85,22 @@ func (r *rollout) send(random *rand.Rand) *Observation {
 	isNew := server < r.newServers
 	fails := random.Float64() < s.flaky || isNew && random.Float64() < s.broken || server == 0 && r.faultyGPU
 	failsAgain := random.Float64() < s.flaky
-	o := Observation{Comparison: "a", Request: Request{Client: s.client, Conversation: conversation, Kind: s.kind}, Server: strconv.Itoa(server)}
+	o := Observation{Comparison: "a", Request: Request{Client: s.client, Conversation: conversation, Kind: s.kind}}
+	if isNew {
+		o.Servers = []ServerID{{Address: strconv.Itoa(server)}}
+	}
 	switch {
-	case !isNew && fails && !failsAgain:
+	case !isNew && fails && failsAgain: // No server serves it, and it has not reached the new version.
+	case !isNew && fails:
 		o.Old = Counts{1, 1}
 	case !isNew:
 		o.Old = Counts{1, 0}
 	case !fails:
-		o.New, o.OnServer = Counts{1, 0}, Counts{1, 0}
+		o.New, o.OnServers = Counts{1, 0}, Counts{1, 0}
 	case failsAgain:
 		o.Sample = Sample{New: Counts{1, 0}, Old: Counts{1, 0}, FailedOnBoth: 1}
 	default:
-		o.New, o.Old, o.OnServer = Counts{1, 1}, Counts{1, 0}, Counts{1, 1}
+		o.New, o.Old, o.OnServers = Counts{1, 1}, Counts{1, 0}, Counts{1, 1}
 	}
 	return &o
 }
@@ -131,6 +135,7 @@ func TestAnUnreliableUserDoesNotHoldAGoodVersion(t *testing.T) {
 		"one failure in ten":    {client: "user", weight: 4, conversations: 1, pinnedTo: onNewPod, flaky: 0.1},
 		"most of its requests":  {client: "user", weight: 1, conversations: 1, pinnedTo: onNewPod, flaky: 0.7},
 		"in two conversations":  {client: "user", weight: 2, conversations: 2, pinnedTo: onNewPod, flaky: 0.3},
+		"in many conversations": {client: "user", weight: 2, conversations: 20, pinnedTo: onNewPod, flaky: 0.3},
 		"without any affinity":  {client: "user", weight: 1, flaky: 0.3},
 		"all requests invalid":  {client: "user", weight: 1, conversations: 1, pinnedTo: onNewPod, flaky: 1},
 		"also on an old server": {client: "user", weight: 2, conversations: 2, pinnedTo: []int{0, 1}, flaky: 0.3},
@@ -178,7 +183,11 @@ func TestABadVersionIsHeldAsQuicklyAsByTheTotalsAlone(t *testing.T) {
 }
 
 func TestAnUnreliableClientDoesNotHideABadVersion(t *testing.T) {
-	victims := []stream{{client: "victim", weight: 1, broken: 1}, {client: "victim", weight: 1, conversations: 1, pinnedTo: onNewPod, broken: 1}}
+	victims := []stream{
+		{client: "victim", weight: 1, broken: 1},
+		{client: "victim", weight: 1, broken: 1, flaky: 0.2},
+		{client: "victim", weight: 1, broken: 1, conversations: 1, pinnedTo: onNewPod},
+	}
 	for name, noisy := range map[string]stream{
 		"flaky":                {client: "noisy", weight: 10, flaky: 0.5},
 		"flaky on old Pods":    {client: "noisy", weight: 10, conversations: 40, pinnedTo: onOldPods, flaky: 0.5},
@@ -196,6 +205,7 @@ func TestAnUnreliableClientDoesNotHideABadVersion(t *testing.T) {
 
 func TestWhoIsBlamed(t *testing.T) {
 	tools := stream{client: "agent", kind: "tools", weight: 1, conversations: 1, pinnedTo: onNewPod, broken: 1}
+	flaky := stream{client: "user", weight: 1, conversations: 1, pinnedTo: []int{1}, flaky: 0.3}
 	for name, tc := range map[string]struct {
 		rollout
 		suspect string
@@ -203,6 +213,7 @@ func TestWhoIsBlamed(t *testing.T) {
 		percent int
 	}{
 		"a faulty GPU":                       {rollout{3, true, []stream{healthy}}, "0", 95},
+		"a faulty GPU beside a flaky user":   {rollout{3, true, []stream{healthy, flaky}}, "0", 90},
 		"a faulty GPU in the only new Pod":   {rollout{1, true, []stream{healthy}}, "", 100},
 		"a version that fails everything":    {rollout{3, false, []stream{{weight: 1, broken: 1}}}, "", 100},
 		"a version that fails a tenth":       {rollout{3, false, []stream{{weight: 1, broken: 0.1}}}, "", 85},
@@ -212,6 +223,29 @@ func TestWhoIsBlamed(t *testing.T) {
 		t.Logf("%s: %d of %d verdicts are right", name, right, rollouts)
 		if 100*right < tc.percent*rollouts {
 			t.Errorf("%s: %d of %d verdicts are right", name, right, rollouts)
+		}
+	}
+}
+
+func TestSuspectsInPairs(t *testing.T) {
+	server := func(address string, requests, contradictions int) Server {
+		return Server{ServerID{address, address[:1]}, Counts{requests, contradictions}}
+	}
+	for name, tc := range map[string]struct {
+		servers []Server
+		want    string
+	}{
+		"the only new pair": {[]Server{server("d1", 5, 5), server("p1", 5, 5)}, ""},
+		"a fixed pair":      {[]Server{server("d1", 5, 5), server("p1", 5, 5), server("d2", 30, 0), server("p2", 30, 0)}, "d1p1"},
+		"a prefill server":  {[]Server{server("p1", 6, 6), server("d1", 18, 3), server("d2", 18, 3), server("p2", 30, 0)}, "p1"},
+		"a decode server":   {[]Server{server("d1", 6, 6), server("p1", 12, 6), server("d2", 30, 0), server("p2", 24, 0)}, "d1"},
+	} {
+		got := ""
+		for _, s := range (&Evidence{Servers: tc.servers}).Suspects() {
+			got += s.Address
+		}
+		if got != tc.want {
+			t.Errorf("%s: the suspects are %q, want %q", name, got, tc.want)
 		}
 	}
 }

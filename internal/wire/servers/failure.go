@@ -19,8 +19,8 @@ type Failure struct {
 	Comparison string `json:"comparison"`
 	// Evidence is what the manager copies to the status of the model.
 	Evidence workloadv1alpha1.RevisionFailure `json:"evidence"`
-	// Suspect is set if the evidence points to one Pod and not to the version.
-	Suspect *Suspect `json:"suspect,omitempty"`
+	// Suspects is set if the evidence points to one Pod, or to one pair of a prefill and a decode Pod, and not to the version.
+	Suspects []Suspect `json:"suspects,omitempty"`
 }
 
 // Suspect is a new Pod that fails requests of a kind that other new Pods serve.
@@ -64,8 +64,8 @@ func Verdict(e *contradiction.Evidence, podAt func(address string) string, now t
 		Time: metav1.NewTime(now), Requests: int32(max(e.New.Requests, e.New.Contradictions)), Contradictions: int32(e.New.Contradictions),
 		Statuses: e.Statuses, Clients: e.Clients, RequestIDs: e.RequestIDs,
 	}}
-	if s := e.Suspect(); s != nil {
-		f.Suspect = &Suspect{Pod: podAt(s.Address), Requests: int32(s.Requests), Contradictions: int32(s.Contradictions)}
+	for _, s := range e.Suspects() {
+		f.Suspects = append(f.Suspects, Suspect{Pod: podAt(s.Address), Requests: int32(s.Requests), Contradictions: int32(s.Contradictions)})
 	}
 	return f
 }

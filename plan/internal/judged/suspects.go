@@ -80,28 +80,33 @@ func (j Judge) runningReplica(key string) []*corev1.Pod {
 	return pods
 }
 
-// record adds the Gateway's verdict to an entry that has no failure yet.
+// record adds the Gateway's verdict to an entry that has no failure yet. The revision is to blame if the verdict names no Pod, or only
+// Pods that replace suspects from other nodes.
 func (j Judge) record(e *Entry, verdict *servers.Failure) {
-	if verdict.Suspect == nil {
+	var suspects []Suspect
+	blamesRevision := true
+	for _, reported := range verdict.Suspects {
+		pods := j.runningReplica(reported.Pod)
+		if pods != nil {
+			suspects = append(suspects, newSuspect(pods, reported, &verdict.Evidence))
+		}
+		blamesRevision = blamesRevision && pods != nil && j.failsElsewhereToo(e, &suspects[len(suspects)-1], pods[0])
+	}
+	if blamesRevision {
 		e.Failure = verdict.Evidence.DeepCopy()
 		return
 	}
-	if pods := j.runningReplica(verdict.Suspect.Pod); pods != nil {
-		suspect := newSuspect(pods, verdict)
+	if len(suspects) > 0 {
 		e.Suspects = cmp.Or(e.Suspects, &workloadv1alpha1.Suspects{})
-		if slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool { return j.clearsNodesOf(&earlier, &suspect, pods[0]) }) {
-			e.Failure = verdict.Evidence.DeepCopy()
-			return
-		}
-		e.Suspects.Pods = append(e.Suspects.Pods, suspect)
+		e.Suspects.Pods = append(e.Suspects.Pods, suspects...)
 	}
 	// A later time starts a new comparison, so the suspect's failures do not count against the other Pods.
 	e.Since = metav1.NewTime(time.Unix(max(j.Now.Unix(), e.Since.Unix()+1), 0).UTC())
 }
 
-func newSuspect(pods []*corev1.Pod, verdict *servers.Failure) Suspect {
-	s := Suspect{Name: pods[0].Name, UID: string(pods[0].UID), Failure: *verdict.Evidence.DeepCopy()}
-	s.Failure.Requests, s.Failure.Contradictions = verdict.Suspect.Requests, verdict.Suspect.Contradictions
+func newSuspect(pods []*corev1.Pod, reported servers.Suspect, evidence *workloadv1alpha1.RevisionFailure) Suspect {
+	s := Suspect{Name: pods[0].Name, UID: string(pods[0].UID), Failure: *evidence.DeepCopy()}
+	s.Failure.Requests, s.Failure.Contradictions = reported.Requests, reported.Contradictions
 	for _, p := range pods {
 		if node := p.Spec.NodeName; node != "" && !slices.Contains(s.Nodes, node) {
 			s.Nodes = append(s.Nodes, node)
@@ -110,12 +115,17 @@ func newSuspect(pods []*corev1.Pod, verdict *servers.Failure) Suspect {
 	return s
 }
 
-// clearsNodesOf reports whether a new suspect has replaced a deleted one and fails on entirely different nodes. A replacement
-// normally has the same name. Where names are not reused, as in a Deployment, any Pod that was created later can be it.
-func (j Judge) clearsNodesOf(earlier, suspect *Suspect, pod *corev1.Pod) bool {
+// failsElsewhereToo reports whether a new suspect has replaced a deleted one that ran on entirely different nodes.
+func (j Judge) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
+	return e.Suspects != nil && slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool {
+		sharesNode := slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
+		return !sharesNode && j.replaces(pod, &earlier)
+	})
+}
+
+// replaces normally goes by the name. Where names are not reused, as in a Deployment, any Pod that was created later counts.
+func (j Judge) replaces(pod *corev1.Pod, earlier *Suspect) bool {
 	namesakes := j.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID
-	isLater := !pod.CreationTimestamp.Before(&earlier.Failure.Time)
-	isReplacement := earlier.Name == suspect.Name || isLater && !isNameReused
-	return isReplacement && !slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
+	return pod.Name == earlier.Name || !isNameReused && !pod.CreationTimestamp.Before(&earlier.Failure.Time)
 }

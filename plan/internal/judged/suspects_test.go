@@ -25,7 +25,7 @@ func pod(name, uid, node string, created time.Duration) *corev1.Pod {
 // blame returns an entry after the Gateway has reported the first of some Pods as a suspect.
 func blame(e Entry, pods ...*corev1.Pod) Entry {
 	j := Judge{Now: firstVerdict, Report: &servers.Report{Failure: &servers.Failure{
-		Comparison: servers.ComparisonKey(&e), Suspect: &servers.Suspect{Pod: servers.Key(pods[0])},
+		Comparison: servers.ComparisonKey(&e), Suspects: []servers.Suspect{{Pod: servers.Key(pods[0])}},
 		Evidence: workloadv1alpha1.RevisionFailure{Time: metav1.NewTime(firstVerdict)},
 	}}}
 	j.Replica = func(name string) []*corev1.Pod {

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
@@ -62,6 +63,8 @@ type Record struct {
 	slots int
 	// turn is greater for servers that were chosen later.
 	turn int64
+	// lastVersionError is when the server, as a new server, last returned an error that can count against its version.
+	lastVersionError time.Time
 }
 
 // port is what the servers at one address share.
@@ -126,6 +129,8 @@ type Memory struct {
 	turns        int64
 	scratch      []Candidate
 	samples      samples
+	// lastVersionError is the latest lastVersionError of any Record.
+	lastVersionError time.Time
 	// caches is what the pictures of the servers' caches have in common.
 	caches prefix.Model
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
@@ -39,6 +40,34 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 	}
 	count.taken++
 	return drawn
+}
+
+// errorMemory is how long after its last server error a new server is sampled.
+const errorMemory = time.Minute
+
+// NoteErrorOfNewServer records that a new server has returned an error that can count against its version.
+func (p *Picker) NoteErrorOfNewServer(r *Record, now time.Time) {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	r.lastVersionError, p.memory.lastVersionError = now, now
+}
+
+// DrawAvoidedNewServer draws a random server. It returns that server if it is new, has capacity, and is ejected or penalized for
+// such errors, and nil otherwise. So such a server gets about its fair share of the requests for which this is called.
+func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	if len(p.config.Servers) == 0 || now.Sub(p.memory.lastVersionError) > errorMemory {
+		return nil
+	}
+	s := &p.config.Servers[p.random.IntN(len(p.config.Servers))]
+	fault := s.Health.AvoidedFor(now)
+	isAvoided := fault == health.Failing || fault == health.Healthy && s.Health.RecentFailures(now) > 0
+	if s.Version != balancing.NewVersion || s.Draining || !isAvoided || now.Sub(s.lastVersionError) > errorMemory ||
+		!p.hasRoom(&Candidate{Server: s}, p.config.Peers.Peers(), now) {
+		return nil
+	}
+	return s.Record
 }
 
 func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }

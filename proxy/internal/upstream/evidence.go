@@ -19,7 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// This file counts what happens to requests during a rollout. Package contradiction draws the conclusions.
+// This file counts what happens to requests during a rollout. Package contradiction draws the conclusions. A request counts only
+// if some server serves it, or if it fails with a server error on both versions. So invalid requests do not dilute the failure rates.
 
 // versionFailure is an error that a server returned instead of any output.
 type versionFailure struct {
@@ -49,17 +50,27 @@ func (d *round) compareFailure(r result, e resend.Ending) {
 	if e != resend.Refused && e != resend.Errored || !d.isCounted() {
 		return
 	}
-	d.countRequest()
 	f, servers := d.failureOf(r), d.serversOf(r.lease)
 	isDraining := slices.ContainsFunc(servers, func(s *server) bool { return s.Draining })
-	if f == nil || !isEvidence(f) || isDraining || d.described.mayFetchURL {
+	if f == nil || !isEvidence(f) || isDraining || d.description().mayFetchURL {
 		return
 	}
-	hasFailedOnNew := slices.ContainsFunc(d.failures, func(f versionFailure) bool { return f.version == balancing.NewVersion })
-	if hasFailedOnNew && d.version == balancing.OldVersion {
-		d.countOnce(engine.FailedAtBothVersions, contradiction.Sample{FailedOnBoth: 1})
+	if isServerError(f.Status) {
+		d.noteServerError(r.lease)
 	}
 	d.failures = append(slices.Clip(d.failures), versionFailure{d.version, f.Status, servers, d.pickedAt})
+}
+
+func (d *round) noteServerError(l *lease) {
+	if l.Version == balancing.NewVersion {
+		l.cluster.picker.NoteErrorOfNewServer(l.Record, time.Now())
+	}
+	hasFailedOnNew := slices.ContainsFunc(d.failures, func(f versionFailure) bool { return f.version == balancing.NewVersion })
+	if hasFailedOnNew && d.version == balancing.OldVersion && d.isFirst(engine.FailedAtBothVersions) {
+		sample := d.countRequest(balancing.NewVersion)
+		sample.Old, sample.FailedOnBoth = d.countRequest(balancing.OldVersion).Old, 1
+		d.cluster.observe(&contradiction.Observation{Request: d.description().Request, Sample: sample})
+	}
 }
 
 func isEvidence(f *inference.Failure) bool {
@@ -80,85 +91,86 @@ func (d *round) serversOf(l *lease) []*server {
 
 // compareAnswer notes that the client gets the current server's response.
 func (d *round) compareAnswer(r result) {
-	if !d.isCounted() {
+	if !d.isCounted() || r.response.StatusCode/100 != 2 {
 		return
 	}
-	d.countRequest()
 	l := r.lease
-	switch {
-	case r.response.StatusCode/100 != 2:
-	case !l.answer.IsStream() || l.answer.HasOutput():
+	d.description() // The body may be gone by the time of the first output.
+	if !l.answer.IsStream() || l.answer.HasOutput() {
 		d.countSuccess(l)
-	default: // A stream can still fail after its status.
-		kept, ofPair := *d, l.output
-		l.output = func() {
-			if ofPair != nil {
-				ofPair()
-			}
-			kept.countSuccess(l)
+		return
+	}
+	// A stream can still fail after its status.
+	kept, ofPair := *d, l.output
+	l.output = func() {
+		if ofPair != nil {
+			ofPair()
 		}
+		kept.countSuccess(l)
 	}
 }
 
-func (d *round) countRequest() {
-	if d.described == nil {
-		d.described = d.describe()
+// isFirst reports whether no other part or attempt of the request has noted a fact.
+func (d *round) isFirst(fact engine.Fact) bool { return d.request.Call.Note(fact) }
+
+// countRequest returns a Sample with one request on a version, or an empty Sample if the request has already been counted there.
+func (d *round) countRequest(version balancing.Version) (sample contradiction.Sample) {
+	switch {
+	case version == balancing.NewVersion && d.isFirst(engine.MetNewVersion):
+		sample.New.Requests = 1
+	case version == balancing.OldVersion && d.isFirst(engine.MetOldVersion):
+		sample.Old.Requests = 1
 	}
-	if d.version == balancing.NewVersion {
-		d.countOnce(engine.MetNewVersion, contradiction.Sample{New: contradiction.Counts{Requests: 1}})
-	} else {
-		d.countOnce(engine.MetOldVersion, contradiction.Sample{Old: contradiction.Counts{Requests: 1}})
-	}
+	return sample
 }
 
-// countOnce adds a sample, unless another part or attempt of the same request has already added it.
-func (d *round) countOnce(fact engine.Fact, sample contradiction.Sample) {
-	isFirst := d.request.Call.Note(fact)
-	if isFirst {
-		d.cluster.observe(&contradiction.Observation{Request: d.described.Request, Sample: sample})
-	}
-}
-
-// countSuccess credits the new servers that have served the request, and turns its earlier failures into contradictions.
+// countSuccess credits the servers that have served the request, and turns its earlier failures into contradictions.
 func (d *round) countSuccess(l *lease) {
-	for _, s := range d.serversOf(l) {
-		if s.Version == balancing.NewVersion {
-			d.cluster.observe(d.onServer(s, contradiction.Counts{Requests: 1}))
-		}
-	}
+	d.cluster.observe(&contradiction.Observation{
+		Request: d.description().Request, Sample: d.countRequest(d.version),
+		Servers: d.newServers(d.serversOf(l)), OnServers: contradiction.Counts{Requests: 1},
+	})
 	for _, f := range d.failures {
-		fact := engine.FailedAtOldVersion
-		o := &contradiction.Observation{Request: d.described.Request, Sample: contradiction.Sample{Old: contradiction.Counts{Contradictions: 1}}}
-		if f.version == balancing.NewVersion {
-			if d.version != balancing.OldVersion {
-				continue
-			}
-			fact, o = engine.FailedAtNewVersion, d.contradictionOfNew(f)
-		}
-		isFirst := d.request.Call.Note(fact)
-		if isFirst {
+		switch {
+		case f.version == balancing.OldVersion && d.isFirst(engine.FailedAtOldVersion):
+			o := &contradiction.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
+			o.Old.Contradictions = 1
 			go d.cluster.observeUnlessCrashed(f, o)
+		case f.version == balancing.NewVersion && d.version == balancing.OldVersion && d.isFirst(engine.FailedAtNewVersion):
+			go d.cluster.observeUnlessCrashed(f, d.contradictionOfNew(f))
 		}
 	}
 }
 
 func (d *round) contradictionOfNew(f versionFailure) *contradiction.Observation {
-	o := &contradiction.Observation{Request: d.described.Request}
-	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against one server.
-	if i := slices.IndexFunc(f.servers, func(s *server) bool { return s.Version == balancing.NewVersion }); i >= 0 && isServerError(f.status) {
-		o = d.onServer(f.servers[i], contradiction.Counts{Requests: 1, Contradictions: 1})
-	}
+	o := &contradiction.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
 	o.New.Contradictions = 1
 	o.Status, o.ClientName, o.RequestID = f.status, asInAccessLog(o.Client), d.message.Header.Get(idHeader)
+	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against single servers.
+	if isServerError(f.status) {
+		o.Servers, o.OnServers = d.newServers(f.servers), contradiction.Counts{Requests: 1, Contradictions: 1}
+	}
 	return o
 }
 
-func (d *round) onServer(s *server, counts contradiction.Counts) *contradiction.Observation {
-	role := balancing.Decode
-	if p := d.cluster.prefill; p != nil && slices.ContainsFunc(p.servers, func(other server) bool { return other.Record == s.Record }) {
-		role = balancing.Prefill
+func (d *round) newServers(servers []*server) (ids []contradiction.ServerID) {
+	for _, s := range servers {
+		if s.Version != balancing.NewVersion {
+			continue
+		}
+		role, id := d.cluster, contradiction.ServerID{Address: s.Address}
+		if p := d.cluster.prefill; p != nil && slices.ContainsFunc(p.servers, func(other server) bool { return other.Record == s.Record }) {
+			role, id.Role = p, balancing.Prefill
+		}
+		// A replica with data-parallel ranks can have several ports. Its lowest address stands for all of them.
+		for i := 0; s.port.Replica != "" && i < len(role.servers); i++ {
+			if other := &role.servers[i]; other.port.Replica == s.port.Replica {
+				id.Address = min(id.Address, other.Address)
+			}
+		}
+		ids = append(ids, id)
 	}
-	return &contradiction.Observation{Request: d.described.Request, Server: s.Address, Role: role, OnServer: counts}
+	return ids
 }
 
 // asInAccessLog leaves out the policy of a client. The client is an address, or has the form NAMESPACE/POLICY:NAME.
@@ -181,6 +193,13 @@ func (c *Cluster) observeUnlessCrashed(f versionFailure, o *contradiction.Observ
 func (c *Cluster) observe(o *contradiction.Observation) {
 	o.Comparison = c.settings.Balancing.Versions.Comparison
 	c.load.Tally.Add(o, time.Now())
+}
+
+func (d *round) description() *description {
+	if d.described == nil {
+		d.described = d.describe()
+	}
+	return d.described
 }
 
 func (d *round) describe() *description {

@@ -1,10 +1,12 @@
 package upstream
 
 import (
+	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
@@ -36,7 +38,7 @@ func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harm
 func (d *round) leaseByVersion(first uint64) (*lease, error) {
 	restore := d.skipUnwantedVersions()
 	defer restore()
-	l, err := d.leaseNext(d.sender, first)
+	l, err := d.leaseSampleOrNext(first)
 	d.version, d.prefill = balancing.OldVersion, nil
 	if l == nil || d.versions() == nil {
 		return l, err
@@ -46,6 +48,40 @@ func (d *round) leaseByVersion(first uint64) (*lease, error) {
 		d.version, d.prefill = max(d.version, l.prefill.Version), l.prefill.server
 	}
 	return l, err
+}
+
+// leaseSampleOrNext sends some first attempts to a new server that the balancer avoids because of its errors. The comparison would
+// otherwise get too few results before the rollout moves on. This costs the client little, because an old server gets the retry.
+func (d *round) leaseSampleOrNext(first uint64) (*lease, error) {
+	if d.count > 0 || !d.isCounted() || d.standing() != (quarantine.Standing{}) || len(d.request.Preferred) > 0 {
+		return d.leaseNext(d.sender, first)
+	}
+	for role := d.cluster; role != nil; role = role.prefill {
+		sample := role.picker.DrawAvoidedNewServer(time.Now())
+		if sample == nil || !d.hasOldServer() {
+			continue
+		}
+		restore := d.skip(d.cluster.allBut(sample), d.cluster.prefill.allBut(sample))
+		l, err := d.leaseNext(d.sender, 0)
+		restore()
+		if err == nil {
+			return l, nil
+		}
+	}
+	return d.leaseNext(d.sender, first)
+}
+
+// allBut returns the Cluster's other servers, or nil if the server is not one of them. The Cluster can be nil.
+func (c *Cluster) allBut(kept *picking.Record) (others []*picking.Record) {
+	if c == nil || !slices.ContainsFunc(c.servers, func(s server) bool { return s.Record == kept }) {
+		return nil
+	}
+	for i := range c.servers {
+		if c.servers[i].Record != kept {
+			others = append(others, c.servers[i].Record)
+		}
+	}
+	return others
 }
 
 // skipUnwantedVersions leaves only the old servers, if the request wants an old server and can get one.
