@@ -188,6 +188,11 @@ func TestPromptsThatCanDifferGoToDecodeAlone(t *testing.T) {
 		{"pd", "messages", withPart(`{"type":"tool_use","input":{"url":"https://example.com","uuid":"a"}}`)},
 		{"d", "responses", `{"input":[{"content":[{"image_url":"https://example.com/now.png"}]}]}`},
 		{"d", "responses", `{"input":"a","tools":[{"type":"function"},{"type":"function","type":"mcp"}]}`},
+		{"d", "responses", `{"input":[{"type":"additional_tools","tools":[{"type":"mcp"}]},{"role":"user","content":"a"}]}`},
+		{"d", "responses", `{"input":[{"type":"tool_search_output","tools":[{"type":"code_interpreter"}]}]}`},
+		{"pd", "responses", `{"input":[{"type":"additional_tools","tools":[{"type":"namespace","tools":[{"type":"function"}]}]}]}`},
+		{"pd", "responses", `{"input":"a","tools":[{"type":"custom"},{"type":"web_search","external_web_access":false}]}`},
+		{"pd", "chat/completions", pairedChatWith(`"tools":[{"type":"mcp"}],"conversation":"c"`)},
 		{"pd", "responses", `{"input":"a","tools":[{"type":"function","parameters":{"properties":{"image_url":{"type":"string"}}}}]}`},
 	} {
 		b.post(http.StatusOK, c.path, c.body)

@@ -28,7 +28,7 @@ const (
 // the proxy cannot parse.
 //
 // Servers differ in how they treat duplicate keys and keys in another case, so every occurrence counts. This scans the body
-// again, so do not call it for every request.
+// again, so call it only when a decision depends on the result.
 func EffectsOf(p *payload.Request) Effects {
 	if p == nil || p.Form {
 		return RunsTools

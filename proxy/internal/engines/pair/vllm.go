@@ -48,12 +48,7 @@ func promptsCanDiffer(o *inference.Operation, p *payload.Request) bool {
 	// A template can use the time and random numbers.
 	hasTemplate := p.Has(payload.ChatTemplate) || payload.Inner(gjson.ParseBytes(p.Raw(payload.ChatTemplateKwargs)), "chat_template").Exists()
 	// Only decode has the earlier responses. After a call of one of its own tools, it uses the hand-over again for a longer prompt.
-	continues := o.Stores && (p.Text(payload.PreviousResponseID) != "" || slices.ContainsFunc(gjson.ParseBytes(p.Raw(payload.Tools)).Array(), runsOnServer))
-	return truncates || hasTemplate || continues || p.LinksMedia
-}
-
-func runsOnServer(tool gjson.Result) bool {
-	return slices.Contains([]string{"mcp", "code_interpreter", "container", "web_search_preview"}, payload.Inner(tool, "type").Str)
+	return truncates || hasTemplate || p.LinksMedia || o.Stores && inference.EffectsOf(p) != inference.NoEffects
 }
 
 // forcesTool reports whether the answer must be the call of a tool. Prefill would take its one token for that, and fail with the
