@@ -99,6 +99,8 @@ type census struct {
 	held, demand [planes][priorities]int
 	// neglected has for each data plane a waiting request for which a healthy engine has room, or nil.
 	neglected [planes]*request
+	// fitsBesideEvenPeer says that such a request would also have room if the other data plane's work were spread evenly.
+	fitsBesideEvenPeer [planes]bool
 }
 
 func (c *census) placedBy(plane int) (sequences int) {
@@ -139,32 +141,11 @@ func (d *deployment) takeCensus(now time.Duration) {
 			c.held[r.plane][r.Priority] += d.slotsToBegin(r) - 1
 		}
 	}
-	free, freeOutsideReserve := d.freeSlots(d.withoutSilentEngines(healthy, now))
-	// A data plane may not know yet that an engine is frozen, so the work there also uses up the slots outside the reserve.
-	if left := d.leftOutsideReserve(d.engines); reserveAtFrozenEngine.Applies(left < freeOutsideReserve) {
-		freeOutsideReserve = left
-	}
-	for _, r := range c.waiting {
-		usable := freeOutsideReserve
-		if r.mayUseReserve() {
-			usable = free
-		}
-		if usable >= needed && !keptForUnevenPeer.Applies(usable-needed < d.keptForPeer(1-r.plane, now)) {
-			c.neglected[r.plane] = r
-		}
+	// A trial must not enter the history either, or it would count against the first moment after it.
+	if !slotsOfListOnTrial.Applies(d.mayHaveListOnTrial(now)) {
+		d.noteNeglected(&c, needed)
 	}
 	d.history = append(d.history, c)
-}
-
-// keptForPeer returns the most free slots of an engine that a data plane attributes to its peer. As docs/queue.md states, it assumes
-// that the peer's requests are spread evenly over the engines that it has not ejected.
-func (d *deployment) keptForPeer(peer int, now time.Duration) (slots int) {
-	engines := max(1, len(d.withoutSilentEngines(d.engines, now)))
-	evenShare := (d.load(through(peer)) + engines - 1) / engines
-	for _, e := range d.healthyEngines(now) {
-		slots = max(slots, evenShare-e.load(through(peer)))
-	}
-	return slots
 }
 
 // runsAPart reports whether a list of prompts is being served.
@@ -179,16 +160,6 @@ func (d *deployment) slotsToBegin(r *request) int {
 		return r.sequences()
 	}
 	return min(max(r.choices(), d.Slots/4), d.Slots)
-}
-
-// freeSlots returns the most that one of the engines has, for requests that may use the reserve and for the others.
-func (d *deployment) freeSlots(engines []*engine) (free, outsideReserve int) {
-	for _, e := range engines {
-		left, low := d.Slots-e.load(anyRequest), e.load(isBelowReserve)
-		free = max(free, left)
-		outsideReserve = max(outsideReserve, min(left, d.unreserved(1)-low))
-	}
-	return free, min(outsideReserve, d.leftOutsideReserve(engines))
 }
 
 // leftOutsideReserve returns how many more slots the priorities below the reserve may use on all these engines together.

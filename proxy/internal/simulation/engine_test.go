@@ -57,6 +57,10 @@ type job struct {
 	isSpread bool
 	// arrived is when the engine has got the job of a client.
 	arrived time.Duration
+	// lastOutput is when the engine last generated a token for it.
+	lastOutput time.Duration
+	// mayHaveMoved says that it arrived just as its data plane ejected another engine, where it may have had its slot.
+	mayHaveMoved bool
 }
 
 // sequence is one answer to one prompt.
@@ -171,6 +175,7 @@ func (e *engine) endPass(now time.Duration) {
 			e.generatedTokens++
 			s.generated++
 			s.unsent++
+			j.lastOutput = now
 			if s.generated == 1 || s.isFinished() || s.unsent >= e.StreamInterval {
 				j.output <- tokens{sequence: j.first + i, count: s.unsent, cached: s.cached, last: s.isFinished()}
 				s.unsent = 0

@@ -167,6 +167,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 	r.delivered += len(prompts)
 	for _, j := range jobs {
 		j.arrived, j.isSpread = w.now, len(ranks) > 1
+		j.mayHaveMoved = d.hasJustEjected(r.plane, j.engine, w.now)
 	}
 	r.jobs = append(r.jobs, jobs...)
 	r.noteEngine(jobs[0].engine, w.now)

@@ -21,7 +21,7 @@ var promises = []struct {
 }{
 	{"no slot is lost", withQueue(outsideTrials(noSlotIsLost))},
 	{"no slot is given twice", withQueue(noSlotIsGivenTwice)},
-	{"no healthy engine idles while a request waits", withQueue(outsideTrials(noEngineIdles))},
+	{"no healthy engine idles while a request waits", withQueue(noEngineIdles)},
 	{"no lower priority gets a slot that a higher one waits for", withQueue(outsideTrials(noLowerPriorityOvertakes))},
 	{"no request fails without a cause of its own", noRequestFailsWithoutCause},
 }
@@ -51,7 +51,9 @@ func noSlotIsLost(m moment) error {
 		if !ok {
 			return fmt.Errorf("plane %d has no metric %s", plane, usedSlotsMetric)
 		}
-		if load := m.load(through(plane)); used > load {
+		load := m.load(through(plane))
+		isExcused := heldBySlowReader.Applies(used > load && used <= load+m.unreadSequences(plane, m.now, m.engines...))
+		if used > load && !isExcused {
 			return fmt.Errorf("plane %d counts %d used slots, but the engines have %d of its sequences", plane, used, load)
 		}
 	}
@@ -63,7 +65,7 @@ func noSlotIsGivenTwice(m moment) error {
 	for _, j := range m.arrivals {
 		r := j.request
 		held := m.slotsHeld(through(r.plane), j.engine)
-		if held > max(m.Slots, m.StatedSlots) && !movedByEjection.Applies(m.hasJustEjected(r.plane, j.engine, m.now)) {
+		if held > max(m.Slots, m.StatedSlots) && !movedByEjection.Applies(j.mayHaveMoved) {
 			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
 		}
 		healthy := m.withoutSilentEngines(m.healthyEngines(m.now), m.now) // The probe of an ejected engine has a slot of its own.
@@ -109,7 +111,9 @@ func noEngineIdles(m moment) error {
 		standsStill := func(c *census) bool {
 			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane) && !dueToOtherPlane.Applies(c.isOutranked(plane))
 		}
-		if m.throughout(allowed, standsStill) {
+		isTooLong := m.throughout(allowed, standsStill)
+		isExcused := keptForUnevenPeer.Applies(isTooLong && m.timeBesideEvenPeer(plane, standsStill) < allowed)
+		if isTooLong && !isExcused {
 			return fmt.Errorf("for %v, a healthy engine has had room for waiting requests such as %v", allowed, r)
 		}
 	}

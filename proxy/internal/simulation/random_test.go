@@ -23,6 +23,17 @@ func TestRandomScenarios(t *testing.T) {
 	}
 }
 
+// TestScenariosThatHaveFailed has scenarios beyond the usual seeds in which a check was once wrong.
+func TestScenariosThatHaveFailed(t *testing.T) {
+	for name, seed := range map[string]uint64{
+		"the trial of a list ends as its client gives up":   1000889,
+		"an ejection moves a request to a full engine":      1000916,
+		"a slow reader's response ends just after a freeze": 1000982,
+	} {
+		t.Run(name, func(t *testing.T) { run(t, randomScenario(rand.New(rand.NewPCG(seed, 1))), seed) })
+	}
+}
+
 func randomScenario(r *rand.Rand) *scenario {
 	m := randomModel(r)
 	// At the end, a flood must find all slots again, whatever has happened before.

@@ -1,0 +1,146 @@
+package simulation
+
+import (
+	"slices"
+	"time"
+)
+
+// readAheadTime is the longest that package readahead takes to notice a slow client. It checks every 100 ms, and must see the
+// client blocked twice.
+const readAheadTime = 200 * time.Millisecond
+
+// noteNeglected notes in a census the waiting requests for which a healthy engine has the needed slots.
+func (d *deployment) noteNeglected(c *census, needed int) {
+	now := c.time
+	engines := d.withoutSilentEngines(d.healthyEngines(now), now)
+	// A data plane may not know yet that an engine is frozen, so the work there also uses up the slots outside the reserve.
+	outsideReserve := d.leftOutsideReserve(engines)
+	outsideReserveOnAll := d.leftOutsideReserve(d.engines)
+	for _, r := range c.waiting {
+		free := d.freeSlots(engines, r, anyRequest)
+		if mostOf(free) < needed || isBelowReserve(r) && outsideReserve < needed {
+			continue
+		}
+		isExcused := isBelowReserve(r) && reserveAtFrozenEngine.Applies(outsideReserveOnAll < needed) ||
+			keptForSlowReader.Applies(d.lacksRoomWithUnread(engines, r, needed, now)) ||
+			keptForMovedRequest.Applies(d.lacksRoomAfterMoves(engines, r, needed))
+		if !isExcused {
+			c.neglected[r.plane] = r
+			c.fitsBesideEvenPeer[r.plane] = c.fitsBesideEvenPeer[r.plane] || mostOf(d.freeBesideEvenPeer(engines, r, now)) >= needed
+		}
+	}
+}
+
+// timeBesideEvenPeer returns for how much of the current idle period an engine would also have had room with the other data plane's
+// work spread evenly. Uneven load thus excuses only the moments that it explains, and does not restart the period.
+func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*census) bool) (total time.Duration) {
+	for i := len(d.history) - 2; i >= 0 && isIdle(&d.history[i]); i-- {
+		if c := &d.history[i]; c.fitsBesideEvenPeer[plane] {
+			total += d.history[i+1].time - c.time
+		}
+	}
+	return total
+}
+
+// room is the number of free slots of an engine, and the number that a request's priority may still use there.
+type room struct{ free, allowed int }
+
+func mostOf(rooms []room) (slots int) {
+	for _, r := range rooms {
+		slots = max(slots, min(r.free, r.allowed))
+	}
+	return slots
+}
+
+// freeSlots returns the room that the selected requests leave to a waiting request on each engine.
+func (d *deployment) freeSlots(engines []*engine, r *request, selected func(*request) bool) (rooms []room) {
+	for _, e := range engines {
+		left := room{free: d.Slots - e.load(selected), allowed: d.Slots}
+		if isBelowReserve(r) {
+			left.allowed = d.unreserved(1) - e.load(belowReserveAnd(selected))
+		}
+		rooms = append(rooms, left)
+	}
+	return rooms
+}
+
+func belowReserveAnd(selected func(*request) bool) func(*request) bool {
+	return func(r *request) bool { return selected(r) && isBelowReserve(r) }
+}
+
+// freeBesideEvenPeer returns the room that the engines would have if the other data plane's sequences were spread evenly. A data
+// plane assumes that they are, as docs/queue.md states.
+func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.Duration) []room {
+	rooms, peer := d.freeSlots(engines, r, through(r.plane)), through(1-r.plane)
+	// A data plane reports its work on a stalled engine separately, so that work is not spread over the other engines.
+	notStalled := slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isStalledFor(1-r.plane, now) })
+	sharing := max(1, len(d.withoutSilentEngines(notStalled, now)))
+	all, low := 0, 0
+	for _, e := range notStalled {
+		all += e.load(peer)
+		if isBelowReserve(r) {
+			low += e.load(belowReserveAnd(peer))
+		}
+	}
+	// The remainder of the division can be on any engine, so it goes to those with the most room.
+	slices.SortFunc(rooms, func(a, b room) int { return min(b.free, b.allowed) - min(a.free, a.allowed) })
+	for i := range rooms {
+		rooms[i].free -= (all + sharing - 1 - i) / sharing
+		rooms[i].allowed -= (low + sharing - 1 - i) / sharing
+	}
+	return rooms
+}
+
+// isStalledFor reports whether a data plane must have noticed that its work on a frozen engine is stuck. It notices when no slot has
+// become free there for four times the usual duration of a request. A client that gives up frees a slot too.
+func (e *engine) isStalledFor(plane int, now time.Duration) bool {
+	stallTime := 2 * time.Second
+	for _, c := range e.Clients {
+		stallTime = max(stallTime, 4*time.Duration(c.Tokens+c.ExtraTokens)*step)
+	}
+	isStuck := func(j *job) bool { return j.request != nil && j.request.plane == plane && j.arrived <= now-stallTime }
+	return e.isFrozen(now) && e.isFrozen(now-stallTime) && !e.hadImpatientClient && slices.ContainsFunc(e.jobs, isStuck)
+}
+
+// lacksRoomAfterMoves reports whether all free slots offset requests that an ejection has moved to a full engine. As docs/queue.md
+// states, a data plane leaves one slot empty for each of them. Otherwise a failing server would move the whole queue to the others.
+func (d *deployment) lacksRoomAfterMoves(engines []*engine, r *request, needed int) bool {
+	free, excess := 0, 0
+	for _, e := range engines {
+		left, moved := d.Slots-e.load(anyRequest), 0
+		for _, j := range e.jobs {
+			if j.mayHaveMoved && j.request.plane == r.plane {
+				moved += len(j.sequences)
+			}
+		}
+		free, excess = free+max(0, left), excess+min(max(0, -left), moved)
+	}
+	return free-excess < needed
+}
+
+// lacksRoomWithUnread reports whether a request fits only into slots that its data plane does not yet know to be free.
+func (d *deployment) lacksRoomWithUnread(engines []*engine, r *request, needed int, now time.Duration) bool {
+	rooms := d.freeSlots(engines, r, anyRequest)
+	for i, e := range engines {
+		unread := d.unreadSequences(r.plane, now, e)
+		rooms[i].free -= unread
+		rooms[i].allowed -= unread
+	}
+	return mostOf(rooms) < needed
+}
+
+// unreadSequences returns the sequences of slow readers that have just finished on the engines. A data plane frees their slots
+// when it reads the end of the response, which a slow reader can delay by readAheadTime.
+func (d *deployment) unreadSequences(plane int, now time.Duration, engines ...*engine) (sequences int) {
+	for _, r := range d.requests {
+		if r.plane != plane || !r.ReadsSlowly {
+			continue
+		}
+		for _, j := range r.jobs {
+			if j.isFinished() && now-j.lastOutput <= readAheadTime && slices.Contains(engines, j.engine) {
+				sequences += len(j.sequences)
+			}
+		}
+	}
+	return sequences
+}
