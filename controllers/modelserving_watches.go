@@ -37,7 +37,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// newMoveGate logs a failed read of the cluster. The gate caches the failure, so the log has one entry for all models.
+// newMoveGate returns a gate that logs failed capacity checks. The gate caches a failure, so it is logged once for all models.
 func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
 	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
 		view, err := inventory.ReadSummary(ctx, mgr.GetAPIReader())

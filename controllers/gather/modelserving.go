@@ -33,7 +33,7 @@ type ModelServings struct {
 	Cache client.Reader
 	// Live reads from the API server. It is used for a Node that is not in the cache, and to find capacity for a move.
 	Live client.Reader
-	// Moves confirms the capacity for moves. Default: each Snapshot that needs capacity reads the cluster from Live.
+	// Moves confirms that the cluster has capacity for a move. If it is nil, each Snapshot that needs to know reads the cluster from Live.
 	Moves *moveroom.Gate
 	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
 	// served, their index is registered.

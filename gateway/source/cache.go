@@ -90,7 +90,7 @@ func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatu
 	return &workloadv1alpha1.TurnStatus{Start: &workloadv1alpha1.StartStatus{FreesRoom: true}}
 }
 
-// only returns some entries of a map, or nil if it has none of them.
+// only returns the entries of a map that have the given keys, or nil if there are none.
 func only(all map[string]string, keys ...string) (kept map[string]string) {
 	for _, key := range keys {
 		if value, exists := all[key]; exists {

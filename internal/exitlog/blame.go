@@ -24,7 +24,7 @@ var (
 	}, "|"))
 )
 
-// IsUnrelatedToNode reports whether an error clearly has another cause than the node on which it occurred. It is false for an
+// IsUnrelatedToNode reports whether an error was clearly not caused by the node on which it occurred. It is false for an
 // unknown error.
 func IsUnrelatedToNode(text string) bool {
 	// The Hub's client reports a missing directory as an invalid repository, and that directory can be on the node.

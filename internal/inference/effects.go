@@ -27,7 +27,7 @@ const (
 // EffectsOf returns the Effects of a Responses request. It assumes the worst if p is nil, because a server may accept a body that
 // the proxy cannot parse.
 //
-// Servers differ in how they treat duplicate keys and keys in another case, so every occurrence counts. This scans the body
+// Servers differ in how they treat duplicate keys and keys with different capitalization, so every occurrence counts. This scans the body
 // again, so call it only when a decision depends on the result.
 func EffectsOf(p *payload.Request) Effects {
 	if p == nil || p.Form {
@@ -111,7 +111,7 @@ func allElements(array gjson.Result, condition func(gjson.Result) bool) bool {
 	return array.IsArray()
 }
 
-// allMembers reports whether an object has a member, and every occurrence of that member meets a condition.
+// allMembers reports whether an object has the named member, and every occurrence of that member meets a condition.
 func allMembers(object gjson.Result, name string, condition func(gjson.Result) bool) (found bool) {
 	for key, value := range object.ForEach {
 		if isKey(key, name) && !condition(value) {

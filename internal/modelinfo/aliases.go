@@ -9,7 +9,7 @@ import (
 )
 
 // RoutedAliases returns the names that a model's HTTPRoute treats as aliases. A name that has moved to gatewayRef.models remains
-// an alias until a new Pod serves it. The route can be nil, or belong to something else that has the same name.
+// an alias until a new Pod serves it. It returns nil if the route is nil or the model does not own it.
 func RoutedAliases(route *gatewayv1.HTTPRoute, model types.UID) reach.Aliases {
 	if route == nil {
 		return nil

@@ -35,14 +35,14 @@ func HasFailedEnough(r *workloadv1alpha1.FailedStartsStatus) bool {
 	return slices.ContainsFunc(r.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= MaxFailedStarts })
 }
 
-// NeedsCapacity reports whether a replica lacks only capacity on another node in order to move.
+// NeedsCapacity reports whether a replica would move if another node had capacity for it.
 func NeedsCapacity(r *workloadv1alpha1.FailedStartsStatus) bool {
 	return MayMoveSoon(r) && HasFailedEnough(r) && r.State != workloadv1alpha1.ReasonMoving
 }
 
-// SuspectedNodes returns the nodes on which a replica has failed repeatedly, the likeliest cause first. That is a node of
-// status.avoidedNodes, because a replica has failed there before, or else the node that failed first. A single failure does not
-// count, because a worker often fails once when it starts before its entry.
+// SuspectedNodes returns the nodes on which a replica has failed repeatedly, starting with the most likely cause. That is a
+// node in status.avoidedNodes, because a replica has failed there before, or else the node that failed first. A single failure does
+// not count, because a worker Pod often fails once if it starts before its entry Pod.
 func SuspectedNodes(failures []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus) []string {
 	var repeated, known []string
 	for _, n := range failures {

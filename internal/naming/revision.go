@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AlternativeRevision returns the n-th name to try when an object of another owner has the name of a ControllerRevision.
+// AlternativeRevision returns the n-th name to try when a ControllerRevision's name is taken by another owner's object.
 func AlternativeRevision(name string, n int) string {
 	return name + "-" + strconv.Itoa(n)
 }

@@ -98,7 +98,7 @@ func (x *explanation) rejectedReplacement() []string {
 	return []string{"a quota rejects the replacement replica, so no pending Pod requests a node from a node autoscaler: " + c.Message}
 }
 
-// adviceForCapacity does not suggest deleting the Pod, because a waiting Pod could then take its GPUs.
+// adviceForCapacity does not suggest deleting the Pod, because a pending Pod could then take its GPUs.
 func (x *explanation) adviceForCapacity() string {
 	advice := "free up GPUs on another node, or add a node"
 	if len(x.plan.Status.StandIns) == 0 {
@@ -174,7 +174,7 @@ func errorOf(failure start.EngineFailure) string {
 
 func describeError(text string) string { return "the last startup on this node failed with " + text }
 
-// adviceFor returns some advice about a node, unless the error shows that the node is not the cause.
+// adviceFor returns aboutNode, unless the error shows that the node is not the cause.
 func adviceFor(errorText, aboutNode string) string {
 	if exitlog.IsUnrelatedToNode(errorText) {
 		return "the error points to the model's configuration or to a service that it depends on, not to the node; fix that error if it persists"

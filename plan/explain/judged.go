@@ -36,7 +36,7 @@ func (x *explanation) heldRollout() []Finding {
 	}}
 }
 
-// onlyNewPod points out that the evidence cannot tell the revision from the node if the revision has only one Pod.
+// onlyNewPod points out that the evidence cannot distinguish a bad revision from a faulty node if there is only one new Pod.
 func (x *explanation) onlyNewPod() []string {
 	st := &x.plan.Status
 	isNew := servers.PodsOf(slices.DeleteFunc(slices.Clone(st.JudgedRevisions), func(e judged.Entry) bool { return e.Revision != st.UpdateRevision })...)

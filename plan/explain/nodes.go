@@ -47,7 +47,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 	return findings
 }
 
-// standbyPods returns the names of the Pods among all that are on standby in the same unit as some Pod of a node.
+// standbyPods returns the names of the standby Pods that belong to the same unit as one of the Pods in onNode.
 func (x *explanation) standbyPods(onNode, all []*corev1.Pod) (podNames []string) {
 	for _, pod := range sorted(all) {
 		sharesUnit := func(other *corev1.Pod) bool {

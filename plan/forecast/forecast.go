@@ -210,7 +210,7 @@ func (s *simulation) plan() (recorded, done bool) {
 	return recorded, false
 }
 
-// addsRole reports whether a model that serves is about to get the first replicas of a role.
+// addsRole reports whether a serving model is about to scale one of its roles up from zero.
 func addsRole(ms *workloadv1alpha1.ModelServing) bool {
 	return ms.Status.ServingReplicas > 0 && slices.ContainsFunc(ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
 		isEmpty := func(r workloadv1alpha1.RoleStatus) bool { return r.Name == role.Name && r.Replicas == 0 }

@@ -98,7 +98,7 @@ func (d *diagnoser) diagnose(groups []Group) *problem {
 	return nil
 }
 
-// replacesFailingReplica reports whether a stand-in waits to take over from a replica that fails to start.
+// replacesFailingReplica reports whether a replacement waits to take over from a replica that fails to start.
 func (d *diagnoser) replacesFailingReplica() bool {
 	return slices.ContainsFunc(d.Base.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return isForFailedStarts(&d.Base, s) })
 }

@@ -7,13 +7,13 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// When the replicas change during a rollout, the Deployment controller resizes all ReplicaSets in proportion, until they have
+// When the replica count changes during a rollout, the Deployment controller resizes all ReplicaSets in proportion, until they have
 // replicas + maxSurge Pods in total. It ignores which Pods are Ready. If a Deployment with 2 old Pods that serve and 2 new Pods
 // that crash goes from 3 replicas to 2, it loses an old Pod even with maxUnavailable: 0.
 //
 // Gangway avoids this step with two writes:
-//  1. It changes the replicas, and raises maxSurge so that replicas + maxSurge is the current total. The controller then accepts
-//     the new replicas without resizing any ReplicaSet. The same write pauses the Deployment, because the rollout would
+//  1. It changes the replica count, and raises maxSurge so that replicas + maxSurge is the current total. The controller then accepts
+//     the new count without resizing any ReplicaSet. The same write pauses the Deployment, because the rollout would
 //     otherwise use the higher maxSurge to create Pods.
 //  2. Once the controller has observed that, Gangway restores maxSurge and resumes the Deployment. The rolling update then removes
 //     the surplus. It starts with the old Pods that are not Ready, and it respects maxUnavailable.

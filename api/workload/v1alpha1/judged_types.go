@@ -48,14 +48,15 @@ type JudgedRevision struct {
 
 // Suspects lists the new Pods that Gangway has blamed for failed requests instead of their revision.
 type Suspects struct {
-	// Pods lists the suspects that still exist. They hold the rollout, and receive a request only if no other Pod can serve it.
+	// Pods lists the suspects that still exist. They receive a request only if no other Pod can serve it.
+	// Gangway holds a ModelServing's rollout until they are deleted.
 	// Since: Gangway 0.8.0.
 	// +optional
 	// +listType=atomic
 	Pods []SuspectPod `json:"pods,omitempty"`
 
-	// DeletedPods lists up to eight earlier suspects. If the replacement for one of them fails on other nodes, Gangway marks the
-	// revision as failing.
+	// DeletedPods lists up to eight suspects that have been deleted. If the replacement for one of them fails requests on other
+	// nodes, Gangway marks the revision as failing.
 	// Since: Gangway 0.8.0.
 	// +optional
 	// +listType=atomic

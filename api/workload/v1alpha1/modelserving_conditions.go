@@ -88,7 +88,8 @@ const (
 	// ReasonNewRevisionFails: new Pods have failed requests that old Pods then answered. It is also the reason of
 	// ConditionRolloutStalled, and a VLLMService has it too.
 	ReasonNewRevisionFails = "NewRevisionFails"
-	// ReasonNewPodFails takes the place of ReasonNewRevisionFails if one new Pod fails requests while other new Pods serve them.
+	// ReasonNewPodFails is used instead of ReasonNewRevisionFails if one new Pod fails requests that other new Pods serve.
+	// Since: Gangway 0.8.0.
 	ReasonNewPodFails = "NewPodFails"
 	// ReasonUpToDate: no ServingGroup is waiting for the update revision.
 	ReasonUpToDate = "UpToDate"

@@ -195,7 +195,7 @@ func limitReplicas(all autoscalers.Set, kind string, target client.Object, repli
 }
 
 // isInForce reports whether an autoscaler controls its target. It does not if an earlier one scales the same model or an overlapping
-// role. The stored autoscalers come first in the Set, so a new one yields to them, although it has no status yet that says so.
+// role. The stored autoscalers come first in the Set, so a new one yields to them even before its status reports that.
 func isInForce(all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) bool {
 	first := slices.IndexFunc(all.Items, func(other gangwayv1alpha1.ModelAutoscaler) bool {
 		return all.SubjectOf(&other).Overlaps(all.SubjectOf(a)) && !givesWay(&other)

@@ -95,7 +95,8 @@ func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 	return vllm.Compute(s, now)
 }
 
-// afterPause returns the Deployment after one more pass. Gangway pauses a Deployment for one pass to scale it during a rollout.
+// afterPause returns the Deployment after one more reconcile. To scale a Deployment during a rollout, Gangway pauses it for
+// one reconcile.
 func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *appsv1.Deployment {
 	s.Deployment = paused
 	for _, sequence := range planAfterSurvey(s, now).Sequences {

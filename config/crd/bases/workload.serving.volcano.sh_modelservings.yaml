@@ -10171,10 +10171,10 @@ spec:
                         of a kind that other new Pods served. Since: Gangway 0.8.0.'
                       properties:
                         deletedPods:
-                          description: 'DeletedPods lists up to eight earlier suspects.
-                            If the replacement for one of them fails on other nodes,
-                            Gangway marks the revision as failing. Since: Gangway
-                            0.8.0.'
+                          description: 'DeletedPods lists up to eight suspects that
+                            have been deleted. If the replacement for one of them
+                            fails requests on other nodes, Gangway marks the revision
+                            as failing. Since: Gangway 0.8.0.'
                           items:
                             description: SuspectPod identifies a Pod that failed requests.
                             properties:
@@ -10253,8 +10253,9 @@ spec:
                           x-kubernetes-list-type: atomic
                         pods:
                           description: 'Pods lists the suspects that still exist.
-                            They hold the rollout, and receive a request only if no
-                            other Pod can serve it. Since: Gangway 0.8.0.'
+                            They receive a request only if no other Pod can serve
+                            it. Gangway holds a ModelServing''s rollout until they
+                            are deleted. Since: Gangway 0.8.0.'
                           items:
                             description: SuspectPod identifies a Pod that failed requests.
                             properties:

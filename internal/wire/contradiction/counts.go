@@ -65,7 +65,7 @@ func (s Sample) hasFailedOnBothVersions() bool {
 	return s.FailedOnBoth > 0 || s.New.Contradictions > 0 && s.Old.Contradictions > 0
 }
 
-// repeats returns the contradictions after the first on each version.
+// repeats returns each version's contradictions, excluding its first one.
 func (s Sample) repeats() Sample {
 	return Sample{New: Counts{Contradictions: max(0, s.New.Contradictions-1)}, Old: Counts{Contradictions: max(0, s.Old.Contradictions-1)}}
 }

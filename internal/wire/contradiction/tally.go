@@ -15,11 +15,11 @@ const (
 	Window = 10 * time.Minute
 	// periodLength is the step in which requests leave the Window.
 	periodLength = 20 * time.Second
-	// maxTracked limits the senders, and the pairs of a server and a kind, in one period. Half of it is reserved for failures.
+	// maxTracked limits how many senders, and how many (server, kind) pairs, a period tracks. Half of the entries are reserved for failures.
 	maxTracked = 1024
 )
 
-// Request describes a request as far as the verdict needs to tell requests apart.
+// Request contains the attributes by which the verdict groups requests.
 type Request struct {
 	// Client is the client's name or address.
 	Client string

@@ -13,8 +13,8 @@ import (
 //	5 in 50         4 in 200        no: chance explains it
 //	50 in 5,000     0 in 20,000     no: the rate is too low
 //
-// That comparison is fair only if both versions get the same mix of requests, and if the failures are not all one Pod's. So the
-// same test is also applied to each conversation, to each client, and to the Pod that fails most.
+// That comparison is fair only if both versions get the same mix of requests, and if the failures do not all come from one
+// Pod. So the same test is also applied to each conversation, to each client, and to the Pod that fails most.
 
 const (
 	minContradictions = 5
@@ -22,12 +22,12 @@ const (
 	minRate = 1.0 / 40
 	// maxChance is so small because the evidence is judged again after each contradiction.
 	maxChance = 0.001
-	// maxChanceOfRepeats lets five failures in a row of a single pinned conversation hold a rollout.
+	// maxChanceOfRepeats lets five consecutive failures in a single pinned conversation hold a rollout.
 	maxChanceOfRepeats = 0.005
 	// maxChanceOfServer is lenient because a mistake costs little: the rollout is held either way, and the comparison continues
 	// on the other new Pods.
 	maxChanceOfServer = 0.05
-	// minNoise is the number of failures on old Pods from which a client's requests count as unreliable.
+	// minNoise is the number of failures on old Pods at which a client's requests count as unreliable.
 	minNoise = 3
 )
 
@@ -40,7 +40,7 @@ func (e *Evidence) IsEnough() bool {
 	return showsFailure(all, e.Senders) || showsFailure(withoutUnreliableClients(all, e.Senders))
 }
 
-// showsFailure judges the total of some requests, of which the senders are parts.
+// showsFailure reports whether total shows that the new version is worse. The senders' requests are included in total.
 //
 // Affinity keeps a conversation on one Pod, so its repeated failures may show only where it happened to land. They therefore
 // weigh only as much as the conversation's own comparison between the versions. A conversation that has failed on both versions
@@ -63,8 +63,8 @@ func showsFailure(total Sample, senders []Sender) bool {
 	return isFrequent && chance(counted.New, counted.Old) <= maxChance && isNotDueToAffinity
 }
 
-// conversations returns the conversations that have failed repeatedly. A client that hardly ever reaches an old Pod first counts as
-// one conversation, because something, such as a shared prompt prefix, keeps all of its requests on the new version.
+// conversations returns the conversations that have failed repeatedly. A client whose first attempts rarely reach an old Pod counts
+// as one conversation, because something, such as a shared prompt prefix, keeps all of its requests on the new version.
 func conversations(senders []Sender) []Sender {
 	isPinned := map[uint32]bool{}
 	for _, s := range senders {
@@ -91,8 +91,8 @@ func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender)
 	return total, others
 }
 
-// Suspects returns the servers that fail requests of a kind that other new servers serve. If there are any, evidence that IsEnough
-// points to their Pods and not to the version.
+// Suspects returns the servers that fail requests of a kind that other new servers serve. If there are any and IsEnough is true,
+// their Pods are blamed instead of the version.
 //
 // There is normally at most one. But if a prefill server and a decode server have shared all of their requests, either can be at
 // fault, so both are returned.

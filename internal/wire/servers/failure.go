@@ -19,7 +19,7 @@ type Failure struct {
 	Comparison string `json:"comparison"`
 	// Evidence is what the manager copies to the status of the model.
 	Evidence workloadv1alpha1.RevisionFailure `json:"evidence"`
-	// Suspects is set if the evidence points to one Pod, or to one pair of a prefill and a decode Pod, and not to the version.
+	// Suspects is set if the evidence points to one Pod, or to one prefill-decode pair, instead of the version.
 	Suspects []Suspect `json:"suspects,omitempty"`
 }
 
@@ -55,7 +55,8 @@ func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *Failure {
 	return r.Failure
 }
 
-// Verdict returns nil unless the evidence, which can be nil, is enough. podAt returns the Key of the Pod at an address, or "".
+// Verdict returns the Failure that the evidence shows, or nil if the evidence is nil or insufficient.
+// podAt returns the Key of the Pod at an address, or "".
 func Verdict(e *contradiction.Evidence, podAt func(address string) string, now time.Time) *Failure {
 	if !e.IsEnough() {
 		return nil

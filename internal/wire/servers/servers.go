@@ -18,7 +18,7 @@ const (
 	// AnnotationServedUntil is the time from which a Pod should get no more requests. It is being drained while it has it.
 	AnnotationServedUntil = "gangway.dev/served-until"
 	// AnnotationStandby marks an entry Pod that works, but whose node is being terminated while a replacement serves. The Gateway
-	// treats it as a draining server. The value is the one that the Pod's serving label would have.
+	// treats it as a draining server. The annotation stores the value that the Pod's serving label would have.
 	AnnotationStandby = "gangway.dev/standby"
 	// Renewal is the interval of Report.Time.
 	Renewal = 10 * time.Second

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
-// gates decide on a proposal that can wait. The first one that is closed names the wait. ../target/gates.go has the
+// gates decide on a proposal that can wait. The first closed gate determines the wait reason. ../target/gates.go contains the
 // matching rules for units without Pods.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
 	holdGate, weightsGate, queueGate, coordinationGate, pairGate, namesGate, poolGate, groupGate, proofGate,

@@ -8,9 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// namesGate keeps the only unit that serves a recently added name until it has served for minReadySeconds. Until then it does not
-// count toward the budget, so the budget would give it up and keep an older unit that lacks the name. Afterwards, the order of the
-// rollout replaces the older unit first.
+// namesGate keeps the only unit that serves a recently added name until it has served for minReadySeconds. Until then the unit does
+// not count as available, so the budget would allow deleting it while an older unit that lacks the name stays. Afterward, the
+// rollout replaces the older unit first anyway.
 func namesGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	o, own := k.outcome, p.unit()
 	if p.Reason != ReasonRollout || own.Pool == nil || !k.isInUse(p) {
@@ -32,7 +32,7 @@ func (k *gatekeeper) replicasOf(p *Proposal) []*state.Replica {
 	return p.Group.Replicas
 }
 
-// settledUnits returns the units in a proposal's pool that have served for minReadySeconds, except those behind the partition.
+// settledUnits returns the units in a proposal's pool that have served for minReadySeconds, except those that the partition protects.
 func (k *gatekeeper) settledUnits(p *Proposal) (units []*target.Unit) {
 	o := k.outcome
 	if p.Replica == nil {

@@ -86,7 +86,8 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 
 // isOnlyWayOn reports whether a replica must strand too many, because the roles would otherwise wait for each other. That
 // happens if the weights change again during a rollout: the other role has spent its budget on a new replica, or depends on this
-// role, and each replica that could become its partner is still the last one of older ones. The one with the fewest goes.
+// role, and each replica that could become its partner is still the last partner of some older replicas. The replica that strands
+// the fewest is replaced.
 func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 	o, other := k.outcome, g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {

@@ -24,7 +24,7 @@ const WaitEvicting action.WaitReason = "Evicting"
 // WaitProbeGrace keeps an outdated unit whose probes have just failed under the protection of the budget.
 const WaitProbeGrace action.WaitReason = "ProbeGrace"
 
-// WaitNames keeps an outdated unit that alone serves a name until it has served for minReadySeconds.
+// WaitNames keeps an outdated unit until it has served for minReadySeconds, if it is the only unit that serves a model name.
 const WaitNames action.WaitReason = "Names"
 
 // WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.

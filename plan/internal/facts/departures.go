@@ -22,7 +22,7 @@ type Departure struct {
 	IsLost bool
 	// IsDrain is true if the node is only cordoned, so that an uncordon would end the departure.
 	IsDrain bool
-	// FailsToStart is true if the node stays, but an engine keeps failing to start there and cannot be recreated elsewhere.
+	// FailsToStart is true if the node is not being terminated, but an engine keeps failing to start there and cannot be recreated elsewhere.
 	FailsToStart bool
 	// Cause is a sentence for the user. It is empty for a drain.
 	Cause string
@@ -55,7 +55,7 @@ func (m *Model) DepartureOf(replicas []*state.Replica, recorded string) (first D
 			}
 			first = cmp.Or(first, d)
 		}
-		// The advice for a failing node is to cordon it, which alone is no drain.
+		// Users are advised to cordon a failing node, so failed startups take precedence over a cordon that looks like a drain.
 		if first.Node == "" || first.IsDrain {
 			first = cmp.Or(m.departureAfterFailedStarts(r, recorded), first)
 		}

@@ -35,7 +35,7 @@ type Model struct {
 	View  *state.View
 	Clock *Clock
 	Stuck Stuck
-	// DepartingGroups are the names of the groups with a Pod whose node is going away, or that has to leave its node.
+	// DepartingGroups are the names of the groups with a Pod whose node is being terminated or lost, or that has to move.
 	DepartingGroups []string
 
 	Revisions *state.Revisions

@@ -19,21 +19,22 @@ func (m *Model) failedStartsOf(r *state.Replica) *workloadv1alpha1.FailedStartsS
 	return nil
 }
 
-// HasAnnouncedMove reports whether the status says that a role replica has failed often enough to move, and lacks at most capacity.
+// HasAnnouncedMove reports whether the status says that a role replica has failed often enough to move, and that nothing except
+// a lack of capacity prevents the move.
 func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
 	record := m.failedStartsOf(r)
 	return record != nil && (record.State == "" || record.State == workloadv1alpha1.ReasonNoCapacity) && modelinfo.HasFailedEnough(record)
 }
 
-// departureAfterFailedStarts asks for a stand-in if a role replica should leave its node, but has nowhere to go. The replica keeps
-// its GPUs while the stand-in's pending Pods make a node autoscaler add a node.
+// departureAfterFailedStarts requests a replacement if a role replica should move, but no other node can take it. The replica keeps
+// its GPUs while the replacement's pending Pods make a node autoscaler add a node.
 func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) Departure {
 	record := m.failedStartsOf(r)
 	if record == nil || r.Available || !modelinfo.HasFailedEnough(record) || !modelinfo.LeavesFailingNodes(&m.Spec) || m.isPinned(r) {
 		return Departure{}
 	}
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
-	// The state also changes while the stand-in starts, or while another replica moves. Neither ends an existing stand-in.
+	// The state also changes while the replacement starts, or while another replica moves. An existing replacement stays in both cases.
 	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
 	if !hasStandIn && record.State != workloadv1alpha1.ReasonNoCapacity && record.State != workloadv1alpha1.ReasonNoOtherNode {
 		return Departure{}
@@ -48,7 +49,7 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) De
 	return Departure{}
 }
 
-// isPinned reports whether a template of a role replica sets nodeName, so that a stand-in would get the same node.
+// isPinned reports whether one of a role replica's Pod templates sets nodeName, so that a replacement would get the same node.
 func (m *Model) isPinned(r *state.Replica) bool {
 	revision := m.Revisions.Get(r.Revision)
 	if revision == nil {

@@ -29,7 +29,7 @@ type Judge struct {
 	HoldRolloutOn string
 	// Report is nil behind another Gateway than Gangway's own.
 	Report *servers.Report
-	// Replica returns the Pods of the replica whose entry Pod has a name, starting with that Pod. It returns nil if the entry Pod
+	// Replica returns the Pods of the replica whose entry Pod has the given name, starting with that Pod. It returns nil if the entry Pod
 	// does not exist.
 	Replica func(name string) []*corev1.Pod
 	Now     time.Time

@@ -53,7 +53,7 @@ func DescribeNodes(s *Suspect) string {
 	return "nodes " + words.Join(s.Nodes)
 }
 
-// noteDeletions moves the suspects that have gone to DeletedPods. all can be nil.
+// noteDeletions moves the suspects that no longer run to DeletedPods. all can be nil.
 func (j Judge) noteDeletions(all *workloadv1alpha1.Suspects) {
 	if all == nil {
 		return
@@ -69,7 +69,7 @@ func (j Judge) noteDeletions(all *workloadv1alpha1.Suspects) {
 	all.Pods, all.DeletedPods = running, all.DeletedPods[max(0, len(all.DeletedPods)-maxDeletedSuspects):]
 }
 
-// runningReplica returns the Pods of the replica whose entry Pod has a servers.Key, or nil if that Pod is gone, is terminating,
+// runningReplica returns the Pods of the replica whose entry Pod has the given servers.Key, or nil if that Pod is gone, is terminating,
 // or has been evicted by its kubelet.
 func (j Judge) runningReplica(key string) []*corev1.Pod {
 	name, _, _ := strings.Cut(key, "/")
@@ -80,8 +80,8 @@ func (j Judge) runningReplica(key string) []*corev1.Pod {
 	return pods
 }
 
-// record adds the Gateway's verdict to an entry that has no failure yet. The revision is to blame if the verdict names no Pod, or only
-// Pods that replace suspects from other nodes.
+// record adds the Gateway's verdict to an entry that has no failure yet. The revision is to blame if the verdict names no Pod, or if
+// each named Pod replaces a suspect that ran on other nodes.
 func (j Judge) record(e *Entry, verdict *servers.Failure) {
 	var suspects []Suspect
 	blamesRevision := true
@@ -123,7 +123,7 @@ func (j Judge) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bo
 	})
 }
 
-// replaces normally goes by the name. Where names are not reused, as in a Deployment, any Pod that was created later counts.
+// replaces normally compares names. Where names are not reused, as in a Deployment, any Pod that was created later counts.
 func (j Judge) replaces(pod *corev1.Pod, earlier *Suspect) bool {
 	namesakes := j.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID

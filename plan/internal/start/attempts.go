@@ -27,9 +27,9 @@ type attempt struct {
 // lagTime is how much older than the record a Pod must be to belong to an earlier start. The record can be written late.
 const lagTime = time.Minute
 
-// countedPods leaves out the Pods that are from before an edit, or were already failing before this start. A broken canary must not
+// countedPods leaves out the Pods that predate an edit, or were already failing before this startup. A broken canary must not
 // fail a model whose good replica loads again after one crash. These Pods do count if no other Pod can start, as after an edit that
-// a partition holds back, or whose surge has no room. The model would otherwise seem to load until its deadline.
+// a partition holds back, or whose surge does not fit. The model would otherwise seem to load until its deadline.
 func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) []*state.Pod {
 	others := slices.DeleteFunc(slices.Clone(o.Pods), func(p *state.Pod) bool {
 		if o.MixesTemplates {

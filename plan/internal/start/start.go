@@ -34,7 +34,7 @@ type Observed struct {
 	TemplateHash string
 	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
 	Pods []*state.Pod
-	// MixesTemplates says that Pods can also have the Pods from before an edit. Only their age then tells them apart.
+	// MixesTemplates is true if Pods can include Pods that predate an edit. Only their age distinguishes them from the new Pods.
 	MixesTemplates bool
 	// HasAllPods says that Pods has each wanted Pod, or that a quota refuses the missing ones.
 	HasAllPods bool
@@ -63,7 +63,7 @@ type Verdict struct {
 func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Verdict {
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
 	if o.MixesTemplates && (last == nil || last.TemplateHash != o.TemplateHash) {
-		o.Pods = nil // No Pod has a template that this plan is the first to see.
+		o.Pods = nil // This plan is the first to see the template, so all existing Pods predate it.
 	}
 	record := continueRecord(last, o, now)
 	isRefused := o.LacksRoom && !o.IsPlaced

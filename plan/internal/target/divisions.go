@@ -66,8 +66,8 @@ func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.Name
 	return d
 }
 
-// minReplicas returns the count that keeps one replica of each kind. It exceeds wanted only if a name has no replica. Renaming a
-// single replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
+// minReplicas returns the count that keeps one replica for each set of served names. It exceeds wanted only if a name has no replica.
+// Renaming a single replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
 func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *workloadv1alpha1.NameSplitStatus) int32 {
 	lacksReplica := len(split.Update) > 0 && d.Update == 0 || len(split.Earlier) > 0 && d.Earlier == 0 && d.Update > 0
 	// During a pause, a scale-down keeps one replica of each kind regardless of the partition.

@@ -175,7 +175,7 @@ func (r *Replica) fallback(m *Model) *state.Revision {
 	return cmp.Or(e.stable, m.Trial.byRole[r.Role], e.loaded)
 }
 
-// RecordedLastServed returns the lastServedRevision that the status has for a role or, for "", the groups. After a change of the
+// RecordedLastServed returns the lastServedRevision that the status records for a role or, for "", the groups. After a change of the
 // rollout type, a role starts with the groups' value.
 func RecordedLastServed(f *facts.Model, role string) *state.Revision {
 	return f.RevisionNamed(cmp.Or(roleStatus(f, role).LastServedRevision, f.Status.LastServedRevision))

@@ -16,7 +16,7 @@ import (
 
 // coldStart describes how a pool's units are divided between two revisions if all of them start at once.
 type coldStart struct {
-	// A pause or the partition gives current to kept units. The others get newest.
+	// The units that a pause or the partition excludes from the rollout get current. The others get newest.
 	current, newest *state.Revision
 	kept, others    int
 	// trial is how many units can get an unproven revision.

@@ -23,9 +23,9 @@ var gates = []func(*Model, iter.Seq[member]){
 	// that count units.
 	weightsGate,
 	// A role that this role depends on has no updated replica yet. This precedes the trial, so that a replica which has to wait
-	// does not take a place in it.
+	// does not count toward the trial's limit.
 	dependencyGate,
-	// The revision is unproven, and as many units as the rollout can risk already have it.
+	// The revision is unproven, and the number of units that have it has reached the trial's limit.
 	trialGate,
 	// A prefill or decode replica would have no partner with the same weights. This is last because it needs the final revisions
 	// of the possible partners.
@@ -57,8 +57,8 @@ func protectedRevision(m *Model, u *Unit) *state.Revision {
 	return nil
 }
 
-// weightsGate chooses a revision that has its weights, and prefers one that is known to work. If no revision has its weights, the
-// units keep their targets, and get neither a gang nor Pods.
+// weightsGate chooses a revision whose weights are downloaded, and prefers one that is known to work. If there is no such revision,
+// the units keep their targets, and get neither a gang nor Pods.
 func weightsGate(m *Model, members iter.Seq[member]) {
 	if m.Interim == nil {
 		return
@@ -76,8 +76,8 @@ func weightsGate(m *Model, members iter.Seq[member]) {
 	}
 }
 
-// dependencyGate applies the dependencies in roleCoordination. A surge replica gets no Pods instead of an old template, because it
-// exists only to run the new one.
+// dependencyGate applies the dependencies in roleCoordination. A surge replica exists only to run the new template, so it waits
+// without Pods instead of falling back to an old template.
 func dependencyGate(m *Model, members iter.Seq[member]) {
 	if m.Coordination == nil {
 		return
@@ -100,7 +100,7 @@ func dependencyGate(m *Model, members iter.Seq[member]) {
 	}
 }
 
-// trialGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go has the limits and the order of the claims.
+// trialGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go defines the limits and which units go first.
 func trialGate(m *Model, members iter.Seq[member]) {
 	if m.Trial.Fallback == nil {
 		return
@@ -118,8 +118,8 @@ func trialGate(m *Model, members iter.Seq[member]) {
 	}
 }
 
-// pairGate gives a prefill or decode replica a revision with which it has a partner, and leaves no other replica without one.
-// pairs.go defines when that is the case.
+// pairGate gives a prefill or decode replica a revision with which it has a partner, and which does not leave another replica without
+// a partner. pairs.go defines both conditions.
 func pairGate(m *Model, _ iter.Seq[member]) {
 	for _, g := range m.Groups {
 		g.Split = findSplit(m, g)

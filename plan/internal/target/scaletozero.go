@@ -30,7 +30,7 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 	// A download can fail for days. The model can scale to zero in the meantime, because it scales up again with its existing revision.
 	c := route.Asleep(m.View.Route, observed, m.Held || rollingOut && !m.AwaitsWeights())
 	scalesToZeroNow := isScaledToZero(c) && !meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionAsleep)
-	// The control plane must learn of an obstacle in advance. Otherwise it would swap out other models together with this one for nothing.
+	// The control plane must learn of an obstacle in advance. Otherwise it would needlessly swap out other models along with this one.
 	mayBeSwappedOut := c.Reason == workloadv1alpha1.ReasonAwake && modelinfo.TakesTurns(m.View.Route.ScaleToZero)
 	if !scalesToZeroNow && !mayBeSwappedOut {
 		return c

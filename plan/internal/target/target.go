@@ -8,6 +8,9 @@
 // unit is due if the rollout has to replace it. The rollout type determines whether groups or role replicas become due
 // (strategy.go), so later stages do not need to know the type.
 //
+// The update revision is unproven until a unit has served with it for minReadySeconds. That period is its trial, during which only a
+// limited number of units get it (trial.go). The others use a fallback, which is an older revision that is known to work (fallback.go).
+//
 // # The algorithm
 //
 // Decide takes four steps for the pool of groups (groups.go). A group's revision determines its roles, so the groups come first.
@@ -39,7 +42,7 @@ import (
 // Decide returns the state that a model should have.
 func Decide(f *facts.Model, strategy Strategy) *Model {
 	m := decide(f, strategy, keptOrdinalPartitions(f, strategy))
-	// Only the first plan after an upgrade can find any; see upgrade.go.
+	// Only the first plan after an upgrade from Gangway 0.2 or earlier can find new ordinal partitions; see upgrade.go.
 	if found := findOrdinalPartitions(m); len(found) > 0 {
 		return decide(f, strategy, append(m.OrdinalPartitions, found...))
 	}

@@ -72,7 +72,7 @@ type member interface {
 	addServerState(*Model, *size.Unit)
 	// fallback returns a working revision to use instead of the update revision, or nil.
 	fallback(*Model) *state.Revision
-	// claim returns how strong the unit's claim to an unproven revision is.
+	// claim returns the unit's priority for getting an unproven revision.
 	claim(*Model) claimKind
 }
 

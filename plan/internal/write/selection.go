@@ -27,8 +27,8 @@ import (
 type Selection struct {
 	// serving get requests, and have this value of names.LabelServing.
 	serving map[*state.Pod]string
-	// replaced get no new requests, because their node is being terminated and a stand-in serves. standby has the entry Pods of
-	// those that still work, with the value of names.LabelServing that they would otherwise have.
+	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby maps the entry Pods of
+	// those that still work to the value of names.LabelServing that they would otherwise have.
 	replaced []*state.Replica
 	standby  map[*state.Pod]string
 	// counted stand for their groups; nil while replica 0 of each group does.
@@ -62,7 +62,7 @@ func isSelected(p *state.Pod) bool {
 	return hasLabel(p, names.LabelServing) || p.Labels[names.LabelServing] == prefilldecode.Serving
 }
 
-// getsRequests reports whether a Pod has the label or is on standby, and was ever in use for that.
+// getsRequests reports whether a Pod has the serving label or is on standby, and has been Ready at some point.
 func getsRequests(p *state.Pod) bool { return (isSelected(p) || isStandby(p)) && p.HasBeenReady() }
 
 // servesAlone reports whether a Pod of a revision can answer requests as soon as it is Ready. It then has the label even
@@ -89,7 +89,7 @@ func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	s := Selection{counted: countedPods(o, earlier), port: o.View.Route.Backend.Port}
 	if o.Spec.GatewayRef == nil {
-		// These Pods have no label, but a user's route can refer to the model.
+		// These Pods do not get the serving label, but a user's route can use the model as its backend.
 		if s.replaced = s.findReplaced(o); len(s.replaced) > 0 {
 			s.setAside(o.RequestTargets(), names.EntryValue)
 		}

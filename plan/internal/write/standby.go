@@ -13,17 +13,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A replica on a terminating node is not deleted, because the taint can be withdrawn. If nothing evicts it, its responses are cut
-// when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving label, as in
-// any drain, and gets servers.AnnotationStandby. Every plan decides this again, so the replica gets requests as soon as the taint
-// is removed or the replacement fails.
+// A replica on a terminating node is not deleted, because the taint can be withdrawn. If nothing evicts it, its responses are
+// interrupted when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving
+// label, as in any drain, and gets servers.AnnotationStandby. Every plan decides this again, so the replica receives requests again
+// as soon as the taint is removed or the replacement fails.
 
 func isStandby(p *state.Pod) bool { return p.Annotations[servers.AnnotationStandby] != "" }
 
-// replacement has the role replicas of a unit, and those of the stand-in that waits to take over from it.
+// replacement pairs a unit's role replicas with those of the replacement replica (standIn) that waits to take over from it.
 type replacement struct{ original, standIn []*state.Replica }
 
-// waitingReplacements returns a replacement for each ServingGroup and role replica whose stand-in has Pods.
+// waitingReplacements returns an entry for each ServingGroup and role replica whose replacement has Pods.
 func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 	replaces := func(standIn, u *target.Unit) bool {
 		return !u.Extra && u.Pool == standIn.Pool && u.Position == standIn.Position
@@ -48,9 +48,9 @@ func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 	return all
 }
 
-// findReplaced returns the role replicas that get no new requests, because a stand-in serves in their place. A whole ServingGroup
-// stops if possible, since a recovery can delete all of it with the node. Beside a smaller stand-in, only the role replicas that
-// depend on the node stop.
+// findReplaced returns the role replicas that go on standby, because a replacement serves in their place. If possible, that is a whole
+// ServingGroup, since a recovery can delete the entire group when the node is lost. If the replacement has fewer working role
+// replicas, only those that depend on the node go on standby.
 func (s *Selection) findReplaced(o *arbiter.Outcome) (replaced []*state.Replica) {
 	if len(o.DepartingGroups) == 0 {
 		return nil
@@ -72,8 +72,8 @@ func (s *Selection) findReplaced(o *arbiter.Outcome) (replaced []*state.Replica)
 	return replaced
 }
 
-// targetsAfter returns the request targets once a stand-in serves in place of the original role replicas. isCovered is false if
-// that would leave the model with fewer servers than it has without the stand-in.
+// targetsAfter returns the request targets once a replacement serves in place of the original role replicas. isCovered is false if
+// that would leave the model with fewer servers than it has without the replacement.
 func (s *Selection) targetsAfter(o *arbiter.Outcome, pair replacement, replaced []*state.Replica) (targets []*state.Replica, isCovered bool) {
 	without := func(others []*state.Replica) state.Gone {
 		return func(r *state.Replica) bool {
@@ -97,7 +97,7 @@ func (s *Selection) targetsAfter(o *arbiter.Outcome, pair replacement, replaced 
 	return targets, len(targets) >= len(o.View.RequestTargets(before))
 }
 
-// canReplace reports whether a role replica of a stand-in works, and is better placed than the original. It must already have the
+// canReplace reports whether a replacement's role replica works and is not on a terminating node itself. It must already have the
 // serving label, because the labels of different groups are written in parallel.
 func (s *Selection) canReplace(o *arbiter.Outcome, r *state.Replica) bool {
 	if !r.Available || o.IsOnTerminatingNode(r) || o.IsHung(r) || o.FailsRequests(r) || !s.Reaches(r.Group) {
@@ -107,7 +107,7 @@ func (s *Selection) canReplace(o *arbiter.Outcome, r *state.Replica) bool {
 	return !needsLabel || isSelected(r.Entry())
 }
 
-// setAside puts the replaced ones among some role replicas on standby, and returns the others. value is their serving label.
+// setAside puts the targets that have been replaced on standby, and returns the others. value is the value of their serving label.
 func (s *Selection) setAside(targets []*state.Replica, value string) []*state.Replica {
 	return slices.DeleteFunc(targets, func(r *state.Replica) bool {
 		if !slices.Contains(s.replaced, r) {

@@ -115,8 +115,8 @@ func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.Standing) []q
 	return []quarantine.Failure{f}
 }
 
-// HasCrashedSince reports whether the server's engine is down now, or has been seen down since a time. It asks the server, which
-// can take a second.
+// HasCrashedSince reports whether the server's engine is down now, or has been seen down since the given time. It probes the server,
+// which can take a second.
 func (s *Server) HasCrashedSince(since time.Time) bool {
 	found := s.port.askHealth()
 	s.group.mu.Lock()

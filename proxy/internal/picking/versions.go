@@ -53,7 +53,7 @@ func (p *Picker) NoteErrorOfNewServer(r *Record, now time.Time) {
 }
 
 // DrawAvoidedNewServer draws a random server. It returns that server if it is new, has capacity, and is ejected or penalized for
-// such errors, and nil otherwise. So such a server gets about its fair share of the requests for which this is called.
+// recent server errors, and nil otherwise. An avoided server is therefore drawn about as often as with random load balancing.
 func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()

@@ -31,14 +31,15 @@ type versionFailure struct {
 	pickedAt time.Time
 }
 
-// description is what the evidence needs from a request's body.
+// description contains the attributes of a request that the version comparison uses.
 type description struct {
 	contradiction.Request
 	// mayFetchURL says that the client could steer the outcome with a URL that fails only the first time.
 	mayFetchURL bool
 }
 
-// isCounted reports whether the current server's result is evidence. A name that only some servers know allows no comparison.
+// isCounted reports whether the current server's result is evidence. Versions cannot be compared for a model name that
+// only some servers serve.
 func (d *round) isCounted() bool {
 	return d.isComparable() && d.versions().Comparison != "" && d.version != balancing.FailedVersion &&
 		d.cluster.names.Servers(d.request.Name) == nil
@@ -173,7 +174,7 @@ func (d *round) newServers(servers []*server) (ids []contradiction.ServerID) {
 	return ids
 }
 
-// asInAccessLog leaves out the policy of a client. The client is an address, or has the form NAMESPACE/POLICY:NAME.
+// asInAccessLog returns a client's name without its policy. The client is an address, or has the form NAMESPACE/POLICY:NAME.
 func asInAccessLog(client string) string {
 	if policy, name, _ := strings.Cut(client, ":"); strings.Contains(policy, "/") {
 		return name
@@ -181,8 +182,8 @@ func asInAccessLog(client string) string {
 	return client
 }
 
-// observeUnlessCrashed checks the servers first. An engine that crashes can fail all of its open requests with a plain 500, and a
-// decode engine returns 500 for each request whose KV cache was lost with its prefill engine.
+// observeUnlessCrashed counts a failure unless one of its servers has crashed. An engine that crashes can fail all of its open
+// requests with a plain 500, and a decode engine returns 500 for each request whose KV cache was lost with its prefill engine.
 func (c *Cluster) observeUnlessCrashed(f versionFailure, o *contradiction.Observation) {
 	hasCrashed := slices.ContainsFunc(f.servers, func(s *server) bool { return s.Health.HasCrashedSince(f.pickedAt) })
 	if !hasCrashed {
@@ -218,7 +219,7 @@ func (d *round) describe() *description {
 	return described
 }
 
-// kindOf lists the features for which a version typically breaks. Sizes are grouped by factors of 16, starting at 4 KiB.
+// kindOf classifies a request by the features that a bad version typically breaks. Sizes are grouped by factors of 16, starting at 4 KiB.
 func kindOf(operation string, p *payload.Request) string {
 	return fmt.Sprint(operation, p.Bool(payload.Stream), p.Has(payload.Tools), len(p.Media) > 0, (bits.Len(uint(len(p.Data)>>12))+3)/4)
 }

@@ -58,7 +58,7 @@ func prefillDecode(c *cluster.Cluster, model cluster.Ref, r ranks) *balancing.Pr
 	return result
 }
 
-// isLastResort reports whether a Pod that works can stop at any moment.
+// isLastResort reports whether a Pod is terminating or on standby. Such a Pod might still work, but can stop at any moment.
 func isLastResort(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || models.IsStandby(pod) }
 
 type rolePods struct{ prefill, decode []*corev1.Pod }

@@ -26,7 +26,7 @@ type standing struct {
 	lostWorkers *balancing.LostWorkers
 	// ending has the addresses of the servers that are about to stop.
 	ending []string
-	// standby has the servers that no Service selects because they are on standby. They remain as draining servers, so that their
+	// standby lists the servers that no Service selects because they are on standby. They remain as draining servers, so that their
 	// stored responses can be reached, and so that they serve if the replacement fails while the manager is down.
 	standby []ir.Endpoint
 }
@@ -149,7 +149,7 @@ func (s *Servers) withStanding(of standing) *Servers {
 	return s
 }
 
-// withStandby returns Servers that have some further servers, all of which are draining. It does not change s.
+// withStandby returns s with the standby servers added as draining servers. It does not modify s.
 func (s *Servers) withStandby(standby []ir.Endpoint) *Servers {
 	if len(standby) == 0 {
 		return s

@@ -39,7 +39,7 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
-		// The holder's nodes stay, so it must not give up GPUs that the replacement lacks.
+		// The holder's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
 		return departure, false
 	case t.isBetter(replacement, holder, hasLeft || departure.IsLost || departure.FailsToStart):
 		return facts.Departure{}, true
@@ -53,7 +53,8 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 	}
 }
 
-// compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node stays.
+// compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node
+// is no longer disrupted.
 func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.Departure, takesOver bool) {
 	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:

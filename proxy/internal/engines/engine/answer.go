@@ -145,7 +145,7 @@ func (a *Answer) Follow(r *http.Response, err error, hold bool) (*http.Response,
 // HasOutput reports whether an event has had output of the engine. The Answer can be nil.
 func (a *Answer) HasOutput() bool { return a != nil && a.output }
 
-// HasOpened reports whether the stream has had an event other than a keep-alive. The Answer can be nil.
+// HasOpened reports whether the server has sent a stream event other than a keep-alive. The Answer can be nil.
 func (a *Answer) HasOpened() bool { return a != nil && a.opened }
 
 // IsStream reports whether the server has responded with a stream of events. The Answer can be nil.

@@ -36,7 +36,7 @@ type Call struct {
 	Failure *inference.Failure
 	// Begun says that an event of the last Answer can be read without waiting.
 	Begun bool
-	// MayHaveActed says that a server failed the request after it may have caused side effects, so no fallback may get it.
+	// MayHaveActed says that a server failed the request after it may have caused side effects, so it must not go to a fallback.
 	MayHaveActed bool
 	// Whole is the Call of the list of which this one is a part, or nil.
 	Whole       *Call

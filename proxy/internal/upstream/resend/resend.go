@@ -112,7 +112,7 @@ func (r *Rules) SetEffects(effects inference.Effects) {
 	r.needsEffects, r.effects, r.Harmless = false, effects, effects == inference.NoEffects
 }
 
-// MayHaveActed reports whether a server may have caused the request's side effects before an Ending.
+// MayHaveActed reports whether a server may have caused the request's side effects before the attempt ended with e.
 func (r *Rules) MayHaveActed(e Ending) bool {
 	switch e {
 	case Dead, MaybeDead, TimedOut, Errored, Broken:
@@ -188,7 +188,7 @@ func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool 
 
 // AfterHeaders reports whether ToAnotherServer still applies to a stream whose client has the headers, but no event yet.
 //
-// The calls of a pair end with the headers.
+// A request to a prefill-decode pair cannot be retried after the headers.
 func (r *Rules) AfterHeaders(isPaired bool, content *body.Body) bool {
 	return (r.Harmless || r.needsEffects) && !isPaired && content != nil && content.Repeatable()
 }
