@@ -10,6 +10,7 @@ var (
 
 	nameOfFailedPods   = exceptions.New("02 names: all Pods that served the name have failed")
 	nameScaledAway     = exceptions.New("02 names: the user has scaled the name's last Pod away")
+	nameOfEndingSurge  = exceptions.New("02 names: only a surge Pod has the name, and the partition covers all replicas")
 	nameWakes          = exceptions.New("02 names: the model has scaled to zero, and has not served the name since")
 	nameInDowntime     = exceptions.New("02 names: maxUnavailable lets a rollout stop the name's last Pod")
 	nameOfHeldPods     = exceptions.New("02 names: only Pods of a held version serve the name")
@@ -17,6 +18,7 @@ var (
 	nameTakenByPeer    = exceptions.New("02 names: another model takes the name")
 	adapterTakenByPeer = exceptions.New("02 names: another model takes the adapter behind an alias")
 	oldNameEnds        = exceptions.New("02 names: a rollout ends a name that the user has dropped")
+	rolloutAwaitsNode  = exceptions.New("02 names: a rollout that waits for a lost node ends a dropped name later")
 	nameGivenUp        = exceptions.New("02 names: at rest, a scale-down, pause or partition leaves no replica for the name")
 	sharedAliasLost    = exceptions.New("02 names: another model takes the adapter behind a shared alias")
 

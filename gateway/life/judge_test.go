@@ -142,12 +142,16 @@ func (w *world) checkAtRest() {
 		clear(w.struck)
 		w.checkNoDrainIsLeft()
 	}
-	w.isRolling = false
+	w.isRolling = rolloutAwaitsNode.Applies(w.isRolling && w.hasOutdatedPods() && slices.ContainsFunc(w.pods(), w.isOnSilentNode))
 	clear(w.dropped)
 	clear(w.deleted)
 	clear(w.wereLeaving)
 	w.checkNames()
 }
+
+// isOnSilentNode reports whether a Pod waits for Kubernetes to give up on its node. That takes minutes in which no object changes,
+// so the model appears to be at rest although its rollout continues afterwards.
+func (w *world) isOnSilentNode(p *corev1.Pod) bool { return w.machineOf(p).isSilent() }
 
 // hasGivenUp reports whether the user has left a name without Pods, by scaling or by holding a rollout back. The model must then
 // say so, unless the name has left its route.

@@ -92,6 +92,9 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *exceptions.Exce
 		return nameWakes
 	case isReplaced && m.allowsDowntime():
 		return nameInDowntime
+	case isReplaced && m.holdsAllReplicas() && w.surplus.Has(p.UID):
+		// The partition leaves no place for this Pod. It would be scaled away if a further edit had not made it outdated.
+		return nameOfEndingSurge
 	}
 	return nil
 }
@@ -135,7 +138,7 @@ func (w *world) excuseForServer(p *corev1.Pod) *exceptions.Exception {
 // mayFailNow counts the exceptions for one name, whether it fails or not. The counts show how much of the check is switched off.
 func (w *world) mayFailNow(name string) *exceptions.Exception {
 	excuse := w.excuseForName(name)
-	for _, e := range []*exceptions.Exception{nameOfFailedPods, nameScaledAway, nameWakes, nameInDowntime} {
+	for _, e := range []*exceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameWakes, nameInDowntime} {
 		e.Applies(e == excuse)
 	}
 	return excuse
