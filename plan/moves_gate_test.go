@@ -10,6 +10,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/types"
 
 	estimate "github.com/gangway-serving/gangway/internal/capacity"
@@ -105,6 +106,20 @@ func TestModelsThatFailTogetherDoNotMoveToTheSameGPU(t *testing.T) {
 			second.expectMoves(want)
 		})
 	}
+}
+
+func TestAViewThatHasConfirmedAMoveStillShowsALackOfCapacity(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newGatedCluster(t, "1", "first", "second")
+		first, second := c.models[0], c.models[1]
+		second.pod(failingPod).Spec.Containers[0].Resources.Requests = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Ti")}
+		c.run(4*time.Second, first)
+		first.removePods(failingPod)
+		first.createPending()
+		first.Pods[0].UID = types.UID("new")
+		c.run(2*time.Second, first, second)
+		second.expectMoves("NoCapacity")
+	})
 }
 
 func TestAModelThatDoesNotMoveDoesNotBlockOthers(t *testing.T) {

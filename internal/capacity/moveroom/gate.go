@@ -31,11 +31,12 @@ type Gate struct {
 	Now  func() time.Time
 
 	mu sync.Mutex
-	// view is nil during a read, and after it has failed, expired or confirmed a move.
+	// view is nil during a read, after a failed read, and some time after it has expired.
 	view                 *capacity.View
 	readAt               time.Time
 	isReading, hasFailed bool
-	// missesPods is true if the manager has planned Pods that compete for capacity since the last read began.
+	// missesPods is true if the manager has planned Pods that compete for capacity since the last read began. The view can then
+	// still show that a replica has no capacity, so such a replica does not wait for the moves of all other models.
 	missesPods bool
 	// isOutdated is true if the last view showed capacity, but cannot confirm a move any longer. The next read then comes early.
 	isOutdated bool
@@ -151,7 +152,7 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 		}
 	case moved != nil:
 		c.begin(ms, pods, moved)
-		g.view, g.isOutdated = nil, true
+		g.isOutdated = true
 	}
 }
 
