@@ -46,7 +46,7 @@ func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 		return w.hasHadNotice(p) || w.isOnCordonedNode(p) || w.mayBeReplacedForFailedStarts(p)
 	}))
 	staying := only(pods, func(p *corev1.Pod) bool { return w.removalReason(p) != "ScaleDown" })
-	w.forgetRecoveredGroups(pods)
+	w.forgetRecoveredGroups(ms, pods)
 	w.recovering = keep(w.recovering, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.failedGroups.Has(replicaOf(p)) })
 	w.surplus = keep(w.surplus, func(p *corev1.Pod) bool { return w.isSurplus(ms, staying, p) })
 	w.displaced = keep(w.displaced, func(p *corev1.Pod) bool { return leaving.Has(replicaOf(p)) || w.isStandIn(p) })
@@ -62,13 +62,22 @@ func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 	}
 }
 
-func (w *world) forgetRecoveredGroups(pods []*corev1.Pod) {
+// forgetRecoveredGroups ends the failure of each ServingGroup that has all its Pods again, and in which all of them are Ready.
+func (w *world) forgetRecoveredGroups(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) {
 	if w.failedGroups.Len() == 0 {
 		return
 	}
 	replaced := replicasOf(only(pods, func(p *corev1.Pod) bool { return !w.struck.Has(p.UID) }))
 	down := replicasOf(only(pods, func(p *corev1.Pod) bool { return !isReady(p) }))
-	w.failedGroups = w.failedGroups.Difference(replaced.Difference(down))
+	size := 0
+	for _, role := range ms.Spec.Template.Roles {
+		size += int(*role.Replicas * (1 + role.WorkerReplicas))
+	}
+	for group := range replaced.Difference(down) {
+		if len(only(pods, func(p *corev1.Pod) bool { return replicaOf(p) == group })) >= size {
+			w.failedGroups.Delete(group)
+		}
+	}
 }
 
 func (w *world) isOnCordonedNode(p *corev1.Pod) bool {
