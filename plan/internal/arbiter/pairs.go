@@ -93,20 +93,25 @@ func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 	if other == nil || !k.strandsTooMany(g, r) {
 		return false
 	}
-	isIdle := func(x *target.Replica) bool {
-		return x.IsWhole(g.Gone) && o.IsUpdated(x.Replica) && !o.HasPartner(x.Replica, (*state.Replica).HasPods)
-	}
 	cost := len(k.strands(g, r))
 	isBetter := func(peer *target.Replica) bool {
 		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
 		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
 	}
+	return k.waitsForPartner(g, other, r.Role) && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
+}
+
+// waitsForPartner reports whether a role cannot continue its rollout until the partner role has a new replica.
+func (k *gatekeeper) waitsForPartner(g *Group, role *target.Role, partner string) bool {
+	o := k.outcome
+	isIdle := func(x *target.Replica) bool {
+		return x.IsWhole(g.Gone) && o.IsUpdated(x.Replica) && !o.HasPartner(x.Replica, (*state.Replica).HasPods)
+	}
 	addsToBudgetSoon := func(x *target.Replica) bool {
 		return !x.AwaitsDependency && !o.DoesNotFit(x) && (!x.IsWhole(g.Gone) || o.IsFresh(x.Replica))
 	}
-	onlyAwaitsDependency := waitsForRole(other, r.Role) && !slices.ContainsFunc(other.Replicas, addsToBudgetSoon)
-	otherWaits := onlyAwaitsDependency || slices.ContainsFunc(other.Replicas, isIdle)
-	return otherWaits && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
+	onlyAwaitsDependency := waitsForRole(role, partner) && !slices.ContainsFunc(role.Replicas, addsToBudgetSoon)
+	return onlyAwaitsDependency || slices.ContainsFunc(role.Replicas, isIdle)
 }
 
 // waitsForRole reports whether roleCoordination keeps a role from starting until another role has a new replica.
