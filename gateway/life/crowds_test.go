@@ -28,9 +28,15 @@ type lastMove struct {
 
 // crowdFeatures are drawn for the model whose engines fail, each for so many percent of the lives.
 var crowdFeatures = []feature{
-	{name: "never-sleeps", percent: 70}, {name: "recovers-in-place", percent: 70}, {name: "surge", percent: 60},
-	{name: "two-replicas", percent: 40}, {name: "workers", percent: 25}, {name: "pair", percent: 15}, {name: "rolls-roles", percent: 25},
-	{name: "loads-slowly", percent: 40}, {name: "stops-slowly", percent: 40},
+	{name: "never-sleeps", percent: 70},
+	{name: "recovers-in-place", percent: 70},
+	{name: "surge", percent: 60},
+	{name: "two-replicas", percent: 40},
+	{name: "workers", percent: 25},
+	{name: "pair", percent: 15},
+	{name: "rolls-roles", percent: 25},
+	{name: "loads-slowly", percent: 40},
+	{name: "stops-slowly", percent: 40},
 }
 
 func drawCrowd(random *rand.Rand) life {
@@ -46,8 +52,8 @@ func drawCrowd(random *rand.Rand) life {
 	if random.IntN(3) == 0 {
 		script = append(script, "b "+pick(random, modelServing, vllmService), "clients b=1", "wait 2m")
 	}
-	script = append(script, "foreign "+pick(random, "0", "1", "1", "2"), "wait 10s")
-	script = append(script, "a "+pick(random, "break-gpu one", "break-gpu last", "crash-everywhere one"))
+	script = append(script, "foreign "+pick(random, "0", "1", "1", "2"), "wait 10s",
+		"a "+pick(random, "break-gpu one", "break-gpu last", "crash-everywhere one"))
 	steps := []string{
 		"foreign 0", "foreign 1", "nodes " + nodes + "+1", "nodes " + nodes + "+1", "repair-gpus", "wait 0s",
 		"a edit image=v0.36.1", "a edit partition=1,flag=4096", "a scale 1", "a scale 2",
