@@ -55,9 +55,8 @@ func (res *reservation) wouldTake(p *state.Pod) bool {
 	return facts.IsUnschedulable(p) || res.freeing && !facts.HasNode(p) && !p.IsTerminating()
 }
 
-// claimsNodes reports whether, and since when, a group waits for nodes that it had. The claim ends at the progress
-// deadline, so that a revision that never fits does not leave them idle. After a failure it ends as soon as the same Pods
-// do not fit again, because the nodes are then lost.
+// claimsNodes reports whether, and since when, a group waits for nodes that it had. The claim ends at the progress deadline.
+// After a failure it ends as soon as the same Pods do not fit again, because the nodes are then lost.
 func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 	if !g.Wanted || o.StaysAvailable(g) || freesOnlyLostNodes(o, g) {
 		return since, false
@@ -66,10 +65,8 @@ func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 	if !lacks {
 		return since, false
 	}
-	r := g.Replacement
-	rolloutFreedNodes := r != nil && len(r.ScheduledReplicas) > 0
-	if rolloutFreedNodes && o.Clock.IsBefore(r.Time.Add(o.DrainLimit+o.Deadline)) {
-		return r.Time.Time, true
+	if o.ReservesNodes(g.Replacement) {
+		return g.Replacement.Time.Time, true
 	}
 	if noRoom {
 		return since, false

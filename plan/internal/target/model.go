@@ -170,6 +170,12 @@ func (g *Group) Reserved(role string) int {
 	return int(g.Record.Replacement.ScheduledReplicas[role])
 }
 
+// ReservesNodes reports whether a replacement has freed nodes that are still reserved for its group. The reservation ends at the
+// progress deadline, so that a revision that never fits does not leave the nodes idle.
+func (m *Model) ReservesNodes(r *workloadv1alpha1.ReplacementStatus) bool {
+	return r != nil && len(r.ScheduledReplicas) > 0 && m.Clock.IsBefore(r.Time.Add(m.DrainLimit+m.Deadline))
+}
+
 // HasPodsOfOtherTemplate reports whether the role replica still has Pods whose template differs from its target.
 func (r *Replica) HasPodsOfOtherTemplate() bool {
 	return r.target != nil && slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return !r.target.Matches(r.Role, p.Revision(), p.RoleHash()) })

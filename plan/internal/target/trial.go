@@ -124,7 +124,7 @@ func (g *Group) claim(*Model) claimKind {
 // A role replica has more cases than a group, because it can be optional and competes with the other replicas for its group's nodes.
 func (r *Replica) claim(m *Model) claimKind {
 	isDown, stepHasBegun := m.Trial.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
-	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes()
+	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
 	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
 	switch {
 	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):
