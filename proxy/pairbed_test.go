@@ -225,7 +225,7 @@ func roleAnswer(w http.ResponseWriter, c *roleCall, cached int, members string) 
 var pairedOperations = map[string]string{
 	"chat/completions": `{ "tools":[{"z":1.0,"a":"\u00e9"}], "messages":[{"role":"user","content":"hi"}], "max_completion_tokens":9`,
 	"completions":      `{ "tools":[{"z":1.0,"a":"\u00e9"}], "prompt":[1,2,3], "max_tokens":9, "min_tokens":5`,
-	"responses":        `{ "tools":[{"z":1.0,"a":"\u00e9"}], "input":[{"role":"user","content":"hi"},{"role":"user","content":"there"}]`,
+	"responses":        `{ "tools":[{"z":1.0,"type":"function","a":"\u00e9"}], "input":[{"role":"user","content":"hi"},{"role":"user","content":"there"}]`,
 	"messages":         `{ "tools":[{"z":1.0,"a":"\u00e9"}], "messages":[{"role":"user","content":"hi"}], "max_tokens":9`,
 }
 

@@ -406,18 +406,18 @@ func TestPollsDoNotKeepABrokenServerInUse(t *testing.T) {
 	id := newBed(t, s).responses(t, "chat").create("one", "").ID
 	s.Endpoints[0].Addresses = servers
 	s.Backends[0].Balancing = &balancing.Settings{Type: balancing.RoundRobin, Outliers: balancing.Outliers{Failures: 3, BaseEjection: time.Hour, MaxPercent: 50}}
-	c, failures := newBed(t, s).responses(t, "chat"), 0
+	c, failures := newBed(t, s).responses(t, "chat"), int32(0)
 	for range 20 {
 		broken.fails.Store(500)
-		if _, err := c.New(t.Context(), c.params("two", "")); err != nil {
-			failures++
-		}
+		before := broken.requests.Load()
+		c.create("two", "")
+		failures += broken.requests.Load() - before
 		broken.fails.Store(0)
 		if _, err := c.get(id); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if failures != 3 {
-		t.Errorf("%d requests failed, want the 3 that eject the server", failures)
+		t.Errorf("the broken server failed %d requests, want the 3 that eject it", failures)
 	}
 }
