@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -110,7 +111,11 @@ func TestQuotaForOneGangCreatesACompleteGang(t *testing.T) {
 		})
 		for i := range running {
 			deleted[running[i].UID] = true
-			remove(t, &running[i])
+			// Gangway deletes the rest of the group after the first Pod, and may already have reused the name.
+			err := k8s.Delete(t.Context(), &running[i], client.Preconditions{UID: &running[i].UID})
+			if client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+				t.Fatal(err)
+			}
 		}
 	}
 }
