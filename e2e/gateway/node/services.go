@@ -258,12 +258,16 @@ func (s *services) connect(ctx context.Context, service *corev1.Service, port co
 		}
 	}
 	errs := []error{errors.New("no endpoint accepts connections")}
-	for i := range addresses {
-		conn, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, strings.ToLower(string(port.Protocol)), addresses[(next+i)%len(addresses)])
-		if err == nil {
-			return conn, nil
+	// The short timeout skips an endpoint that has vanished. On a busy machine it can also expire for a healthy endpoint, whose
+	// connections kube-proxy would never reset.
+	for _, timeout := range []time.Duration{time.Second, 10 * time.Second} {
+		for i := range addresses {
+			conn, err := (&net.Dialer{Timeout: timeout}).DialContext(ctx, strings.ToLower(string(port.Protocol)), addresses[(next+i)%len(addresses)])
+			if err == nil {
+				return conn, nil
+			}
+			errs = append(errs, err)
 		}
-		errs = append(errs, err)
 	}
 	return nil, errors.Join(errs...)
 }
