@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -135,6 +136,49 @@ func TestAnEjectedNewServerStillProducesEvidence(t *testing.T) {
 		}
 		<-b.records
 		if b.evidence().IsEnough() {
+			return
+		}
+	}
+	t.Errorf("the evidence is %+v", b.evidence())
+}
+
+// A probe that fails on every server does not end an ejection, and the next probe can be far off.
+func TestANewServerThatStartedLateStillProducesEvidence(t *testing.T) {
+	late := refusingBackend(t)
+	b := newFleet(t, 2, func(w http.ResponseWriter, c fleetCall) {
+		if strings.Contains(c.body, "marker") {
+			answerWith(500, engineError)(w, c.Request)
+			return
+		}
+		streaming(answered)(w, c.Request)
+	}, func(s *ir.Snapshot) { s.Endpoints[0].Addresses[0] = late }, withOneOldServer)
+	ask := func(client, body string) {
+		b.ask(t, client, "", body)
+		<-b.records
+	}
+	for !b.hasEjected(t) {
+		ask("alice", streamedChat)
+	}
+
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", sortedAddresses(late)[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	var isProbed atomic.Bool
+	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost {
+			isProbed.Store(true)
+			answerWith(500, engineError)(w, r)
+		}
+	})}}
+	server.Start()
+	t.Cleanup(server.Close)
+	gangwaytesting.Eventually(t, "a request that fails everywhere takes the probe", func(context.Context) error {
+		ask("bob", markerChat)
+		return gangwaytesting.Equal(true, isProbed.Load())
+	})
+	for range 200 {
+		if ask("alice", streamedChat); b.evidence().IsEnough() {
 			return
 		}
 	}

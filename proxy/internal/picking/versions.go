@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
@@ -61,8 +60,7 @@ func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 		return nil
 	}
 	s := &p.config.Servers[p.random.IntN(len(p.config.Servers))]
-	fault := s.Health.AvoidedFor(now)
-	isAvoided := fault == health.Failing || fault == health.Healthy && s.Health.RecentFailures(now) > 0
+	isAvoided := s.Health.IsAvoidedForErrors(s.lastVersionError, now)
 	if s.Version != balancing.NewVersion || s.Draining || !isAvoided || now.Sub(s.lastVersionError) > errorMemory ||
 		!p.hasRoom(&Candidate{Server: s}, p.config.Peers.Peers(), now) {
 		return nil
