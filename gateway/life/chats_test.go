@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cespare/xxhash/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -104,7 +105,9 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	if got.restrictedTo != "" || got.versionOf[first] == balancing.FailedVersion {
 		return
 	}
-	request := contradiction.Request{Conversation: uint64(w.chats[first.UID]), Kind: strconv.FormatBool(c.hasTools)}
+	// Each chat is a separate conversation. The Pod's count alone would make chats on different Pods look like repeats.
+	conversation := xxhash.Sum64String(string(first.UID)) + uint64(w.chats[first.UID])
+	request := contradiction.Request{Conversation: conversation, Kind: strconv.FormatBool(c.hasTools)}
 	shown := contradiction.Observation{Comparison: got.versions.Comparison, Request: request, Sample: contradiction.Sample{Old: counts}}
 	if got.versionOf[first] == balancing.NewVersion {
 		shown.Old, shown.New = shown.New, shown.Old
