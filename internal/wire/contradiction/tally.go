@@ -56,6 +56,7 @@ type Tally struct {
 	// periods has the oldest first.
 	periods  []period
 	reported *Evidence
+	retests  retests
 }
 
 type period struct {
@@ -96,7 +97,7 @@ func (t *Tally) Follow(comparison string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if comparison != t.comparison {
-		t.comparison, t.periods, t.reported = comparison, nil, nil
+		t.comparison, t.periods, t.reported, t.retests = comparison, nil, nil, retests{}
 	}
 }
 
@@ -112,6 +113,7 @@ func (t *Tally) Add(o *Observation, now time.Time) {
 		t.periods = append(t.periods, period{began: now, senders: map[SenderID]Sample{}, servers: map[serverAndKind]Counts{}})
 	}
 	t.periods[len(t.periods)-1].add(o)
+	t.retests.note(o, now)
 }
 
 func (t *Tally) expire(now time.Time) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
@@ -61,11 +62,26 @@ func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 	}
 	s := &p.config.Servers[p.random.IntN(len(p.config.Servers))]
 	isAvoided := s.Health.IsAvoidedForErrors(s.lastVersionError, now)
-	if s.Version != balancing.NewVersion || s.Draining || !isAvoided || now.Sub(s.lastVersionError) > errorMemory ||
-		!p.hasRoom(&Candidate{Server: s}, p.config.Peers.Peers(), now) {
+	if !isAvoided || now.Sub(s.lastVersionError) > errorMemory || !p.canTakeSample(s, now) {
 		return nil
 	}
 	return s.Record
+}
+
+// DrawNewServer returns a random new server that has capacity and is either healthy or avoided only for its errors, or nil.
+func (p *Picker) DrawNewServer(now time.Time) *Record {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	for _, i := range p.random.Perm(len(p.config.Servers)) {
+		if s := &p.config.Servers[i]; s.Health.AvoidedFor(now) <= health.Failing && p.canTakeSample(s, now) {
+			return s.Record
+		}
+	}
+	return nil
+}
+
+func (p *Picker) canTakeSample(s *Server, now time.Time) bool {
+	return s.Version == balancing.NewVersion && !s.Draining && p.hasRoom(&Candidate{Server: s}, p.config.Peers.Peers(), now)
 }
 
 func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }

@@ -1,7 +1,10 @@
 package simulation
 
 import (
+	"cmp"
+	"maps"
 	"net/http"
+	"slices"
 	"testing"
 	"time"
 
@@ -82,6 +85,29 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 			}
 			t.Logf("rollouts by the old replicas that are left: %v", byOldReplicas)
 		})
+	}
+}
+
+// The cached prefix keeps the agent on old Pods, and refusals do not make the balancer avoid a Pod. Without retests, only a fifth
+// of the agent's requests would reach the new Pod.
+func TestAKindOfRequestThatHasFailedIsRetested(t *testing.T) {
+	for _, status := range []int{http.StatusInternalServerError, http.StatusBadRequest} {
+		w := rollOut(t, rolloutWith(func(m *model, agent *client) {
+			m.Defect, m.HoldsOnAllErrors = defect{Status: status, OnlyWithTools: true}, true
+			agent.SystemBytes, agent.AtRandom, agent.Planes = 20_000, false, bothPlanes[:1]
+		}), *firstSeed)
+		d := w.deployments[0]
+		requests := slices.DeleteFunc(slices.Collect(maps.Values(w.requests)), func(r *request) bool { return !r.UsesTools || r.sent >= d.heldSince })
+		slices.SortFunc(requests, func(a, b *request) int { return cmp.Compare(a.sent, b.sent) })
+		first := slices.IndexFunc(requests, func(r *request) bool { return r.metDefect })
+		if first < 0 {
+			t.Fatalf("status %d: the rollout was not held", status)
+		}
+		for _, r := range requests[first:min(len(requests), first+5)] {
+			if !r.metDefect {
+				t.Errorf("status %d: %v did not reach the new Pod, although %v had failed there", status, r, requests[first])
+			}
+		}
 	}
 }
 

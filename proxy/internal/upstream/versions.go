@@ -50,14 +50,15 @@ func (d *round) leaseByVersion(first uint64) (*lease, error) {
 	return l, err
 }
 
-// leaseSampleOrNext sends some first attempts to a new server that the balancer avoids because of its errors. The comparison would
-// otherwise get too few results before the rollout moves on. This costs the client little, because an old server gets the retry.
+// leaseSampleOrNext sends some first attempts to a new server: retests, and samples for a server that the balancer avoids because
+// of its errors. The comparison would otherwise get too few results before the rollout moves on. This costs the client little,
+// because an old server gets the retry.
 func (d *round) leaseSampleOrNext(first uint64) (*lease, error) {
 	if d.count > 0 || !d.isCounted() || d.standing() != (quarantine.Standing{}) || len(d.request.Preferred) > 0 {
 		return d.leaseNext(d.sender, first)
 	}
 	for role := d.cluster; role != nil; role = role.prefill {
-		sample := role.picker.DrawAvoidedNewServer(time.Now())
+		sample := d.drawSample(role.picker, time.Now())
 		if sample == nil || !d.hasOldServer() {
 			continue
 		}
@@ -69,6 +70,24 @@ func (d *round) leaseSampleOrNext(first uint64) (*lease, error) {
 		}
 	}
 	return d.leaseNext(d.sender, first)
+}
+
+// drawSample returns the new server that should get the request, or nil if the balancer should choose.
+func (d *round) drawSample(picker *picking.Picker, now time.Time) *picking.Record {
+	tally := &d.cluster.load.Tally
+	if sample := picker.DrawAvoidedNewServer(now); sample != nil || !tally.HasRetests() {
+		return sample
+	}
+	// A body that is not in memory yet also sets mayFetchURL, so that description must not be kept.
+	described := d.describe()
+	if described.mayFetchURL {
+		return nil
+	}
+	d.described = described
+	if sample := picker.DrawNewServer(now); sample != nil && tally.TakeRetest(&described.Request, now) {
+		return sample
+	}
+	return nil
 }
 
 // allBut returns the Cluster's other servers, or nil if the server is not one of them. The Cluster can be nil.
