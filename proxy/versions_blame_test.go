@@ -142,7 +142,7 @@ func TestAnEjectedNewServerStillProducesEvidence(t *testing.T) {
 	t.Errorf("the evidence is %+v", b.evidence())
 }
 
-// A probe that fails on every server does not end an ejection, and the next probe can be far off.
+// The probe of a server that refused connections can be a request that fails on every server. It must still end the ejection.
 func TestANewServerThatStartedLateStillProducesEvidence(t *testing.T) {
 	late := refusingBackend(t)
 	b := newFleet(t, 2, func(w http.ResponseWriter, c fleetCall) {

@@ -127,11 +127,17 @@ func (c *Call) Responded(r *http.Response) {
 	if refused := r.StatusCode/100 == 4; refused {
 		c.awaitsEngine = false
 	}
-	if IsServerError(r) {
-		c.doubt()
-	} else {
-		c.readmit()
+	// Headers do not show that a silent engine works.
+	if !IsServerError(r) {
+		c.readmit(Failing, Unavailable, Lost)
+		return
 	}
+	// An error shows that the server is reachable, even if the request is to blame. Other backends count the error as a failure at
+	// once, which ends or renews the ejection.
+	if c.server.group.isModel {
+		c.readmit(Unavailable, Lost)
+	}
+	c.doubt()
 }
 
 // IsServerError reports whether a response says that the server does not work. 501 is about what the request asks for.
@@ -264,14 +270,14 @@ func (s *Server) isPaused() bool {
 
 // Connected is for a call that is only a TCP connection, which the server has accepted.
 func (c *Call) Connected() {
-	c.readmit()
+	c.readmit(Failing, Unavailable, Lost)
 	c.Succeeded()
 }
 
 // OpenedSocket is for a call that sends datagrams. A server need not answer them, so it is taken to work until it refuses them.
 func (c *Call) OpenedSocket() {
 	if c.isProbe {
-		c.readmit()
+		c.readmit(Failing, Unavailable, Lost)
 	}
 }
 

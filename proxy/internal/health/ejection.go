@@ -151,16 +151,16 @@ func (g *Group) beginProbe(s *Server, now time.Time) {
 	}
 }
 
-// readmit is for a call that has got the headers of an answer. A call from before the ejection does not show that the server
-// has recovered, and headers do not show that a silent engine works.
-func (c *Call) readmit() {
+// readmit ends an ejection for one of the faults that the call's response has disproved. A call from before the ejection does not
+// show that the server has recovered.
+func (c *Call) readmit(disproved ...Fault) {
 	if !c.beganWhileEjected || c.judged {
 		return
 	}
 	g := c.server.group
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if f := c.server.ejectedFor; f != Silent && c.showsRecovery() {
+	if f := c.server.ejectedFor; slices.Contains(disproved, f) && c.showsRecovery() {
 		c.server.endEjection("it has answered a request")
 		for _, s := range g.sharing(f, c.server) {
 			if s.ejectedFor == f {

@@ -184,19 +184,6 @@ func (s *Server) AvoidedFor(now time.Time) Fault {
 	return f
 }
 
-// IsAvoidedForErrors reports whether the server is ejected or penalized although it responds. lastError is the time of its latest
-// error response. The caller holds the mutex.
-func (s *Server) IsAvoidedForErrors(lastError, now time.Time) bool {
-	switch f := s.AvoidedFor(now); {
-	case f == Healthy:
-		return s.RecentFailures(now) > 0
-	case f.mayBeDueToRequests():
-		return f == Failing
-	}
-	// A server that was down stays ejected for as long as its probes are requests that fail on every server.
-	return !s.failsCheck() && lastError.After(s.port.lastDown)
-}
-
 func (s *Server) failsCheck() bool { return s.failsPathCheck || s.tokenCheck.Result.IsFailure() }
 
 // AwaitsProbe reports whether the next request would be the probe of an ejected server. The caller holds the mutex.

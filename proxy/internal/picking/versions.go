@@ -61,7 +61,8 @@ func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 		return nil
 	}
 	s := &p.config.Servers[p.random.IntN(len(p.config.Servers))]
-	isAvoided := s.Health.IsAvoidedForErrors(s.lastVersionError, now)
+	fault := s.Health.AvoidedFor(now)
+	isAvoided := fault == health.Failing || fault == health.Healthy && s.Health.RecentFailures(now) > 0
 	if !isAvoided || now.Sub(s.lastVersionError) > errorMemory || !p.canTakeSample(s, now) {
 		return nil
 	}
