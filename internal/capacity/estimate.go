@@ -84,7 +84,7 @@ func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
 }
 
 // WithinLimits reports whether the quotas and queues have room for the Pods, whatever the nodes have.
-func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return len(c.Limits.Exceeded(pods)) == 0 }
+func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return c.Limits.FirstExceeded(pods) == nil }
 
 func (c *Cluster) verdict(q question) Verdict {
 	if len(q.shapes) == 0 {

@@ -2,6 +2,7 @@ package capacity
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -132,15 +133,35 @@ func (e Excess) Left() int64 { return max(0, e.Most-e.Used) }
 // Exceeded returns the limits that have no room for some Pods together, the quotas first.
 func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 	for _, one := range l.all {
-		if e := one.count(pods, l.gone); e.Needed > e.Left() {
-			all = append(all, e)
+		e := one.count(pods, l.gone, nil)
+		if e.Needed <= e.Left() {
+			continue
 		}
+		held := map[modelinfo.ID]int64{}
+		one.count(pods, l.gone, func(pod *corev1.Pod, s share) { held[OwnerOf(pod)] += s.used })
+		maps.DeleteFunc(held, func(_ modelinfo.ID, amount int64) bool { return amount == 0 })
+		e.Holders = largestFirst(held)
+		all = append(all, e)
 	}
 	return all
 }
 
-// count returns what some Pods need of the limit beyond what they hold already, and what is used beside that need.
-func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod]) Excess {
+// FirstExceeded returns the first limit of Exceeded, or nil. It is cheaper, because it does not identify the holders.
+func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
+	for i := range l.all {
+		if e := l.all[i].count(pods, l.gone, nil); e.Needed > e.Left() {
+			return &l.all[i].Limit
+		}
+	}
+	return nil
+}
+
+// share is an existing Pod's part of an Excess. alreadyHeld is what it has subtracted from Needed as one of the requested Pods.
+type share struct{ used, alreadyHeld int64 }
+
+// count returns what some Pods need of the limit beyond what they hold already, and what is used beside that need. If visit is
+// not nil, it receives each known Pod that is counted.
+func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(*corev1.Pod, share)) Excess {
 	e := Excess{Limit: l.Limit}
 	asked, heedsReservations := map[identity]int64{}, false
 	for _, pod := range pods {
@@ -153,18 +174,20 @@ func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod]) Excess {
 	if e.Needed == 0 {
 		return e
 	}
-	held := map[modelinfo.ID]int64{}
+	someExist := slices.ContainsFunc(pods, isCreated)
 	for _, u := range l.uses() {
-		ownNeed := asked[identityOf(u.pod)]
+		var ownNeed int64
+		if someExist {
+			ownNeed = asked[identityOf(u.pod)]
+		}
 		if gone.Has(u.pod) || u.isReserved && (ownNeed > 0 || !heedsReservations) {
 			continue
 		}
 		e.Used, e.Needed = e.Used+u.amount, e.Needed-ownNeed
-		if u.pod != nil && u.amount > 0 {
-			held[OwnerOf(u.pod)] += u.amount
+		if u.pod != nil && visit != nil {
+			visit(u.pod, share{used: u.amount, alreadyHeld: ownNeed})
 		}
 	}
-	e.Holders = largestFirst(held)
 	return e
 }
 

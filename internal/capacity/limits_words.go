@@ -48,7 +48,7 @@ func (l Limits) explain(pods []*corev1.Pod, scalers ScalerLookup) Account {
 		return a
 	}
 	a.Ways = []string{words.Join(slices.Compact(raises))}
-	suffice := func(gone func(*corev1.Pod) bool) bool { return len(l.Without(gone).Exceeded(pods)) == 0 }
+	suffice := func(gone func(*corev1.Pod) bool) bool { return l.Without(gone).FirstExceeded(pods) == nil }
 	if owners := fewestOwners(holders, OwnerOf(pods[0]), suffice); len(owners) > 0 {
 		a.Ways = append(a.Ways, removal(owners, namespace, scalers))
 	}

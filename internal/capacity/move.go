@@ -97,7 +97,7 @@ func (l Limits) haveRoomBeside(pods, rivals []*corev1.Pod) bool {
 		if !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return one.takes(pod) > 0 }) {
 			return false
 		}
-		e := one.count(slices.Concat(pods, rivals), l.gone)
+		e := one.count(slices.Concat(pods, rivals), l.gone, nil)
 		return e.Needed > e.Left()
 	})
 }

@@ -30,6 +30,9 @@ const maxSteps = 100_000
 // answer searches for a place for each Pod. The search is complete, since a scheduler may find a placement that a greedy
 // one misses: on nodes with 4 and 3 free GPUs, Pods of 3, 2 and 2 fit only if the largest Pod gets the smaller node.
 func (q question) answer() Verdict {
+	if len(q.shapes) == 1 {
+		return q.answerForOneShape()
+	}
 	s := search{shapes: q.shapes, failed: map[string]int{}}
 	for node, free := range q.free {
 		slots := make([]int, len(q.shapes))
@@ -51,6 +54,18 @@ func (q question) answer() Verdict {
 		return Unknown
 	}
 	return DoesNotFit
+}
+
+// answerForOneShape needs no search, because identical Pods can take each other's places.
+func (q question) answerForOneShape() Verdict {
+	left := q.shapes[0].count
+	for node := 0; node < len(q.free) && left > 0; node++ {
+		left -= q.shapes[0].slotsOn(node, q.free[node])
+	}
+	if left > 0 {
+		return DoesNotFit
+	}
+	return Fits
 }
 
 // slotsOn returns how many of the Pods a node could take, if it took no others.
