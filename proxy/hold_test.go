@@ -128,8 +128,12 @@ func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
 	s := sleepingModel(time.Millisecond, backend(t, http.HandlerFunc(echo)))
 	z := &s.Backends[0].ScaleToZero
 	z.Yield, z.HoldsRequests, z.WaitsForTurn = time.Second, true, true
-	if _, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "in use by a busy model") {
-		t.Errorf("got %s", got)
+	for retryAfter, want := range map[time.Duration]string{0: "1", time.Minute: "60"} {
+		z.RetryAfter = retryAfter
+		r, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}")
+		if !strings.Contains(got, "in use by a busy model") || r.Header.Get("Retry-After") != want {
+			t.Errorf("got %s with the headers %v, want Retry-After: %s", got, r.Header, want)
+		}
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -144,19 +144,20 @@ func (t *team) publish() {
 
 // decide makes one pass of the leader. A pass knows only what the routes store, so each could be the first of a new leader.
 func (t *team) decide() {
-	var pass sleep.Pass
+	var pass scaletozero.Pass
 	before := map[*member]standing{}
 	for _, m := range t.members {
 		before[m] = m.standing()
 		if s := m.sleepSettings(); s.Yield > 0 {
-			pass = append(pass, sleep.Sharer{
-				Settings: s, Pool: namespace, Conditions: m.decided, Planes: m.witnesses(),
+			pass = append(pass, scaletozero.SwappableModel{
+				Settings: s, Pool: namespace, Conditions: m.decided, Reports: m.witnesses(),
 			})
 		} else if meta.RemoveStatusCondition(&m.decided, turn.ConditionType) {
 			m.writeRouteStatus() // Package status does the same for a model that no longer takes turns.
 		}
 	}
-	for _, v := range must(pass.Decide(context.Background(), t.store, t.now)) {
+	decisions, _, err := pass.Decide(context.Background(), t.store, t.now)
+	for _, v := range must(decisions, err) {
 		t.member(modelinfo.ParseKey(v.Model).Name).storeVerdict(v)
 	}
 	for _, m := range t.members {
@@ -164,9 +165,9 @@ func (t *team) decide() {
 	}
 }
 
-func (m *member) storeVerdict(v sleep.Verdict) {
+func (m *member) storeVerdict(v scaletozero.Decision) {
 	conditions := slices.Clone(m.decided)
-	for _, c := range []*metav1.Condition{&v.Idle, v.Turn.Condition()} {
+	for _, c := range []*metav1.Condition{&v.Idle, v.Swap.Condition()} {
 		if c == nil {
 			meta.RemoveStatusCondition(&conditions, turn.ConditionType)
 			continue

@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -71,10 +71,10 @@ func (m *member) configurePlanes() {
 	}
 }
 
-func (m *member) witnesses() (list []sleep.Witness) {
+func (m *member) witnesses() (list []scaletozero.ProxyReport) {
 	for i, p := range m.planes {
 		s := p.Status()
-		list = append(list, sleep.Witness{Name: fmt.Sprint("llm-", i), State: s.State, Use: s.Use.Since(s.Since), Replica: "leader", Configured: true})
+		list = append(list, scaletozero.ProxyReport{Name: fmt.Sprint("llm-", i), State: s.State, Use: s.Use.Since(s.Since), Replica: "leader", Configured: true})
 	}
 	return list
 }

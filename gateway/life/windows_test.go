@@ -14,7 +14,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -112,7 +112,7 @@ func (w *world) storeWindow() {
 	if w.autoscaler == nil || w.route() == nil {
 		return
 	}
-	if c := must(sleep.WindowCondition(context.Background(), w.store, models.OfRoute(w.route()), w.decided)); c != nil {
+	if c := must(scaletozero.ScheduleCondition(context.Background(), w.store, models.OfRoute(w.route()), w.decided)); c != nil {
 		c.LastTransitionTime = metav1.NewTime(w.now)
 		meta.SetStatusCondition(&w.decided, *c)
 	}
@@ -121,11 +121,11 @@ func (w *world) storeWindow() {
 // decideSleep lets a model that is in no team sleep or wake.
 func (w *world) decideSleep() {
 	w.storeWindow()
-	plane := sleep.Witness{State: demand.Active, Replica: "leader"}
+	plane := scaletozero.ProxyReport{State: demand.Active, Replica: "leader"}
 	if w.hasNoRequests {
 		plane.State = demand.Idle
 	}
-	isIdle := sleep.DecideAlone([]sleep.Witness{plane}, slices.Concat(w.decided, w.sleepConditions()), idleTime, w.now).Status == metav1.ConditionTrue
+	isIdle := scaletozero.DecideIdle([]scaletozero.ProxyReport{plane}, slices.Concat(w.decided, w.sleepConditions()), idleTime, w.now).Status == metav1.ConditionTrue
 	if w.isIdle {
 		w.idleAt = w.now
 	}

@@ -17,8 +17,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
@@ -33,9 +33,9 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		return withoutKind(s, kind).WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
 	ofDataPlane := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
-	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.RoutesOfPlane))
-	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.TurnsOfPlane))
-	ofWindows := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.RoutesOfAutoscaler))
+	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfProxy))
+	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfProxy))
+	ofWindows := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfAutoscaler))
 	errs := []error{
 		newController(scope.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
 			WatchesRawSource(source.Kind(w.dataPlanes, &corev1.ConfigMap{}, handler.TypedEnqueueRequestsFromMapFunc(w.classesWith))).
@@ -50,13 +50,13 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
 			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
-			WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofWindows, sleep.WindowChanges)).
+			WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofWindows, scaletozero.ScheduleChanges)).
 			Complete(reconcile.Func(w.reconcileModel)),
-		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(w.sleep).
-			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleep.TurnsOfRoute)))).
+		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(w.scaleToZero).
+			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfRoute)))).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofTurns, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofTurns)).
-			Complete(w.sleep),
+			Complete(w.scaleToZero),
 	}
 	for _, kind := range w.shared {
 		s := scope.PolicyStatus

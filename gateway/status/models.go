@@ -24,7 +24,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -68,7 +68,7 @@ var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 }}
 
 func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) (result reconcile.Result, err error) {
-	if !w.sleep.HasTranslation() {
+	if !w.scaleToZero.HasTranslation() {
 		return reconcile.Result{RequeueAfter: time.Second}, nil
 	}
 	route := &gatewayv1.HTTPRoute{}
@@ -114,18 +114,18 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 // setSleep sets the conditions for windows and sleep in a route that has our entry. It does not store the route.
 func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (changed bool, recheck time.Duration, _ error) {
 	model, entry, own := w.ownEntry(route)
-	window, err := w.sleep.Window(ctx, model, entry.Conditions)
+	window, err := w.scaleToZero.Schedule(ctx, model, entry.Conditions)
 	if err != nil {
 		return false, 0, err
 	}
-	windowChanged := setCondition(entry, sleep.ConditionWindow, window, route.Generation)
+	windowChanged := setCondition(entry, scaletozero.ConditionSchedule, window, route.Generation)
 	now := time.Now()
-	idle, takesTurns, err := w.sleep.Idle(ctx, model, own, entry.Conditions, now)
+	idle, takesTurns, err := w.scaleToZero.Idle(ctx, model, own, entry.Conditions, now)
 	if err != nil || takesTurns {
 		return windowChanged, 0, err
 	}
 	if idle != nil {
-		recheck = w.sleep.Recheck(model, entry.Conditions, now)
+		recheck = w.scaleToZero.Recheck(model, entry.Conditions, now)
 	}
 	hadTurn := meta.RemoveStatusCondition(&entry.Conditions, turn.ConditionType)
 	idleChanged := setCondition(entry, names.ConditionIdle, idle, route.Generation)
@@ -143,17 +143,17 @@ func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gate
 	return models.OfRoute(route), entry, gateway
 }
 
-// ownRoutes implements sleep.Routes.
+// ownRoutes implements scaletozero.Routes.
 type ownRoutes struct{ w *Writer }
 
 func (r ownRoutes) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RouteParentStatus, types.NamespacedName) {
 	return r.w.ownEntry(route)
 }
 
-func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v sleep.Verdict) (isStored bool, err error) {
+func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v scaletozero.Decision) (isStored bool, err error) {
 	_, entry, _ := r.w.ownEntry(route)
 	idleChanged := setCondition(entry, names.ConditionIdle, &v.Idle, route.Generation)
-	turnChanged := setCondition(entry, turn.ConditionType, v.Turn.Condition(), route.Generation)
+	turnChanged := setCondition(entry, turn.ConditionType, v.Swap.Condition(), route.Generation)
 	if !idleChanged && !turnChanged {
 		return true, nil
 	}

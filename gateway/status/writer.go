@@ -2,7 +2,7 @@
 //
 // The conditions come from gateway/translate. This package adds what depends on the cluster: the addresses of a Gateway,
 // whether data planes have its configuration, and the time of each transition. It also stores what
-// gateway/internal/sleep decides, so that the status of a route has one writer. Only the leader writes.
+// gateway/internal/scaletozero decides, so that the status of a route has one writer. Only the leader writes.
 package status
 
 import (
@@ -29,8 +29,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/gateway/internal/sleep"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -60,7 +60,7 @@ type Writer struct {
 	gateways   scope.Trigger
 	// modelRoutes starts reconcileModel.
 	modelRoutes scope.Trigger
-	sleep       *sleep.Loop
+	scaleToZero *scaletozero.Loop
 	shared      []*shared
 	// checked has the results of checkRemovedFields.
 	checked *lru.Cache
@@ -108,7 +108,11 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 		replicas = w.live
 	}
 	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.modelRoutes.Add(models.RouteOf(model)) })
-	w.sleep = sleep.New(w.loads, w.client, w.live, ownRoutes{w})
+	watcher, err := client.NewWithWatch(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
+	if err != nil {
+		return nil, fmt.Errorf("create the client for model swapping: %w", err)
+	}
+	w.scaleToZero = scaletozero.New(w.loads, w.client, watcher, ownRoutes{w})
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}
@@ -127,7 +131,7 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 	w.history.add(last, result, versions)
 	w.mu.Unlock()
 
-	for _, model := range w.sleep.Publish(result) {
+	for _, model := range w.scaleToZero.Publish(result) {
 		w.modelRoutes.Add(models.RouteOf(model))
 	}
 	w.triggerGateways(result)

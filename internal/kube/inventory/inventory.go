@@ -83,7 +83,8 @@ func (in *Inventory) permitted(err error) (bool, error) {
 // pageSize bounds the memory for whole Pods, of which a large cluster has hundreds of megabytes.
 const pageSize = 2000
 
-var unfinished = client.MatchingFieldsSelector{Selector: fields.ParseSelectorOrDie("status.phase!=Succeeded,status.phase!=Failed")}
+// UnfinishedPods selects the Pods that an Inventory contains.
+var UnfinishedPods = client.MatchingFieldsSelector{Selector: fields.ParseSelectorOrDie("status.phase!=Succeeded,status.phase!=Failed")}
 
 func (in *Inventory) listPods(ctx context.Context, c client.Reader, namespace string) error {
 	return visitPods(ctx, c, namespace, func(pod *corev1.Pod) { in.Pods = append(in.Pods, Slim(pod)) })
@@ -92,7 +93,7 @@ func (in *Inventory) listPods(ctx context.Context, c client.Reader, namespace st
 func visitPods(ctx context.Context, c client.Reader, namespace string, visit func(*corev1.Pod)) error {
 	for next := ""; ; {
 		var page corev1.PodList
-		if err := c.List(ctx, &page, client.InNamespace(namespace), unfinished, client.Limit(pageSize), client.Continue(next)); err != nil {
+		if err := c.List(ctx, &page, client.InNamespace(namespace), UnfinishedPods, client.Limit(pageSize), client.Continue(next)); err != nil {
 			return err
 		}
 		for i := range page.Items {

@@ -26,6 +26,8 @@ type Settings struct {
 	HoldsRequests bool `json:"holdsRequests,omitzero"`
 	// WaitsForTurn says that the model cannot wake, because others keep the GPUs.
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
+	// RetryAfter is set if that wait is known to be long.
+	RetryAfter time.Duration `json:"retryAfter,omitzero"`
 	// FailsToStart says that the turn of the model has failed.
 	FailsToStart bool `json:"failsToStart,omitzero"`
 	// FreesRoom says that a rollout or a recovery is stopping the model's last Pods. Only the control plane reads this field.

@@ -82,13 +82,46 @@ type Turn struct {
 	WaitsSince time.Time `json:"waitsSince,omitzero"`
 	// Helped is when other models gave way for it during this wait.
 	Helped time.Time `json:"helped,omitzero"`
-	// For is the WaitsSince of the model for which it gave way. That model is not named, since it can be of another namespace.
+	// For is the WaitsSince of the model for which it is Asked or gave way. That model is not named, since it can be of another
+	// namespace.
 	For time.Time `json:"for,omitzero"`
 	// Withholds tells the manager to withhold the further replicas that have no nodes, so that they do not take the room of
 	// another model's first replica.
 	Withholds bool `json:"withholds,omitzero"`
 	// Failure stays until the model has served, or its Pods are edited.
 	Failure Failure `json:"failure,omitzero"`
+	// Cause is why the model is Waiting or, if it is Unneeded, why it was Waiting when its last request ended.
+	Cause Cause `json:"cause,omitzero"`
+	// Pause is set only while the model is Asked.
+	Pause Pause `json:"paused,omitzero"`
+	// Idleness is kept until the model scales to zero.
+	Idleness Idleness `json:"idleness,omitzero"`
+}
+
+// LastingWait is the Retry-After for a Cause that IsLasting. OpenAI's and Anthropic's SDKs ignore a longer one.
+const LastingWait = time.Minute
+
+// Cause explains why a model does not get its GPUs.
+type Cause struct {
+	// Text is for people. It never names a model in another namespace.
+	Text string `json:"text"`
+	// IsLasting is true if the wait is expected to last for at least LastingWait.
+	IsLasting bool `json:"lasting,omitzero"`
+}
+
+// Pause is the state of a running model whose new requests are buffered so that it can be swapped out.
+type Pause struct {
+	// IsConfirmed is true once all proxy Pods have reported that no request is in flight.
+	IsConfirmed bool `json:"confirmed,omitzero"`
+	// BufferedSince is when the first request arrived after that.
+	BufferedSince time.Time `json:"bufferedSince,omitzero"`
+}
+
+// Idleness records when a running model was last idle while another model waited for its GPUs.
+type Idleness struct {
+	At time.Time `json:"at,omitzero"`
+	// IgnoredUntil is set after a model has stayed busy while others were paused. Idle periods that begin earlier do not count.
+	IgnoredUntil time.Time `json:"ignoredUntil,omitzero"`
 }
 
 // Failure is a turn in which a model did not start.

@@ -99,5 +99,8 @@ func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStat
 	s.HoldsRequests, s.WaitsForTurn = t.Phase.HoldsRequests(), t.Phase == turn.Waiting
 	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut()
 	s.FreesRoom = turn.FreesRoom(status)
+	if s.WaitsForTurn && t.Cause.IsLasting {
+		s.RetryAfter = turn.LastingWait
+	}
 	return s
 }

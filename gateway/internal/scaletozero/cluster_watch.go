@@ -1,0 +1,120 @@
+package scaletozero
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/watch"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// clusterWatch reports changes that can affect a waiting model, so that the cluster is not listed again while nothing changes.
+// Unlike an informer, it keeps no objects, and runs only while a model is waiting. Only the swap worker may call its methods.
+type clusterWatch struct {
+	// ctx ends with the leadership.
+	ctx    context.Context
+	client client.WithWatch
+	// notify is called for the first change after a reset.
+	notify func()
+
+	cancel  context.CancelFunc
+	changed atomic.Bool
+}
+
+var podList = corev1.SchemeGroupVersion.WithKind("PodList")
+
+var watchedKinds = []schema.GroupVersionKind{
+	podList,
+	corev1.SchemeGroupVersion.WithKind("NodeList"),
+	workloadv1alpha1.GroupVersion.WithKind("ModelServingList"),
+	aiinfrav1alpha1.GroupVersion.WithKind("VLLMServiceList"),
+}
+
+// start does nothing if the watch is already running.
+func (w *clusterWatch) start() {
+	if w.cancel != nil {
+		return
+	}
+	ctx, cancel := context.WithCancel(w.ctx)
+	w.cancel = cancel
+	for _, kind := range watchedKinds {
+		go wait.UntilWithContext(ctx, func(ctx context.Context) { w.run(ctx, kind) }, changeInterval)
+	}
+}
+
+func (w *clusterWatch) stop() {
+	if w.cancel != nil {
+		w.cancel()
+		w.cancel = nil
+	}
+}
+
+// reset must be called before the cluster is read.
+func (w *clusterWatch) reset() { w.changed.Store(false) }
+
+func (w *clusterWatch) hasChanged() bool { return w.changed.Load() }
+
+func (w *clusterWatch) markChanged() {
+	if !w.changed.Swap(true) {
+		w.notify()
+	}
+}
+
+// run returns when the watch ends. Every attempt counts as a change, because events may have been missed before it. If watching
+// is not possible, the swap worker therefore falls back to polling.
+func (w *clusterWatch) run(ctx context.Context, kind schema.GroupVersionKind) {
+	events, err := w.open(ctx, kind)
+	if ctx.Err() != nil || meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		return // A cluster without a kind's CRD has no objects of that kind.
+	}
+	w.markChanged()
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(1).Info("Polling the cluster for waiting models", "reason", err.Error())
+		return
+	}
+	defer events.Stop()
+	for e := range events.ResultChan() {
+		if kind != podList || affectsSwaps(e) {
+			w.markChanged()
+		}
+	}
+}
+
+// watchTimeout ends a watch whose connection has silently failed.
+const watchTimeout = 10 * time.Minute
+
+func (w *clusterWatch) open(ctx context.Context, kind schema.GroupVersionKind) (watch.Interface, error) {
+	var list metav1.PartialObjectMetadataList
+	list.SetGroupVersionKind(kind)
+	// Without a resourceVersion, the watch would begin with an event for every existing object.
+	if err := w.client.List(ctx, &list, client.Limit(1)); err != nil {
+		return nil, fmt.Errorf("get the resourceVersion of %s: %w", kind.Kind, err)
+	}
+	raw := &metav1.ListOptions{ResourceVersion: list.ResourceVersion, TimeoutSeconds: new(int64(watchTimeout.Seconds()))}
+	options := []client.ListOption{&client.ListOptions{Raw: raw}}
+	if kind == podList {
+		options = append(options, inventory.UnfinishedPods)
+	}
+	return w.client.Watch(ctx, &list, options...)
+}
+
+// affectsSwaps ignores other workloads' Pods until they release their resources. A Pod that finishes no longer matches the
+// selector, so the API server reports it as deleted.
+func affectsSwaps(e watch.Event) bool {
+	pod, isPod := e.Object.(metav1.Object)
+	return !isPod || e.Type == watch.Deleted || pod.GetLabels()[names.LabelModelServing]+pod.GetLabels()[names.LabelVLLMService] != ""
+}

@@ -1,0 +1,116 @@
+package scaletozero
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// combineReports combines the reports of all proxy Pods on a model with yieldSeconds.
+func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
+	sum := swapping.Demand{
+		Use: demand.Released, LacksReports: len(reports) == 0, IsPastIdleSeconds: idleCondition(reports, false, idle).Status == metav1.ConditionTrue,
+	}
+	// The Use with the highest rank represents all proxy Pods.
+	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Wished: 4, demand.Busy: 5, demand.Wanted: 6}
+	var firstWanted, lastUsed time.Time
+	for _, p := range reports {
+		use, since := demand.ParseUse(p.Use)
+		sum.LacksReports = sum.LacksReports || p.Replica == "" || rank[use] == 0
+		// A proxy Pod from an earlier release reports no Use, but may be buffering requests.
+		if use == "" && (p.State == demand.Active || p.State == "" && p.Configured) {
+			use = demand.Wanted
+		}
+		if rank[use] > rank[sum.Use] {
+			sum.Use = use
+		}
+		switch {
+		case !use.AsksForTurn() && since.After(lastUsed):
+			lastUsed = since
+		case use.AsksForTurn() && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
+			firstWanted = since
+		}
+	}
+	switch {
+	case sum.Use.AsksForTurn():
+		sum.Since = firstWanted
+	case sum.Use == demand.Busy:
+	case sum.Use == demand.Quiet || sum.LacksReports:
+		sum.Use = demand.Quiet
+	default:
+		sum.Since = lastUsed
+	}
+	return sum
+}
+
+// idleCondition returns names.ConditionIdle for a model with yieldSeconds.
+func (m SwappableModel) idleCondition(d swapping.Decision, now time.Time) metav1.Condition {
+	c := m.phaseCondition(d, readSchedule(m.Conditions, now))
+	if d.IsDiverted {
+		c.Message += "; in the meantime, its traffic goes to its fallback or to the other models of its alias"
+	}
+	if until := d.Swap.Failure.Until; d.IsAtZero && !until.IsZero() {
+		c.Message += "; no model is swapped out for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
+	}
+	if d.IsAtZero && d.Swap.Failure.Cause != "" {
+		c.Message += "; the last attempt to swap it in failed: " + d.Swap.Failure.Cause
+	}
+	return c
+}
+
+// whenGPUsAreAvailable avoids promising a scale-up, because other models may be using the GPUs when the next request arrives.
+const whenGPUsAreAvailable = "a new request scales it up once GPUs are available"
+
+func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.Condition {
+	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
+	switch cause := d.Swap.Cause.Text; d.Swap.Phase {
+	case turn.GaveWay:
+		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it yielded its GPUs to another model; "+whenGPUsAreAvailable
+	case turn.Waiting:
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests are waiting for it, but "+cause
+		if s.isActive {
+			c.Message = s.description + " requires it to run, but " + cause
+		}
+	case turn.Next:
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "it is being swapped in and scales up when the Pods of other models have stopped"
+	case turn.Unneeded:
+		c.Reason, c.Message = reasonIdle, fmt.Sprintf("it was still waiting for GPUs when its last request or schedule ended at %s (%s); %s",
+			d.Swap.Began.Format(time.RFC3339), cmp.Or(cause, "there was no capacity for its Pods"), whenGPUsAreAvailable)
+	case turn.Woken:
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
+	case turn.Asked:
+		c = m.runningCondition(s)
+		c.Message = "its GPUs are reserved for a waiting model, so its new requests are buffered until it is swapped out and back in, or the reservation ends"
+	default:
+		if !d.IsAtZero {
+			return m.runningCondition(s)
+		}
+		c.Reason, c.Message = reasonIdle, fmt.Sprintf("it received no requests for %s; %s", m.Idle, whenGPUsAreAvailable)
+	}
+	return c
+}
+
+// runningCondition is for a running model that is not in the queue.
+func (m SwappableModel) runningCondition(s schedule) metav1.Condition {
+	c, use := idleCondition(m.Reports, false, m.Idle), combineReports(m.Reports, m.Idle).Use
+	switch {
+	case s.wasActiveWithin(m.Yield):
+		return s.runningCondition(m.Idle)
+	case c.Status == metav1.ConditionTrue && !s.wasActiveWithin(m.Idle):
+		c.Reason, c.Message = reasonActive, "it just scaled up from zero"
+	case use == demand.Spare || use == demand.Released:
+		c.Reason, c.Message = turn.ReasonSpare, fmt.Sprintf("it is idle and scales to zero when another model needs its GPUs, or after %s without a request", m.Idle)
+	case c.Status == metav1.ConditionTrue:
+		return s.runningCondition(m.Idle)
+	}
+	c.Status = metav1.ConditionFalse
+	return c
+}

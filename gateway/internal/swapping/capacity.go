@@ -1,0 +1,79 @@
+package swapping
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// stuckTimeout is how long after its grace period a terminating Pod is still expected to stop.
+const stuckTimeout = time.Minute
+
+// expected returns the cluster that a waiting model will find once the terminating Pods and the given victims have stopped. It
+// also omits the Pending Pods that are withheld for the waiting model, so these do not count against its quota.
+func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
+	return p.cluster.Without(func(pod *corev1.Pod) bool {
+		m := p.owners[pod]
+		if m == nil {
+			return p.willStop(pod)
+		}
+		isWithheld := !capacity.IsHolding(pod) && m.withholdsFor(waiting) && (m.isTooLarge || m.isAdditional(pod))
+		return m == waiting || !m.isHolder() || slices.Contains(victims, m) || isWithheld
+	})
+}
+
+// withoutPool returns the cluster that would remain if all models of a pool scaled to zero.
+func (p *pass) withoutPool(pool string) *capacity.Cluster {
+	return p.cluster.Without(func(pod *corev1.Pod) bool {
+		if m := p.owners[pod]; m != nil {
+			return m.Pool == pool || !m.isHolder()
+		}
+		return p.willStop(pod)
+	})
+}
+
+func (p *pass) willStop(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp != nil && p.isBefore(pod.DeletionTimestamp.Add(stuckTimeout))
+}
+
+func (m *member) isAdditional(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(m.Additional, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
+}
+
+// willFit reports whether a model's first replica will fit beside the claims and the rivals once the victims have stopped.
+func (p *pass) willFit(m *member, rivals []rival, victims []*member) bool {
+	cluster := p.expected(m, victims)
+	return cluster.HasRoom(p.withClaims(m, p.rivalsThatFit(cluster, rivals, victims)))
+}
+
+// withClaims returns the Pods that must fit together: the claimants' first replicas, some rivals, and a model's first replica.
+func (p *pass) withClaims(m *member, rivals []rival) []*corev1.Pod {
+	pods := firstReplicas(p.claimants)
+	for _, r := range rivals {
+		pods = append(pods, r.pods...)
+	}
+	if !slices.Contains(p.claimants, m) {
+		pods = append(pods, m.FirstReplica...)
+	}
+	return pods
+}
+
+func firstReplicas(members []*member) (pods []*corev1.Pod) {
+	for _, m := range members {
+		pods = append(pods, m.FirstReplica...)
+	}
+	return pods
+}
+
+func overlap(a, b sets.Set[string]) bool {
+	for node := range a {
+		if b.Has(node) {
+			return true
+		}
+	}
+	return false
+}

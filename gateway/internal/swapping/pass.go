@@ -1,0 +1,140 @@
+package swapping
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Cluster is the nodes and all unfinished Pods, including those that are not scheduled.
+type Cluster struct {
+	*capacity.Cluster
+	Pods []corev1.Pod
+}
+
+// pass is the state of one call to Decide.
+type pass struct {
+	cluster        *Cluster
+	now, recheckAt time.Time
+	members        []*member
+	// owners maps each Pod of a replica to its model. It omits terminating Pods.
+	owners map[*corev1.Pod]*member
+	// present is the cluster as it is now, without the Pods of the models in the queue.
+	present *capacity.Cluster
+	// candidates are the members in the order in which they are preferred as victims.
+	candidates []*member
+	// claimants are the models in the queue that have claimed capacity so far.
+	claimants []*member
+}
+
+// member is a Model together with what the pass determines about it.
+type member struct {
+	*Model
+	next Decision
+	// failure, idleness and withholds are stored regardless of the model's next phase.
+	failure   turn.Failure
+	idleness  turn.Idleness
+	withholds bool
+
+	// replicas groups the model's Pods by replica, and footprint is what these Pods hold.
+	replicas  [][]*corev1.Pod
+	footprint capacity.Footprint
+
+	// isQueued is true while the model waits for capacity. Its Pods then do not count, because it claims one replica instead.
+	isQueued bool
+	// isTooLarge is true if the model has left the queue because it would not fit even if it had the pool to itself.
+	isTooLarge bool
+	// nodes are those that could run one of its Pods if it had the pool to itself. Only a model that was queued has them.
+	nodes sets.Set[string]
+	// victims are the models that this pass is swapping out for this model.
+	victims []*member
+	// reserved are the victims that this model pauses as they become idle, while it waits for the last of them.
+	reserved []*member
+	// reservedFor is the waiting model that needs this model's GPUs. Models behind it in the queue must not take them.
+	reservedFor *member
+}
+
+func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
+	p := &pass{cluster: cluster, now: now.UTC(), owners: map[*corev1.Pod]*member{}}
+	byOwner := make(map[modelinfo.ID]*member, len(all))
+	for i := range all {
+		model := &all[i]
+		m := &member{Model: model, next: Decision{Swap: model.Swap, IsAtZero: model.IsAtZero}, failure: model.Swap.Failure, idleness: model.Swap.Idleness}
+		p.members, byOwner[m.ID] = append(p.members, m), m
+	}
+	if cluster == nil {
+		return p
+	}
+	replicas := map[*member]map[string][]*corev1.Pod{}
+	for i := range cluster.Pods {
+		pod := &cluster.Pods[i]
+		m := byOwner[capacity.OwnerOf(pod)]
+		if m == nil || pod.DeletionTimestamp != nil || pod.Labels[names.LabelGroup]+pod.Labels[names.LabelVLLMService] == "" {
+			continue
+		}
+		if replicas[m] == nil {
+			replicas[m] = map[string][]*corev1.Pod{}
+		}
+		name := cmp.Or(pod.Labels[names.LabelGroup], pod.Name)
+		p.owners[pod], replicas[m][name] = m, append(replicas[m][name], pod)
+		m.footprint.Add(pod)
+	}
+	for m, byName := range replicas {
+		for _, name := range slices.Sorted(maps.Keys(byName)) {
+			m.replicas = append(m.replicas, byName[name])
+		}
+	}
+	return p
+}
+
+// isBefore reports whether a deadline is still ahead. Every comparison with the clock must use it, so that the caller of Decide
+// knows when to decide again.
+func (p *pass) isBefore(deadline time.Time) bool {
+	if !p.now.Before(deadline) {
+		return false
+	}
+	if p.recheckAt.IsZero() || deadline.Before(p.recheckAt) {
+		p.recheckAt = deadline
+	}
+	return true
+}
+
+// enter moves a model to a phase other than None. The model keeps its place in the queue.
+func (p *pass) enter(m *member, phase turn.Phase) {
+	next := &m.next.Swap
+	next.Phase, next.Began, next.Cause = phase, p.now, turn.Cause{}
+	if phase == m.Swap.Phase {
+		next.Began = m.Swap.Began
+	}
+	m.next.IsAtZero = phase != turn.Asked && phase != turn.Woken
+}
+
+// isLeaving reports whether the manager is deleting a model's Pods, or is about to.
+func (m *member) isLeaving() bool {
+	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.GaveWay)
+}
+
+// isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, it can do so
+// without having any Pods.
+func (m *member) isHolder() bool { return !m.isQueued && !m.isLeaving() }
+
+// hasReplica reports whether a model keeps a replica that serves or whose required Pods are scheduled.
+func (m *member) hasReplica() bool {
+	// Pods on a lost node still look scheduled, so the manager's report applies until their replacements are scheduled.
+	if m.LacksCapacity && len(m.Urgent) > 0 {
+		return false
+	}
+	return !m.isLeaving() && slices.ContainsFunc(m.replicas, func(pods []*corev1.Pod) bool {
+		pending := len(slices.DeleteFunc(slices.Clone(pods), capacity.IsHolding))
+		return m.Serves || pending == 0 || len(pods)-pending >= max(1, len(m.FirstReplica))
+	})
+}

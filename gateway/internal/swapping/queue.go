@@ -1,0 +1,149 @@
+package swapping
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+const (
+	// schedulerTimeout is how long a Woken model keeps its claim. During this time, it stays up even without requests.
+	schedulerTimeout = time.Minute
+	// rejectionTimeout replaces schedulerTimeout once the scheduler or a quota has rejected the model's Pods.
+	rejectionTimeout = 15 * time.Second
+)
+
+// needsCapacity reports whether a model belongs in the queue: it has no scheduled replica, and needs one.
+func (p *pass) needsCapacity(m *member) bool {
+	switch phase := m.next.Swap.Phase; {
+	case p.cluster == nil, m.Replicas == 0, m.hasReplica():
+		return false
+	case phase == turn.GaveWay && !m.HasScaledToZero:
+		return false // Its requests stay buffered until the manager has scaled it to zero.
+	case phase == turn.Next:
+		return true // It loads even if its requests have ended, because its victims have already been swapped out.
+	case phase == turn.Waiting:
+		return m.isInDemand() || m.LacksReports
+	case m.next.IsAtZero:
+		return m.isInDemand()
+	default:
+		return m.LacksCapacity || phase == turn.Woken && !m.hasFailed()
+	}
+}
+
+// enqueue gives a model a place in the queue, unless it already has one.
+func (p *pass) enqueue(m *member) {
+	next := &m.next.Swap
+	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
+	switch {
+	case !m.isInDemand() && !m.LacksReports:
+		next.WaitsSince = time.Time{}
+	case next.WaitsSince.IsZero() && m.isInDemand():
+		next.WaitsSince = p.unusedPlace(cmp.Or(m.Since, p.now))
+	}
+	// The victims' routes are written first, and the leader may have changed before this model's route was written.
+	for _, other := range p.members {
+		stored := &other.Swap // The next state would not do, because enqueue clears For in it.
+		if other.next.Swap.Phase == turn.GaveWay && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
+			next.Helped = stored.Began
+		}
+	}
+}
+
+// unusedPlace makes a place in the queue unique, because a victim identifies the waiting model by that time.
+func (p *pass) unusedPlace(since time.Time) time.Time {
+	for slices.ContainsFunc(p.members, func(m *member) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
+		since = since.Add(time.Nanosecond)
+	}
+	return since
+}
+
+// serve decides for the models in the queue, starting with the one that has waited longest.
+func (p *pass) serve(queue []*member) {
+	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
+		m := p.owners[pod]
+		return m != nil && m.isQueued && !m.IsAtZero
+	})
+	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)
+	queue = p.removeTooLarge(queue)
+	slices.SortStableFunc(queue, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+
+	// A model keeps its claim even against one that has waited longer, because the GPUs were not freed for that one.
+	var others []*member
+	for _, m := range queue {
+		if p.hadClaim(m) && p.willFit(m, nil, nil) {
+			p.claim(m)
+		} else {
+			others = append(others, m)
+		}
+	}
+	for _, m := range others {
+		p.claimOrWait(m)
+	}
+	p.swapIn()
+	p.recordIdleness(others)
+}
+
+// removeTooLarge takes the models that no swap can help out of the queue. They get Pods anyway, so that the scheduler can
+// explain the problem and a node autoscaler can add nodes.
+func (p *pass) removeTooLarge(queue []*member) []*member {
+	withoutPool := map[string]*capacity.Cluster{}
+	for _, m := range queue {
+		if withoutPool[m.Pool] == nil {
+			withoutPool[m.Pool] = p.withoutPool(m.Pool)
+		}
+		m.nodes, m.isTooLarge = withoutPool[m.Pool].NodesFor(m.FirstReplica), !withoutPool[m.Pool].HasRoom(m.FirstReplica)
+		if m.isTooLarge {
+			m.isQueued = false
+			p.leaveToScheduler(m)
+		}
+	}
+	return slices.DeleteFunc(queue, func(m *member) bool { return m.isTooLarge })
+}
+
+// placeOf returns the queue's sort key. A model goes last if it has no requests, or could not use the GPUs that it was given.
+func (p *pass) placeOf(m *member) time.Time {
+	if m.next.Swap.WaitsSince.IsZero() || p.isOverdue(m) || p.isInBackoff(m) {
+		return p.now.Add(time.Hour)
+	}
+	return m.next.Swap.WaitsSince
+}
+
+func (p *pass) hadClaim(m *member) bool {
+	return m.Swap.Phase == turn.Next || m.Swap.Phase == turn.Woken && !p.isOverdue(m) || m.next.Swap.Helped.After(m.Swap.Began)
+}
+
+// isOverdue reports whether a model should have been scheduled by now. If it seems to fit, then the scheduler applies a
+// constraint that the estimate does not know.
+func (p *pass) isOverdue(m *member) bool {
+	timeout := schedulerTimeout
+	if m.LacksCapacity {
+		timeout = rejectionTimeout
+	}
+	return m.Swap.Phase == turn.Woken && !p.isBefore(m.Swap.Began.Add(timeout))
+}
+
+// leaveToScheduler gives a model Pods without a claim, for as long as it may be in demand.
+func (p *pass) leaveToScheduler(m *member) {
+	if m.isInDemand() || m.LacksReports {
+		p.enter(m, turn.Woken)
+		return
+	}
+	p.recordLostCapacity(m)
+	p.enter(m, turn.Unneeded)
+}
+
+// claim keeps the capacity for a model's first replica from the models behind it in the queue.
+func (p *pass) claim(m *member) {
+	p.claimants = append(p.claimants, m)
+	if m.next.IsAtZero {
+		p.enter(m, turn.Next)
+	} else {
+		p.enter(m, turn.Woken)
+	}
+}

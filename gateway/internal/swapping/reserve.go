@@ -1,0 +1,154 @@
+package swapping
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// A large model would starve if it had to wait until all of its victims are idle at the same moment. So it reserves them one by
+// one. For example, a and b each have one GPU, and large needs both:
+//
+//	 0 s  A request arrives for large.
+//	10 s  a becomes idle. It is not paused, because b might never become idle.
+//	16 s  a serves a request.
+//	18 s  b becomes idle and is paused, because a was recently idle.
+//	24 s  A request for b is buffered.
+//	26 s  a becomes idle. Both are swapped out, and b joins the queue behind large.
+//
+// A paused model keeps its Pods. No other Pod can take its GPUs early, and it resumes without a cold start if the reservation is
+// given up.
+
+const (
+	// idleMemory is how long a model counts as recently idle.
+	idleMemory = 10 * time.Minute
+	// headStart is how long an idle victim that is not paused is kept from the models behind the waiting model.
+	headStart = 20 * time.Second
+	// pauseAllowance is how long a pause may delay requests beyond the victims' yieldSeconds, which they need to become idle.
+	pauseAllowance = time.Minute
+	// minHoldToPause is the least holdSeconds that leaves time to resume a model before its buffered requests time out.
+	minHoldToPause = 10 * time.Second
+	// reservationBackoff is how long a model that stayed busy throughout a reservation cannot cause another one.
+	reservationBackoff = 2 * time.Minute
+)
+
+// reserve keeps the victims of a waiting model for it while some of them are not available yet.
+func (p *pass) reserve(m *member, victims []*member, worst availability) {
+	isReserved := func(v *member) bool { return v.reservedFor != nil }
+	pauses := worst == intermittent && !slices.ContainsFunc(victims, isReserved)
+	// A model that loads for its own requests becomes idle eventually, but that can take too long to pause the others.
+	isLoading := slices.ContainsFunc(victims, func(v *member) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() })
+	for _, v := range victims {
+		if isReserved(v) {
+			continue
+		}
+		if pauses && v.Serves && v.Hold >= minHoldToPause && p.availabilityFor(m, v) == available {
+			p.pause(v, m)
+		}
+		if pauses || isLoading || p.isBefore(latest(m.next.Swap.WaitsSince, v.idleSince()).Add(headStart)) {
+			v.reservedFor = m
+		}
+	}
+	if pauses {
+		m.reserved = victims
+	}
+}
+
+// maxDelay returns how long a reservation of some victims may delay another model's requests. Half of that model's holdSeconds
+// remain for what follows.
+func maxDelay(m *member, victims []*member) time.Duration {
+	var yield time.Duration
+	for _, v := range victims {
+		yield = max(yield, v.Yield)
+	}
+	return min(m.Hold/2, yield+pauseAllowance)
+}
+
+// hasPausedTooLong reports whether a waiting model has delayed the requests of one of its victims for too long.
+func (p *pass) hasPausedTooLong(m *member, victims []*member) bool {
+	return slices.ContainsFunc(victims, func(v *member) bool {
+		since := v.Swap.Pause.BufferedSince
+		return v.isPausedFor(m) && !since.IsZero() && !p.isBefore(since.Add(maxDelay(v, victims)))
+	})
+}
+
+// isReservedAgainst reports whether a waiting model must leave a running model to a model ahead of it in the queue.
+func (p *pass) isReservedAgainst(m, holder *member) bool {
+	owner := holder.reservedFor
+	switch {
+	case owner == nil:
+		return false
+	case owner.victims != nil:
+		return true // The holder is being swapped out.
+	case holder.next.Swap.Phase == turn.Asked:
+		return p.isBefore(latest(m.next.Swap.WaitsSince, holder.next.Swap.Began).Add(maxDelay(m, owner.reserved)))
+	default:
+		return p.isBefore(latest(m.next.Swap.WaitsSince, holder.idleSince()).Add(m.Hold / 2))
+	}
+}
+
+// takeOverReservations ends the reservations that include some victims, for a model that has waited long enough behind them.
+func (p *pass) takeOverReservations(victims []*member) {
+	for _, v := range victims {
+		if owner := v.reservedFor; owner != nil {
+			p.giveUpReservation(owner, owner.reserved)
+		}
+	}
+}
+
+// giveUpReservation resumes a waiting model's victims, and starts a backoff for those that did not become idle in time.
+func (p *pass) giveUpReservation(m *member, victims []*member) {
+	for _, v := range victims {
+		if v.hasRequests() && !v.isPausedFor(m) {
+			v.idleness = turn.Idleness{IgnoredUntil: p.now.Add(reservationBackoff)}
+		}
+		if v.reservedFor == m {
+			v.reservedFor, v.next = nil, Decision{}
+		}
+	}
+	m.reserved = nil
+}
+
+func (p *pass) wasRecentlyIdle(m *member) bool { return p.isBefore(m.idleness.At.Add(idleMemory)) }
+
+// recordIdleness remembers which models are idle while another model waits for their GPUs. Earlier idle periods do not count,
+// so a model that is busy throughout the wait never causes a pause.
+func (p *pass) recordIdleness(queue []*member) {
+	for _, waiting := range queue {
+		if waiting.next.Swap.Phase != turn.Waiting || waiting.victims != nil {
+			continue
+		}
+		var isLimited *bool
+		isInTheWay := func(m *member) bool {
+			if overlap(m.footprint.Nodes(), waiting.nodes) || overlap(m.nodes, waiting.nodes) {
+				return true
+			}
+			if isLimited == nil {
+				isLimited = new(!p.expected(waiting, nil).WithinLimits(waiting.FirstReplica))
+			}
+			return *isLimited
+		}
+		for _, m := range p.members {
+			at := m.idleAt(waiting)
+			isNews := at.After(m.idleness.At) && !at.Before(m.idleness.IgnoredUntil) && p.now.Sub(at) < idleMemory
+			if isNews && m.Pool == waiting.Pool && isInTheWay(m) {
+				m.idleness = turn.Idleness{At: at}
+			}
+		}
+	}
+}
+
+// idleAt returns when a model's GPUs became idle, or zero if they are in use. The time is constant during an idle period, so it
+// is written only once.
+func (m *member) idleAt(waiting *member) time.Time {
+	switch {
+	case m.isIdle():
+		return m.idleSince()
+	case m.next.Swap.Phase == turn.Woken && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
+		// It has overtaken the waiting model on idle GPUs. If that did not count, a stream of small models could do so forever.
+		return m.next.Swap.Began
+	}
+	return time.Time{}
+}

@@ -1,0 +1,102 @@
+package swapping
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// rival is an unscheduled replica or role replica that is not withheld for a waiting model. It takes the next capacity that it
+// fits into. Its Pods may not exist yet.
+type rival struct {
+	// index distinguishes the rivals of one waiting model.
+	index int
+	model *member
+	pods  []*corev1.Pod
+}
+
+func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
+	for _, m := range p.members {
+		var unscheduled [][]*corev1.Pod
+		if m.isHolder() {
+			unscheduled = m.Urgent
+		}
+		if len(m.Additional) > 0 && !m.withholdsFor(waiting) && (m.isHolder() || slices.Contains(p.claimants, m)) {
+			unscheduled = slices.Concat(unscheduled, m.Additional)
+		}
+		for _, pods := range unscheduled {
+			// If the scheduler rejects a replica that fits, the replica is waiting for something other than capacity. The exception
+			// is a recovering model, whose own failure may just have freed that capacity.
+			if m.isRecovering() || !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
+				rivals = append(rivals, rival{len(rivals), m, pods})
+			}
+		}
+	}
+	return rivals
+}
+
+// isRecovering reports whether a model has no scheduled Pod, although the manager does not report a lack of capacity yet.
+func (m *member) isRecovering() bool {
+	return !m.LacksCapacity && !m.isQueued && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
+}
+
+// rivalsThatFit returns the rivals that would be scheduled in a cluster, one after the other, beside the claims.
+func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []rival, victims []*member) (scheduled []rival) {
+	taken := firstReplicas(p.claimants)
+	for _, r := range rivals {
+		if with := slices.Concat(taken, r.pods); !slices.Contains(victims, r.model) && cluster.HasRoom(with) {
+			taken, scheduled = with, append(scheduled, r)
+		}
+	}
+	return scheduled
+}
+
+// extendForRivals changes a selection of victims until the waiting model fits beside the rivals that would take the freed
+// capacity. It counts only those rivals, because a large rival may not fit into what a few victims free.
+func (p *pass) extendForRivals(m *member, rivals []rival, victims, candidates []candidate) (_ []candidate, fits bool) {
+	var counted []rival
+	for !p.willFit(m, rivals, membersOf(victims)) {
+		before := len(counted)
+		for _, r := range p.rivalsThatFit(p.expected(m, membersOf(victims)), rivals, membersOf(victims)) {
+			if !slices.ContainsFunc(counted, func(other rival) bool { return other.index == r.index }) {
+				counted = append(counted, r)
+			}
+		}
+		victims, fits = cheapestVictims(p.expected(m, nil), p.withClaims(m, counted), candidates)
+		if !fits || len(counted) == before {
+			// Swapping out a rival's model removes the rival too, which the greedy selection does not know.
+			return p.withRivalsAsVictims(m, rivals, candidates)
+		}
+	}
+	return p.withoutNeedless(m, rivals, victims), true
+}
+
+// withRivalsAsVictims selects the candidates that have rivals, and as many other candidates as are still needed.
+func (p *pass) withRivalsAsVictims(m *member, rivals []rival, candidates []candidate) (_ []candidate, fits bool) {
+	hasRival := func(c candidate) bool {
+		return slices.ContainsFunc(rivals, func(r rival) bool { return r.model == c.member })
+	}
+	owners := slices.DeleteFunc(slices.Clone(candidates), func(c candidate) bool { return !hasRival(c) })
+	all := membersOf(candidates)
+	remaining := p.rivalsThatFit(p.expected(m, all), rivals, all)
+	others, fits := cheapestVictims(p.expected(m, membersOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
+	victims := slices.Concat(others, owners)
+	if !fits || !p.willFit(m, rivals, membersOf(victims)) {
+		return nil, false
+	}
+	slices.SortStableFunc(victims, byAvailability)
+	return p.withoutNeedless(m, rivals, victims), true
+}
+
+// withoutNeedless spares the victims that a waiting model does not need, starting with the least preferred.
+func (p *pass) withoutNeedless(m *member, rivals []rival, victims []candidate) []candidate {
+	for i := len(victims) - 1; i >= 0; i-- {
+		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, rivals, membersOf(fewer)) {
+			victims = fewer
+		}
+	}
+	return victims
+}

@@ -1,0 +1,71 @@
+package swapping
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// swapOut pauses the victims of a waiting model. Once all of them have confirmed, it scales them to zero, and the waiting model
+// claims their capacity. Until then, it returns why the model still waits.
+func (p *pass) swapOut(m *member, victims []*member) turn.Cause {
+	p.takeOverReservations(victims)
+	m.victims = victims
+	var lastPaused time.Time
+	for _, v := range victims {
+		v.reservedFor = m
+		p.pause(v, m)
+		lastPaused = latest(lastPaused, v.next.Swap.Began)
+	}
+	hasNotConfirmed := func(v *member) bool { return !v.next.Swap.Pause.IsConfirmed }
+	// The victims that are needed depend on where the scheduler puts a model that has just been swapped in.
+	isBeingScheduled := func(other *member) bool {
+		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !areInterchangeable(other, m)
+	}
+	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) || p.awaitsWithheldPods(m, lastPaused) {
+		return turn.Cause{Text: "other models have been asked to yield their GPUs"}
+	}
+	for _, v := range victims {
+		p.enter(v, turn.GaveWay)
+		v.next.Swap.Pause = turn.Pause{}
+	}
+	m.next.Swap.Helped = p.now
+	p.claim(m)
+	return turn.Cause{}
+}
+
+// pause tells the proxy Pods to buffer a victim's new requests, or continues an earlier pause.
+func (p *pass) pause(v, waiting *member) {
+	p.enter(v, turn.Asked)
+	next := &v.next.Swap
+	next.For, next.Pause = waiting.next.Swap.WaitsSince, turn.Pause{}
+	switch {
+	case v.Swap.Phase != turn.Asked:
+	case v.isPausedFor(waiting):
+		next.Pause = v.Swap.Pause
+		// The first time is kept, because clients that give up and retry would otherwise extend the pause indefinitely.
+		if v.Use != demand.Released && next.Pause.BufferedSince.IsZero() {
+			next.Pause.BufferedSince = cmp.Or(v.Since, p.now)
+		}
+	default:
+		// A failed model needs no confirmation from the proxy Pods, because the manager reports that it does not serve.
+		next.Pause.IsConfirmed = v.Use == demand.Released || v.hasFailed()
+	}
+}
+
+// isPausedFor reports whether all proxy Pods have confirmed that they buffer a model's requests for a waiting model. Any request
+// that they report afterwards has not reached a server.
+func (m *member) isPausedFor(waiting *member) bool {
+	stored := &m.Swap
+	return stored.Pause.IsConfirmed && stored.Phase == turn.Asked && stored.For.Equal(waiting.next.Swap.WaitsSince) && m.Serves && m.Use != demand.Busy
+}
+
+func latest(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}

@@ -1,0 +1,108 @@
+// Package swapping decides which of the models with yieldSeconds run on the GPUs that they share. Decide is a pure function of
+// the stored swap states, the proxy Pods' reports, and the cluster. To learn why a model does not get its GPUs, read wait.go.
+//
+// A model that yields its GPUs is called a victim, as in scheduler preemption. It passes through two phases:
+//
+//	Asked    It is paused: its Pods still run, but the proxy Pods buffer its new requests and confirm that none is in flight.
+//	GaveWay  It scales to zero. All victims enter this phase together, so none stops for a swap that does not happen.
+//
+// A model that needs GPUs joins a queue (queue.go), and passes through three phases:
+//
+//	Waiting  Other models keep the GPUs. It has no Pods, so it cannot take GPUs that are freed for another model.
+//	Next     It has claimed capacity that becomes free when the victims' Pods have stopped.
+//	Woken    It has Pods, and waits for the scheduler.
+//
+// For example, a is busy and b is idle on two GPUs, and requests arrive for c and then for d. b is Asked, confirms, and scales
+// to zero, and c is Next. A request for b arrives, so b joins the queue behind d. c is Woken when the Pod of b has stopped. d
+// gets the GPU of a or c, whichever becomes idle first.
+package swapping
+
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// managerTimeout is how long the manager has to act on a decision.
+const managerTimeout = 15 * time.Second
+
+// Decision is what to store in a model's HTTPRoute.
+type Decision struct {
+	Swap turn.Turn
+	// IsAtZero tells the manager to scale the model to zero.
+	IsAtZero bool
+	// IsDiverted is true for a waiting model whose requests are served by other models in the meantime.
+	IsDiverted bool
+}
+
+// Decide returns a Decision for each model. They stay valid until the input changes or, if it is not zero, until recheckAt.
+//
+// The cluster can be nil if no model NeedsCluster, or if the nodes cannot be read. In that case no model is swapped out, and
+// requests scale their models up from zero.
+func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, recheckAt time.Time) {
+	p := newPass(models, cluster, now)
+	for _, m := range p.members {
+		p.cancelIgnoredSwapOut(m)
+	}
+	var queue []*member
+	for _, m := range p.members {
+		p.clearBackoff(m)
+		if p.needsCapacity(m) {
+			p.enqueue(m)
+			queue = append(queue, m)
+		} else {
+			p.decideOutsideQueue(m)
+		}
+	}
+	if len(queue) > 0 {
+		p.serve(queue)
+	}
+	if cluster != nil {
+		p.withhold()
+	}
+
+	decisions := make([]Decision, len(models))
+	for i, m := range p.members {
+		p.recordFailedStartup(m)
+		m.next.Swap.Failure, m.next.Swap.Withholds = m.failure, m.withholds
+		if !m.next.IsAtZero {
+			m.next.Swap.Idleness = m.idleness
+		}
+		decisions[i] = m.next
+	}
+	return decisions, p.recheckAt
+}
+
+// cancelIgnoredSwapOut resumes a victim that the manager has not scaled to zero, for example because a rollout has just begun.
+// The waiting model did not get any GPUs from it, so this does not count as a failed swap.
+func (p *pass) cancelIgnoredSwapOut(m *member) {
+	if p.cluster == nil || m.Swap.Phase != turn.GaveWay || m.HasScaledToZero {
+		return
+	}
+	if !m.CannotYield && p.isBefore(m.Swap.Began.Add(managerTimeout)) {
+		return
+	}
+	m.next = Decision{}
+	for _, other := range p.members {
+		if other.Swap.Helped.Equal(m.Swap.Began) {
+			other.next.Swap.Helped = time.Time{}
+		}
+	}
+}
+
+// decideOutsideQueue decides for a model that does not need capacity. It resumes a paused model, so a model stays paused only
+// if a waiting model pauses it again later in the same pass.
+func (p *pass) decideOutsideQueue(m *member) {
+	switch phase := m.next.Swap.Phase; {
+	case phase == turn.GaveWay && (p.cluster != nil || !m.isInDemand()):
+	case !m.next.IsAtZero:
+		m.next = Decision{IsAtZero: m.IsPastIdleSeconds}
+	case m.isInDemand():
+		m.next = Decision{}
+	case phase == turn.Waiting || phase == turn.Next:
+		m.next = Decision{}
+		p.enter(m, turn.Unneeded)
+		// People ask why after a client has reported an error, so the cause outlives the requests.
+		m.next.Swap.Cause = m.Swap.Cause
+	}
+}

@@ -1,0 +1,129 @@
+package swapping
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// candidate is a running model that could be a victim of a particular waiting model.
+type candidate struct {
+	*member
+	availability availability
+}
+
+// byVictimPreference puts failed models first, and then the models that have been idle longest. It keeps the order of all
+// other models, so that a reservation does not move between nodes while their requests come and go.
+func byVictimPreference(a, b *member) int {
+	key := func(m *member) (rank int, since time.Time) {
+		switch {
+		case m.hasFailed():
+			return 0, time.Time{}
+		case m.isIdle():
+			return 1, m.Since
+		}
+		return 2, time.Time{}
+	}
+	rankOfA, sinceOfA := key(a)
+	rankOfB, sinceOfB := key(b)
+	return cmp.Or(rankOfA-rankOfB, sinceOfA.Compare(sinceOfB))
+}
+
+// selectVictims returns the models whose GPUs a waiting model needs, and the worst availability among them. It selects a model
+// with a worse availability only if those with a better one are not enough. The result is nil if even all models are not enough.
+func (p *pass) selectVictims(m *member, rivals []rival) ([]*member, availability) {
+	candidates, cluster := p.candidatesFor(m), p.expected(m, nil)
+	victims, fits := cheapestVictims(cluster, p.withClaims(m, nil), candidates)
+	if fits && len(rivals) > 0 {
+		victims, fits = p.extendForRivals(m, rivals, victims, candidates)
+	}
+	if !fits {
+		return nil, protected
+	}
+	return membersOf(victims), worstOf(victims)
+}
+
+// candidatesFor returns the running models of a waiting model's pool, ordered by availability and then by preference.
+func (p *pass) candidatesFor(m *member) []candidate {
+	candidates := make([]candidate, 0, len(p.candidates))
+	for _, other := range p.candidates {
+		if other.Pool == m.Pool && other.isHolder() {
+			candidates = append(candidates, candidate{other, p.availabilityFor(m, other)})
+		}
+	}
+	slices.SortStableFunc(candidates, byAvailability)
+	return candidates
+}
+
+func byAvailability(a, b candidate) int { return cmp.Compare(a.availability, b.availability) }
+
+// cheapestVictims runs the greedy selection in two orders, and returns the result that frees fewer GPUs. Preference alone would
+// swap out an idle model with eight GPUs for a model that needs one, although a small model is idle too.
+func cheapestVictims(cluster *capacity.Cluster, pods []*corev1.Pod, candidates []candidate) (_ []candidate, fits bool) {
+	preferred, fits := greedyVictims(cluster.NewFit(pods), candidates)
+	bySize := func(a, b candidate) int {
+		return cmp.Or(byAvailability(a, b), cmp.Compare(a.cost(), b.cost()))
+	}
+	if !fits || slices.IsSortedFunc(candidates, bySize) {
+		return preferred, fits
+	}
+	smallest, fits := greedyVictims(cluster.NewFit(pods), slices.SortedStableFunc(slices.Values(candidates), bySize))
+	if fits && costOf(smallest) < costOf(preferred) {
+		return smallest, true
+	}
+	return preferred, true
+}
+
+// greedyVictims removes candidates in order until the Pods fit. It then restores those that were not needed, in reverse order.
+// kube-scheduler and Kueue select victims for preemption in the same way.
+func greedyVictims(fit *capacity.Fit, candidates []candidate) (victims []candidate, fits bool) {
+	removed := 0
+	for ; !fit.Fits(); removed++ {
+		if removed == len(candidates) {
+			return nil, false
+		}
+		fit.Remove(&candidates[removed].footprint)
+	}
+	for _, c := range slices.Backward(candidates[:removed]) {
+		fit.Restore(&c.footprint)
+		if !fit.Fits() {
+			fit.Remove(&c.footprint)
+			victims = append(victims, c)
+		}
+	}
+	slices.Reverse(victims)
+	return victims, true
+}
+
+// cost is the number of working GPUs that swapping out a model frees. A failed model's GPUs do no work.
+func (m *member) cost() int64 {
+	if m.hasFailed() {
+		return 0
+	}
+	return m.footprint.GPUs
+}
+
+func costOf(victims []candidate) (sum int64) {
+	for _, v := range victims {
+		sum += v.cost()
+	}
+	return sum
+}
+
+func worstOf(victims []candidate) (worst availability) {
+	for _, v := range victims {
+		worst = max(worst, v.availability)
+	}
+	return worst
+}
+
+func membersOf(victims []candidate) (members []*member) {
+	for _, v := range victims {
+		members = append(members, v.member)
+	}
+	return members
+}

@@ -1,0 +1,181 @@
+package swapping
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// This file contains every reason for which a model in the queue does not get its GPUs. The same rules make the decision and
+// produce the message in the model's status.
+
+// claimOrWait decides for a model in the queue that has no claim yet.
+func (p *pass) claimOrWait(m *member) {
+	rivals := p.rivalsOf(m)
+	fits := p.willFit(m, rivals, nil)
+	switch {
+	case fits && !p.isOverdue(m):
+		p.claim(m)
+	case fits, m.next.Swap.WaitsSince.IsZero():
+		// Either the scheduler rejects Pods that seem to fit, or no request is waiting. Swapping out a model would not help.
+		p.leaveToScheduler(m)
+	default:
+		p.enter(m, turn.Waiting)
+		p.recordLostCapacity(m)
+		m.next.Swap.Cause = p.swapOrExplain(m, rivals)
+	}
+}
+
+// swapOrExplain swaps out other models for a model that does not fit. It returns why the model has to wait, if it still does.
+func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
+	if p.isInBackoff(m) {
+		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
+		return turn.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.failure.Until.Add(-turn.LastingWait))}
+	}
+	if m.LacksReports {
+		return turn.Cause{Text: missingReport}
+	}
+	victims, worst := p.selectVictims(m, rivals)
+	switch {
+	case victims == nil:
+		// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
+		return turn.Cause{Text: earlierModels + p.describeFullLimit(m)}
+	case p.hasPausedTooLong(m, victims):
+		p.giveUpReservation(m, victims)
+	case worst == available:
+		return p.swapOut(m, victims)
+	case worst != protected:
+		p.reserve(m, victims, worst)
+	}
+	cause := p.describeObstacle(m, victims)
+	cause.Text += p.describeFullLimit(m)
+	return cause
+}
+
+// tooLargeForQuota is the only cause for a model that would not fit even with the pool to itself. Such a model normally has Pending
+// Pods instead of waiting, and the scheduler explains the problem.
+var tooLargeForQuota = turn.Cause{Text: "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"}
+
+// availability says how soon a running model can be swapped out for a particular waiting model. Lower values are preferred.
+type availability int
+
+const (
+	// available models can be swapped out now, because they are idle or have failed to start.
+	available availability = iota
+	// intermittent models are busy, but were recently idle. It is worth pausing other victims until they are idle again.
+	intermittent
+	// unavailable models may become available later.
+	unavailable
+	// protected models are not swapped out for the waiting model, even when they are idle.
+	protected
+)
+
+// obstacle is a reason why a running model, the holder, does not yield its GPUs to a waiting model now.
+type obstacle struct {
+	availability availability
+	// holder completes the sentence "the GPUs that it needs are in use by". If it is empty, text is the whole message.
+	holder, text string
+	// isLasting is true if the obstacle normally lasts for minutes, so that clients should not retry at once.
+	isLasting bool
+	applies   func(p *pass, waiting, holder *member) bool
+}
+
+const (
+	// missingReport does not name the proxy Pod, which can be in another namespace.
+	missingReport = "no model is swapped out while a proxy Pod's report is missing or comes from an earlier release"
+	earlierModels = "models that have waited longer go first"
+)
+
+// obstacles is ordered by severity. A holder is available if none of them applies.
+var obstacles = []obstacle{
+	{
+		availability: protected, holder: "a model with a higher priority", isLasting: true,
+		applies: func(_ *pass, waiting, h *member) bool { return h.Priority > waiting.Priority },
+	},
+	{
+		availability: protected, holder: "the model that is serving its requests instead",
+		applies: func(_ *pass, waiting, h *member) bool { return waiting.isServedBy(h) },
+	},
+	{
+		availability: protected, holder: "a model with an active autoscaler schedule", isLasting: true,
+		applies: func(_ *pass, _, h *member) bool { return h.HasActiveSchedule && !h.hasFailed() },
+	},
+	{
+		availability: unavailable, holder: "a model that cannot scale to zero now, for example during a rollout", isLasting: true,
+		applies: func(_ *pass, _, h *member) bool { return h.CannotYield },
+	},
+	{
+		// Requests that arrived while the holder was paused for the waiting model are buffered, and came later than its own.
+		availability: intermittent, holder: "a busy model",
+		applies: func(_ *pass, waiting, h *member) bool { return h.Serves && h.hasRequests() && !h.isPausedFor(waiting) },
+	},
+	{
+		availability: unavailable, holder: "a model whose schedule ended less than its yieldSeconds ago",
+		applies: func(_ *pass, _, h *member) bool { return h.Serves && h.IsKeptBySchedule },
+	},
+	{
+		availability: unavailable, text: missingReport,
+		applies: func(_ *pass, _, h *member) bool { return h.LacksReports },
+	},
+	{
+		availability: unavailable, holder: "a model that is loading",
+		applies: func(_ *pass, waiting, h *member) bool {
+			return !h.hasFailed() && !h.isIdle() && !h.isPausedFor(waiting)
+		},
+	},
+	{
+		availability: unavailable, holder: "a model that is already scaling to zero",
+		applies: func(_ *pass, _, h *member) bool { return h.next.IsAtZero },
+	},
+	{
+		availability: unavailable, text: earlierModels,
+		applies: func(p *pass, waiting, h *member) bool { return p.isReservedAgainst(waiting, h) },
+	},
+}
+
+func (p *pass) availabilityFor(waiting, holder *member) availability {
+	for i := range obstacles {
+		o := &obstacles[i]
+		switch {
+		case !o.applies(p, waiting, holder):
+		case o.availability == intermittent && (holder.reservedFor != nil || !p.wasRecentlyIdle(holder)):
+			return unavailable
+		default:
+			return o.availability
+		}
+	}
+	return available
+}
+
+// describeObstacle returns the most severe obstacle among the victims. It names only those in the waiting model's namespace.
+func (p *pass) describeObstacle(waiting *member, victims []*member) turn.Cause {
+	for _, o := range obstacles {
+		holders := slices.DeleteFunc(slices.Clone(victims), func(h *member) bool { return !o.applies(p, waiting, h) })
+		if len(holders) == 0 {
+			continue
+		}
+		if o.holder == "" {
+			return turn.Cause{Text: o.text}
+		}
+		var names []string
+		for _, h := range holders {
+			if h.Namespace == waiting.Namespace {
+				names = append(names, h.String())
+			}
+		}
+		slices.Sort(names)
+		text := "the GPUs that it needs are in use by " + o.holder + ": " + strings.Join(names, ", ")
+		return turn.Cause{Text: strings.TrimSuffix(text, ": "), IsLasting: o.isLasting}
+	}
+	// All victims are available, so a reservation has just ended before the swap could be completed.
+	return turn.Cause{Text: "other models have resumed serving, because their requests were buffered for too long"}
+}
+
+// describeFullLimit names a quota or a queue that is too full for a model. Such a model waits even if GPUs are free.
+func (p *pass) describeFullLimit(m *member) string {
+	if limit := p.expected(m, nil).Limits.FirstExceeded(m.FirstReplica); limit != nil {
+		return "; " + limit.Kind + " " + limit.Name + " is full"
+	}
+	return ""
+}

@@ -1,0 +1,86 @@
+package swapping
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// withholdsFor reports whether a waiting model's first replica takes precedence over a model's additional replicas.
+func (m *member) withholdsFor(waiting *member) bool {
+	return m != waiting && m.Pool == waiting.Pool && m.Priority <= waiting.Priority
+}
+
+// withhold keeps Pending Pods from taking the capacity that a model's first replica is about to get. That applies from the moment
+// its victims are swapped out until it is scheduled, and while a rollout or a recovery replaces its only replica. Nothing is
+// withheld for a model that is merely waiting.
+func (p *pass) withhold() {
+	for _, m := range p.members {
+		expectsCapacity := m.victims != nil || slices.Contains(p.claimants, m) || p.awaitsOwnCapacity(m)
+		if expectsCapacity {
+			p.withholdAdditionalReplicas(m)
+		}
+		if expectsCapacity || p.couldStartWithoutClaim(m) {
+			p.freeQuotaOfTooLargeModels(m)
+		}
+	}
+}
+
+// couldStartWithoutClaim reports whether a model is left to the scheduler, and fits within its quota beside the claimants.
+func (p *pass) couldStartWithoutClaim(m *member) bool {
+	return m.isQueued && m.next.Swap.Phase == turn.Woken && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
+}
+
+// awaitsWithheldPods reports whether the manager has yet to delete the Pods that are withheld for a model. A Volcano queue would
+// admit these Pods as soon as a victim's Pod begins to terminate.
+func (p *pass) awaitsWithheldPods(m *member, since time.Time) bool {
+	exists := func(pod *corev1.Pod) bool { return p.owners[pod] != nil }
+	hasPods := slices.ContainsFunc(p.members, func(other *member) bool {
+		return other.Swap.Withholds && other.withholdsFor(m) && slices.ContainsFunc(slices.Concat(other.Additional...), exists)
+	})
+	return hasPods && p.isBefore(since.Add(managerTimeout))
+}
+
+// awaitsOwnCapacity reports whether a model's first replica is about to take the capacity of the Pods that it replaces.
+func (p *pass) awaitsOwnCapacity(m *member) bool {
+	isReplaced := m.IsFreeingCapacity || p.isBefore(m.FreedCapacityAt.Add(schedulerTimeout))
+	return isReplaced && m.isHolder() && !m.hasReplica() && !m.hasFailed() && p.willFit(m, nil, nil)
+}
+
+// freeQuotaOfTooLargeModels scales the models that are too large to zero if they use quota that m needs. Their Pods are never
+// scheduled, but a quota still counts them.
+func (p *pass) freeQuotaOfTooLargeModels(m *member) {
+	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
+		return !other.isTooLarge || other.next.Swap.Phase != turn.Woken || !other.withholdsFor(m)
+	})
+	if len(tooLarge) == 0 || p.expected(m, m.victims).WithinLimits(append(p.withClaims(m, nil), firstReplicas(tooLarge)...)) {
+		return
+	}
+	for _, other := range tooLarge {
+		p.enter(other, turn.Waiting)
+		other.next.Swap.Cause = tooLargeForQuota
+	}
+}
+
+func (p *pass) withholdAdditionalReplicas(m *member) {
+	others := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
+		return !other.withholdsFor(m) || len(other.Additional) == 0 || other.isLeaving()
+	})
+	if !slices.ContainsFunc(others, func(other *member) bool { return !other.withholds }) {
+		return
+	}
+	wanted := p.withClaims(m, nil)
+	for _, other := range others {
+		wanted = append(wanted, slices.Concat(other.Additional...)...)
+	}
+	expected := p.expected(m, m.victims)
+	nodes, exceedsLimit := expected.NodesFor(m.FirstReplica), !expected.WithinLimits(wanted)
+	contested := &capacity.Cluster{Nodes: slices.DeleteFunc(expected.Nodes, func(node capacity.Node) bool { return !nodes.Has(node.Name) })}
+	for _, other := range others {
+		other.withholds = other.withholds || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
+	}
+}
