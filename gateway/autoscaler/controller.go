@@ -13,6 +13,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/scaling"
 	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -22,7 +23,7 @@ func SetupWithManager(mgr ctrl.Manager, loads demand.Source, registry prometheus
 	if err != nil {
 		return err
 	}
-	r := scaling.NewReconciler(mgr.GetClient(), cached, loads, clock.RealClock{}, mgr.GetEventRecorder("gangway-gateway"), registry)
+	r := scaling.NewReconciler(mgr.GetClient(), autoscalers.Indexed(cached), loads, clock.RealClock{}, mgr.GetEventRecorder("gangway-gateway"), registry)
 	return ctrl.NewControllerManagedBy(mgr).Named("autoscaler").
 		WithOptions(controller.Options{MaxConcurrentReconciles: 4}).
 		WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).

@@ -13,6 +13,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -63,6 +64,9 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 	<-mgr.Elected()
 	_, err = autoscalers.Read(t.Context(), mgr.GetAPIReader(), namespace)
 	must(err)
+	indexed, model := autoscalers.Indexed(mgr.GetCache()), modelinfo.Of(ms).ID
+	_, err = autoscalers.ReadForModel(t.Context(), indexed, model)
+	must(err)
 
 	server.InstallCRDFiles(t, "../../config/crd/bases/gangway.dev_modelautoscalers.yaml")
 	a := &gangwayv1alpha1.ModelAutoscaler{
@@ -76,5 +80,10 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 	gangwaytesting.Eventually(t, "the model grows", func(ctx context.Context) error {
 		must(server.Client.Get(ctx, client.ObjectKeyFromObject(a), a))
 		return gangwaytesting.Equal(3, a.Status.DesiredReplicas)
+	})
+	gangwaytesting.Eventually(t, "the index is added after the CRD is installed", func(ctx context.Context) error {
+		found, err := autoscalers.ReadForModel(ctx, indexed, model)
+		must(err)
+		return gangwaytesting.Equal(1, len(found.Items))
 	})
 }

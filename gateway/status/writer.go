@@ -34,6 +34,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -112,7 +113,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create the client for model swapping: %w", err)
 	}
-	w.scaleToZero = scaletozero.New(w.loads, w.client, watcher, ownRoutes{w})
+	w.scaleToZero = scaletozero.New(w.loads, autoscalers.Indexed(mgr.GetCache()), watcher, ownRoutes{w})
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}

@@ -64,7 +64,8 @@ type memory struct {
 }
 
 // NewReconciler returns the Reconciler of a new leader. It reads ModelAutoscalers and writes with c. It reads all else from
-// cached, whose objects may have passed Strip, and whose only Pods are those without a node. The registry can be nil.
+// cached, whose objects may have passed Strip, and whose only Pods are those without a node. Unless cached is an
+// autoscalers.Indexed reader, each pass lists all autoscalers in the namespace. The registry can be nil.
 func NewReconciler(
 	c client.Client, cached client.Reader, loads demand.Source, clock clock.PassiveClock, recorder events.EventRecorder, registry prometheus.Registerer,
 ) *Reconciler {

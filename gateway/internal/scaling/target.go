@@ -52,7 +52,7 @@ func (t target) partOf(load [demand.Roles]demand.Requests) demand.Requests {
 
 // readTarget reads only objects in the namespace of the autoscaler.
 func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler, now time.Time) (target, error) {
-	all, err := autoscalers.Read(ctx, from, a.Namespace)
+	all, err := autoscalers.ReadForAutoscaler(ctx, from, a)
 	if err != nil {
 		return target{}, err
 	}

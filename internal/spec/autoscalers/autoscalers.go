@@ -52,9 +52,10 @@ func Read(ctx context.Context, from client.Reader, namespace string, pending ...
 	if err != nil {
 		return Set{}, err
 	}
-	isDeleted := func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.DeletionTimestamp != nil }
 	return Set{slices.DeleteFunc(all.Items, isDeleted), adapters}, nil
 }
+
+func isDeleted(a gangwayv1alpha1.ModelAutoscaler) bool { return a.DeletionTimestamp != nil }
 
 // readWithAdapters is like Read, but reads the adapters even without a ModelAutoscaler, since an HPA can scale an adapter too.
 func readWithAdapters(ctx context.Context, from client.Reader, namespace string, pending ...gangwayv1alpha1.ModelAutoscaler) (Set, error) {

@@ -50,11 +50,12 @@ func (s Set) Rival(ctx context.Context, from client.Reader, a *gangwayv1alpha1.M
 
 // hpasOf returns the HPAs that would answer the same load as an autoscaler of the subject.
 func (s Set) hpasOf(ctx context.Context, from client.Reader, subject Subject) ([]autoscalingv2.HorizontalPodAutoscaler, error) {
-	var hpas autoscalingv2.HorizontalPodAutoscalerList
-	if err := from.List(ctx, &hpas, client.InNamespace(subject.Model.Namespace)); err != nil {
+	var list autoscalingv2.HorizontalPodAutoscalerList
+	hpas, err := listByTarget(ctx, from, subject.Model.Namespace, s.targetsOf(subject.Model), &list, &list.Items)
+	if err != nil {
 		return nil, fmt.Errorf("list the HorizontalPodAutoscalers: %w", err)
 	}
-	return slices.DeleteFunc(hpas.Items, func(hpa autoscalingv2.HorizontalPodAutoscaler) bool {
+	return slices.DeleteFunc(hpas, func(hpa autoscalingv2.HorizontalPodAutoscaler) bool {
 		ref := hpa.Spec.ScaleTargetRef
 		group, isKnown := groups[ref.Kind]
 		isOurKind := isKnown && schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group == group
