@@ -140,6 +140,8 @@ func TestABusyModelKeepsItsGPUs(t *testing.T) {
 	if err := gangwaytesting.Equal(pods, busy.podUIDs(t)); err != nil {
 		t.Errorf("the busy model has lost Pods: %v", err)
 	}
+	waiting.waitSleepsFor(t, workloadv1alpha1.ReasonIdle)
+	waiting.wantWhy(t, "was still waiting for GPUs", "in use by a busy model: "+busy.object)
 
 	stop()
 	gangwaytesting.Consistently(t, 5*yieldTime, "no model gives way for a request that has ended", func(context.Context) error {

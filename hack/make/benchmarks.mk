@@ -29,6 +29,7 @@ bench-proxy-short: ## The same in a few minutes: the CPU time of a request and o
 bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
 	go test -run='^$$' -bench=RouteIsServed -benchtime=50x -timeout=60m ./e2e/gateway
 	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway
+	go test -run='^$$' -bench=WaitingModels -benchtime=3x -timeout=30m ./e2e/gateway
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
 
 bench-console: need-assets ## The first view, changes and the memory of the console, with 500 models and 10,000 Pods

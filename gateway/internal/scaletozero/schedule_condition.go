@@ -14,6 +14,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 )
 
@@ -28,14 +29,14 @@ const ConditionSchedule = "gangway.dev/Window"
 // It reads the autoscalers' status instead of their spec. A model therefore scales up only after its autoscaler has tried to set
 // the schedule's replicas, and an autoscaler that is not working does not keep a model running.
 func ScheduleCondition(ctx context.Context, from client.Reader, model string, stored []metav1.Condition) (*metav1.Condition, error) {
-	all, err := autoscalers.Read(ctx, from, models.RouteOf(model).Namespace)
+	all, err := autoscalers.ReadForModel(ctx, from, modelinfo.ParseKey(model))
 	if err != nil {
 		return nil, err
 	}
 	var active []string
 	for i := range all.Items {
 		a := &all.Items[i]
-		if activeSchedule(a) != "" && all.SubjectOf(a).Model.Key() == model {
+		if activeSchedule(a) != "" {
 			active = append(active, fmt.Sprintf("the schedule %q of ModelAutoscaler %q", activeSchedule(a), a.Name))
 		}
 	}

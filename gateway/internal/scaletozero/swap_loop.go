@@ -84,14 +84,14 @@ func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Re
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	took := time.Since(start)
+	end := time.Now()
 	isStored, err := l.store(ctx, decisions, routes)
 	switch {
 	case !needsCluster(input):
 		w.watch.stop()
 	case isStored:
 		w.watch.start()
-		w.last = newCompletedPass(input, decisions, recheckAt, took)
+		w.last = newCompletedPass(input, decisions, recheckAt, start, end)
 		recheck = soonest(recheck, max(time.Millisecond, time.Until(w.last.validUntil)))
 	default:
 		recheck = soonest(recheck, changeInterval)
@@ -115,10 +115,10 @@ func (w *swapWorker) nextPass(input []swapping.Model) time.Time {
 }
 
 // newCompletedPass stretches all intervals by the time that the pass took, so that a large cluster is not listed continuously.
-func newCompletedPass(input []swapping.Model, decisions []Decision, recheckAt time.Time, took time.Duration) completedPass {
-	now := time.Now()
+func newCompletedPass(input []swapping.Model, decisions []Decision, recheckAt, start, end time.Time) completedPass {
+	took := end.Sub(start)
 	p := completedPass{
-		input: input, validUntil: now.Add(resyncInterval + 4*took), nextOnChange: now.Add(changeInterval + 4*took), nextOnRequest: now.Add(took - time.Second),
+		input: input, validUntil: end.Add(resyncInterval + 4*took), nextOnChange: end.Add(changeInterval + 4*took), nextOnRequest: end.Add(took - time.Second),
 	}
 	if !recheckAt.IsZero() && recheckAt.Before(p.validUntil) {
 		p.validUntil = recheckAt
