@@ -43,12 +43,14 @@ func (f *Footprint) Nodes() sets.Set[string] {
 // Fit tracks whether some Pods fit while other Pods are removed from the cluster and restored. It gives the same result as
 // Without followed by HasRoom, but a step costs only as much as the Pods that it changes. The Cluster is not modified.
 type Fit struct {
-	question  question
+	shapes    []shape
 	isPartial bool
-	indexOf   map[string]int
-	// isCopied marks the entries of question.free that the Fit may modify.
-	isCopied []bool
-	// slots is, for each shape, the sum of slotsOn over all nodes.
+	// resources are those that the Pods request. The Fit stores amounts as slices in this order, which is much faster than maps.
+	resources []corev1.ResourceName
+	// requests has the amounts of each shape, and free has those of each node.
+	requests, free [][]int64
+	indexOf        map[string]int
+	// slots is, for each shape, how many of its Pods the nodes could take if they took no others.
 	slots []int
 	// verdict caches the last search. It is nil after a change to a node that could take one of the Pods.
 	verdict *Verdict
@@ -63,13 +65,17 @@ type trackedLimit struct {
 
 // NewFit returns a Fit for Pods that are not on the cluster's nodes yet.
 func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
-	q := c.question(pods)
-	f := &Fit{
-		question: q, isPartial: c.IsPartial, indexOf: make(map[string]int, len(c.Nodes)), isCopied: make([]bool, len(c.Nodes)),
-		slots: make([]int, len(q.shapes)),
+	f := &Fit{shapes: c.question(pods).shapes, isPartial: c.IsPartial, indexOf: make(map[string]int, len(c.Nodes))}
+	requested := Amounts{}
+	for _, sh := range f.shapes {
+		requested.add(sh.requests, 1)
+	}
+	f.resources, f.slots = slices.Collect(maps.Keys(requested)), make([]int, len(f.shapes))
+	for _, sh := range f.shapes {
+		f.requests = append(f.requests, f.toSlice(sh.requests))
 	}
 	for node := range c.Nodes {
-		f.indexOf[c.Nodes[node].Name] = node
+		f.indexOf[c.Nodes[node].Name], f.free = node, append(f.free, f.toSlice(c.Nodes[node].Free))
 		f.countSlots(node, 1)
 	}
 	for _, l := range c.Limits.all {
@@ -82,23 +88,30 @@ func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
 	return f
 }
 
+func (f *Fit) toSlice(a Amounts) []int64 {
+	amounts := make([]int64, len(f.resources))
+	for i, name := range f.resources {
+		amounts[i] = a[name]
+	}
+	return amounts
+}
+
 // Remove frees what some Pods hold.
-func (f *Fit) Remove(p *Footprint) { f.free(p, 1) }
+func (f *Fit) Remove(p *Footprint) { f.release(p, 1) }
 
 // Restore undoes Remove.
-func (f *Fit) Restore(p *Footprint) { f.free(p, -1) }
+func (f *Fit) Restore(p *Footprint) { f.release(p, -1) }
 
-func (f *Fit) free(p *Footprint, sign int) {
+func (f *Fit) release(p *Footprint, sign int) {
 	for _, held := range p.byNode {
 		node, exists := f.indexOf[held.node]
 		if !exists {
 			continue
 		}
-		if !f.isCopied[node] {
-			f.question.free[node], f.isCopied[node] = maps.Clone(f.question.free[node]), true
-		}
 		f.countSlots(node, -1)
-		f.question.free[node].add(held.requests, sign)
+		for i, name := range f.resources {
+			f.free[node][i] += int64(sign) * held.requests[name]
+		}
 		f.countSlots(node, 1)
 	}
 	for i := range f.limits {
@@ -111,16 +124,47 @@ func (f *Fit) free(p *Footprint, sign int) {
 }
 
 func (f *Fit) countSlots(node, sign int) {
-	for i, sh := range f.question.shapes {
-		if slots := sh.slotsOn(node, f.question.free[node]); slots > 0 {
+	for i := range f.shapes {
+		if slots := f.slotsOn(node, i); slots > 0 {
 			f.slots[i], f.verdict = f.slots[i]+sign*slots, nil
 		}
 	}
 }
 
+// slotsOn is shape.slotsOn for amounts that are stored as slices.
+func (f *Fit) slotsOn(node, shape int) int {
+	if f.shapes[shape].barriers[node].Kind != 0 {
+		return 0
+	}
+	slots := int64(f.shapes[shape].count)
+	for i, request := range f.requests[shape] {
+		if request > 0 {
+			slots = min(slots, max(0, f.free[node][i])/request)
+		}
+	}
+	return int(slots)
+}
+
+// search looks for a placement of Pods with different shapes. It leaves out the nodes that cannot take any of them.
+func (f *Fit) search() Verdict {
+	q := question{shapes: f.shapes, free: make([]Amounts, len(f.free))}
+	for node, free := range f.free {
+		for shape := range f.shapes {
+			if f.slotsOn(node, shape) > 0 {
+				q.free[node] = Amounts{}
+				for i, name := range f.resources {
+					q.free[node][name] = free[i]
+				}
+				break
+			}
+		}
+	}
+	return q.answer()
+}
+
 // Fits reports whether the Pods fit on the nodes and within their quotas and queues.
 func (f *Fit) Fits() bool {
-	for i, sh := range f.question.shapes {
+	for i, sh := range f.shapes {
 		if f.slots[i] < sh.count || f.isPartial {
 			return false
 		}
@@ -134,7 +178,7 @@ func (f *Fit) Fits() bool {
 		return true // Only Pods of different shapes compete for their slots.
 	}
 	if f.verdict == nil {
-		f.verdict = new(f.question.answer())
+		f.verdict = new(f.search())
 	}
 	return *f.verdict == Fits
 }
