@@ -49,6 +49,11 @@ var (
 	standInStillWaits  = exceptions.New("05 advice: only the replacement for a drained node still waits")
 	teamNeverRests     = exceptions.New("05 rest: pausing clients or failing images keep the models busy")
 
+	starvesBesideRival    = exceptions.New("05 fairness: Pods that are never withheld would take the victims' GPUs")
+	victimsCannotPause    = exceptions.New("05 fairness: two needed victims have a holdSeconds too short for a reservation")
+	reservationBacksOff   = exceptions.New("05 fairness: a victim was busy earlier in the wait, so a backoff may still apply")
+	holdEndsDuringSwapOut = exceptions.New("05 fairness: holdSeconds is shorter than the confirmation of an ordinary swap")
+
 	sharesAwaitWeights = exceptions.New("06 shares: names keep their meaning until a download ends")
 
 	serverMayLeave   = exceptions.New("07 servers: the server has failed, is extra, or was leaving before a scale-up")

@@ -11,7 +11,8 @@
 //     rollout replaces (causes_test.go).
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
 //     and resume, an edit that never starts and its undo (round_trips_test.go).
-//  5. Three models that share GPUs get their turns, and nobody sleeps in vain (turns_test.go). Advice ends a wait (advice_test.go).
+//  5. Models that share GPUs are swapped in when requested, and none is swapped out needlessly (turns_test.go). No model starves
+//     (fairness_test.go). Advice ends a wait (advice_test.go).
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
@@ -55,7 +56,7 @@ var (
 	peers    = flag.Int("peers", 15, "how many percent of the lives have a second model")
 	failures = flag.Int("failures", 30, "how many percent of the lives of one model have failing versions, GPUs and nodes")
 	windows  = flag.Int("windows", 20, "how many percent of the lives have autoscalers with windows")
-	teams    = flag.Uint64("teams", 6, "one in so many lives has three models that share GPUs")
+	teams    = flag.Uint64("teams", 6, "one in so many lives has several models that share GPUs")
 	crowds   = flag.Uint64("crowds", 20, "one in so many lives has engines that fail to start while other Pods wait for GPUs")
 	shrinks  = flag.Bool("shrink", true, "whether TestLives searches for the shortest failing script, which takes as long as 50 lives")
 	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")

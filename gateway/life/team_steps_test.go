@@ -1,6 +1,7 @@
 package life_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -46,9 +47,16 @@ var teamSteps = map[string]func(t *team, argument string){
 			t.clients = append(t.clients, &caller{name: name})
 		}
 	},
-	"poll": func(t *team, name string) {
-		t.tell("# A client asks for %q with pauses of 40 seconds.", name)
-		t.clients = append(t.clients, &caller{name: name, pause: 40 * time.Second})
+	"poll": func(t *team, text string) {
+		name, pause, _ := strings.Cut(text, "=")
+		pause = cmp.Or(pause, "40s")
+		t.tell("# A client requests %q with pauses of %s.", name, pause)
+		t.clients = append(t.clients, &caller{name: name, pause: must(time.ParseDuration(pause))})
+	},
+	"alternate": (*team).addAlternatingClients,
+	"retry": func(t *team, name string) {
+		t.tell("# A client requests %q with a timeout of 20 seconds, and retries after 5 seconds.", name)
+		t.clients = append(t.clients, &caller{name: name, patience: 20 * time.Second, pause: 5 * time.Second})
 	},
 	"ask": func(t *team, name string) {
 		t.tell("# One request comes for %q.", name)
@@ -66,6 +74,18 @@ var teamSteps = map[string]func(t *team, argument string){
 		t.tell("# Wait until nothing changes.")
 		t.rest()
 	},
+}
+
+// addAlternatingClients takes a list of models, as in "a,b". Each model gets requests at a fixed rate, and the requests are
+// staggered so that every model is idle from time to time, but never all of them at once.
+func (t *team) addAlternatingClients(list string) {
+	// A model is in use for answerTime and yieldTime after each request, which is longer than the gap.
+	const gap = 30 * time.Second
+	models := strings.Split(list, ",")
+	t.tell("# Every %s, a request arrives for the next of %v.", gap, models)
+	for i, name := range models {
+		t.clients = append(t.clients, &caller{name: name, interval: time.Duration(len(models)) * gap, next: t.now.Add(time.Duration(i) * gap)})
+	}
 }
 
 // memberSteps add to the steps of a single model. The generator does not draw "has" and "says", with which a script states a result.
@@ -115,6 +135,7 @@ func memberFeatures(p *pace) []feature {
 	return []feature{
 		{"two-replicas", "", 20, func(m manifest) { *m.replicas = new(int32(2)) }},
 		{"two-gpus", "", 15, func(m manifest) { m.setGPUs(2) }},
+		{"three-gpus", "", 0, func(m manifest) { m.setGPUs(3) }},
 		{"high-priority", "", 12, func(m manifest) {
 			if m.v != nil {
 				m.v.Spec.PriorityClassName = highPriority
@@ -126,6 +147,7 @@ func memberFeatures(p *pace) []feature {
 		}},
 		{"keeps-one-in-a-drain", modelServing, 30, manifest.keepOneInADrain},
 		{"holds-briefly", "", 30, func(m manifest) { m.scaleToZero().HoldSeconds = 2 }},
+		{"holds-a-minute", "", 10, func(m manifest) { m.scaleToZero().HoldSeconds = 60 }},
 		{"sleeps-soon", "", 20, func(m manifest) { m.scaleToZero().IdleSeconds = 60 }},
 		{"never-sleeps", "", 4, func(m manifest) { m.setScaleToZero(nil) }},
 		{"crashes", "", 8, tag(crashingTag)},
@@ -210,6 +232,8 @@ var teamUrn = []step{
 	{name: "ask X", weight: 8},
 	{name: "ask-and-leave X", weight: 2},
 	{name: "poll X", weight: 2},
+	{name: "retry X", weight: 1},
+	{name: "alternate X,Y", weight: 2},
 	{name: "X autoscale model; clients X=18", weight: 3},
 	{name: "X autoscale role; clients X=18", weight: 1},
 	{name: "X edit fallback=Y; clients X=1", weight: 3},
@@ -225,20 +249,73 @@ var teamUrn = []step{
 	{name: "drain; X follow-advice; uncordon", weight: 1},
 }
 
+// mixedSizesPercent is the share of the teams in which a large model competes with several small ones.
+const mixedSizesPercent = 35
+
 func drawTeam(random *rand.Rand) life {
+	if random.IntN(100) < mixedSizesPercent {
+		return drawMixedSizes(random)
+	}
 	room := pick(random, "nodes=1", "nodes=2", "nodes=2", "nodes=1+1", "nodes=2+1", "nodes=2+2",
 		"nodes=4 quota=1", "nodes=2+2 quota=2", "nodes=2 quota=3", "nodes=4 queue=1", "nodes=2+2 queue=2", "nodes=4 quota=3 queue=2")
 	script, models := life{teamOfModels + " " + room + pick(random, "", " packs")}, []string{"a", "b", "c"}
 	for _, name := range models {
 		script = append(script, name+" "+drawMember(random), pick(random, "wait 0s", "wait 10s", "rest"))
 	}
-	for range stepsOfALife + 2 {
+	return append(script, drawTeamSteps(random, models, stepsOfALife+2)...)
+}
+
+func drawTeamSteps(random *rand.Rand, models []string, steps int) (script life) {
+	for range steps {
 		order := random.Perm(len(models))
 		lines := strings.NewReplacer("X", models[order[0]], "Y", models[order[1]]).Replace(drawStep(teamUrn, random) + pick(random, "", "; ask Y"))
 		script = append(script, strings.Split(lines, "; ")...)
 		script = append(script, pick(random, "rest", "rest", "wait 6m", "wait 1m", "wait 0s", fmt.Sprintf("wait %ds", 2+random.IntN(30))))
 	}
 	return append(script, "rest")
+}
+
+// drawMixedSizes fills the GPUs with small models that have light or constant traffic, and then requests a large model, c.
+// drawTeam's other teams would hardly ever reach that state by chance.
+func drawMixedSizes(random *rand.Rand) life {
+	layouts := []struct{ capacity, small, large string }{
+		{"nodes=2", "a,b", "two-gpus"}, {"nodes=2", "a,b", "two-gpus"}, {"nodes=4 quota=2", "a,b", "two-gpus"}, {"nodes=4 queue=2", "a,b", "two-gpus"},
+		{"nodes=1+1", "a,b", "pair"}, {"nodes=3", "a,b,d", "three-gpus"}, {"nodes=3", "a,b,d", "two-gpus"}, {"nodes=2+2", "a,b,d,e", "two-gpus"},
+	}
+	layout := layouts[random.IntN(len(layouts))]
+	small := strings.Split(layout.small, ",")
+	script := life{teamOfModels + " " + layout.capacity + pick(random, "", " packs")}
+	drawTraits := func() string {
+		return pick(random, "", " loads-slowly") + pick(random, "", " stops-slowly") +
+			pick(random, "", "", "", "", "", " holds-a-minute", " holds-briefly", " high-priority")
+	}
+	for _, name := range small {
+		script = append(script, name+" "+pick(random, modelServing, vllmService)+drawTraits())
+	}
+	largeKind := modelServing
+	if layout.large != "pair" {
+		largeKind = pick(random, modelServing, vllmService)
+	}
+	// f is a small model without a GPU, which competes with c for the idle ones.
+	script = append(script, "rest", "c "+largeKind+" "+layout.large+drawTraits(), "f "+modelServing+drawTraits(), "rest")
+
+	random.Shuffle(len(small), func(i, j int) { small[i], small[j] = small[j], small[i] })
+	light := small
+	if random.IntN(3) == 0 {
+		script, light = append(script, "clients "+small[0]+"=1"), small[1:]
+	}
+	switch {
+	case len(light) == 1:
+		script = append(script, pick(random, "poll "+light[0], "poll "+light[0]+"=30s", "ask "+light[0]))
+	case len(light) == 4:
+		script = append(script, "alternate "+light[0]+","+light[1], "alternate "+light[2]+","+light[3])
+	default:
+		script = append(script, "alternate "+strings.Join(light, ","))
+	}
+	shortWait := func() string { return fmt.Sprintf("wait %ds", 10+random.IntN(80)) }
+	script = append(script, shortWait(), pick(random, "clients c=1", "clients c=1", "ask c", "retry c"), shortWait())
+	script = append(script, pick(random, "wait 0s", "wait 0s", "ask f", "poll f", "foreign 1", "clients "+small[0]+"=0"), pick(random, "wait 5m", "wait 15m"))
+	return append(script, drawTeamSteps(random, append(small, "c", "f"), 2)...)
 }
 
 func drawMember(random *rand.Rand) string {

@@ -33,6 +33,8 @@ type team struct {
 	packs bool
 	// roundBegan is the version of the store before the last round.
 	roundBegan int
+	// recheckAt is when the leader's last pass wants to run again.
+	recheckAt time.Time
 	// foreignPlacedAt is when a Pod that belongs to no model last got a node.
 	foreignPlacedAt time.Time
 	// hasRefusal says that admission has refused a new model.
@@ -44,6 +46,7 @@ type member struct {
 	*world
 	planes [2]plane
 	history
+	fairness
 }
 
 func newTeam(c *cluster, settings []string) *team {
@@ -92,13 +95,11 @@ func (m *member) takesTurns() bool { return models.ScaleToZero(m.model()).Yield 
 // round lets each part of the cluster act once. The scheduler follows the kubelets, so a Pod that waits takes freed GPUs before
 // Gangway hears of them.
 func (t *team) round() {
-	elapsed := roundTime
-	if t.roundBegan != t.version {
-		elapsed = reactionTime
-	}
+	elapsed := t.roundLength()
 	t.now, t.roundBegan = t.now.Add(elapsed), t.version
 	t.runRequests()
 	t.decide()
+	podsBefore := t.allPods()
 	for _, m := range t.members {
 		before := m.pods()
 		m.runManager()
@@ -107,6 +108,7 @@ func (t *team) round() {
 		m.runKubelets()
 		m.reportDeployment()
 	}
+	t.checkVictimsStopTogether(podsBefore)
 	t.runNodeDrains()
 	t.schedule()
 	t.runDownloads()
@@ -120,10 +122,27 @@ func (t *team) round() {
 		m.checkMoveKeepsGPUs()
 		m.noteServers()
 		m.observe()
+		m.observeFairness()
 	}
 	for _, m := range t.members {
 		m.checkWait(elapsed)
+		m.checkFairness(elapsed)
 	}
+}
+
+// roundLength returns the time until the next round. Light clients leave idle periods that are not much longer than roundTime, so
+// a round ends early when such a period begins or ends, and when the leader's timer expires.
+func (t *team) roundLength() time.Duration {
+	if t.roundBegan != t.version || slices.ContainsFunc(t.members, (*member).hasStaleProxy) {
+		return reactionTime
+	}
+	length := roundTime
+	for _, at := range append(t.lightTrafficEvents(), t.recheckAt) {
+		if at.After(t.now) {
+			length = min(length, at.Sub(t.now))
+		}
+	}
+	return max(length, reactionTime)
 }
 
 func (t *team) publish() {
@@ -156,7 +175,8 @@ func (t *team) decide() {
 			m.writeRouteStatus() // Package status does the same for a model that no longer takes turns.
 		}
 	}
-	decisions, _, err := pass.Decide(context.Background(), t.store, t.now)
+	decisions, recheckAt, err := pass.Decide(context.Background(), t.store, t.now)
+	t.recheckAt = recheckAt
 	for _, v := range must(decisions, err) {
 		t.member(modelinfo.ParseKey(v.Model).Name).storeVerdict(v)
 	}

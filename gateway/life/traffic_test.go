@@ -31,8 +31,10 @@ type caller struct {
 	name string
 	// pause is the time between its requests. With a patience, it leaves if it is held for so long.
 	pause, patience time.Duration
-	isWaiting       bool
-	next            time.Time
+	// interval, if set, makes the client send at a fixed rate without waiting for responses. It replaces pause.
+	interval  time.Duration
+	isWaiting bool
+	next      time.Time
 }
 
 type request struct {
@@ -69,6 +71,12 @@ func (m *member) configurePlanes() {
 			p.Configure(p.settings, m.serves(), m.now)
 		}
 	}
+}
+
+// hasStaleProxy reports whether the second proxy Pod has yet to start or stop buffering requests. That takes only a short round.
+// A full round would be about as long as a light client's idle period, so a pause could hardly ever be confirmed.
+func (m *member) hasStaleProxy() bool {
+	return m.planes[0].settings.HoldsRequests != m.planes[1].settings.HoldsRequests
 }
 
 func (m *member) witnesses() (list []scaletozero.ProxyReport) {
@@ -116,8 +124,25 @@ func (o offer) readinessFor(r *request) bymodel.Readiness {
 // hasPausingClients includes the clients of a shared alias, whose requests reach a model with a small share only now and then.
 func (t *team) hasPausingClients() bool {
 	return slices.ContainsFunc(t.clients, func(c *caller) bool {
-		return c.pause > 0 || len(t.those(func(m *member) bool { return m.lists(c.name) })) > 1
+		return c.pause > 0 || c.interval > 0 || len(t.those(func(m *member) bool { return m.lists(c.name) })) > 1
 	})
+}
+
+// lightTrafficEvents returns when the requests of pausing clients begin and end, and when their models become idle.
+func (t *team) lightTrafficEvents() (events []time.Time) {
+	for _, c := range t.clients {
+		m := t.member(c.name)
+		if m == nil || c.pause == 0 && c.interval == 0 {
+			continue
+		}
+		events = append(events, c.next, m.now.Add(m.planes[0].NextReview(t.now)), m.now.Add(m.planes[1].NextReview(t.now)))
+		for _, r := range t.requests {
+			if r.at == m && r.pod != nil {
+				events = append(events, r.since.Add(answerTime))
+			}
+		}
+	}
+	return events
 }
 
 func (t *team) runRequests() {
@@ -128,7 +153,12 @@ func (t *team) runRequests() {
 		t.advance(r)
 	}
 	for _, c := range t.clients {
-		if !c.isWaiting && !t.now.Before(c.next) {
+		switch {
+		case t.now.Before(c.next):
+		case c.interval > 0:
+			c.next = c.next.Add(c.interval)
+			t.send(&caller{name: c.name})
+		case !c.isWaiting:
 			t.send(c)
 		}
 	}
@@ -208,10 +238,12 @@ func (t *team) advance(r *request) {
 	case age < p.settings.Hold:
 		isOver = r.patience > 0 && age >= r.patience
 	case o.rules.Fallback != "" && r.askedFor == r.name && len(t.offersFor(o.rules.Fallback)) > 0:
+		r.at.checkTimeout(r)
 		r.at.divert(r)
 		r.left = r.at
 		t.route(r, o.rules.Fallback)
 	default:
+		r.at.checkTimeout(r)
 		isOver = true // The client gets 503.
 		if r.askedFor != r.name {
 			t.fallbackFailedAt = t.now

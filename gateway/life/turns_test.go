@@ -61,27 +61,35 @@ func (m *member) checkWait(elapsed time.Duration) {
 
 func (m *member) isOwedTurn() bool {
 	isAsking := m.wasWanted(0) || !m.helpedAt.IsZero()
-	isRecovering := !m.placedAt.IsZero() && !m.waitsForRoom()
-	if !isAsking || !m.takesTurns() || m.replicas() == 0 || m.hasPlacedReplica() || isRecovering {
+	if !isAsking || !m.canBeSwappedIn() {
 		return false
 	}
 	gone := m.whoMustGiveWay()
 	return m.fitsWithout(gone) && !turnHasRival.Applies(m.hasRival(gone) || m.team.hasForeignRival())
 }
 
+// canBeSwappedIn reports whether a model takes part in swapping and needs a swap to get a replica.
+func (m *member) canBeSwappedIn() bool {
+	isRecovering := !m.placedAt.IsZero() && !m.waitsForRoom()
+	return m.takesTurns() && m.replicas() > 0 && !m.hasPlacedReplica() && !isRecovering
+}
+
 func (m *member) whoMustGiveWay() []*member {
-	return m.team.those(func(other *member) bool {
-		switch {
-		case other == m, !other.takesTurns(), other.outranks(m), m.now.Before(m.excusedUntil):
-			return false
-		case other.hasFailed():
-			return true
-		case m.isInWindow(): // A model in a window does not swap back with a model that answers in its place.
-		case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
-			return false
-		}
-		return other.isSpare() && other.asleep().Reason != turn.ReasonCannotGiveWay
-	})
+	return m.team.those(func(other *member) bool { return m.mayDisplace(other) && (other.hasFailed() || other.isSpare()) })
+}
+
+// mayDisplace reports whether another model must be swapped out for m, provided that the other model is idle or has failed.
+func (m *member) mayDisplace(other *member) bool {
+	switch {
+	case other == m, !other.takesTurns(), other.outranks(m), m.now.Before(m.excusedUntil):
+		return false
+	case other.hasFailed():
+		return true
+	case m.isInWindow(): // A model in a window does not swap back with a model that answers in its place.
+	case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
+		return false
+	}
+	return other.asleep().Reason != turn.ReasonCannotGiveWay
 }
 
 // checkDecision follows each pass of the leader.

@@ -1,0 +1,217 @@
+package life_test
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// This file checks that model swapping is fair, which is part of promise 5:
+//   - No model starves. If every model on the GPUs that it needs is idle from time to time, it gets them within starvationLimit,
+//     even if those models are never idle at the same moment.
+//   - Waiting for a model that is never idle does little harm to the others. A model with running Pods is paused only briefly
+//     and rarely, and no request times out because GPUs are being kept for another model.
+//   - Victims are swapped out together, so a Pending Pod cannot take their GPUs one at a time.
+//
+// The checks measure waits and pauses from requests and Pods. They do not read the swap phase or the reservations that Gangway stores.
+
+const (
+	// starvationLimit allows for choosing the victims, for one period of their traffic, and for the swap itself.
+	starvationLimit = 3 * time.Minute
+	// maxReservationBackoff is the longest time for which a failed reservation may prevent the next one.
+	maxReservationBackoff = 8 * time.Minute
+	// maxPause is the longest time for which a running model's requests may be buffered, if its holdSeconds allow that.
+	maxPause = yieldTime + time.Minute
+	// Over time, a running model may spend one second with buffered requests for every servingPerPause seconds without them.
+	// pauseBurst is the allowance on top of that, for each model that waits.
+	servingPerPause, pauseBurst = 3, 3 * time.Minute
+)
+
+// fairness is what the fairness checks remember about a model.
+type fairness struct {
+	// hadServer is whether the model could serve at the end of the last round.
+	hadServer bool
+	// busySince is when the model was last idle or had no server.
+	busySince time.Time
+	// waitingSince is when the current wait for GPUs began. Short gaps between a client's retries do not end a wait.
+	waitingSince time.Time
+	// starvingSince is when it became possible to get the GPUs from models that are idle from time to time. starvedFor is the
+	// part of the time since then that counts against starvationLimit.
+	starvingSince time.Time
+	starvedFor    time.Duration
+	// requestedAt is the waitingSince of the wait that ended with the model's current Pods.
+	requestedAt time.Time
+	// pausedSince is when requests began to be buffered although the model has a server.
+	pausedSince time.Time
+	// pauseDebt grows while the model is paused with buffered requests, and shrinks at other times.
+	pauseDebt time.Duration
+}
+
+// observeFairness runs after each round, before checkFairness runs for any model.
+func (m *member) observeFairness() {
+	m.hadServer = m.serves()
+	if !m.serves() || !m.isInUse() {
+		m.busySince = m.now
+	}
+	switch {
+	case m.placedReplicas() > 0:
+		m.requestedAt, m.waitingSince = cmp.Or(m.waitingSince, m.requestedAt), time.Time{}
+	case m.hasHeldRequest():
+		m.waitingSince = cmp.Or(m.waitingSince, m.now)
+	case m.Since(m.heldAt) > lag:
+		m.waitingSince = time.Time{}
+	}
+}
+
+func (m *member) checkFairness(elapsed time.Duration) {
+	m.checkStarvation(elapsed)
+	m.checkPause(elapsed)
+}
+
+func (m *member) isWaitingForGPUs() bool { return !m.waitingSince.IsZero() }
+
+func (m *member) isLoading() bool { return m.placedReplicas() > 0 && !m.serves() }
+
+// pauseLimit returns how long the model's requests may be buffered while it has a server.
+func (m *member) pauseLimit() time.Duration { return min(m.sleepSettings().Hold/2, maxPause) }
+
+func (m *member) checkStarvation(elapsed time.Duration) {
+	victims, isOwedGPUs := m.intermittentVictims()
+	if !isOwedGPUs {
+		m.starvingSince, m.starvedFor = time.Time{}, 0
+		return
+	}
+	m.starvingSince = cmp.Or(m.starvingSince, m.now)
+	// A model that was requested at about the same time may load first. Loading a model that was requested later is no excuse.
+	loadsFirst := func(v *member) bool { return v.isLoading() && v.requestedAt.Before(m.starvingSince.Add(time.Minute)) }
+	wasAhead := func(other *member) bool {
+		return other.placedAt.Equal(m.now) && other.requestedAt.Before(m.waitingSince.Add(lag))
+	}
+	switch {
+	case slices.ContainsFunc(m.team.members, wasAhead):
+		m.starvedFor = 0 // The queue has advanced.
+	case slices.ContainsFunc(victims, loadsFirst), slices.ContainsFunc(m.allPods(), isTerminating):
+	case m.fitsBesideRunningPods(): // No further victim is needed, and checkWait limits the rest of the wait.
+	default:
+		m.starvedFor += elapsed
+	}
+	if m.starvedFor <= starvationLimit {
+		return
+	}
+	// A backoff is never longer than the wait that led to it.
+	backoff := min(m.starvingSince.Sub(m.waitingSince), maxReservationBackoff)
+	if !reservationBacksOff.Applies(m.starvedFor <= starvationLimit+backoff) {
+		m.violate("starvation: requests have waited for %s for %s, although each of %v is idle from time to time", m, m.Since(m.waitingSince), victims)
+	}
+}
+
+// intermittentVictims returns the models that hold GPUs, may be swapped out for m, and are idle from time to time. isOwedGPUs is
+// true if requests are waiting for m, and swapping out those models would make it fit.
+func (m *member) intermittentVictims() (victims []*member, isOwedGPUs bool) {
+	if !m.isWaitingForGPUs() || !m.canBeSwappedIn() {
+		return nil, false
+	}
+	victims = m.team.those(func(v *member) bool {
+		return v.placedReplicas() > 0 && m.mayDisplace(v) && !v.isInWindow() && !v.hasFailingImage() && v.Since(v.busySince) <= maxPause
+	})
+	if !m.fitsWithout(victims) || starvesBesideRival.Applies(m.hasRival(victims) || m.team.hasForeignRival()) {
+		return nil, false
+	}
+	// A victim whose requests time out sooner cannot be paused until the others are idle. One such victim can still go last.
+	needsLongerHold := func(last *member) bool {
+		return !m.fitsWithout(slices.DeleteFunc(slices.Clone(victims), func(v *member) bool { return v != last && v.pauseLimit() < maxPause }))
+	}
+	cannotPause := needsLongerHold(nil) && !slices.ContainsFunc(victims, func(v *member) bool { return !needsLongerHold(v) })
+	return victims, !victimsCannotPause.Applies(cannotPause)
+}
+
+// checkPause limits how long and how often a model's requests are buffered while its Pods could serve them.
+func (m *member) checkPause(elapsed time.Duration) {
+	if !m.serves() {
+		m.pausedSince, m.pauseDebt = time.Time{}, 0
+		return
+	}
+	if !m.hasHeldRequest() {
+		m.pausedSince, m.pauseDebt = time.Time{}, max(0, m.pauseDebt-elapsed/servingPerPause)
+		return
+	}
+	m.pausedSince = cmp.Or(m.pausedSince, m.now)
+	m.pauseDebt += elapsed
+	waiting := m.team.those(func(other *member) bool {
+		return other != m && other.wasWanted(maxReservationBackoff) && !other.serves()
+	})
+	switch {
+	// Gangway needs one lag to hear of the request, and another to resume the model in all proxy Pods.
+	case m.Since(m.pausedSince) > m.pauseLimit()+2*lag:
+		m.violate("paused too long: %s has a server, but its requests have been buffered for %s", m, m.Since(m.pausedSince))
+	case m.pauseDebt > pauseBurst*time.Duration(max(1, len(waiting))):
+		m.violate("paused too often: %s has a server, but its requests are buffered again and again for %v", m, waiting)
+	}
+}
+
+// checkTimeout runs when a buffered request for a model reaches holdSeconds.
+func (m *member) checkTimeout(r *request) {
+	hold := m.sleepSettings().Hold
+	hasServer := len(m.offerFor(r.askedFor).pods) > 0 && m.serves()
+	switch {
+	case hasServer && !m.pausedSince.IsZero():
+		wasSwappingOut := hold <= lag && m.team.couldSwapOutNow(m)
+		if !holdEndsDuringSwapOut.Applies(wasSwappingOut) {
+			m.violate("timeout while paused: a request for %s timed out after %s, although the model has a server", m, hold)
+		}
+	case hold >= time.Minute && m.overdue >= hold:
+		m.violate("timeout beside idle GPUs: a request for %s timed out after %s, although %v were idle throughout", m, hold, m.whoMustGiveWay())
+	}
+}
+
+// couldSwapOutNow reports whether some requested model would fit if a victim and the other idle models were swapped out. A pause
+// at such a moment belongs to an ordinary swap, not to a reservation.
+func (t *team) couldSwapOutNow(victim *member) bool {
+	idle := t.those(func(m *member) bool { return m == victim || m.hasFailed() || m.Since(m.busySince) <= lag })
+	return slices.ContainsFunc(t.members, func(m *member) bool { return m != victim && m.wasWanted(lag) && !m.serves() && m.fitsWithout(idle) })
+}
+
+// checkVictimsStopTogether runs after the manager and before the scheduler. before has the Pods from the start of the round. When
+// a model begins to stop for a swap, every other model that is in the way must be stopping too.
+func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
+	for _, victim := range t.members {
+		podsPerReplica, _ := victim.size()
+		wasRunning := len(only(victim.runningPods(before), isReady)) >= podsPerReplica && victim.hadServer
+		hasStopped := wasRunning && len(victim.runningPods(t.allPods())) == 0 && victim.isIdle
+		lastUse := slices.MaxFunc([]time.Time{victim.usedAt, victim.windowAt, victim.placedAt}, time.Time.Compare)
+		if !hasStopped || victim.replicas() == 0 || t.Since(lastUse) >= victim.sleepSettings().Idle {
+			continue // It has not stopped, or not for a swap.
+		}
+		willFit := func(m *member) bool {
+			return m != victim && m.placedReplicas() == 0 && (m.wasWanted(lag) || !m.helpedAt.IsZero()) && m.fitsBesideRunningPods()
+		}
+		if !slices.ContainsFunc(t.members, willFit) {
+			t.violate("swapped out one by one: the Pods of %s are stopping, but no waiting model will fit afterwards", victim)
+		}
+	}
+}
+
+// runningPods returns the model's Pods that have nodes and are not stopping. A ModelServing that scales to zero first drains its
+// servers, and deletes all of its Pods in a later round.
+func (m *member) runningPods(all []*corev1.Pod) []*corev1.Pod {
+	pods := only(all, func(p *corev1.Pod) bool { return modelOf(p) == m.name && isPlaced(p) })
+	if m.isIdle && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return servers.DrainKey(p) != "" }) {
+		return nil
+	}
+	return pods
+}
+
+// fitsBesideRunningPods reports whether a replica would fit once the stopping Pods are gone, if no Pending Pod came first.
+func (m *member) fitsBesideRunningPods() bool {
+	staying := only(m.allPods(), func(p *corev1.Pod) bool { return isPlaced(p) && modelOf(p) == "" })
+	for _, other := range m.team.members {
+		if other != m {
+			staying = append(staying, other.runningPods(m.allPods())...)
+		}
+	}
+	return m.vacancyBeside(staying).canStart(m.size())
+}
