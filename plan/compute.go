@@ -82,9 +82,11 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	report.AddFailingStarts(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)
 	observed.Clock.RequeueAt(reported.RequeueAt)
+	// The control plane would count a replica twice if it saw the Pods of a new ordinal while the status still lists the old one.
+	statusFirst := records.Changed || writes.Creates >= manyCreates || writes.Creates > 0 && report.ChangesWanted(ms.Status.Turn, in.Base.Turn)
 	return Plan{
 		Before: history.Before, Sequences: writes.Sequences, After: history.After,
-		StatusFirst: records.Changed || writes.Creates >= manyCreates, Status: reported.Status,
+		StatusFirst: statusFirst, Status: reported.Status,
 		Events:  slices.Concat(observed.Download.Events, outcome.Events, records.Events, report.RecoveryEvents(outcome), reported.Events),
 		Running: running, WaitsFor: outcome.ExhaustedBudgets(), RequeueAfter: observed.Clock.RequeueAfter,
 	}, &reasons{outcome, writes, in}

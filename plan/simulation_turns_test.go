@@ -1,21 +1,23 @@
 package plan_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/cpuset"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/unplaced"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -48,30 +50,157 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	s.Route.HTTPRoute = r
 }
 
-// checkWithheld checks, for a model at rest, that the manager withholds exactly what the control plane counts on.
+// checkWithheld checks status.turn of a model at rest. It derives its expectations from the spec, the Pods and the other status
+// fields, and does not call the planner's rules.
 func (sim *simulation) checkWithheld() {
-	if sim.turn != "withhold" {
+	ms := sim.modelServing()
+	if sim.turn != "withhold" || ms.Status.Turn == nil {
 		return
 	}
-	ms := sim.modelServing()
-	withheld, template := ptr.Deref(ms.Status.Turn, workloadv1alpha1.TurnStatus{}).Withheld, revision.TemplateOf(ms)
+	withheld := ms.Status.Turn.Withheld
 	isWithheld := func(group, roleID string) bool {
 		return slices.Contains(withheld, group) || slices.Contains(withheld, group+"/"+roleID)
 	}
-	pods := slices.DeleteFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
-	model := unplaced.Model{ModelServing: ms, Roles: template.Roles, RoleHashes: template.RoleHashes}
-	for _, unit := range model.Units(pods) {
-		if unit.IsFurther && len(unit.Pending) > 0 {
-			sim.violate("the further Pod %s is not withheld", unit.Pending[0].Name)
+	listed, groups, hasUrgent := map[string]workloadv1alpha1.WantedReplicas{}, sets.New[int](), false
+	for _, entry := range ms.Status.Turn.Wanted {
+		hasUrgent = hasUrgent || !entry.Additional
+		for _, g := range sim.parseOrdinals(entry.Groups) {
+			groups.Insert(g)
+			for _, r := range sim.parseOrdinals(entry.Replicas) {
+				group, roleID := names.Group(ms.Name, g), names.RoleReplica(entry.Role, r)
+				if _, isDuplicate := listed[group+"/"+roleID]; isDuplicate {
+					sim.violate("%s/%s is listed twice", group, roleID)
+				}
+				listed[group+"/"+roleID] = entry
+				if entry.Additional != isWithheld(group, roleID) {
+					sim.violate("%s/%s is listed as %+v, but these units are withheld: %v", group, roleID, entry, withheld)
+				}
+			}
 		}
-		if !unit.IsFurther && isWithheld(unit.Group, unit.RoleID) {
-			sim.violate("the urgent unit %s/%s is withheld", unit.Group, unit.RoleID)
-		}
+	}
+	if len(withheld) > 0 && !hasUrgent {
+		sim.violate("the first replica is withheld")
+	}
+	if limit := int(*ms.Spec.Replicas + ms.Status.SurgeReplicas); groups.Len() > limit {
+		sim.violate("the groups %v are listed, but the model needs only %d", sets.List(groups), limit)
 	}
 	for _, name := range withheld {
 		if sim.stores[podGroups].objects[name] != nil {
 			sim.violate("the withheld group %s has a PodGroup", name)
 		}
+		if replacesOrSurges(&ms.Status, name) {
+			sim.violate("the urgent group %s is withheld", name)
+		}
+	}
+
+	active := slices.DeleteFunc(slices.Clone(sim.ownedPods()), func(p *corev1.Pod) bool {
+		return p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed
+	})
+	isStable := ms.Status.CurrentRevision == ms.Status.UpdateRevision && ms.Status.SurgeReplicas == 0
+	for _, pod := range active {
+		group, roleID := originalLabel(pod, names.LabelGroup), originalLabel(pod, names.LabelRoleID)
+		if isWithheld(group, roleID) {
+			sim.violate("the withheld Pod %s exists", pod.Name)
+		}
+		if pod.Spec.NodeName != "" || !isStable || replacesOrSurges(&ms.Status, group) {
+			continue
+		}
+		entry, isListed := listed[group+"/"+roleID]
+		if !isListed {
+			sim.violate("the Pending Pod %s is not listed", pod.Name)
+		}
+		isOfUnit := func(p *corev1.Pod) bool {
+			return groupOf(p) == groupOf(pod) && (!entry.Optional || originalLabel(p, names.LabelRoleID) == roleID)
+		}
+		holdsNode := slices.ContainsFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return isOfUnit(p) && p.Spec.NodeName != "" })
+		isFirstReplica := !slices.ContainsFunc(active, func(p *corev1.Pod) bool { return !isOfUnit(p) })
+		if !holdsNode && !isFirstReplica {
+			sim.violate("the additional Pod %s is not withheld", pod.Name)
+		}
+	}
+}
+
+// replacesOrSurges reports whether the status has a recovery, a replacement or a role surge in a group.
+func replacesOrSurges(st *workloadv1alpha1.ModelServingStatus, group string) bool {
+	return slices.ContainsFunc(st.Recoveries, func(r workloadv1alpha1.RecoveryStatus) bool { return r.Group == group }) ||
+		slices.ContainsFunc(st.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == group }) ||
+		slices.ContainsFunc(st.Groups, func(g workloadv1alpha1.GroupStatus) bool {
+			return g.Name == group && (len(g.SurgeReplicas) > 0 || g.Replacement != nil && len(g.Replacement.ScheduledReplicas) > 0)
+		})
+}
+
+func (sim *simulation) parseOrdinals(ranges string) []int {
+	set, err := cpuset.Parse(ranges)
+	if err != nil || set.IsEmpty() {
+		sim.violate("status.turn.wanted has the ordinals %q", ranges)
+	}
+	return set.List()
+}
+
+func TestWantedReplicasAddNoStatusWritesToAColdStart(t *testing.T) {
+	sim := playSteps(t, "cluster volcano=new type=group replicas=1 route=5 roles=a:2:1; turn awake; round")
+	first := sim.modelServing().Status.Turn.DeepCopy()
+	for range 6 {
+		sim.step("rounds 1")
+		if got := sim.modelServing().Status.Turn.Wanted; !slices.Equal(got, first.Wanted) {
+			t.Fatalf("status.turn.wanted has changed from %v to %v", first.Wanted, got)
+		}
+	}
+	if sim.modelServing().Status.ServingReplicas != 1 {
+		t.Error("the model has not started")
+	}
+}
+
+func TestStatusListsTheWantedReplicas(t *testing.T) {
+	const (
+		three = "cluster type=group replicas=3 route=5 roles=a:1:0; "
+		// Only m-2 has the new revision. A scale-down removes m-1, and then m-2 fails during a pause. The quota
+		// rejects its new Pod.
+		pausedCanary = "cluster type=group replicas=3 partition=2 route=5 roles=a:1:0; turn awake; run; set image a 2; run; " +
+			"set paused true; set partition 0; cost m-1-a-0-0 -1; set replicas 2; run; turn withhold; run; " +
+			"quota 1; fail m-2-a-0-0; rounds 6; expect pods 1"
+	)
+	// An entry is GROUPS/ROLE/REPLICAS+WORKERS.
+	for name, tc := range map[string]struct{ script, want string }{
+		"all replicas serve": {"cluster type=group replicas=3 route=5 roles=a:2:1,b:1:0; turn awake; run", "0-2/a/0-1+1, 0-2/b/0+0"},
+		"Pending groups":     {three + "gpus 1; turn awake; run", "0/a/0+0, 1-2/a/0+0 additional"},
+		"a cold start":       {three + "turn withhold; check-withheld; expect pods 1", "0/a/0+0, 1-2/a/0+0 additional"},
+		"optional role replicas": {
+			"cluster volcano=new type=group replicas=2 route=5 roles=a:3:0; set minimum a 2; sync modelservings; turn withhold; check-withheld",
+			"0/a/0-1+0, 0-1/a/2+0 optional additional, 1/a/0-1+0 additional",
+		},
+		"a recovery that has no Pod yet": {
+			three + "turn awake; run; turn withhold; quota 2; fail m-1-a-0-0; rounds 6; expect pods 2", "0-2/a/0+0",
+		},
+		"a surge": {
+			"cluster type=group maxUnavailable=0 maxSurge=1 replicas=1 route=5 roles=a:1:0; gpus 1; turn awake; run; turn withhold; " +
+				"set image a 2; run-now; expect pods 2",
+			"0-1/a/0+0",
+		},
+		"a replacement replica is listed instead of the original": {
+			"cluster type=group maxUnavailable=0 maxSurge=1 replicas=1 route=5 roles=a:1:0; gpus 1; turn awake; run; turn withhold; " +
+				"notice node-0; run-now; expect pods 2",
+			"1/a/0+0",
+		},
+		// The canary comes back in its own position (size.Pool.Reserved), and not in the lowest free one.
+		"a paused canary recovers": {pausedCanary, "0,2/a/0+0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var entries []string
+			for _, e := range ptr.Deref(playSteps(t, tc.script).modelServing().Status.Turn, workloadv1alpha1.TurnStatus{}).Wanted {
+				entry := fmt.Sprintf("%s/%s/%s+%d", e.Groups, e.Role, e.Replicas, e.Workers)
+				if e.Optional {
+					entry += " optional"
+				}
+				if e.Additional {
+					entry += " additional"
+				}
+				entries = append(entries, entry)
+			}
+			if got := strings.Join(entries, ", "); got != tc.want {
+				t.Errorf("status.turn.wanted is %q, want %q", got, tc.want)
+			}
+		})
 	}
 }
 
@@ -80,7 +209,7 @@ func (sim *simulation) hasForeignPod() bool {
 	return slices.ContainsFunc(sim.stores[pods].list(), func(o action.Object) bool { return metav1.GetControllerOfNoCopy(o) == nil })
 }
 
-// TestWithholding lets the clusters of TestSimulation withhold their further replicas now and then. All invariants must hold.
+// TestWithholding lets the clusters of TestSimulation withhold their additional replicas now and then. All invariants must hold.
 func TestWithholding(t *testing.T) { runGenerator(t) }
 
 func runWithholding(g *generator) ([]string, error) {

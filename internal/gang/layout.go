@@ -2,9 +2,11 @@ package gang
 
 import (
 	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/naming"
@@ -30,6 +32,22 @@ func Required(ms *workloadv1alpha1.ModelServing, role string, replicas int) int 
 		return replicas
 	}
 	return max(0, min(replicas, int(ms.Spec.Template.GangPolicy.MinRoleReplicas[role])))
+}
+
+// Needed returns how many of a role's replicas a new ServingGroup needs in order to start. It needs the required replicas, and at
+// least one unless minRoleReplicas sets the role to 0. If that is the case for all roles, the group needs one replica of each.
+func Needed(ms *workloadv1alpha1.ModelServing, role string, replicas int) int {
+	isOtherNeeded := func(r workloadv1alpha1.Role) bool { return !IsOptional(ms, r.Name) && ptr.Deref(r.Replicas, 1) > 0 }
+	if IsOptional(ms, role) && slices.ContainsFunc(ms.Spec.Template.Roles, isOtherNeeded) {
+		return 0
+	}
+	return max(Required(ms, role, replicas), min(1, replicas))
+}
+
+// IsOptional reports whether minRoleReplicas sets a role to 0.
+func IsOptional(ms *workloadv1alpha1.ModelServing, role string) bool {
+	minimum, isSet := ptr.Deref(ms.Spec.Template.GangPolicy, workloadv1alpha1.GangPolicy{}).MinRoleReplicas[role]
+	return isSet && minimum == 0
 }
 
 // Gang decides the objects that make the Pods of a ServingGroup a gang.

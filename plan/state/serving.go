@@ -6,6 +6,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
@@ -101,12 +102,7 @@ func (v *View) hasNeededRoles(g *Group, rev *Revision, gone Gone) bool {
 // NeedsRole reports whether a group of a revision cannot serve without a role: the role wants replicas, and
 // minRoleReplicas does not set it to 0.
 func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
-	if policy := v.ModelServing.Spec.Template.GangPolicy; policy != nil {
-		if n, set := policy.MinRoleReplicas[role]; set && n == 0 {
-			return false
-		}
-	}
-	if revision.RoleReplicas(v.ModelServing, rev.Template, role) <= 0 {
+	if gang.IsOptional(v.ModelServing, role) || revision.RoleReplicas(v.ModelServing, rev.Template, role) <= 0 {
 		return false
 	}
 	// A role that got its first replicas with a later revision is not missing from this one.

@@ -14,6 +14,13 @@ type TurnStatus struct {
 	// +listType=atomic
 	Withheld []string `json:"withheld,omitempty"`
 
+	// Wanted lists the role replicas that a ModelServing should have. The Gateway compares this list with the Pods to
+	// find out which capacity the model still needs. The list is truncated after 100 entries.
+	// Since: Gangway 0.8.0.
+	// +optional
+	// +listType=atomic
+	Wanted []WantedReplicas `json:"wanted,omitempty"`
+
 	// PlacedReplicas is the peak number of VLLMService replicas that were scheduled simultaneously.
 	// +optional
 	PlacedReplicas int32 `json:"placedReplicas,omitempty"`
@@ -21,6 +28,31 @@ type TurnStatus struct {
 	// UrgentReplicas is the number of Pods that a VLLMService requests even while another model is swapped in.
 	// +optional
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
+}
+
+// WantedReplicas describes replicas of one role that are the same in one or more ServingGroups.
+type WantedReplicas struct {
+	// Groups contains the ordinals of the ServingGroups as comma-separated ranges, such as `0-2,5`.
+	Groups string `json:"groups"`
+
+	// Role is the name of the role.
+	Role string `json:"role"`
+
+	// Replicas contains the ordinals of the role replicas in each of these ServingGroups, in the same format as `groups`.
+	Replicas string `json:"replicas"`
+
+	// Workers is the number of worker Pods that each role replica has in addition to its entry Pod.
+	// +optional
+	Workers int32 `json:"workers,omitempty"`
+
+	// Optional is `true` if the ServingGroup can start without these role replicas.
+	// +optional
+	Optional bool `json:"optional,omitempty"`
+
+	// Additional is `true` if these role replicas are not scheduled, and Gangway can withhold them while another model
+	// is swapped in.
+	// +optional
+	Additional bool `json:"additional,omitempty"`
 }
 
 // StartStatus tracks a model's startup attempts across Pod replacements.

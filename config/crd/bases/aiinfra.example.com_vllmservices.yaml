@@ -5796,6 +5796,48 @@ spec:
                       requests even while another model is swapped in.
                     format: int32
                     type: integer
+                  wanted:
+                    description: 'Wanted lists the role replicas that a ModelServing
+                      should have. The Gateway compares this list with the Pods to
+                      find out which capacity the model still needs. The list is truncated
+                      after 100 entries. Since: Gangway 0.8.0.'
+                    items:
+                      description: WantedReplicas describes replicas of one role that
+                        are the same in one or more ServingGroups.
+                      properties:
+                        additional:
+                          description: Additional is `true` if these role replicas
+                            are not scheduled, and Gangway can withhold them while
+                            another model is swapped in.
+                          type: boolean
+                        groups:
+                          description: Groups contains the ordinals of the ServingGroups
+                            as comma-separated ranges, such as `0-2,5`.
+                          type: string
+                        optional:
+                          description: Optional is `true` if the ServingGroup can
+                            start without these role replicas.
+                          type: boolean
+                        replicas:
+                          description: Replicas contains the ordinals of the role
+                            replicas in each of these ServingGroups, in the same format
+                            as `groups`.
+                          type: string
+                        role:
+                          description: Role is the name of the role.
+                          type: string
+                        workers:
+                          description: Workers is the number of worker Pods that each
+                            role replica has in addition to its entry Pod.
+                          format: int32
+                          type: integer
+                      required:
+                      - groups
+                      - replicas
+                      - role
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   withheld:
                     description: Withheld lists the ServingGroups and role replicas
                       for which Gangway does not create Pods while another model is

@@ -6,18 +6,24 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // decodeLayers returns a model with the fields of all manifests.
@@ -36,29 +42,40 @@ const threeGroups = `
 metadata: {name: m, namespace: team, annotations: {scheduling.volcano.sh/queue-name: research}}
 spec: {replicas: 3, schedulerName: volcano, template: {roles: [{name: a, entryTemplate: {spec: {containers: [{name: vllm}]}}}]}}`
 
-func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
-	// A Pod is GROUP.REPLICA, with "!" if it has a node, and "-" if it terminates there. In a result, "+" marks a Pod that does not exist.
-	for _, tc := range []struct{ change, pods, urgent, further string }{
-		{`{}`, "", "0.0+", "1.0+ 2.0+"},
-		{`{}`, "0.0 1.0", "0.0", "1.0 2.0+"},
-		{`{}`, "0.0 4.0!", "", "0.0 1.0+"},
-		{`status: {conditions: [{type: Asleep, status: "True"}]}`, "1.0!", "", "1.0+ 2.0+"},
-		{`status: {surgeReplicas: 1}`, "0.0! 1.0! 2.0", "3.0+", "2.0"},
-		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0! 1.0!", "3.0+", "2.0+"},
-		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0- 1.0!", "3.0+", "2.0+"},
-		{`status: {standIns: [{group: m-0, position: 0, node: old}, {group: m-3, position: 0}]}`, "0.0 3.0- 1.0!", "0.0", "2.0+"},
-		{`status: {standIns: [{group: m-3, position: 0}]}`, "0.0! 3.0- 1.0! 2.0!", "", ""},
-		{`status: {standIns: [{group: m-3, position: 0, node: old}]}`, "0.0! 1.0! 2.0! 3.0-", "", ""},
-		{`status: {recoveries: [{group: m-2}]}`, "0.0!", "2.0+", "1.0+"},
-		{`status: {groups: [{name: m-1, replacement: {}}, {name: m-2, replacement: {scheduledReplicas: {a: 1}}}]}`, "0.0!", "2.0+", "1.0+"},
-		{`{spec: {rolloutStrategy: {paused: true}}, status: {currentRevision: old}}`, "0.0! 1.0", "1.0", "2.0+"},
-		{`spec: {replicas: 2, template: {roles: [{name: a, replicas: 2}]}}`, "0.0! 0.1! 1.0! 1.1", "1.1", ""},
-		{`spec: {replicas: 1, template: {gangPolicy: {minRoleReplicas: {a: 1}}, roles: [{name: a, replicas: 3}]}}`, "0.0 0.1!", "", "0.0 0.2+"},
+func TestUnscheduledUnitsOfAModelServing(t *testing.T) {
+	const (
+		starting = `status: {turn: {wanted: [{groups: "0", role: a, replicas: "0"}, {groups: "1-2", role: a, replicas: "0", additional: true}]}}`
+		running  = `status: {turn: {wanted: [{groups: "0-1,4", role: a, replicas: "0"}]}}`
+		pairs    = `status: {turn: {wanted: [{groups: "0", role: a, replicas: "0-1"}, {groups: "1", role: a, replicas: "0-1", additional: true}]}}`
+		optional = `status: {turn: {wanted: [{groups: "0", role: a, replicas: "1"}, {groups: "0", role: a, replicas: "0,2", optional: true, additional: true}]}}`
+	)
+	// A Pod is GROUP.REPLICA, with "!" if it has a node, and "-" if it terminates there. In a result, "+" marks a Pod that does not
+	// exist, and "," joins the Pods of a unit.
+	for name, tc := range map[string]struct{ change, pods, urgent, additional string }{
+		"no Pods yet":            {starting, "", "0.0+", "1.0+ 2.0+"},
+		"Pending Pods":           {starting, "0.0 1.0", "0.0", "1.0 2.0+"},
+		"all Pods have nodes":    {running, "0.0! 1.0! 4.0!", "", ""},
+		"groups of two Pods":     {pairs, "0.0 1.1", "0.0,0.1+", "1.0+,1.1"},
+		"optional role replicas": {optional, "0.0 0.1!", "", "0.0 0.2+"},
+		"scaled to zero":         {`status: {conditions: [{type: Asleep, status: "True"}]}`, "1.0!", "", "1.0+ 2.0+"},
+
+		"a Pod was just scheduled":             {starting, "0.0! 1.0! 2.0", "", "2.0"},
+		"half of a group was just scheduled":   {pairs, "0.0! 0.1! 1.0! 1.1", "1.1", ""},
+		"a Pod was just deleted":               {running, "0.0! 1.0- 4.0!", "1.0+", ""},
+		"a Pod has just ended":                 {running, "0.0! 1.0!", "4.0+", ""},
+		"a Pod was just created":               {running, "0.0! 1.0! 2.0 4.0!", "2.0", ""},
+		"a replaced Pod terminates":            {running, "0.0! 1.0! 2.0- 4.0!", "", ""},
+		"the spec was just scaled to 0":        {"spec: {replicas: 0}\n" + starting, "0.0", "", ""},
+		"the role was just renamed":            {"spec: {template: {roles: [{name: b}]}}\n" + running, "0.0! 1.0", "1.0 4.0+", ""},
+		"an older manager":                     {`{}`, "0.0! 1.0 2.0", "1.0 2.0", ""},
+		"an older manager, and no active Pods": {`{}`, "0.0-", "0.0+", "1.0+ 2.0+"},
+		"an older manager withholds":           {`status: {turn: {withheld: [m-1, m-2, m-0/a-1]}}`, "0.0 1.0", "0.0", "1.0 2.0+ 0.1+"},
 	} {
+		created := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups)
 		ms := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups, tc.change)
 		var pods []*corev1.Pod
 		for p := range strings.FieldsSeq(tc.pods) {
-			pod := children.Pod(ms, revision.TemplateOf(ms), "", children.PodID{Group: int(p[0] - '0'), Role: "a", Replica: int(p[2] - '0')})
+			pod := children.Pod(created, revision.TemplateOf(created), "", children.PodID{Group: int(p[0] - '0'), Role: "a", Replica: int(p[2] - '0')})
 			pod.Spec.NodeName = p[3:]
 			if p[3:] == "-" {
 				pod.DeletionTimestamp = &metav1.Time{}
@@ -67,18 +84,22 @@ func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
 		}
 		describe := func(units [][]*corev1.Pod) string {
 			var all []string
-			for _, pod := range slices.Concat(units...) {
-				group, _, replica, _, _ := names.ParsePod("m", pod.Name)
-				all = append(all, fmt.Sprintf("%d.%d", group, replica))
-				if !slices.Contains(pods, pod) {
-					all[len(all)-1] += "+"
+			for _, unit := range units {
+				var ids []string
+				for _, pod := range unit {
+					group, _, replica, _, _ := names.ParsePod("m", pod.Name)
+					ids = append(ids, fmt.Sprintf("%d.%d", group, replica))
+					if !slices.Contains(pods, pod) {
+						ids[len(ids)-1] += "+"
+					}
 				}
+				all = append(all, strings.Join(ids, ","))
 			}
 			return strings.Join(all, " ")
 		}
 		w := OfModelServing(ms, pods, nil)
-		if urgent, further := describe(w.Urgent), describe(w.Additional); urgent != tc.urgent || further != tc.further {
-			t.Errorf("%+v: got the urgent Pods %q and the further Pods %q", tc, urgent, further)
+		if urgent, additional := describe(w.Urgent), describe(w.Additional); urgent != tc.urgent || additional != tc.additional {
+			t.Errorf("%s: got the urgent Pods %q and the additional Pods %q, want %q and %q", name, urgent, additional, tc.urgent, tc.additional)
 		}
 		if pod := w.FirstReplica[0]; pod.Namespace != "team" || pod.Spec.SchedulerName != "volcano" || pod.Annotations[names.AnnotationQueue] != "research" {
 			t.Errorf("a new Pod does not show its limits: %v", pod)
@@ -86,7 +107,76 @@ func TestUrgentAndFurtherUnitsOfAModelServing(t *testing.T) {
 	}
 }
 
-func TestUrgentAndFurtherUnitsOfAVLLMService(t *testing.T) {
+func TestMistypedReplicasAreBounded(t *testing.T) {
+	ms := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups, `spec: {replicas: 2000000000}`)
+	if w := OfModelServing(ms, nil, nil); len(w.Urgent) != 1 || len(w.Additional) != maxAdditional {
+		t.Errorf("got %d urgent and %d additional units", len(w.Urgent), len(w.Additional))
+	}
+}
+
+// A model that is scaled to zero has no status.turn, so its Workload is a prediction from the spec.
+func TestColdStartMatchesThePlanner(t *testing.T) {
+	const model = `
+metadata: {name: m, namespace: team, uid: m}
+spec:
+  replicas: 3
+  gatewayRef: {name: llm, scaleToZero: {idleSeconds: 600, yieldSeconds: 30}}
+  template:
+    roles:
+    - {name: a, replicas: 3, workerReplicas: 1, entryTemplate: &pod {spec: {containers: [{name: vllm}]}}, workerTemplate: *pod}
+    - {name: b, replicas: 2, entryTemplate: *pod}
+    - {name: c, replicas: 0, entryTemplate: *pod}`
+	namesOf := func(units ...[]*corev1.Pod) (all []string) {
+		for _, unit := range units {
+			var pods []string
+			for _, pod := range unit {
+				pods = append(pods, pod.Name)
+			}
+			all = append(all, strings.Join(slices.Sorted(slices.Values(pods)), ","))
+		}
+		return slices.Sorted(slices.Values(all))
+	}
+	for policy, size := range map[string]int{
+		`null`:                                  8,
+		`{minRoleReplicas: {a: 2, b: 2}}`:       6,
+		`{minRoleReplicas: {a: 2}}`:             5,
+		`{minRoleReplicas: {a: 9, b: 0}}`:       6,
+		`{minRoleReplicas: {a: 0, b: 0, c: 1}}`: 3,
+	} {
+		ms := decodeLayers[workloadv1alpha1.ModelServing](t, model, "spec: {template: {gangPolicy: "+policy+"}}")
+		ms.Status.Conditions = []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue}}
+		predicted := OfModelServing(ms, nil, nil)
+
+		in := route.ForModelServing(ms)
+		in.Installed, in.HTTPRoute = true, route.HTTPRoute(in)
+		in.HTTPRoute.Status.Parents = []gatewayv1.RouteParentStatus{{
+			ParentRef: in.HTTPRoute.Spec.ParentRefs[0], ControllerName: names.GatewayController,
+			Conditions: []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.Turn{Withholds: true}.Condition()},
+		}}
+		p := plan.Compute(state.Snapshot{ModelServing: ms, Route: in}, time.Unix(1e9, 0))
+		var created []*corev1.Pod
+		for _, sequence := range p.Sequences {
+			for _, a := range slices.Concat(sequence.Stages...) {
+				if pod, isPod := a.Object.(*corev1.Pod); isPod {
+					created = append(created, pod)
+				}
+			}
+		}
+		if got, want := namesOf(predicted.FirstReplica), namesOf(created); !slices.Equal(got, want) || len(created) != size {
+			t.Errorf("%s: the first replica is %v, and the planner creates %v; want %d Pods", policy, got, want, size)
+		}
+		ms.Status = p.Status
+		published := OfModelServing(ms, created, nil)
+		if got, want := namesOf(predicted.Additional...), namesOf(published.Additional...); !slices.Equal(got, want) || len(p.Status.Turn.Wanted) == 0 {
+			t.Errorf("%s: the additional units are %v, but the planner publishes %v", policy, got, want)
+		}
+		if got := namesOf(published.Urgent...); !slices.Equal(got, namesOf(created)) {
+			t.Errorf("%s: the urgent units are %v, want the first replica", policy, got)
+		}
+	}
+}
+
+func TestUnscheduledUnitsOfAVLLMService(t *testing.T) {
 	pods := []*corev1.Pod{{Spec: corev1.PodSpec{NodeName: "a"}}, {}}
 	for status, want := range map[string][2]int{
 		`{}`:                          {0, 3},
@@ -97,7 +187,7 @@ func TestUrgentAndFurtherUnitsOfAVLLMService(t *testing.T) {
 		w := OfVLLMService(decodeLayers[aiinfrav1alpha1.VLLMService](t, `spec: {replicas: 4}`, "status: "+status), pods, nil)
 		hasPendingPod := slices.Concat(w.Urgent, w.Additional)[0][0] == pods[1]
 		if got := [2]int{len(w.Urgent), len(w.Additional)}; got != want || hasPendingPod == w.HasScaledToZero {
-			t.Errorf("%s: got %v urgent and further units, want %v; the first is the Pending Pod: %t", status, got, want, hasPendingPod)
+			t.Errorf("%s: got %v urgent and additional units, want %v; the first is the Pending Pod: %t", status, got, want, hasPendingPod)
 		}
 	}
 }

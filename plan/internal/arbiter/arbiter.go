@@ -8,6 +8,8 @@
 //	eviction.go  the answer to an eviction
 //	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods
 //	outcome.go   the result, which other packages only read; waits.go names what each unit waits for
+//
+// additional.go decides which replicas a model withholds while another model is swapped in.
 package arbiter
 
 import (

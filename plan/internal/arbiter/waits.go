@@ -36,7 +36,7 @@ const WaitHold action.WaitReason = "Hold"
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 
-// WaitTurn holds back a further replica while another model takes its turn on the GPUs.
+// WaitTurn holds back an additional replica while another model is swapped in.
 const WaitTurn action.WaitReason = "Turn"
 
 // Drain is what open requests delay in a group.

@@ -17,6 +17,9 @@ const schedulingTime = 10 * time.Second
 // HasNode reports whether a Pod is scheduled.
 func HasNode(p *state.Pod) bool { return p.Spec.NodeName != "" }
 
+// IsPlaced reports whether a Pod has a node and is not terminating.
+func IsPlaced(p *state.Pod) bool { return HasNode(p) && !p.IsTerminating() }
+
 // IsScheduled reports whether all Pods of a role replica exist and have nodes.
 func IsScheduled(r *state.Replica) bool {
 	return r.Complete && (r.Available || !slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return !HasNode(p) }))

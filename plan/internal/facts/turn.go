@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// MustWithhold reports whether the control plane tells a model to withhold its further replicas.
+// MustWithhold reports whether the control plane tells a model to withhold its additional replicas.
 func MustWithhold(in *route.Input) bool {
 	return modelinfo.TakesTurns(in.ScaleToZero) && in.HTTPRoute != nil && in.Owner.Owns(in.HTTPRoute) && turn.Of(in.HTTPRoute).Withholds
 }

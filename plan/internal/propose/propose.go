@@ -15,7 +15,7 @@
 //	                  scaleDown   its role was removed
 //	                  oldGangs    its group starts anew with another revision
 //	MakeRoom          room        it waits for nodes that another group needs more
-//	Withheld          further     it waits for nodes that the first replica of another model needs
+//	Withheld          additional  it waits for nodes that the first replica of another model needs
 //	Regroup           regroup     it waits for nodes in a gang to which its role replica no longer belongs
 //	Quota             quota       it holds quota, and its gang or replica cannot be completed
 //	Unwanted          strays      no unit has a Pod of its name
@@ -44,7 +44,7 @@ var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
 	// Chosen are the choices of Gangway.
-	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, further, regroup, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, additional, regroup, quota, strays, stuck}
 )
 
 type (
@@ -251,22 +251,20 @@ func room(o *outcome) (all []proposal) {
 	return all
 }
 
-// further keeps the further replicas from the room that is being freed for another model. They stay wanted, so every budget
+// additional keeps the additional replicas off the GPUs that are being freed for another model. They stay wanted, so every budget
 // counts them as missing.
-func further(o *outcome) (all []proposal) {
+func additional(o *outcome) (all []proposal) {
 	if !facts.MustWithhold(&o.View.Route) {
 		return nil
 	}
-	isFurther := findFurther(o)
-	for _, g := range o.Groups {
-		if g.Wanted && isFurther[facts.UnitName{Group: g.Name}] {
-			all = append(all, withhold(g, nil)...)
-			continue
-		}
-		for r := range g.WantedReplicas() {
-			if r.Priority == target.Optional && isFurther[facts.UnitName{Group: g.Name, RoleID: r.ID}] {
-				all = append(all, withhold(g, r)...)
-			}
+	var withheld *arbiter.Group
+	for _, u := range o.SchedulingUnits() {
+		switch {
+		case !u.IsAdditional || u.Group == withheld:
+		case u.IsOptional:
+			all = append(all, withhold(u.Group, u.Replicas[0])...)
+		default:
+			all, withheld = append(all, withhold(u.Group, nil)...), u.Group
 		}
 	}
 	return all

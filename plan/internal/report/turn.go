@@ -43,9 +43,7 @@ func AddTurn(o *arbiter.Outcome, in *status.Input) {
 		last := ptr.Deref(o.Status.Turn, workloadv1alpha1.TurnStatus{})
 		verdict = start.Judge(last.Start, observeStart(o, in), o.Clock)
 	}
-	if verdict.Record != nil || len(o.Withheld) > 0 {
-		in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld}
-	}
+	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
 	in.Asleep = new(verdict.Describe(*in.Asleep))
 	if start.IsHopeless(*in.Asleep) != start.IsHopeless(o.Status.Conditions...) {
 		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may sleep depends on the stored reason.

@@ -158,8 +158,15 @@ func (m *Model) HashToRecover(g *Group) string {
 
 // IsRecreatedUnchanged reports whether a group would get the same revision again if it were deleted.
 func (m *Model) IsRecreatedUnchanged(g *Group) bool {
-	getsCurrent := m.Paused || g.Protected || m.Pool.BelowPercentage || m.policies.hasRolePartition()
-	return !g.Outdated && (!getsCurrent || g.Hash == m.Pool.current.Hash)
+	return !g.Outdated && (!m.getsCurrent(g) || g.Hash == m.Pool.current.Hash)
+}
+
+// MayLoseRevision reports whether deleting a group's Pods could change their revision, although a pause or a partition should keep it.
+func (m *Model) MayLoseRevision(g *Group) bool { return m.getsCurrent(g) && !m.IsRecreatedUnchanged(g) }
+
+// getsCurrent reports whether a pause or a partition can give a group's new Pods the current revision.
+func (m *Model) getsCurrent(g *Group) bool {
+	return m.Paused || g.Protected || m.Pool.BelowPercentage || m.policies.hasRolePartition()
 }
 
 // Reserved returns the number of a role's replicas for which the rollout has freed capacity.

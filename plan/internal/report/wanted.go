@@ -1,0 +1,83 @@
+package report
+
+import (
+	"slices"
+
+	"k8s.io/utils/cpuset"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+)
+
+// maxWanted bounds status.turn.wanted. A typical model has one or two entries for each role.
+const maxWanted = 100
+
+// wantedReplicas returns status.turn.wanted. The list includes the replicas that have nodes, so it is still correct right after a
+// Pod has failed, and does not change when an urgent Pod is created or scheduled.
+func wantedReplicas(o *arbiter.Outcome) (wanted []workloadv1alpha1.WantedReplicas) {
+	// The first pass merges the role replicas within each group, and the second pass merges the groups.
+	type inGroup struct {
+		group int
+		entry workloadv1alpha1.WantedReplicas
+	}
+	var replicas ordinalsBy[inGroup]
+	for _, u := range o.SchedulingUnits() {
+		for _, r := range u.Replicas {
+			if r.Target() != nil && !hasReplacement(o, u.Group, r) {
+				entry := workloadv1alpha1.WantedReplicas{
+					Role: r.Role, Workers: int32(r.Target().Workers(r.Role)), Optional: u.IsOptional, Additional: u.IsAdditional,
+				}
+				replicas.add(inGroup{u.Group.Ordinal, entry}, r.Ordinal)
+			}
+		}
+	}
+	var groups ordinalsBy[workloadv1alpha1.WantedReplicas]
+	for _, key := range replicas.keys {
+		entry := key.entry
+		entry.Replicas = replicas.ranges(key)
+		groups.add(entry, key.group)
+	}
+	for _, entry := range groups.keys[:min(len(groups.keys), maxWanted)] {
+		entry.Groups = groups.ranges(entry)
+		wanted = append(wanted, entry)
+	}
+	return wanted
+}
+
+// ChangesWanted reports whether a new status replaces a published list with a different one. A cold start has no earlier list.
+func ChangesWanted(before, after *workloadv1alpha1.TurnStatus) bool {
+	return before != nil && after != nil && !slices.Equal(before.Wanted, after.Wanted)
+}
+
+// hasReplacement reports whether a replacement replica waits to take over from a role replica or its group. Only the replacement is
+// listed, because the model would otherwise claim capacity for both once the original Pods are evicted.
+func hasReplacement(o *arbiter.Outcome, g *arbiter.Group, r *target.Replica) bool {
+	if len(o.StandIns) == 0 {
+		return false
+	}
+	replaces := func(other, u *target.Unit) bool {
+		return other != u && other.IsStandIn() && other.Pool == u.Pool && other.Position == u.Position
+	}
+	return slices.ContainsFunc(o.Groups, func(other *arbiter.Group) bool { return other.Wanted && replaces(&other.Unit, &g.Unit) }) ||
+		slices.ContainsFunc(slices.Collect(g.WantedReplicas()), func(other *target.Replica) bool { return replaces(&other.Unit, &r.Unit) })
+}
+
+// ordinalsBy collects ordinals by key, and keeps the keys in the order in which they were added.
+type ordinalsBy[K comparable] struct {
+	keys     []K
+	ordinals map[K][]int
+}
+
+func (c *ordinalsBy[K]) add(key K, ordinal int) {
+	if c.ordinals == nil {
+		c.ordinals = map[K][]int{}
+	}
+	if c.ordinals[key] == nil {
+		c.keys = append(c.keys, key)
+	}
+	c.ordinals[key] = append(c.ordinals[key], ordinal)
+}
+
+// ranges formats a key's ordinals like a Linux CPU list, such as "0-2,5".
+func (c *ordinalsBy[K]) ranges(key K) string { return cpuset.New(c.ordinals[key]...).String() }
