@@ -67,3 +67,6 @@ func GroupOfGang(modelServing, gang string) (ordinal int, ok bool) {
 func OwnerReference(ms *workloadv1alpha1.ModelServing) metav1.OwnerReference {
 	return *metav1.NewControllerRef(ms, workloadv1alpha1.GroupVersion.WithKind("ModelServing"))
 }
+
+// AnnotationRestartedAt is the annotation by which kubectl rollout restart and kubectl gangway restart change a Pod template.
+const AnnotationRestartedAt = "kubectl.kubernetes.io/restartedAt"

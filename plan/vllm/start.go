@@ -10,6 +10,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -28,6 +30,7 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 		return start.Verdict{}, 0
 	}
 	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
+	template = append(template, restartedAt(s)...)                       // Failures from before a restart do not count.
 	active, rejection := activePods(s), findRejection(s, faults)
 	seen := start.Observed{
 		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
@@ -57,6 +60,16 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	clock := &facts.Clock{Now: now}
 	verdict := start.Judge(s.lastTurn().Start, seen, clock)
 	return verdict, clock.RequeueAfter
+}
+
+// restartedAt returns status.restartedAt, which tells the control plane about a restart because it does not read Deployments. It is
+// empty if the annotation comes from spec.podAnnotations, where a new value is an ordinary edit.
+func restartedAt(s Snapshot) string {
+	_, isInSpec := s.VLLMService.Spec.PodAnnotations[naming.AnnotationRestartedAt]
+	if isInSpec || !s.ownsDeployment() || !modelinfo.TakesTurns(s.Route.ScaleToZero) {
+		return ""
+	}
+	return podAnnotations(s.Deployment, s.VLLMService)[naming.AnnotationRestartedAt]
 }
 
 // findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".

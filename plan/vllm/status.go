@@ -27,6 +27,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		Host:               (*v1alpha1.HostStatus)(routed.Host),
 		Weights:            s.download.Records,
 		Turn:               s.turn.DeepCopy(),
+		RestartedAt:        restartedAt(s),
 		JudgedRevisions:    judgedRevisions(s, now),
 	}
 	if s.ownsDeployment() {

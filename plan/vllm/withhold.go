@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// A VLLMService withholds its further replicas by lowering the replicas of its Deployment. A ReplicaSet that shrinks deletes the
+// A VLLMService withholds its additional replicas by lowering the replicas of its Deployment. A ReplicaSet that shrinks deletes the
 // Pods without nodes first. The control plane does not read Deployments, so status.turn tells it how many Pods stay.
 
 // withTurn counts the urgent replicas of an awake model with yieldSeconds, and withholds the others if the route says so.

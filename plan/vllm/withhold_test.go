@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -106,6 +107,41 @@ func TestFailedModelSleepsDuringItsRollout(t *testing.T) {
 	if got := s.VLLMService.Status.Turn; got != nil {
 		t.Errorf("the sleeping model remembers %+v", got)
 	}
+}
+
+func TestStatusShowsARestartOfTheDeployment(t *testing.T) {
+	const restartedAt = "2027-01-01T00:00:00Z"
+	for name, tc := range map[string]struct {
+		change func(*Snapshot)
+		want   string
+	}{
+		"running": {func(*Snapshot) {}, restartedAt},
+		"scaled to zero": {func(s *Snapshot) {
+			meta.FindStatusCondition(s.Route.HTTPRoute.Status.Parents[0].Conditions, names.ConditionIdle).Status = metav1.ConditionTrue
+			s.Pods, *s.Deployment.Spec.Replicas = nil, 0
+		}, restartedAt},
+		"without yieldSeconds":       {func(s *Snapshot) { s.Route.ScaleToZero.YieldSeconds = 0 }, ""},
+		"without a Deployment":       {func(s *Snapshot) { s.Pods, s.Deployment = nil, nil }, ""},
+		"the annotation of the spec": {func(s *Snapshot) { s.VLLMService.Spec.PodAnnotations = s.Deployment.Spec.Template.Annotations }, ""},
+	} {
+		s := turnSnapshot("a")
+		s.Deployment.Spec.Template.Annotations = map[string]string{naming.AnnotationRestartedAt: restartedAt}
+		tc.change(&s)
+		if got := Compute(s, woke).Status.RestartedAt; got != tc.want {
+			t.Errorf("%s: status.restartedAt is %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestRestartClearsAFailedStartup(t *testing.T) {
+	s := turnSnapshot("a")
+	s.Pods[0].Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
+	expectAsleep(t, s, 0, workloadv1alpha1.ReasonAwake)
+	expectAsleep(t, s, time.Minute, turn.ReasonFailedToStart)
+
+	s.Deployment.Spec.Template.Annotations = map[string]string{naming.AnnotationRestartedAt: "2027-01-01T00:00:00Z"}
+	s.Deployment.Generation++
+	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
 }
 
 func TestOldPodFailsAStartOnlyIfTheSchedulerRefusesTheNewPod(t *testing.T) {

@@ -97,6 +97,12 @@ type VLLMServiceStatus struct {
 	// +optional
 	Turn *workloadv1alpha1.TurnStatus `json:"turn,omitempty"`
 
+	// RestartedAt is the time of the last `kubectl gangway restart` or `kubectl rollout restart`, as recorded in the
+	// Deployment. A restart ends the backoff after a failed swap. This field is set only for a model with `yieldSeconds`.
+	// Since: Gangway 0.8.0.
+	// +optional
+	RestartedAt string `json:"restartedAt,omitempty"`
+
 	// Conditions contains the `Ready`, `Available`, `DeploymentReady`, `StorageReady`, `RouteReady`, `MonitoringReady`,
 	// and `WeightsReady` conditions.
 	// +optional

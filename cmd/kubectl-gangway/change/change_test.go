@@ -2,6 +2,7 @@ package change_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -10,10 +11,14 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
 	. "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -134,6 +139,44 @@ func TestRestart(t *testing.T) {
 	env.waitForRollout(ms)
 	if got := replaced(before, env.podUIDs("sample-1")); len(got) != 3 {
 		t.Errorf("Pods %v were replaced, want all 3 of ServingGroup sample-1", got)
+	}
+}
+
+// The control plane ends a swap backoff when the VLLMService itself changes, so each restart must reach its status or its spec.
+func TestRestartOfAVLLMService(t *testing.T) {
+	for name, annotations := range map[string]map[string]string{"plain": nil, "annotated": {naming.AnnotationRestartedAt: "earlier"}} {
+		t.Run(name, func(t *testing.T) {
+			env := newTestEnv(t)
+			v := &aiinfrav1alpha1.VLLMService{}
+			manifest := `
+metadata: {name: qwen}
+spec:
+  {replicas: 1, image: vllm, modelPath: /models/qwen, modelName: qwen, resources: {},
+  gatewayRef: {name: llm, sectionName: http, host: llm.example, scaleToZero: {idleSeconds: 600, yieldSeconds: 30}}}`
+			if err := yaml.UnmarshalStrict([]byte(manifest), v); err != nil {
+				t.Fatal(err)
+			}
+			v.Namespace, v.Spec.PodAnnotations = env.ns, annotations
+			if err := env.client.Create(t.Context(), v); err != nil {
+				t.Fatal(err)
+			}
+			key, d := client.ObjectKeyFromObject(v), &appsv1.Deployment{}
+			Eventually(t, "the Deployment exists", func(ctx context.Context) error { return env.client.Get(ctx, key, d) })
+
+			if got := env.run("restart vllm/qwen"); got.Code != 0 {
+				t.Fatalf("restart: %+v", got)
+			}
+			Eventually(t, "both objects show the restart", func(ctx context.Context) error {
+				if err := errors.Join(env.client.Get(ctx, key, v), env.client.Get(ctx, key, d)); err != nil {
+					return err
+				}
+				restartedAt := d.Spec.Template.Annotations[naming.AnnotationRestartedAt]
+				if restartedAt == annotations[naming.AnnotationRestartedAt] {
+					return errors.New("the Pod template is unchanged")
+				}
+				return Equal(restartedAt, v.Status.RestartedAt+v.Spec.PodAnnotations[naming.AnnotationRestartedAt])
+			})
+		})
 	}
 }
 

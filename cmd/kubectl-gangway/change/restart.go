@@ -15,6 +15,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
@@ -119,7 +120,7 @@ func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.
 			if role[template] == nil {
 				continue
 			}
-			if err := unstructured.SetNestedField(role, r.now(), template, "metadata", "annotations", annotationRestartedAt); err != nil {
+			if err := unstructured.SetNestedField(role, r.now(), template, "metadata", "annotations", naming.AnnotationRestartedAt); err != nil {
 				return outcome{}, err
 			}
 		}
@@ -147,10 +148,17 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	if !metav1.IsControlledBy(d, v) {
 		return fmt.Errorf("the Deployment %q does not belong to VLLMService %q; see kubectl get %s", d.Name, v.Name, cli.VLLMService.Argument(v.Name))
 	}
-	return r.change(ctx, c, d, func(obj *unstructured.Unstructured) (outcome, error) {
-		if paused, _, _ := unstructured.NestedBool(obj.Object, "spec", "paused"); paused {
+	annotated, path := client.Object(d), []string{"spec", "template", "metadata", "annotations", naming.AnnotationRestartedAt}
+	result := outcome{done: "restarted"}
+	// Gangway would reset the Deployment's annotation to the value in the spec.
+	if _, isInSpec := v.Spec.PodAnnotations[naming.AnnotationRestartedAt]; isInSpec {
+		annotated, path = v, []string{"spec", "podAnnotations", naming.AnnotationRestartedAt}
+		result.reapplied = "will reset the restart annotation, which restarts the Pods again"
+	}
+	return r.change(ctx, c, annotated, func(obj *unstructured.Unstructured) (outcome, error) {
+		if d.Spec.Paused {
 			return outcome{}, fmt.Errorf("it is paused, so nothing would restart: run kubectl rollout resume deployment/%s first", d.Name)
 		}
-		return outcome{done: "restarted"}, unstructured.SetNestedField(obj.Object, r.now(), "spec", "template", "metadata", "annotations", annotationRestartedAt)
+		return result, unstructured.SetNestedField(obj.Object, r.now(), path...)
 	})
 }

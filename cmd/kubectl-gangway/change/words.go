@@ -9,11 +9,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
-
-// annotationRestartedAt is the annotation by which kubectl rollout restart changes a template.
-const annotationRestartedAt = "kubectl.kubernetes.io/restartedAt"
 
 // maxValueLength is the length up to which values are part of a change.
 const maxValueLength = 100
@@ -133,7 +131,7 @@ func describeFields(path string, from, to any) []string {
 
 func describeValues(c fields.Change) string {
 	path := strings.TrimPrefix(strings.TrimPrefix(c.Field, ".spec."), ".metadata.")
-	if path == "annotations["+annotationRestartedAt+"]" && c.To != nil {
+	if path == "annotations["+naming.AnnotationRestartedAt+"]" && c.To != nil {
 		return "restarted"
 	}
 	from, to := fmt.Sprint(c.From), fmt.Sprint(c.To)

@@ -5735,6 +5735,12 @@ spec:
                 description: Replicas is the number of Pods that exist.
                 format: int32
                 type: integer
+              restartedAt:
+                description: 'RestartedAt is the time of the last `kubectl gangway
+                  restart` or `kubectl rollout restart`, as recorded in the Deployment.
+                  A restart ends the backoff after a failed swap. This field is set
+                  only for a model with `yieldSeconds`. Since: Gangway 0.8.0.'
+                type: string
               serviceMonitorName:
                 description: ServiceMonitorName is the name of the ServiceMonitor,
                   once it exists.

@@ -40,7 +40,7 @@ type Workload struct {
 	// replacements. Additional has the units that the model can withhold. For a sleeping model, these are all units but Replica.
 	// Existing Pods are not copied, so they can be compared by pointer with the caller's Pods.
 	Urgent, Additional [][]*corev1.Pod
-	// Template changes when the Pods of the model are edited, and not when the model is scaled.
+	// Template changes when the Pods of the model are edited or restarted, and not when the model is scaled.
 	Template string
 }
 
@@ -257,7 +257,12 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}} }
 	w := newWorkload(newReplica(), v.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasOnWaking(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0
-	w.Template = turn.HashOfTemplate([]any{template, v.Spec.Weights})
+	hashed := []any{template, v.Spec.Weights}
+	// Backoffs are stored with this hash, so it must not change for a model that was never restarted.
+	if v.Status.RestartedAt != "" {
+		hashed = append(hashed, v.Status.RestartedAt)
+	}
+	w.Template = turn.HashOfTemplate(hashed)
 	if w.Replicas == 0 {
 		return w
 	}

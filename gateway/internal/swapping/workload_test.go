@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
@@ -202,6 +203,26 @@ func TestTemplateChangesWithEditsAndNotWithScaling(t *testing.T) {
 		if serving, service := templates(change); (serving != servingBefore) != isEdit || (service != serviceBefore) != isEdit {
 			t.Errorf("%s: the templates %s and %s become %s and %s", change, servingBefore, serviceBefore, serving, service)
 		}
+	}
+}
+
+func TestTemplateChangesWithEachRestart(t *testing.T) {
+	const annotation = `{kubectl.kubernetes.io/restartedAt: "%d"}`
+	// Stored backoffs contain this hash.
+	const neverRestarted = "59aae4de97"
+	if got := OfVLLMService(&aiinfrav1alpha1.VLLMService{}, nil, nil).Template; got != neverRestarted {
+		t.Errorf("the template of a VLLMService that was never restarted is %s, want %s", got, neverRestarted)
+	}
+	seen := sets.New(neverRestarted)
+	for n := range 2 {
+		for _, restart := range []string{`status: {restartedAt: "%d"}`, `spec: {podAnnotations: ` + annotation + `}`} {
+			seen.Insert(OfVLLMService(decodeLayers[aiinfrav1alpha1.VLLMService](t, fmt.Sprintf(restart, n)), nil, nil).Template)
+		}
+		restart := fmt.Sprintf(`spec: {template: {roles: [{name: a, entryTemplate: {metadata: {annotations: `+annotation+`}}}]}}`, n)
+		seen.Insert(OfModelServing(decodeLayers[workloadv1alpha1.ModelServing](t, restart), nil, nil).Template)
+	}
+	if seen.Len() != 7 {
+		t.Errorf("some of 6 restarts did not change the template: %v", sets.List(seen))
 	}
 }
 
