@@ -1,0 +1,199 @@
+package swapping
+
+import (
+	"cmp"
+	"iter"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+)
+
+// This file compares the replicas that the planner lists in status.turn.wanted with a ModelServing's Pods.
+
+type wantedReplicas = workloadv1alpha1.WantedReplicas
+
+// modelServing is a ModelServing with the template of its spec.
+type modelServing struct {
+	*workloadv1alpha1.ModelServing
+	template revision.Template
+}
+
+// coldStart returns the list that the manager will publish when the model scales up from zero.
+func (m modelServing) coldStart(groups int) []wantedReplicas {
+	return append(m.newGroups("0", false), m.newGroups(ordinalRange(1, groups), true)...)
+}
+
+// newGroups returns the role replicas of ServingGroups that are created from the spec.
+func (m modelServing) newGroups(groups string, areAdditional bool) (wanted []wantedReplicas) {
+	for i := range m.template.Roles {
+		role := &m.template.Roles[i]
+		replicas := int(ptr.Deref(role.Replicas, 1))
+		n := gang.Needed(m.ModelServing, role.Name, replicas)
+		needed := wantedReplicas{Groups: groups, Role: role.Name, Replicas: ordinalRange(0, n), Workers: role.WorkerReplicas, Additional: areAdditional}
+		optional := needed
+		optional.Replicas, optional.Optional, optional.Additional = ordinalRange(n, replicas), true, true
+		wanted = append(wanted, needed, optional)
+	}
+	return wanted
+}
+
+// withheld returns the role replicas that status.turn.withheld names.
+func (m modelServing) withheld(units []string) (wanted []wantedReplicas) {
+	for _, unit := range units {
+		group, roleID, isOptional := strings.Cut(unit, "/")
+		ordinal, _ := names.GroupOrdinal(m.Name, group)
+		if !isOptional {
+			wanted = append(wanted, m.newGroups(strconv.Itoa(ordinal), true)...)
+			continue
+		}
+		_, name, replica, _, _ := names.ParsePod(m.Name, names.Pod(group, roleID, 0))
+		role, _ := m.template.Role(name)
+		wanted = append(wanted, wantedReplicas{
+			Groups: strconv.Itoa(ordinal), Role: name, Replicas: strconv.Itoa(replica), Workers: role.WorkerReplicas, Optional: true, Additional: true,
+		})
+	}
+	return wanted
+}
+
+// schedulingUnit contains the Pods without nodes that a ServingGroup needs to start, or those of one optional role replica.
+type schedulingUnit struct {
+	pods         []*corev1.Pod
+	isAdditional bool
+}
+
+// unscheduled returns the wanted Pods that are Pending or missing. Where the list lags behind the Pods, the Pods take precedence:
+// a unit with a Pod on a node is urgent, and so is a Pending Pod that is not listed.
+func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (urgent, additional [][]*corev1.Pod) {
+	unlisted := make(map[children.PodID]*corev1.Pod, len(pods))
+	for _, pod := range pods {
+		if id, ok := m.idOf(pod); ok {
+			unlisted[id] = pod
+		}
+	}
+	var units []*schedulingUnit
+	byID := map[children.PodID]*schedulingUnit{}
+	unitOf := func(id children.PodID, entry wantedReplicas) *schedulingUnit {
+		key := children.PodID{Group: id.Group}
+		if entry.Optional {
+			key.Role, key.Replica = id.Role, id.Replica
+		}
+		if byID[key] == nil {
+			byID[key] = &schedulingUnit{isAdditional: entry.Additional}
+			units = append(units, byID[key])
+		}
+		return byID[key]
+	}
+
+	for _, entry := range wanted {
+		for id := range podIDs(entry) {
+			if entry.Additional && len(units) > len(pods)+maxAdditional {
+				break
+			}
+			unit, pod := unitOf(id, entry), unlisted[id]
+			delete(unlisted, id)
+			if pod != nil && podstate.HasNode(pod) {
+				unit.isAdditional = false
+			}
+			if pod == nil || !isActive(pod) {
+				unit.pods = append(unit.pods, m.newPod(id))
+			} else if isPending(pod) {
+				unit.pods = append(unit.pods, pod)
+			}
+		}
+	}
+	clear(byID) // An unlisted Pod must not join an additional unit.
+	for _, pod := range pods {
+		if id, _ := m.idOf(pod); unlisted[id] == pod && isPending(pod) {
+			unit := unitOf(id, wantedReplicas{})
+			unit.pods = append(unit.pods, pod)
+		}
+	}
+
+	for _, unit := range units {
+		switch {
+		case len(unit.pods) == 0:
+		case unit.isAdditional:
+			additional = append(additional, unit.pods)
+		default:
+			urgent = append(urgent, unit.pods)
+		}
+	}
+	return urgent, additional
+}
+
+// idOf returns false for a Pod that belongs to no role replica, such as that of a download Job.
+func (m modelServing) idOf(pod *corev1.Pod) (id children.PodID, ok bool) {
+	id.Group, id.Role, id.Replica, id.Index, ok = names.ParsePod(m.Name, pod.Name)
+	return id, ok
+}
+
+// newPod builds a missing Pod from the spec. If the Pod will get an earlier revision, the spec might not have its role or workers
+// any more. The first role and the entry Pod then serve as an estimate.
+func (m modelServing) newPod(id children.PodID) *corev1.Pod {
+	role, exists := m.template.Role(id.Role)
+	if !exists && len(m.template.Roles) > 0 {
+		role = m.template.Roles[0]
+	}
+	id.Role, id.Index = role.Name, min(id.Index, int(role.WorkerReplicas))
+	pod := children.Pod(m.ModelServing, m.template, "", id)
+	// The queue is a field of the PodGroup, so an annotation in the template has no effect.
+	delete(pod.Annotations, names.AnnotationQueue)
+	if queue := m.Annotations[names.AnnotationQueue]; queue != "" && pod.Spec.SchedulerName == names.SchedulerVolcano {
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationQueue, queue)
+	}
+	return pod
+}
+
+func isActive(pod *corev1.Pod) bool  { return pod.DeletionTimestamp == nil }
+func isPending(pod *corev1.Pod) bool { return isActive(pod) && !podstate.HasNode(pod) }
+
+func podIDs(entry wantedReplicas) iter.Seq[children.PodID] {
+	return func(yield func(children.PodID) bool) {
+		if entry.Replicas == "" {
+			return
+		}
+		for group := range ordinals(entry.Groups) {
+			for replica := range ordinals(entry.Replicas) {
+				for index := range 1 + int(entry.Workers) {
+					if !yield(children.PodID{Group: group, Role: entry.Role, Replica: replica, Index: index}) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// ordinals yields the numbers in a list of ranges such as "0-2,5". It is lazy because a range can be very long.
+func ordinals(ranges string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for part := range strings.SplitSeq(ranges, ",") {
+			from, to, _ := strings.Cut(part, "-")
+			first, err := strconv.Atoi(from)
+			last, _ := strconv.Atoi(cmp.Or(to, from))
+			for n := first; err == nil && n <= last; n++ {
+				if !yield(n) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// ordinalRange formats the ordinals from first up to, but not including, end.
+func ordinalRange(first, end int) string {
+	if end <= first {
+		return ""
+	}
+	return strconv.Itoa(first) + "-" + strconv.Itoa(end-1)
+}
