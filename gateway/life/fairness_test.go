@@ -23,7 +23,7 @@ const (
 	// starvationLimit allows for choosing the victims, for one period of their traffic, and for the swap itself.
 	starvationLimit = 3 * time.Minute
 	// maxReservationBackoff is the longest time for which a failed reservation may prevent the next one.
-	maxReservationBackoff = 8 * time.Minute
+	maxReservationBackoff = 2 * time.Minute
 	// maxPause is the longest time for which a running model's requests may be buffered, if its holdSeconds allow that.
 	maxPause = yieldTime + time.Minute
 	// Over time, a running model may spend one second with buffered requests for every servingPerPause seconds without them.
@@ -102,7 +102,7 @@ func (m *member) checkStarvation(elapsed time.Duration) {
 	if m.starvedFor <= starvationLimit {
 		return
 	}
-	// A backoff is never longer than the wait that led to it.
+	// A backoff can only apply if the model was already waiting before it began to starve.
 	backoff := min(m.starvingSince.Sub(m.waitingSince), maxReservationBackoff)
 	if !reservationBacksOff.Applies(m.starvedFor <= starvationLimit+backoff) {
 		m.violate("starvation: requests have waited for %s for %s, although each of %v is idle from time to time", m, m.Since(m.waitingSince), victims)
@@ -142,7 +142,7 @@ func (m *member) checkPause(elapsed time.Duration) {
 	m.pausedSince = cmp.Or(m.pausedSince, m.now)
 	m.pauseDebt += elapsed
 	waiting := m.team.those(func(other *member) bool {
-		return other != m && other.wasWanted(maxReservationBackoff) && !other.serves()
+		return other != m && other.wasWanted(servingPerPause*pauseBurst) && !other.serves()
 	})
 	switch {
 	// Gangway needs one lag to hear of the request, and another to resume the model in all proxy Pods.

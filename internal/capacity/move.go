@@ -31,7 +31,7 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	}
 	after := c.Without(isDeleted)
 	for i := range all {
-		if pod := &all[i]; isWaiting(pod) && !isDeleted(pod) && competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
+		if pod := &all[i]; IsWaiting(pod) && !isDeleted(pod) && competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
 			rivals = append(rivals, pod)
 		}
 	}
@@ -45,8 +45,8 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
 }
 
-// isWaiting is false for a Pod with a scheduling gate, which the scheduler ignores.
-func isWaiting(pod *corev1.Pod) bool {
+// IsWaiting reports whether a Pod is waiting for a node. It is false for a Pod with a scheduling gate, which the scheduler ignores.
+func IsWaiting(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName == "" && !isTerminating(pod) && !isFinished(pod) && len(pod.Spec.SchedulingGates) == 0
 }
 

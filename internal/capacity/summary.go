@@ -18,7 +18,7 @@ type Summary struct {
 func (s *Summary) Add(pod *corev1.Pod) {
 	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || pod.Status.ExtendedResourceClaimStatus != nil
 	switch {
-	case isNeeded || isWaiting(pod):
+	case isNeeded || IsWaiting(pod):
 		s.pods = append(s.pods, schedulingFields(pod))
 	case IsHolding(pod):
 		if s.used == nil {
@@ -62,7 +62,7 @@ func schedulingFields(pod *corev1.Pod) corev1.Pod {
 			naming.AnnotationGroupName: pod.Annotations[naming.AnnotationGroupName], naming.AnnotationQueue: pod.Annotations[naming.AnnotationQueue],
 		}
 	}
-	if isWaiting(pod) || hasAffinityToOtherNamespaces(pod) {
+	if IsWaiting(pod) || hasAffinityToOtherNamespaces(pod) {
 		small.Spec.Affinity, small.Spec.NodeSelector, small.Spec.Tolerations = pod.Spec.Affinity, pod.Spec.NodeSelector, pod.Spec.Tolerations
 		small.Spec.ResourceClaims = pod.Spec.ResourceClaims
 	}

@@ -30,6 +30,8 @@ type pass struct {
 	owners map[*corev1.Pod]*member
 	// present is the cluster as it is now, without the Pods of the models in the queue.
 	present *capacity.Cluster
+	// unrelated caches the result of withUnrelatedPods.
+	unrelated map[string][]*corev1.Pod
 	// candidates are the members in the order in which they are preferred as victims.
 	candidates []*member
 	// claimants are the models in the queue that have claimed capacity so far.
@@ -59,6 +61,8 @@ type member struct {
 	victims []*member
 	// reserved are the victims that this model pauses as they become idle, while it waits for the last of them.
 	reserved []*member
+	// loadingVictim is one of the models that this model waits for, if that model is still loading.
+	loadingVictim *member
 	// reservedFor is the waiting model that needs this model's GPUs. Models behind it in the queue must not take them.
 	reservedFor *member
 }

@@ -81,7 +81,7 @@ func (j *judged) checkConsent(m *simulated, others []*simulated) {
 			j.fail("%s gives way to %s, which has another pool or a lower priority", other.Name, m.Name)
 		case !other.holds, !other.isBroken && (len(other.running) > 0 || j.now.Sub(other.lastServed) < other.Yield):
 			j.fail("%s is swapped out although it has recently served, or can still receive a request", other.Name)
-		case !other.isBroken && len(other.held) > 0 && len(m.held) > 0 && other.held[0].Before(m.held[0]):
+		case !other.isBroken && len(other.held) > 0 && other.held[0].Before(m.askingSince):
 			j.fail("%s is swapped out although its requests arrived before those of %s", other.Name, m.Name)
 		case other.LacksReports, m.LacksReports:
 			j.fail("%s gives way to %s while a report is missing", other.Name, m.Name)

@@ -16,6 +16,9 @@ const (
 	schedulerTimeout = time.Minute
 	// rejectionTimeout replaces schedulerTimeout once the scheduler or a quota has rejected the model's Pods.
 	rejectionTimeout = 15 * time.Second
+	// retryGrace is how long a model keeps its place in the queue and its reservation after its last request has ended. OpenAI's
+	// and Anthropic's SDKs wait for up to 8 seconds before they retry.
+	retryGrace = 10 * time.Second
 )
 
 // needsCapacity reports whether a model belongs in the queue: it has no scheduled replica, and needs one.
@@ -40,6 +43,9 @@ func (p *pass) needsCapacity(m *member) bool {
 func (p *pass) enqueue(m *member) {
 	next := &m.next.Swap
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
+	if next.Phase == turn.Unneeded && !p.expectsRetry(m) {
+		next.WaitsSince = time.Time{}
+	}
 	switch {
 	case !m.isInDemand() && !m.LacksReports:
 		next.WaitsSince = time.Time{}
@@ -53,6 +59,12 @@ func (p *pass) enqueue(m *member) {
 			next.Helped = stored.Began
 		}
 	}
+}
+
+// expectsRetry reports whether a model has just left the queue because its last request ended.
+func (p *pass) expectsRetry(m *member) bool {
+	next := &m.next.Swap
+	return next.Phase == turn.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
 // unusedPlace makes a place in the queue unique, because a victim identifies the waiting model by that time.

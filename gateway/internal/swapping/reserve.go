@@ -35,25 +35,50 @@ const (
 )
 
 // reserve keeps the victims of a waiting model for it while some of them are not available yet.
-func (p *pass) reserve(m *member, victims []*member, worst availability) {
+func (p *pass) reserve(m *member, victims []*member, mayPause bool) {
 	isReserved := func(v *member) bool { return v.reservedFor != nil }
-	pauses := worst == intermittent && !slices.ContainsFunc(victims, isReserved)
+	if mayPause && !slices.ContainsFunc(victims, isReserved) {
+		m.reserved = victims
+	}
 	// A model that loads for its own requests becomes idle eventually, but that can take too long to pause the others.
-	isLoading := slices.ContainsFunc(victims, func(v *member) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() })
+	if i := slices.IndexFunc(victims, func(v *member) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() }); i >= 0 {
+		m.loadingVictim = victims[i]
+	}
 	for _, v := range victims {
 		if isReserved(v) {
 			continue
 		}
-		if pauses && v.Serves && v.Hold >= minHoldToPause && p.availabilityFor(m, v) == available {
+		if m.reserved != nil && p.canPause(v, m) {
 			p.pause(v, m)
 		}
-		if pauses || isLoading || p.isBefore(latest(m.next.Swap.WaitsSince, v.idleSince()).Add(headStart)) {
+		if m.reserved != nil || m.loadingVictim != nil || p.isBefore(latest(m.next.Swap.WaitsSince, v.idleSince()).Add(headStart)) {
 			v.reservedFor = m
 		}
 	}
-	if pauses {
-		m.reserved = victims
+}
+
+// keepPausesForRetries continues the pauses for the models whose clients are between two attempts. A client with a short timeout
+// would otherwise restart the reservation with each attempt. Nothing is swapped out until a request is waiting again.
+func (p *pass) keepPausesForRetries() {
+	for _, m := range p.members {
+		if m.isQueued || !p.expectsRetry(m) {
+			continue
+		}
+		paused := slices.DeleteFunc(slices.Clone(p.members), func(v *member) bool {
+			wasPaused := v.Swap.Phase == turn.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
+			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
+		})
+		// The other victims are not known here. The next attempt gives up the reservation, and starts their backoff.
+		if !p.hasPausedTooLong(m, paused) {
+			for _, v := range paused {
+				p.pause(v, m)
+			}
+		}
 	}
+}
+
+func (p *pass) canPause(v, waiting *member) bool {
+	return v.Serves && v.Hold >= minHoldToPause && p.availabilityFor(waiting, v) == available
 }
 
 // maxDelay returns how long a reservation of some victims may delay another model's requests. Half of that model's holdSeconds
@@ -76,16 +101,19 @@ func (p *pass) hasPausedTooLong(m *member, victims []*member) bool {
 
 // isReservedAgainst reports whether a waiting model must leave a running model to a model ahead of it in the queue.
 func (p *pass) isReservedAgainst(m, holder *member) bool {
-	owner := holder.reservedFor
+	owner, since := holder.reservedFor, m.next.Swap.WaitsSince
 	switch {
 	case owner == nil:
 		return false
 	case owner.victims != nil:
 		return true // The holder is being swapped out.
 	case holder.next.Swap.Phase == turn.Asked:
-		return p.isBefore(latest(m.next.Swap.WaitsSince, holder.next.Swap.Began).Add(maxDelay(m, owner.reserved)))
+		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(m, owner.reserved)))
+	case owner.loadingVictim != nil:
+		// If the loading model has overtaken the owner, then a long wait does not entitle the next model to do the same.
+		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(m.Hold / 2))
 	default:
-		return p.isBefore(latest(m.next.Swap.WaitsSince, holder.idleSince()).Add(m.Hold / 2))
+		return p.isBefore(since.Add(min(headStart, m.Hold/2)))
 	}
 }
 

@@ -184,10 +184,24 @@ func TestAReservationEndsWithTheRequestsOfTheWaitingModel(t *testing.T) {
 	j.request(large)
 	paused := j.runUntilPaused(a, b)
 	large.held = nil
-	j.run(2)
+	j.run(int(retryGrace.Seconds()) + 2)
 	if !j.serves(paused) {
 		j.fail("the model is still paused")
 	}
+}
+
+func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
+	j, _, _, large := alternating(t, 1, time.Minute, 100)
+	second := 0
+	j.runUntil(210, "the large model is scheduled", func() bool {
+		switch second++; second % 12 {
+		case 1:
+			j.request(large)
+		case 8:
+			large.held = nil
+		}
+		return j.isScheduled(large)
+	})
 }
 
 func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {

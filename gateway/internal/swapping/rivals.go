@@ -1,12 +1,15 @@
 package swapping
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // rival is an unscheduled replica or role replica that is not withheld for a waiting model. It takes the next capacity that it
@@ -14,6 +17,7 @@ import (
 type rival struct {
 	// index distinguishes the rivals of one waiting model.
 	index int
+	// model is nil for the Pods of an unrelated workload.
 	model *member
 	pods  []*corev1.Pod
 }
@@ -34,6 +38,27 @@ func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
 				rivals = append(rivals, rival{len(rivals), m, pods})
 			}
 		}
+	}
+	return rivals
+}
+
+// withUnrelatedPods adds the Pending Pods that request GPUs and do not belong to a model with yieldSeconds. The Pods of a Volcano
+// gang form one rival, because they are scheduled only together.
+func (p *pass) withUnrelatedPods(rivals []rival) []rival {
+	if p.unrelated == nil {
+		p.unrelated = map[string][]*corev1.Pod{}
+		for i := range p.cluster.Pods {
+			if pod := &p.cluster.Pods[i]; p.owners[pod] == nil && capacity.IsWaiting(pod) && capacity.Requests(pod).GPUs() > 0 {
+				gang := pod.Namespace + "/" + cmp.Or(pod.Annotations[names.AnnotationGroupName], pod.Name)
+				p.unrelated[gang] = append(p.unrelated[gang], pod)
+			}
+		}
+		// Pods that fit already are either about to be scheduled, or waiting for something other than capacity.
+		maps.DeleteFunc(p.unrelated, func(_ string, pods []*corev1.Pod) bool { return p.present.HasRoom(pods) })
+	}
+	rivals = slices.Clone(rivals)
+	for _, gang := range slices.Sorted(maps.Keys(p.unrelated)) {
+		rivals = append(rivals, rival{index: len(rivals), pods: p.unrelated[gang]})
 	}
 	return rivals
 }

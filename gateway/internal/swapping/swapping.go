@@ -54,6 +54,9 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 			p.decideOutsideQueue(m)
 		}
 	}
+	if cluster != nil {
+		p.keepPausesForRetries()
+	}
 	if len(queue) > 0 {
 		p.serve(queue)
 	}
@@ -102,7 +105,9 @@ func (p *pass) decideOutsideQueue(m *member) {
 	case phase == turn.Waiting || phase == turn.Next:
 		m.next = Decision{}
 		p.enter(m, turn.Unneeded)
-		// People ask why after a client has reported an error, so the cause outlives the requests.
+		// People ask why after a client has reported an error, so the cause outlives the requests. So does the place in
+		// the queue, in case the client retries.
 		m.next.Swap.Cause = m.Swap.Cause
+		m.next.Swap.WaitsSince = m.Swap.WaitsSince
 	}
 }

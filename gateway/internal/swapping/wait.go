@@ -37,6 +37,7 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 		return turn.Cause{Text: missingReport}
 	}
 	victims, worst := p.selectVictims(m, rivals)
+	var note string
 	switch {
 	case victims == nil:
 		// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
@@ -45,11 +46,15 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 		p.giveUpReservation(m, victims)
 	case worst == available:
 		return p.swapOut(m, victims)
+	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(rivals), victims):
+		// Gangway cannot withhold these Pods, so the victims would be paused and then lose their GPUs for nothing.
+		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
+		p.reserve(m, victims, false)
 	case worst != protected:
-		p.reserve(m, victims, worst)
+		p.reserve(m, victims, worst == intermittent)
 	}
 	cause := p.describeObstacle(m, victims)
-	cause.Text += p.describeFullLimit(m)
+	cause.Text += note + p.describeFullLimit(m)
 	return cause
 }
 

@@ -35,6 +35,8 @@ type simulated struct {
 	held, running []time.Time
 	// lastUse includes buffered requests, and lastServed does not.
 	lastUse, lastServed time.Time
+	// askingSince is when requests began to be buffered, apart from short gaps between retries. lastAsked is the last such time.
+	askingSince, lastAsked time.Time
 	// period is the time between the requests of a light client, or 0. offset is the second of the period in which they arrive.
 	period, offset int64
 	// longestWait is the longest time for which a request was buffered before it was served.
@@ -178,6 +180,12 @@ func (w *world) runDataPlanes(m *simulated) {
 	isLoading := slices.ContainsFunc(w.staying(m), func(r *replica) bool { return r.readyAt.After(w.now) }) && !w.serves(m) && !m.holds
 	if len(m.held)+len(m.running) > 0 || isLoading {
 		m.lastUse = w.now.Add(-time.Duration(w.random.IntN(1e6)))
+	}
+	if len(m.held) > 0 {
+		if w.now.Sub(m.lastAsked) > retryGrace+time.Second || m.lastServed.After(m.lastAsked) {
+			m.askingSince = m.held[0]
+		}
+		m.lastAsked = w.now
 	}
 	if len(m.running) > 0 {
 		m.lastServed = m.lastUse
