@@ -99,6 +99,35 @@ func TestScaleDownUsesWhatTheGatewayKnows(t *testing.T) {
 	}
 }
 
+// Without the Gateway's report, this scale-down would remove both outdated groups and would not need a surge.
+func TestScaleDownKeepsTheSurgeIfAnUpdatedGroupIsUnresponsive(t *testing.T) {
+	setPartition := func(s *workloadv1alpha1.ModelServingSpec, partition int32) {
+		s.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
+			Partition: new(intstr.FromInt32(partition)), MaxSurge: new(intstr.FromInt32(1)),
+		}}
+	}
+	f := newRoutedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
+		s.Replicas = new(int32(4))
+		setPartition(s, 2)
+	})
+	f.setImage(0, "v2")
+	f.Snapshot, f.now = reconcileUntilStable(t, f.Snapshot)
+	f.report(servers.Report{})
+
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { setPartition(&ms.Spec, 0) })
+	f.setReplicas(2)
+	f.answerSurvey(serverStates{"ms-3-a-0-0": {Unresponsive: true}})
+	for i := range 2 {
+		p := f.compute()
+		got, asked := scaledDown(p), servers.SurveyAsked(p.Status.Conditions)
+		if got != "ms-3" || p.Status.SurgeReplicas != 1 || !asked.IsZero() {
+			t.Fatalf("plan %d removes %q with a surge of %d and asks at %v, want ms-3, a surge of 1 and no question", i, got, p.Status.SurgeReplicas, asked)
+		}
+		f.storeStatus(p)
+		f.report(servers.Report{})
+	}
+}
+
 func TestScaleDownGoesOnWithoutAnAnswer(t *testing.T) {
 	f := newReportedFixture(t)
 	earlier := &demand.Survey{Asked: f.now.Add(-time.Minute)}

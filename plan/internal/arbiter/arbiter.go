@@ -42,7 +42,7 @@ const (
 
 // Reasons of proposals, and so of deletions. Package propose says when each applies.
 const (
-	ReasonScaleDown  = "ScaleDown"
+	ReasonScaleDown  = facts.ReasonScaleDown
 	ReasonStandIn    = facts.ReasonStandIn
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"

@@ -1,6 +1,21 @@
 package facts
 
-import "github.com/gangway-serving/gangway/plan/state"
+import (
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// ReasonScaleDown is the reason in status.removals for a unit that its pool no longer needs.
+const ReasonScaleDown = "ScaleDown"
+
+// IsScaledDown reports whether an earlier plan has begun to delete a unit because its pool no longer needed it.
+func (m *Model) IsScaledDown(name UnitName) bool {
+	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+		return r.Reason == ReasonScaleDown && name == UnitName{r.Group, r.RoleID}
+	})
+}
 
 // KnowsServers reports whether the Gateway has named a server that is busy or does not answer. In most plans it has not.
 func (m *Model) KnowsServers() bool { return !m.Survey.IsEmpty() || len(m.Hung) > 0 }

@@ -45,9 +45,6 @@ func resizeRole(m *Model, g *Group, role *Role) size.Change {
 // resize applies size.Decide to a pool. units[i] describes existing[i].
 func resize[T member](m *Model, pool *Pool, p size.Pool, existing []T, units []size.Unit) (positions size.Change) {
 	if m.KnowsServers() {
-		// The Gateway's report selects the units to remove, but must not increase the surge. The next plan no longer has the report,
-		// and would request it again for the same scale-down.
-		p.MaxSurge, _ = size.Decide(p, units)
 		for i, x := range existing {
 			x.addServerState(m, &units[i])
 		}
@@ -105,6 +102,7 @@ func sizeUnits[T member](m *Model, p *Pool, existing []T) []size.Unit {
 
 func (g *Group) forSize(m *Model) size.Unit {
 	u := size.Unit{Available: g.Available, Health: m.GroupHealth(&g.Group), FailsRequests: m.GroupFailsRequests(g.Observed)}
+	u.ScaledDown = !g.isActive && m.IsScaledDown(facts.UnitName{Group: g.Name})
 	if !g.Available && g.HoldsNodes() {
 		u.Progress = 1 + g.CountWhole(nil) // A group that is loading the model is worth more than one that is waiting for nodes.
 	}
@@ -119,6 +117,7 @@ func (g *Group) forSize(m *Model) size.Unit {
 
 func (r *Replica) forSize(m *Model) size.Unit {
 	u := size.Unit{Available: r.Available, Health: m.ReplicaHealth(r.Replica), FailsRequests: m.FailsRequests(r.Replica), Cost: r.Cost}
+	u.ScaledDown = !r.isActive && m.IsScaledDown(facts.UnitName{Group: r.Group.Name, RoleID: r.ID})
 	if facts.IsScheduled(r.Replica) {
 		u.Progress = 1
 	}

@@ -49,6 +49,8 @@ type Unit struct {
 	Work int
 	// Available is true if all of its Pods are Ready. Terminating is true if all of them are terminating.
 	Available, Terminating bool
+	// ScaledDown is true if it is terminating because an earlier plan removed it from the pool.
+	ScaledDown bool
 	// Progress ranks unavailable units by how much of each unit works or is about to.
 	Progress int
 	// Cost is the sum of its Pods' deletion costs.
@@ -143,8 +145,12 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	switch {
 	case surge == 0 && p.Surge == 0:
 		return 0, p.resize(units, p.Wanted)
-	case !p.isScaledDown(units) || due == 0:
+	case len(units) <= p.Wanted+p.Surge || due == 0:
 		return surge, p.resizeSurgeFirst(units, p.Wanted+surge)
+	case !p.hasExcess(units) && slices.ContainsFunc(units, func(u Unit) bool { return u.ScaledDown }):
+		// An earlier plan selected the units to remove and kept the surge. Only that plan had the Gateway's report, so its decision
+		// stands while those units drain.
+		return surge, p.resize(units, p.Wanted+surge)
 	}
 	// The pool was scaled down during a rollout. If that removes all due units, the surge is no longer needed.
 	if withoutSurge := p.resize(units, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
@@ -153,13 +159,16 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	return surge, p.resize(units, p.Wanted+surge)
 }
 
-// isScaledDown reports whether the count in the spec was lowered. The end of a surge is not a scale-down.
-func (p Pool) isScaledDown(units []Unit) bool { return len(units) > p.Wanted+p.Surge }
+// hasExcess reports whether the count in the spec was lowered by more than the number of units that are already terminating. The end
+// of a surge does not count.
+func (p Pool) hasExcess(units []Unit) bool {
+	return facts.Count(units, func(u Unit) bool { return !u.Terminating }) > p.Wanted+p.Surge
+}
 
 // ChoosesAmongLoaded reports whether a scale-down removes some loaded units and keeps others. The Gateway's report on the servers
 // matters only in that case.
 func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
-	if !p.isScaledDown(units) {
+	if !p.hasExcess(units) {
 		return false
 	}
 	isLoaded := func(u Unit) bool { return u.Health > facts.Down }

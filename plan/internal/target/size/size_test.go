@@ -17,6 +17,8 @@ func TestDecide(t *testing.T) {
 		renamed = Unit{Health: facts.Fresh, Available: true, Kind: "second"}
 		unready = Unit{Health: facts.Unready}
 		down    = Unit{Health: facts.Down}
+		leaving = Unit{Health: facts.Down, Terminating: true}
+		removed = Unit{Health: facts.Down, Terminating: true, ScaledDown: true}
 		ending  = Pool{Wanted: 2, Surge: 1, MaxSurge: 1, Settled: true}
 	)
 	for name, tc := range map[string]struct {
@@ -44,6 +46,15 @@ func TestDecide(t *testing.T) {
 		"the surge replaces a unit that is down": {pool: ending, units: []Unit{down, updated, updated}, remove: []int{0}},
 		"a fresh name stays as the surge": {
 			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{due, due, renamed}, surge: 1, remove: []int{1},
+		},
+		"a scale-down that kept the surge is not revised": {
+			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, updated, removed}, surge: 1, remove: []int{2},
+		},
+		"a second scale-down can end the surge": {
+			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, due, updated, removed}, remove: []int{0, 1, 3},
+		},
+		"a scale-down during a rollout step can end the surge": {
+			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, updated, leaving}, remove: []int{0, 2},
 		},
 		"scaling down leaves nothing to surge for": {
 			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, due, updated}, remove: []int{0, 1},
