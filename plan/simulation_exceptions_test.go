@@ -49,6 +49,7 @@ var (
 // Exceptions to the order of a scale-down.
 var (
 	exceptUnresponsive = exceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
+	exceptDegraded     = exceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
 	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
 	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no partner with its weights")
 	exceptKeptName     = exceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")

@@ -280,7 +280,10 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 		outdated := 0
 		for other, version := range after {
 			isDue := other.set == unit.set && version != pool.version && (pool.isShare || other.ordinal >= pool.partition)
-			if isDue && !exceptDeletionCost.Applies(p.deletionCost(pool, other) > p.deletionCost(pool, unit)) {
+			if !isDue || exceptDeletionCost.Applies(p.deletionCost(pool, other) > p.deletionCost(pool, unit)) {
+				continue
+			}
+			if isReplica || !exceptDegraded.Applies(sim.isDegradedBelow(p, g, other.ordinal, version)) {
 				outdated++
 			}
 		}
@@ -288,6 +291,28 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 			sim.violate("work lost: scaling down deletes the updated unit %v of pool %q, and keeps %d outdated ones", unit, pool.role, outdated)
 		}
 	}
+}
+
+// isDegradedBelow reports whether unresponsive role replicas make a group less healthy than another group, which has the given revision.
+// The other group is healthier if all of its replicas respond, or if it has more replicas that respond.
+func (sim *simulation) isDegradedBelow(p *pass, group, other int, otherHash string) bool {
+	ms := p.snapshot.ModelServing
+	isUnresponsive := func(pod *corev1.Pod) bool { return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) }
+	if !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return groupOf(pod) == group && isUnresponsive(pod) }) {
+		return false
+	}
+	responding := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) || isUnresponsive(pod) })
+	count := func(g int) (n int) {
+		for _, replicas := range responding.whole[g] {
+			n += replicas
+		}
+		return n
+	}
+	t, isComplete := sim.template(otherHash)
+	for role, wanted := range wantedReplicas(ms, t.Template) {
+		isComplete = isComplete && responding.whole[other][role] >= wanted
+	}
+	return isComplete || count(other) > count(group)
 }
 
 func (p *pass) deletionCost(pool unitPool, unit member) (sum int) {
