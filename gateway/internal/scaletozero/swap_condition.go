@@ -82,8 +82,11 @@ func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.C
 	case turn.Next:
 		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "it is being swapped in and scales up when the Pods of other models have stopped"
 	case turn.Unneeded:
-		c.Reason, c.Message = reasonIdle, fmt.Sprintf("it was still waiting for GPUs when its last request or schedule ended at %s (%s); %s",
-			d.Swap.Began.Format(time.RFC3339), cmp.Or(cause, "there was no capacity for its Pods"), whenGPUsAreAvailable)
+		c.Reason, c.Message = reasonIdle, "there was no capacity for it and no requests are waiting; "+whenGPUsAreAvailable
+		if cause != "" {
+			c.Message = fmt.Sprintf("it was still waiting for GPUs when its last request or schedule ended at %s (%s); %s",
+				d.Swap.Began.Format(time.RFC3339), cause, whenGPUsAreAvailable)
+		}
 	case turn.Woken:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
 	case turn.Asked:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
 func TestCombineReports(t *testing.T) {
@@ -36,6 +37,19 @@ func TestCombineReports(t *testing.T) {
 	} {
 		if got := combineReports(test.reports, time.Hour); got != test.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)
+		}
+	}
+}
+
+func TestTheStatusMentionsAnEarlierWaitOnlyIfThereWasOne(t *testing.T) {
+	ended := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
+	for cause, want := range map[string]string{
+		"":           "there was no capacity for it and no requests are waiting; ",
+		"it is busy": "it was still waiting for GPUs when its last request or schedule ended at 2026-01-01T12:00:00Z (it is busy); ",
+	} {
+		d := swapping.Decision{IsAtZero: true, Swap: turn.Turn{Phase: turn.Unneeded, Began: ended, Cause: turn.Cause{Text: cause}}}
+		if got := (SwappableModel{}).idleCondition(d, ended).Message; got != want+whenGPUsAreAvailable {
+			t.Errorf("got %q, want %q", got, want+whenGPUsAreAvailable)
 		}
 	}
 }

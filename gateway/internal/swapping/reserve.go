@@ -24,7 +24,7 @@ import (
 const (
 	// idleMemory is how long a model counts as recently idle.
 	idleMemory = 10 * time.Minute
-	// headStart is how long an idle victim that is not paused is kept from the models behind the waiting model.
+	// headStart is how long later models must leave an idle victim alone if it is not paused, in case the others become idle too.
 	headStart = 20 * time.Second
 	// pauseAllowance is how long a pause may delay requests beyond the victims' yieldSeconds, which they need to become idle.
 	pauseAllowance = time.Minute
@@ -68,11 +68,14 @@ func (p *pass) keepPausesForRetries() {
 			wasPaused := v.Swap.Phase == turn.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
 			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
 		})
-		// The other victims are not known here. The next attempt gives up the reservation, and starts their backoff.
-		if !p.hasPausedTooLong(m, paused) {
-			for _, v := range paused {
-				p.pause(v, m)
-			}
+		if p.hasPausedTooLong(m, paused) {
+			// No victims are selected for a model outside the queue, so all models that could have been victims back off.
+			couldBeVictim := func(v *member) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
+			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.members), func(v *member) bool { return !couldBeVictim(v) }))
+			continue
+		}
+		for _, v := range paused {
+			p.pause(v, m)
 		}
 	}
 }

@@ -204,6 +204,23 @@ func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
 	})
 }
 
+func TestAReservationThatEndsBetweenRetriesBacksOff(t *testing.T) {
+	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
+	a.Hold, b.Hold = 10*time.Second, 10*time.Second
+	j.request(large)
+	paused := j.runUntilPaused(a, b)
+	blocker := map[*simulated]*simulated{a: b, b: a}[paused]
+	blocker.isAlwaysBusy, large.held = true, nil
+	j.request(paused)
+	j.runUntil(7, "the paused model resumes", func() bool { return j.serves(paused) })
+	paused.longestWait = 0
+	j.request(large)
+	j.run(100)
+	if paused.longestWait > time.Second {
+		j.fail("the model was paused again behind a model that stays busy")
+	}
+}
+
 func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {
 	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
 	a.Hold = 2 * time.Second
