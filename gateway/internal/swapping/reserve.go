@@ -30,6 +30,8 @@ const (
 	pauseAllowance = time.Minute
 	// minHoldToPause is the least holdSeconds that leaves time to resume a model before its buffered requests time out.
 	minHoldToPause = 10 * time.Second
+	// minHoldToOvertake is the least holdSeconds that is assumed for a model that waits behind a reservation.
+	minHoldToOvertake = time.Minute
 	// reservationBackoff is how long a model that stayed busy throughout a reservation cannot cause another one.
 	reservationBackoff = 2 * time.Minute
 )
@@ -84,37 +86,39 @@ func (p *pass) canPause(v, waiting *member) bool {
 	return v.Serves && v.Hold >= minHoldToPause && p.availabilityFor(waiting, v) == available
 }
 
-// maxDelay returns how long a reservation of some victims may delay another model's requests. Half of that model's holdSeconds
-// remain for what follows.
-func maxDelay(m *member, victims []*member) time.Duration {
+// maxDelay returns how long a reservation of some victims may delay requests that time out after hold. The other half of that
+// time remains for the swaps that follow.
+func maxDelay(hold time.Duration, victims []*member) time.Duration {
 	var yield time.Duration
 	for _, v := range victims {
 		yield = max(yield, v.Yield)
 	}
-	return min(m.Hold/2, yield+pauseAllowance)
+	return min(hold/2, yield+pauseAllowance)
 }
 
 // hasPausedTooLong reports whether a waiting model has delayed the requests of one of its victims for too long.
 func (p *pass) hasPausedTooLong(m *member, victims []*member) bool {
 	return slices.ContainsFunc(victims, func(v *member) bool {
 		since := v.Swap.Pause.BufferedSince
-		return v.isPausedFor(m) && !since.IsZero() && !p.isBefore(since.Add(maxDelay(v, victims)))
+		return v.isPausedFor(m) && !since.IsZero() && !p.isBefore(since.Add(maxDelay(v.Hold, victims)))
 	})
 }
 
 // isReservedAgainst reports whether a waiting model must leave a running model to a model ahead of it in the queue.
 func (p *pass) isReservedAgainst(m, holder *member) bool {
 	owner, since := holder.reservedFor, m.next.Swap.WaitsSince
+	// A model with a short holdSeconds typically has a fallback. It must not be able to end every reservation within seconds.
+	hold := max(m.Hold, minHoldToOvertake)
 	switch {
 	case owner == nil:
 		return false
 	case owner.victims != nil:
 		return true // The holder is being swapped out.
 	case holder.next.Swap.Phase == turn.Asked:
-		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(m, owner.reserved)))
+		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(hold, owner.reserved)))
 	case owner.loadingVictim != nil:
 		// If the loading model has overtaken the owner, then a long wait does not entitle the next model to do the same.
-		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(m.Hold / 2))
+		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(hold / 2))
 	default:
 		return p.isBefore(since.Add(min(headStart, m.Hold/2)))
 	}

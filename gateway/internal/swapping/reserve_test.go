@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -219,6 +221,37 @@ func TestAReservationThatEndsBetweenRetriesBacksOff(t *testing.T) {
 	if paused.longestWait > time.Second {
 		j.fail("the model was paused again behind a model that stays busy")
 	}
+}
+
+func TestOnlyAPodThatWaitsForGPUsPreventsAReservation(t *testing.T) {
+	for message, wantSwap := range map[string]bool{
+		"0/1 nodes are available: 1 Insufficient nvidia.com/gpu.":          false,
+		`0/1 nodes are available: persistentvolumeclaim "data" not found.`: true,
+	} {
+		j, a, _, large := alternating(t, 1, 10*time.Second, 18)
+		pod := a.pod("")
+		pod.Name, pod.Labels, pod.Spec.SchedulerName = "job", nil, corev1.DefaultSchedulerName
+		pod.Status.Conditions = []corev1.PodCondition{
+			{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: message},
+		}
+		j.unrelated = []corev1.Pod{pod}
+		j.request(large)
+		j.run(80)
+		if isServed := len(large.held) == 0; isServed != wantSwap || !wantSwap && a.longestWait > time.Second {
+			j.fail("%s: the large model was served: %t; a request for a waited %s", message, isServed, a.longestWait)
+		}
+	}
+}
+
+func TestALaterModelWithAShortHoldDoesNotEndAReservation(t *testing.T) {
+	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
+	small := j.add("small", 1, 1)
+	small.Hold, small.isDiverted = time.Second, true
+	j.request(large)
+	j.runUntilPaused(a, b)
+	j.request(small)
+	j.runUntil(25, "a model is swapped in", func() bool { return j.isScheduled(large) || j.isScheduled(small) })
+	j.expect(large)
 }
 
 func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -48,7 +49,7 @@ func (p *pass) withUnrelatedPods(rivals []rival) []rival {
 	if p.unrelated == nil {
 		p.unrelated = map[string][]*corev1.Pod{}
 		for i := range p.cluster.Pods {
-			if pod := &p.cluster.Pods[i]; p.owners[pod] == nil && capacity.IsWaiting(pod) && capacity.Requests(pod).GPUs() > 0 {
+			if pod := &p.cluster.Pods[i]; p.owners[pod] == nil && waitsForGPUs(pod) {
 				gang := pod.Namespace + "/" + cmp.Or(pod.Annotations[names.AnnotationGroupName], pod.Name)
 				p.unrelated[gang] = append(p.unrelated[gang], pod)
 			}
@@ -61,6 +62,15 @@ func (p *pass) withUnrelatedPods(rivals []rival) []rival {
 		rivals = append(rivals, rival{index: len(rivals), pods: p.unrelated[gang]})
 	}
 	return rivals
+}
+
+// waitsForGPUs reports whether a Pod may be scheduled as soon as GPUs are free. A Pod that kube-scheduler rejects only for other
+// reasons, such as a missing volume, can stay Pending for weeks. Other schedulers do not reliably name the reason.
+func waitsForGPUs(pod *corev1.Pod) bool {
+	hasOtherReason := func(c corev1.PodCondition) bool {
+		return models.SaysUnschedulable(c) && pod.Spec.SchedulerName == corev1.DefaultSchedulerName && !strings.Contains(c.Message, "Insufficient")
+	}
+	return capacity.IsWaiting(pod) && !slices.ContainsFunc(pod.Status.Conditions, hasOtherReason) && capacity.Requests(pod).GPUs() > 0
 }
 
 // isRecovering reports whether a model has no scheduled Pod, although the manager does not report a lack of capacity yet.

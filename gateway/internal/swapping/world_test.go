@@ -72,6 +72,8 @@ type world struct {
 	stopTime int
 	// refuses says that the scheduler places no Pod of a model, for a reason that the estimate does not count.
 	refuses *simulated
+	// unrelated are the Pending Pods of other workloads.
+	unrelated []corev1.Pod
 	// judge is called with each set of decisions before they are stored.
 	judge func([]Decision)
 	log   []string
@@ -289,6 +291,7 @@ func (w *world) cluster() *Cluster {
 			pods = append(pods, pod)
 		}
 	}
+	pods = append(pods, w.unrelated...)
 	return &Cluster{Cluster: capacity.New(nodes, pods), Pods: pods}
 }
 
