@@ -130,9 +130,9 @@ func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
 	z.Yield, z.HoldsRequests, z.WaitsForTurn = time.Second, true, true
 	for retryAfter, want := range map[time.Duration]string{0: "1", time.Minute: "60"} {
 		z.RetryAfter = retryAfter
-		r, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}")
-		if !strings.Contains(got, "in use by a busy model") || r.Header.Get("Retry-After") != want {
-			t.Errorf("got %s with the headers %v, want Retry-After: %s", got, r.Header, want)
+		header, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}")
+		if !strings.Contains(got, "in use by a busy model") || header.Get("Retry-After") != want {
+			t.Errorf("got %s with the headers %v, want Retry-After: %s", got, header, want)
 		}
 	}
 }
