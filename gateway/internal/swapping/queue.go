@@ -54,7 +54,7 @@ func (p *pass) enqueue(m *member) {
 	}
 	// The victims' routes are written first, and the leader may have changed before this model's route was written.
 	for _, other := range p.members {
-		stored := &other.Swap // The next state would not do, because enqueue clears For in it.
+		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
 		if other.next.Swap.Phase == turn.GaveWay && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
 			next.Helped = stored.Began
 		}

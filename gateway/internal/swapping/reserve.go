@@ -117,7 +117,7 @@ func (p *pass) isReservedAgainst(m, holder *member) bool {
 	case holder.next.Swap.Phase == turn.Asked:
 		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(hold, owner.reserved)))
 	case owner.loadingVictim != nil:
-		// If the loading model has overtaken the owner, then a long wait does not entitle the next model to do the same.
+		// The wait restarts when a model overtakes the owner, so that later models cannot overtake it one after another.
 		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(hold / 2))
 	default:
 		return p.isBefore(since.Add(min(headStart, m.Hold/2)))
@@ -148,8 +148,8 @@ func (p *pass) giveUpReservation(m *member, victims []*member) {
 
 func (p *pass) wasRecentlyIdle(m *member) bool { return p.isBefore(m.idleness.At.Add(idleMemory)) }
 
-// recordIdleness remembers which models are idle while another model waits for their GPUs. Earlier idle periods do not count,
-// so a model that is busy throughout the wait never causes a pause.
+// recordIdleness remembers which models are idle while another model waits for their GPUs. Other idle periods do not count,
+// so a model that has been busy whenever another model waited does not cause a pause.
 func (p *pass) recordIdleness(queue []*member) {
 	for _, waiting := range queue {
 		if waiting.next.Swap.Phase != turn.Waiting || waiting.victims != nil {

@@ -10,8 +10,8 @@ import (
 )
 
 // swapOut pauses the victims of a waiting model. Once all of them have confirmed, it scales them to zero, and the waiting model
-// claims their capacity. Until then, it returns why the model still waits.
-func (p *pass) swapOut(m *member, victims []*member) turn.Cause {
+// claims their capacity.
+func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
 	p.takeOverReservations(victims)
 	m.victims = victims
 	var lastPaused time.Time
@@ -26,7 +26,7 @@ func (p *pass) swapOut(m *member, victims []*member) turn.Cause {
 		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !areInterchangeable(other, m)
 	}
 	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) || p.awaitsWithheldPods(m, lastPaused) {
-		return turn.Cause{Text: "other models have been asked to yield their GPUs"}
+		return false
 	}
 	for _, v := range victims {
 		p.enter(v, turn.GaveWay)
@@ -34,7 +34,7 @@ func (p *pass) swapOut(m *member, victims []*member) turn.Cause {
 	}
 	m.next.Swap.Helped = p.now
 	p.claim(m)
-	return turn.Cause{}
+	return true
 }
 
 // pause tells the proxy Pods to buffer a victim's new requests, or continues an earlier pause.

@@ -151,7 +151,7 @@ func TestLargeModelBesideSmallOnes(t *testing.T) {
 		j.request(small)
 		j.run(5)
 		j.expect(idle, busy)
-		j.expectWhy(small, "go first")
+		j.expectWhy(small, earlierModels)
 		busy.isAlwaysBusy = staysBusy
 		for len(large.held) > 0 && len(small.held) > 0 && j.now.Sub(large.held[0]) < time.Minute {
 			j.run(1)

@@ -7,8 +7,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// This file contains every reason for which a model in the queue does not get its GPUs. The same rules make the decision and
-// produce the message in the model's status.
+// This file contains the reasons why a model is Waiting for its GPUs. The same rules make the decision and produce the message in
+// the model's status.
+//
+// A model without GPUs can also be in other phases. It is Next while its victims' Pods stop, or while larger Pods are scheduled
+// first (swapin.go). If no swap can help it, it gets Pending Pods, and the scheduler explains the problem (queue.go).
 
 // claimOrWait decides for a model in the queue that has no claim yet.
 func (p *pass) claimOrWait(m *member) {
@@ -45,13 +48,19 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 	case p.hasPausedTooLong(m, victims):
 		p.giveUpReservation(m, victims)
 	case worst == available:
-		return p.swapOut(m, victims)
+		if p.swapOut(m, victims) {
+			return turn.Cause{}
+		}
+		return turn.Cause{Text: swappingOut}
 	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(rivals), victims):
 		// Gangway cannot withhold these Pods, so the victims would be paused and then lose their GPUs for nothing.
 		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
 		p.reserve(m, victims, false)
 	case worst != protected:
 		p.reserve(m, victims, worst == intermittent)
+		if slices.ContainsFunc(m.reserved, func(v *member) bool { return v.next.Swap.Phase == turn.Asked }) {
+			note = "; the other models that it needs are paused as they become idle"
+		}
 	}
 	cause := p.describeObstacle(m, victims)
 	cause.Text += note + p.describeFullLimit(m)
@@ -89,7 +98,8 @@ type obstacle struct {
 const (
 	// missingReport does not name the proxy Pod, which can be in another namespace.
 	missingReport = "no model is swapped out while a proxy Pod's report is missing or comes from an earlier release"
-	earlierModels = "models that have waited longer go first"
+	earlierModels = "other models are ahead of it in the queue"
+	swappingOut   = "other models have been asked to yield their GPUs"
 )
 
 // obstacles is ordered by severity. A holder is available if none of them applies.

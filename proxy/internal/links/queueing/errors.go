@@ -15,7 +15,7 @@ var (
 	errHoldTimeout   = asleep("model_loading", "the model is scaling up from zero and is not ready yet; try again")
 	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
 	errFailsToStart  = asleep("model_failed", "the model failed to start the last time it was swapped in; check its status for the cause")
-	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model with an active schedule, or other models are ahead of it; try again later")
+	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model that cannot be swapped out now, or other models are ahead of it; try again later")
 )
 
 func busy(limit, message string) *request.Error {
