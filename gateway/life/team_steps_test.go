@@ -279,8 +279,14 @@ func drawTeamSteps(random *rand.Rand, models []string, steps int) (script life) 
 // drawTeam's other teams would hardly ever reach that state by chance.
 func drawMixedSizes(random *rand.Rand) life {
 	layouts := []struct{ capacity, small, large string }{
-		{"nodes=2", "a,b", "two-gpus"}, {"nodes=2", "a,b", "two-gpus"}, {"nodes=4 quota=2", "a,b", "two-gpus"}, {"nodes=4 queue=2", "a,b", "two-gpus"},
-		{"nodes=1+1", "a,b", "pair"}, {"nodes=3", "a,b,d", "three-gpus"}, {"nodes=3", "a,b,d", "two-gpus"}, {"nodes=2+2", "a,b,d,e", "two-gpus"},
+		{"nodes=2", "a,b", "two-gpus"},
+		{"nodes=2", "a,b", "two-gpus"},
+		{"nodes=4 quota=2", "a,b", "two-gpus"},
+		{"nodes=4 queue=2", "a,b", "two-gpus"},
+		{"nodes=1+1", "a,b", "pair"},
+		{"nodes=3", "a,b,d", "three-gpus"},
+		{"nodes=3", "a,b,d", "two-gpus"},
+		{"nodes=2+2", "a,b,d,e", "two-gpus"},
 	}
 	layout := layouts[random.IntN(len(layouts))]
 	small := strings.Split(layout.small, ",")
@@ -313,8 +319,8 @@ func drawMixedSizes(random *rand.Rand) life {
 		script = append(script, "alternate "+strings.Join(light, ","))
 	}
 	shortWait := func() string { return fmt.Sprintf("wait %ds", 10+random.IntN(80)) }
-	script = append(script, shortWait(), pick(random, "clients c=1", "clients c=1", "ask c", "retry c"), shortWait())
-	script = append(script, pick(random, "wait 0s", "wait 0s", "ask f", "poll f", "foreign 1", "clients "+small[0]+"=0"), pick(random, "wait 5m", "wait 15m"))
+	script = append(script, shortWait(), pick(random, "clients c=1", "clients c=1", "ask c", "retry c"), shortWait(),
+		pick(random, "wait 0s", "wait 0s", "ask f", "poll f", "foreign 1", "clients "+small[0]+"=0"), pick(random, "wait 5m", "wait 15m"))
 	return append(script, drawTeamSteps(random, append(small, "c", "f"), 2)...)
 }
 
