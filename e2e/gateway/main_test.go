@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -78,7 +79,8 @@ func run(m *testing.M) (code int, err error) {
 	}
 	// Only Gangway's Gateway wakes models, and the benchmarks of weights send no requests.
 	benchmarks := flag.Lookup("test.bench").Value.String()
-	compare := benchmarks != "" && !strings.HasPrefix(benchmarks, "Wake") && !strings.HasPrefix(benchmarks, "Weights")
+	isAboutGangway := func(prefix string) bool { return strings.HasPrefix(benchmarks, prefix) }
+	compare := benchmarks != "" && !slices.ContainsFunc([]string{"Wake", "Weights", "Waiting"}, isAboutGangway)
 	options := node.Options{Traefik: *implementation == traefik || compare, Out: os.Stderr}
 	if err := node.Check(options); err != nil {
 		return 1, err
