@@ -160,7 +160,7 @@ func engineOf(t *testing.T, pod *corev1.Pod) *os.Process {
 }
 
 // processOf returns the process of a Pod whose title begins with a text.
-func processOf(t *testing.T, pod *corev1.Pod, want string) *os.Process {
+func processOf(t testing.TB, pod *corev1.Pod, want string) *os.Process {
 	t.Helper()
 	dirs, _ := filepath.Glob("/proc/[0-9]*")
 	for _, dir := range dirs {

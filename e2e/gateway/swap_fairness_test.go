@@ -3,18 +3,16 @@ package gateway
 import (
 	"context"
 	"fmt"
-	"net/http"
+	"os"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/e2e/modelserver"
 )
 
 // twoNodeGang needs the GPUs of two other models.
@@ -62,6 +60,7 @@ func BenchmarkWaitingModels(b *testing.B) {
 	const busyModels, waitingModels, settleTime, duration = 48, 5, 5 * time.Second, time.Minute
 	use(gangway)
 	p := newPool(b, busyModels)
+	controlPlaneCPUSeconds(b) // If the measurement does not work, fail before the long setup.
 	var busy, large []*pooledModel
 	for i := range busyModels {
 		// A model counts as busy until its yieldSeconds have passed.
@@ -107,24 +106,22 @@ func controlPlaneCPUSeconds(b *testing.B) (sum float64) {
 	b.Helper()
 	pods := listPods(b, client.InNamespace(controlPlane.Namespace), client.MatchingLabels{"app.kubernetes.io/component": "gateway"})
 	for i := range pods {
-		address := pods[i].Status.PodIP
-		r, err := modelserver.Request(b.Context(), clientFor(address), http.MethodGet, urlOf("http", address, metricsPort(&pods[i]))+"/metrics", "")
-		_, rest, _ := strings.Cut(string(r.Body), "\nprocess_cpu_seconds_total ")
-		value, _, _ := strings.Cut(rest, "\n")
-		seconds, parseErr := strconv.ParseFloat(value, 64)
-		if err != nil || parseErr != nil {
-			b.Fatalf("read the CPU time of %s: %v, %v", pods[i].Name, err, parseErr)
+		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", processOf(b, &pods[i], "/gangway-gateway").Pid))
+		if err != nil {
+			b.Fatal(err)
 		}
-		sum += seconds
+		// The user and system times are the 12th and 13th fields after the name, in hundredths of a second.
+		_, afterName, _ := strings.Cut(string(stat), ") ")
+		for _, field := range strings.Fields(afterName)[11:13] {
+			ticks, err := strconv.ParseFloat(field, 64)
+			if err != nil {
+				b.Fatal(err)
+			}
+			sum += ticks / 100
+		}
+	}
+	if sum == 0 {
+		b.Fatal("the control plane has not used any CPU time")
 	}
 	return sum
-}
-
-func metricsPort(pod *corev1.Pod) int32 {
-	for _, port := range pod.Spec.Containers[0].Ports {
-		if port.Name == "metrics" {
-			return port.ContainerPort
-		}
-	}
-	return 0
 }
