@@ -47,7 +47,7 @@ type Fit struct {
 	isPartial bool
 	// resources are those that the Pods request. The Fit stores amounts as slices in this order, which is much faster than maps.
 	resources []corev1.ResourceName
-	// requests has the amounts of each shape, and free has those of each node.
+	// requests contains the amounts that each shape requests. free contains the amounts that are free on each node.
 	requests, free [][]int64
 	indexOf        map[string]int
 	// slots is, for each shape, how many of its Pods the nodes could take if they took no others.

@@ -65,7 +65,7 @@ func (m modelServing) withheld(units []string) (wanted []wantedReplicas) {
 	return wanted
 }
 
-// schedulingUnit contains the Pods without nodes that a ServingGroup needs to start, or those of one optional role replica.
+// schedulingUnit contains either the unscheduled Pods that a ServingGroup needs to start, or one optional role replica's Pods.
 type schedulingUnit struct {
 	pods         []*corev1.Pod
 	isAdditional bool
@@ -131,7 +131,7 @@ func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (
 	return urgent, additional
 }
 
-// idOf returns false for a Pod that belongs to no role replica, such as that of a download Job.
+// idOf returns false for a Pod that belongs to no role replica, such as a download Job's Pod.
 func (m modelServing) idOf(pod *corev1.Pod) (id children.PodID, ok bool) {
 	id.Group, id.Role, id.Replica, id.Index, ok = names.ParsePod(m.Name, pod.Name)
 	return id, ok
