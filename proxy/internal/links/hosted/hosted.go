@@ -79,7 +79,9 @@ func do(ctx context.Context, call *provider.Call, attempt *request.Attempt, o *i
 		return call.Do(ctx)
 	}
 	var wasSent atomic.Bool
-	response, err := call.Do(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { wasSent.Store(true) }}))
+	// WroteHeaders would be too late: HTTP/2 calls it after sending the headers, so the provider's response can arrive first.
+	trace := &httptrace.ClientTrace{WroteHeaderField: func(string, []string) { wasSent.Store(true) }}
+	response, err := call.Do(httptrace.WithClientTrace(ctx, trace))
 	// With status 503 or 529, a provider rejects a request because it is overloaded, before it starts any work.
 	hasFailed := err != nil || slices.Contains([]int{http.StatusInternalServerError, http.StatusBadGateway, http.StatusGatewayTimeout}, response.StatusCode)
 	attempt.ProviderMayHaveActed = hasFailed && wasSent.Load() && inference.EffectsOf(p) != inference.NoEffects
