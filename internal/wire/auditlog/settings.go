@@ -1,0 +1,52 @@
+// Package auditlog defines the audit log settings that the control plane passes to proxy Pods, and the state that they report back.
+package auditlog
+
+import (
+	"errors"
+
+	"github.com/gangway-serving/gangway/internal/wire/otlp"
+)
+
+const (
+	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
+	DefaultMaxRecordSize = 1 << 20
+	// MinRecordSize and MaxRecordSize are the range of Settings.MaxRecordSize.
+	MinRecordSize, MaxRecordSize = 32 << 10, 16 << 20
+
+	// DefaultBufferSize applies unless an eighth of the Pod's memory limit is smaller.
+	DefaultBufferSize = 128 << 20
+	// MinBufferSize and MaxBufferSize are the range of Settings.BufferSize.
+	MinBufferSize, MaxBufferSize = 1 << 20, 64 << 30
+)
+
+// Settings configure the audit log of one proxy Pod.
+type Settings struct {
+	Endpoint otlp.Endpoint
+	// HeadersDir is a mounted Secret. Each file in it is a header of the export requests. It can be empty.
+	HeadersDir string
+	OnFailure  OnFailure
+	// MaxRecordSize limits the encoded size of one record, in bytes.
+	MaxRecordSize int64
+	// BufferSize limits the memory for the records of open requests and for unsent records together, in bytes.
+	BufferSize int64
+
+	ExcludedModels, ExcludedClients Names
+}
+
+// OnFailure says what happens to a request that cannot be recorded.
+type OnFailure string
+
+const (
+	// Drop serves the request, and counts its record as dropped. It is the default.
+	Drop OnFailure = "Drop"
+	// Reject responds with status 503.
+	Reject OnFailure = "Reject"
+)
+
+// ParseOnFailure returns an OnFailure, or the rule that the text breaks.
+func ParseOnFailure(text string) (OnFailure, error) {
+	if action := OnFailure(text); action == Drop || action == Reject {
+		return action, nil
+	}
+	return "", errors.New("must be Drop, to serve requests that cannot be recorded, or Reject, to respond to them with status 503")
+}
