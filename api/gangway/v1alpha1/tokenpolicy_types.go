@@ -48,7 +48,7 @@ type TokenPolicyList struct {
 
 // TokenPolicySpec is the desired state of a TokenPolicy.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget) || has(self.usage) || has(self.allowedClients) || has(self.userBudget)",message="has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget, userBudget, prices, usage or clients"
+// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget) || has(self.usage) || has(self.allowedClients) || has(self.userBudget) || has(self.cacheIsolation)",message="has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget, userBudget, cacheIsolation, prices, usage or clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.clients) || self.scope != 'model' || self.clients.all(c, !has(c.maxOpenRequests))",message="cannot have maxOpenRequests with scope: model, where all clients share a counter: remove it, or use another scope",fieldPath=".clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute) || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute) || has(c.requestsPerMinute))",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
 // +kubebuilder:validation:XValidation:rule="!has(self.queue) || self.onLimit == 'queue'",message="needs onLimit: queue: set it, or remove this field",fieldPath=".queue"
@@ -182,6 +182,17 @@ type TokenPolicySpec struct {
 	// Since: Gangway 0.5.0.
 	// +optional
 	Usage *TokenPolicyUsage `json:"usage,omitempty"`
+
+	// CacheIsolation determines which requests share a model's prefix cache. With `None`, all clients share the cache.
+	// With `Client` or `User`, the Gateway sets a secret `cache_salt` for each client or user, so that response times do
+	// not reveal what others have sent. If several of a route's policies set this field, all of them apply. The policy's
+	// status reports the engines and APIs that cannot be isolated.
+	// Since: Gangway 0.8.0.
+	// Default: None.
+	// +optional
+	// +kubebuilder:example=Client
+	// +kubebuilder:validation:Enum=None;Client;User
+	CacheIsolation string `json:"cacheIsolation,omitempty"`
 
 	// Clients overrides the limits, allowed models, or priority for specific clients. This field also maps OIDC tokens
 	// to clients.

@@ -160,6 +160,20 @@ spec:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number
                     of tokens
                   rule: self >= 0.01 && self <= 60.0
+              cacheIsolation:
+                description: 'CacheIsolation determines which requests share a model''s
+                  prefix cache. With `None`, all clients share the cache. With `Client`
+                  or `User`, the Gateway sets a secret `cache_salt` for each client
+                  or user, so that response times do not reveal what others have sent.
+                  If several of a route''s policies set this field, all of them apply.
+                  The policy''s status reports the engines and APIs that cannot be
+                  isolated. Since: Gangway 0.8.0. Default: None. Example: Client'
+                enum:
+                - None
+                - Client
+                - User
+                example: Client
+                type: string
               clients:
                 description: 'Clients overrides the limits, allowed models, or priority
                   for specific clients. This field also maps OIDC tokens to clients.
@@ -831,11 +845,12 @@ spec:
             x-kubernetes-validations:
             - message: 'has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute,
                 tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget,
-                userBudget, prices, usage or clients'
+                userBudget, cacheIsolation, prices, usage or clients'
               rule: has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour)
                 || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests)
                 || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget)
                 || has(self.usage) || has(self.allowedClients) || has(self.userBudget)
+                || has(self.cacheIsolation)
             - fieldPath: .clients
               message: 'cannot have maxOpenRequests with scope: model, where all clients
                 share a counter: remove it, or use another scope'
