@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
 	"github.com/gangway-serving/gangway/proxy/internal/links/allowed"
+	"github.com/gangway-serving/gangway/proxy/internal/links/auditing"
 	"github.com/gangway-serving/gangway/proxy/internal/links/auth"
 	"github.com/gangway-serving/gangway/proxy/internal/links/batch"
 	"github.com/gangway-serving/gangway/proxy/internal/links/budget"
@@ -56,6 +57,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
 		{Link: link.Func(policycheck.Link), For: link.All},
 		{Link: auth.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
+		{Link: auditing.New(p.audit), For: link.All}, // It reads the prompt before any plugin can change it.
 		{Link: allowed.New(p.policies, p.catalog), For: link.Forwarded | link.Local},
 		{Link: link.Func(share.Link), For: link.All},
 		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},

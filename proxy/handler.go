@@ -71,7 +71,7 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	e := &exchange{server: s, conn: connOf(r)}
 	e.claims = claims{limits: s.limits, conn: e.conn}
 	e.conn.received(r)
-	e.out = newResponder(w, r, e.conn.outer, s.options.BodyTimeout)
+	e.out = newResponder(&e.req, w, r, e.conn.outer, s.options.BodyTimeout)
 
 	req := &e.req
 	req.Listener, req.Config = s, c.Config

@@ -6,8 +6,10 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/links/auditing"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -19,6 +21,11 @@ const statusDisconnected = 499
 type observation struct {
 	metrics   *metrics
 	accessLog *AccessLog
+	audit     *audit.Log
+}
+
+func (p *Proxy) observation() observation {
+	return observation{p.metrics, p.options.AccessLog, p.audit}
 }
 
 // firstByte notes that the body of the response of a server begins. Model servers send the headers before they compute.
@@ -42,6 +49,9 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 	if req.Span.Sampled() {
 		l.TraceID = req.Span.TraceID()
 		req.Span.End(spanResult(req))
+	}
+	if s.audit != nil {
+		auditing.End(s.audit, req, spanResult(req))
 	}
 	s.write(l, req.Err)
 	s.metrics.duration.Observe(l.Duration)

@@ -11,6 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 )
@@ -33,6 +34,8 @@ type Options struct {
 	// AccessLog and Registry are optional.
 	AccessLog *AccessLog
 	Registry  prometheus.Registerer
+	// AuditLog is nil unless prompts and responses are recorded. gangway-proxy sets it from its flags.
+	AuditLog *auditlog.Settings
 
 	// UpstreamIdleTimeout closes connections to servers without requests, unless their cluster has its own. Default: 4 s.
 	UpstreamIdleTimeout time.Duration

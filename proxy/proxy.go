@@ -14,6 +14,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
@@ -26,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
@@ -39,6 +41,7 @@ type Proxy struct {
 	metrics  *metrics
 	upstream *upstream.Metrics
 	tracer   *spans.Tracer
+	audit    *audit.Log
 	chain    link.Chain
 	catalog  *modelhost.Catalog
 
@@ -108,6 +111,9 @@ func New(o Options) *Proxy {
 		p.policies.SignIn.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
 			return jwks.Refresh(ctx, o.ControlPlane, jwks.Request{Node: o.Node, KeySetID: keySetID})
 		}
+	}
+	if o.AuditLog != nil {
+		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog)
 	}
 	p.statements = statement.NewReader(p.ledger)
 	p.chain = p.newChain()
@@ -213,7 +219,7 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &datagrams{conn: c, sessions: map[netip.AddrPort]*udpSession{}, observation: observation{p.metrics, p.options.AccessLog}}, nil
+		return &datagrams{conn: c, sessions: map[netip.AddrPort]*udpSession{}, observation: p.observation()}, nil
 	}
 	listener, err := p.options.Listen(l.Address)
 	if err != nil {
@@ -243,6 +249,8 @@ func (p *Proxy) storeFailure() storefailure.Reason {
 	}
 	return ""
 }
+
+func (p *Proxy) auditLogState() auditlog.State { return p.audit.State() }
 
 // Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
 func (p *Proxy) Demand() map[string]string { return p.sleepers.Demand() }
@@ -284,5 +292,6 @@ func (p *Proxy) Close() {
 	upstream.Clusters(&routing.Table{}, p.config.Clusters, nil) // It ends the health checks.
 	p.chain.Close()
 	p.ledger.Close()
+	p.audit.Close()
 	p.providers.Configure(&routing.Table{})
 }

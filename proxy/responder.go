@@ -27,10 +27,12 @@ type responder struct {
 	chunks net.Conn
 	// flushed says that net/http has sent the headers, and holds nothing back.
 	flushed bool
+	// req has the audit record, which gets exactly what the client is sent.
+	req *request.Request
 }
 
-func newResponder(w http.ResponseWriter, r *http.Request, conn net.Conn, timeout time.Duration) responder {
-	o := responder{w: w, control: *http.NewResponseController(w), http10: !r.ProtoAtLeast(1, 1), http2: r.ProtoMajor == 2, timeout: timeout}
+func newResponder(req *request.Request, w http.ResponseWriter, r *http.Request, conn net.Conn, timeout time.Duration) responder {
+	o := responder{req: req, w: w, control: *http.NewResponseController(w), http10: !r.ProtoAtLeast(1, 1), http2: r.ProtoMajor == 2, timeout: timeout}
 	if r.Proto == "HTTP/1.1" && r.Method != http.MethodHead {
 		o.chunks = conn
 	}
@@ -49,6 +51,9 @@ func (o *responder) writeHeader(status int) {
 	if h := o.w.Header(); status != http.StatusOK || h["Content-Length"] != nil || h["Transfer-Encoding"] != nil {
 		o.chunks = nil
 	}
+	if audit := o.req.Audit; audit != nil {
+		audit.WriteHeader(status, o.w.Header())
+	}
 	o.w.WriteHeader(status)
 }
 
@@ -65,6 +70,9 @@ func (o *responder) write(p []byte, flush bool) (err error) {
 		return request.ErrSlowReader
 	default:
 		return request.ErrDisconnected
+	}
+	if audit := o.req.Audit; audit != nil {
+		audit.Write(p)
 	}
 	if o.http2 && o.timeout > 0 {
 		// Here a deadline also ends a stream that waits for its server.

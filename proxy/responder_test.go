@@ -82,11 +82,11 @@ func TestResponderSendsTheBytesOfNetHTTP(t *testing.T) {
 				}
 			}
 			want := bytesOfResponse(t, tc.requestLine, func(w http.ResponseWriter, r *http.Request, _ net.Conn) {
-				respond(newResponder(w, r, nil, 0))
+				respond(newResponder(&request.Request{}, w, r, nil, 0))
 			})
 			var ownChunks int
 			got := bytesOfResponse(t, tc.requestLine, func(w http.ResponseWriter, r *http.Request, conn net.Conn) {
-				respond(newResponder(w, r, countedWrites{conn, &ownChunks}, 0))
+				respond(newResponder(&request.Request{}, w, r, countedWrites{conn, &ownChunks}, 0))
 			})
 			if got != want || ownChunks != tc.ownChunks {
 				t.Errorf("got %q with %d chunks of its own, want %q with %d", got, ownChunks, want, tc.ownChunks)
@@ -105,7 +105,7 @@ func (c failingWrites) Write(p []byte) (int, error) {
 
 func TestFailedChunkEndsTheRequest(t *testing.T) {
 	got := bytesOfResponse(t, "GET / HTTP/1.1", func(w http.ResponseWriter, r *http.Request, conn net.Conn) {
-		o := newResponder(w, r, failingWrites{conn}, 0)
+		o := newResponder(&request.Request{}, w, r, failingWrites{conn}, 0)
 		o.writeHeader(http.StatusOK)
 		if err := o.write(nil, true); err != nil {
 			t.Error(err)

@@ -66,7 +66,7 @@ type config struct {
 func newServer(l net.Listener, p *Proxy) *server {
 	o := &p.options
 	s := &server{
-		listener: l, handshaken: newAcceptQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
+		listener: l, handshaken: newAcceptQueue(l.Addr()), observation: p.observation(),
 		options: o, trust: request.Trust{Hops: o.TrustedHops, Ranges: o.TrustedRanges}, limits: p.limits, tracer: p.tracer,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())

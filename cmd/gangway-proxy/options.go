@@ -31,6 +31,7 @@ type options struct {
 	adminBindAddress string
 	accessLog        string
 	tracing          tracing
+	audit            auditFlags
 	logging          command.Logging
 }
 
@@ -75,6 +76,8 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	o.tracing.addFlags(fs)
 	o.logging.AddFlags(fs)
 
+	o.audit.addFlags(&sets)
+
 	return sets
 }
 
@@ -97,5 +100,6 @@ func (o *options) validate() field.ErrorList {
 	if o.accessLog != accessLogJSON && o.accessLog != accessLogOff {
 		errs = append(errs, command.Invalid("access-log", o.accessLog, "must be json or off"))
 	}
-	return slices.Concat(errs, o.tracing.validate(), o.logging.Validate())
+	_, auditErrs := o.audit.parse()
+	return slices.Concat(errs, o.tracing.validate(), auditErrs, o.logging.Validate())
 }

@@ -38,6 +38,9 @@ func runProxy(ctx context.Context, o options) error {
 	options.Listen, options.ListenUDP, options.DrainTimeout = o.listen, o.listenUDP, o.drainTimeout
 	options.Log, options.Registry = logger, registry
 	options.ControlPlane, options.Node = connection, o.node
+	if options.AuditLog, _ = o.audit.parse(); options.AuditLog != nil {
+		options.AuditLog.Resource = resourceOf(o.node)
+	}
 	limitResources().fit(&options)
 	if o.accessLog == accessLogJSON {
 		options.AccessLog = proxy.NewAccessLog(os.Stdout)

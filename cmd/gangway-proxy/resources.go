@@ -9,6 +9,7 @@ import (
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -46,6 +47,9 @@ func limitResources() resources {
 // fit sets the limits that are not set, so that clients are refused before the resources are used up.
 func (r resources) fit(o *proxy.Options) {
 	o.BodyBufferBudget = cmp.Or(o.BodyBufferBudget, min(defaults.BodyBufferBudget, r.memory/4))
+	if s := o.AuditLog; s != nil {
+		s.BufferSize = cmp.Or(s.BufferSize, min(auditlog.DefaultBufferSize, r.memory/8))
+	}
 	// Each request has a second connection, to its server.
 	connections := min(int64(defaults.MaxConnections), r.memory/2/connectionMemory, (r.files-ownFiles)/2)
 	o.MaxConnections = cmp.Or(o.MaxConnections, int(max(connections, 1)))

@@ -2,6 +2,7 @@
 package auditlog
 
 import (
+	"cmp"
 	"errors"
 
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
@@ -17,6 +18,8 @@ const (
 	DefaultBufferSize = 128 << 20
 	// MinBufferSize and MaxBufferSize are the range of Settings.BufferSize.
 	MinBufferSize, MaxBufferSize = 1 << 20, 64 << 30
+	// RecordsPerBuffer is the least number of full records that a buffer must hold.
+	RecordsPerBuffer = 4
 )
 
 // Settings configure the audit log of one proxy Pod.
@@ -31,6 +34,16 @@ type Settings struct {
 	BufferSize int64
 
 	ExcludedModels, ExcludedClients Names
+	// Resource contains the OpenTelemetry attributes that identify the Pod.
+	Resource map[string]string
+}
+
+// WithDefaults fills in the values that are not set. It lowers MaxRecordSize if the buffer is too small for it.
+func (s Settings) WithDefaults() Settings {
+	s.OnFailure = cmp.Or(s.OnFailure, Drop)
+	s.BufferSize = max(cmp.Or(s.BufferSize, DefaultBufferSize), MinBufferSize)
+	s.MaxRecordSize = min(cmp.Or(s.MaxRecordSize, DefaultMaxRecordSize), s.BufferSize/RecordsPerBuffer)
+	return s
 }
 
 // OnFailure says what happens to a request that cannot be recorded.

@@ -53,6 +53,8 @@ type Request struct {
 	// Log becomes the line in the access log. Span is nil while tracing is off.
 	Log  accesslog.Record
 	Span *spans.Request
+	// Audit is nil unless the audit log records the content of the request.
+	Audit *Audit
 	// Replied says that the data plane has made the response itself.
 	Replied bool
 	// HasFallback says that an AIService or another model gets the request if its backend refuses it.

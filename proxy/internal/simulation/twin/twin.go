@@ -4,6 +4,8 @@
 package twin
 
 import (
+	"context"
+	"net"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/chance"
@@ -18,6 +20,8 @@ type Settings struct {
 	// BeforePick lets the simulation order the requests that wake together. slotsAt is the ID of the server on which a queue has
 	// given the request its slots, or 0.
 	BeforePick func(r *http.Request, slotsAt uint64)
+	// DialAuditLog connects the audit log to an endpoint on the simulated network.
+	DialAuditLog func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // Option holds the Settings.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"go.opentelemetry.io/otel/attribute"
 	semconv "go.opentelemetry.io/otel/semconv/v1.41.0"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -19,12 +20,21 @@ var conventional = map[string]string{
 // providers name the API that a client uses, whoever serves it.
 var providers = map[inference.Dialect]string{inference.OpenAI: "openai", inference.Anthropic: "anthropic", inference.Ollama: "ollama"}
 
-// AsksModel describes a known operation as the conventions for generative AI do. The model can be empty.
+// AsksModel names the operation and the model in the span.
 func (s *Request) AsksModel(o *inference.Operation, model string) {
-	operation, model := cmp.Or(conventional[o.Name], o.Name), text(model)
-	s.span().SetName(strings.TrimSpace(operation + " " + model))
-	s.span().SetAttributes(semconv.GenAIOperationNameKey.String(operation), semconv.GenAIProviderNameKey.String(providers[o.Dialect]))
-	if model != "" {
-		s.span().SetAttributes(semconv.GenAIRequestModel(model))
+	name, attributes := DescribeModel(o, model)
+	s.span().SetName(name)
+	s.span().SetAttributes(attributes...)
+}
+
+// DescribeModel returns a span's name and attributes, as the conventions for generative AI define them. The model can be empty.
+func DescribeModel(o *inference.Operation, model string) (name string, attributes []attribute.KeyValue) {
+	operation, model := cmp.Or(conventional[o.Name], o.Name), Text(model)
+	if o.Known() {
+		attributes = append(attributes, semconv.GenAIOperationNameKey.String(operation), semconv.GenAIProviderNameKey.String(providers[o.Dialect]))
 	}
+	if model != "" {
+		attributes = append(attributes, semconv.GenAIRequestModel(model))
+	}
+	return strings.TrimSpace(operation + " " + model), attributes
 }

@@ -121,8 +121,8 @@ type Result struct {
 	Failed    bool
 }
 
-// End ends the span.
-func (s *Request) End(r Result) {
+// Attributes returns the Result as attributes of a span.
+func (r *Result) Attributes() []attribute.KeyValue {
 	all := []attribute.KeyValue{semconv.HTTPResponseStatusCode(r.Status)}
 	for key, value := range map[attribute.Key]string{
 		semconv.HTTPRequestMethodKey: r.Method, semconv.URLSchemeKey: r.Scheme, semconv.ServerAddressKey: r.Host, semconv.URLPathKey: r.Path,
@@ -130,7 +130,7 @@ func (s *Request) End(r Result) {
 		"gangway.request_id": r.RequestID, "gangway.route": r.Route, "gangway.backend": r.Backend, "gangway.api_client": r.APIClient,
 	} {
 		if value != "" {
-			all = append(all, key.String(text(value)))
+			all = append(all, key.String(Text(value)))
 		}
 	}
 	for key, tokens := range map[attribute.Key]int64{
@@ -144,15 +144,20 @@ func (s *Request) End(r Result) {
 	if r.FirstToken > 0 {
 		all = append(all, semconv.GenAIResponseTimeToFirstChunkKey.Float64(r.FirstToken))
 	}
-	s.span().SetAttributes(all...)
+	return all
+}
+
+// End ends the span.
+func (s *Request) End(r Result) {
+	s.span().SetAttributes(r.Attributes()...)
 	if r.Failed {
 		s.span().SetStatus(codes.Error, "")
 	}
 	s.span().End()
 }
 
-// text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
+// Text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
 // returns a copy, so that a span does not keep a long text in memory.
-func text(s string) string {
+func Text(s string) string {
 	return strings.Clone(strings.ToValidUTF8(s[:min(len(s), maxText)], "\uFFFD"))
 }

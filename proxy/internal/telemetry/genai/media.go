@@ -1,0 +1,91 @@
+package genai
+
+import (
+	"cmp"
+	"net/url"
+	"strconv"
+	"strings"
+)
+
+// modalities maps the types of content parts that hold media to the conventions' modality.
+var modalities = map[string]string{
+	"image": "image", "image_url": "image", "input_image": "image", "image_generation_call": "image",
+	"audio": "audio", "audio_url": "audio", "input_audio": "audio",
+	"video": "video", "video_url": "video", "input_video": "video",
+	"file": "document", "input_file": "document", "document": "document",
+}
+
+// media converts an image, a sound, a video or a file. It returns "" for a part that holds none in a known place.
+func (e *encoder) media(modality string, part object) string {
+	source := part.first("image_url", "audio_url", "video_url", "file_url", "input_audio", "file", "file_data", "source", "result")
+	if source.isObject() {
+		part = e.object(source)
+		source = part.first("url", "data", "file_data")
+	}
+	mimeType, data := splitDataURL(source.text())
+	switch {
+	case part.get("type") == `"text"`: // Anthropic's documents can be plain text.
+		return e.textPart("text", source.text())
+	case data == "" && part.get("file_id").isString():
+		return objectOf("type", `"file"`, "modality", e.quote(modality), "file_id", e.copyOf(part.get("file_id")))
+	case data == "":
+		return ""
+	case mimeType == "" && strings.Contains(data, ":"):
+		return objectOf("type", `"uri"`, "modality", e.quote(modality), "uri", e.quotePlain(withoutCredentials(source.decoded())))
+	}
+	if format := part.get("format").text(); format != "" {
+		mimeType = cmp.Or(mimeType, modality+"/"+format)
+	}
+	return e.mediaPart(modality, cmp.Or(mimeType, part.get("media_type").text()), decodedSize(data))
+}
+
+// mediaPart has its own type, because the conventions' blob part requires the bytes.
+func (e *encoder) mediaPart(modality, mimeType string, size int) string {
+	return objectOf("type", `"media"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)), "size", strconv.Itoa(size))
+}
+
+// modalityOf returns the modality of a MIME type, or "" if the type is not for media.
+func modalityOf(mimeType string) string {
+	switch kind, _, _ := strings.Cut(mimeType, "/"); {
+	case kind == "image", kind == "audio", kind == "video":
+		return kind
+	case mimeType == "application/pdf":
+		return "document"
+	}
+	return ""
+}
+
+// splitDataURL returns the MIME type and the content of a data URL. Any other text is returned as the content.
+func splitDataURL(text string) (mimeType, data string) {
+	const maxHeader = 256
+	header, _, found := strings.Cut(text[:min(len(text), maxHeader)], ",")
+	if !found || !strings.HasPrefix(header, "data:") {
+		return "", text
+	}
+	mimeType, _, _ = strings.Cut(header[len("data:"):], ";")
+	return cmp.Or(mimeType, "text/plain"), text[len(header)+1:]
+}
+
+// isBase64 is false for short strings, which can be IDs or words.
+func isBase64(text string) bool {
+	const minSize = 256
+	return len(text) >= minSize && !strings.ContainsFunc(text, func(c rune) bool {
+		isAlphanumeric := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
+		return !isAlphanumeric && !strings.ContainsRune(`+/-_=\`, c)
+	})
+}
+
+// decodedSize allows for encoders that escape slashes or add line breaks.
+func decodedSize(data string) int {
+	digits := len(data) - strings.Count(data, `\`) - strings.Count(data, `\n`) - strings.Count(data, `\r`) - strings.Count(data, "=")
+	return digits * 3 / 4
+}
+
+// withoutCredentials removes the user and the query, where signed URLs have their token.
+func withoutCredentials(link string) string {
+	u, err := url.Parse(link)
+	if err != nil || u.Opaque != "" {
+		return Redacted
+	}
+	return (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}).String()
+}

@@ -1,0 +1,196 @@
+package genai
+
+import (
+	"bytes"
+	"cmp"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
+)
+
+// Summary is what a response says about itself. Its strings are decoded, and can be invalid UTF-8.
+type Summary struct {
+	ID, Model                 string
+	InputTokens, OutputTokens int64
+	// Failure is the error that the client received, or nil.
+	Failure *inference.Failure
+}
+
+// Output assembles a response from the bytes that the client receives.
+type Output struct {
+	Summary
+	memory
+	operation *inference.Operation
+	status    int
+	mimeType  string
+	format    format
+	received  int
+
+	// document is the whole body, or the final state of a stream from the Responses API.
+	document []byte
+	stream   stream
+}
+
+// format says how the body is recorded.
+type format int
+
+const (
+	asDocument format = iota
+	asEvents
+	asMedia
+	notRecorded
+)
+
+// NewOutput returns an Output that keeps at most limit bytes. It calls reserve with the total size before it uses more memory.
+// If that fails, the rest of the response is truncated.
+func NewOutput(operation inference.Operation, limit int, reserve func(total int) bool) *Output {
+	return &Output{operation: &operation, memory: memory{limit: limit, reserve: reserve}}
+}
+
+// Begin is called with the status and the headers that the client receives.
+func (o *Output) Begin(status int, h http.Header) {
+	mimeType, _, _ := strings.Cut(h.Get("Content-Type"), ";")
+	o.status, o.mimeType = status, strings.ToLower(strings.TrimSpace(mimeType))
+	switch name := o.operation.Name; {
+	case sse.Compressed(h):
+		o.format, o.truncated = notRecorded, true
+	case status >= http.StatusBadRequest:
+		o.format = asDocument
+	case strings.HasPrefix(name, "images/"), name == "audio/speech", modalityOf(o.mimeType) != "":
+		o.format = asMedia
+	case o.operation.Work == inference.Reads && len(o.operation.Batch) > 0: // Vectors and scores tell a reader nothing.
+		o.format = notRecorded
+	case o.mimeType == "text/event-stream":
+		o.format = asEvents
+	}
+}
+
+// Write is called with each part of the body after the client was sent it.
+func (o *Output) Write(p []byte) {
+	if o.received == 0 && o.format == asEvents && !sse.CanBegin(bytes.TrimLeft(p, "\ufeff \t\r\n")) {
+		o.format = asDocument // Custom servers also label plain text as events.
+	}
+	o.received += len(p)
+	switch o.format {
+	case asDocument:
+		o.document = o.extend(o.document, string(view(p)))
+	case asEvents:
+		o.splitEvents(p)
+	case asMedia, notRecorded:
+	}
+}
+
+// Finish adds the response to the Content, which may then need a Fit. isComplete says that the client received the whole body.
+func (o *Output) Finish(c *Content, isComplete bool) {
+	e := &encoder{limit: o.limit}
+	o.finishEvents()
+	var messages []message
+	switch {
+	case o.status >= http.StatusBadRequest:
+		o.Failure = inference.ReadError(o.status, string(o.document))
+	case o.format == asMedia:
+		modality := cmp.Or(modalityOf(o.mimeType), strings.TrimSuffix(strings.Split(o.operation.Name, "/")[0], "s"))
+		messages = []message{{role: assistant, parts: []string{e.mediaPart(modality, o.mimeType, o.received)}, finishReason: endOf(isComplete)}}
+	case len(o.document) > 0:
+		messages = o.readDocument(e, isComplete)
+	default:
+		messages = o.stream.messages(e, isComplete)
+	}
+	for _, m := range messages {
+		c.output = append(c.output, m.String())
+	}
+	c.Truncated = c.Truncated || o.truncated || e.truncated
+}
+
+func (o *Output) readDocument(e *encoder, isComplete bool) []message {
+	text := view(bytes.TrimSpace(o.document))
+	if o.format == asDocument && (o.truncated || !isComplete) {
+		text += `…"` // gjson tolerates open objects, but would skip a string without its closing quote.
+	}
+	response := e.object(text)
+	o.summarize(e, response)
+	var messages []message
+	switch {
+	case response.get("choices").isArray():
+		for _, item := range e.lastItems(response.get("choices")) {
+			choice := e.object(item)
+			m := mergeOutput(e.messages(cmp.Or(choice.first("message", "text"), item)))
+			m.finishReason = e.finishReason(choice.get("finish_reason"), m.parts)
+			messages = append(messages, m)
+		}
+		return messages
+	case response.get("output").isArray():
+		for _, item := range e.lastItems(response.get("output")) {
+			messages = append(messages, e.messages(item)...)
+		}
+		m := mergeOutput(messages)
+		m.finishReason = e.finishReason(e.endOfResponse(response), m.parts)
+		return []message{m}
+	case response.get("content").isArray():
+		parts := e.parts(response.get("content"))
+		return []message{{role: assistant, parts: parts, finishReason: e.finishReason(response.get("stop_reason"), parts)}}
+	}
+	return []message{{role: assistant, parts: []string{e.plainPart(o.document)}, finishReason: endOf(isComplete)}}
+}
+
+// mergeOutput returns one message, because the conventions have exactly one for each choice.
+func mergeOutput(messages []message) message {
+	merged := message{role: assistant}
+	for _, m := range messages {
+		merged.parts = append(merged.parts, m.parts...)
+	}
+	return merged
+}
+
+// summarize reads a response, a chunk, or the message in Anthropic's first event.
+func (o *Output) summarize(e *encoder, response object) {
+	if o.ID == "" {
+		o.ID = shortCopy(response.get("id").decoded())
+	}
+	if o.Model == "" {
+		o.Model = shortCopy(response.get("model").decoded())
+	}
+	if usage := response.get("usage"); usage.isObject() {
+		counts := e.object(usage)
+		input := counts.first("prompt_tokens", "input_tokens").number()
+		// Anthropic counts cached tokens separately, but the conventions include them.
+		input += counts.get("cache_read_input_tokens").number() + counts.get("cache_creation_input_tokens").number()
+		o.InputTokens = cmp.Or(input, o.InputTokens)
+		o.OutputTokens = cmp.Or(counts.first("completion_tokens", "output_tokens").number(), o.OutputTokens)
+	}
+}
+
+func shortCopy(text string) string { return strings.Clone(text[:min(len(text), 256)]) }
+
+// endOfResponse returns the reason why a response of the Responses API ended, or its status.
+func (e *encoder) endOfResponse(response object) value {
+	return cmp.Or(e.object(response.get("incomplete_details")).first("reason"), response.get("status"))
+}
+
+// finishReasons maps the APIs' reasons to the conventions. A response without a reason was interrupted.
+var finishReasons = map[string]string{
+	"end_turn": "stop", "stop_sequence": "stop", "max_tokens": "length", "max_output_tokens": "length",
+	"model_context_window_exceeded": "length", "tool_calls": "tool_call", "tool_use": "tool_call", "function_call": "tool_call",
+	"refusal": "content_filter", "failed": "error", "": "error",
+}
+
+func (e *encoder) finishReason(given value, parts []string) string {
+	if given != `"completed"` {
+		return e.quote(cmp.Or(finishReasons[given.text()], given.text()))
+	}
+	// The Responses API has one status for both cases.
+	if len(parts) > 0 && strings.HasPrefix(parts[len(parts)-1], `{"type":"tool_call",`) {
+		return `"tool_call"`
+	}
+	return `"stop"`
+}
+
+// endOf is the finish reason for a response whose API is not known.
+func endOf(isComplete bool) string {
+	if isComplete {
+		return `"stop"`
+	}
+	return `"error"`
+}

@@ -1,0 +1,154 @@
+package genai
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
+)
+
+// stream holds the content that the events of a response have delivered so far.
+type stream struct {
+	splitter sse.Splitter
+	blocks   map[blockKey]*block
+	// order lists the blocks as they began.
+	order []*block
+	// ends holds the finish reason of each choice.
+	ends map[int64]value
+}
+
+// blockKey identifies a part of a message: the choice, the API's one or two indexes within it, and the kind of part.
+type blockKey struct {
+	choice, index, subindex int64
+	kind                    blockKind
+}
+
+type blockKind string
+
+const (
+	textBlock      blockKind = "text"
+	reasoningBlock blockKind = "reasoning"
+	summaryBlock   blockKind = "summary"
+	refusalBlock   blockKind = "refusal"
+	toolCallBlock  blockKind = "tool_call"
+	// wholeBlock is the JSON of a part that arrived in one event.
+	wholeBlock blockKind = "whole"
+	// unknownBlock collects the data of events from other APIs.
+	unknownBlock blockKind = "unknown"
+)
+
+type block struct {
+	blockKey
+	id, name, text []byte
+}
+
+// blockOverhead covers a block and its entry in the map.
+const blockOverhead = 256
+
+// block returns the block with a key, or nil if there is no space for another.
+func (o *Output) block(key blockKey) *block {
+	s := &o.stream
+	if n := len(s.order); n > 0 && s.order[n-1].blockKey == key {
+		return s.order[n-1]
+	}
+	if b := s.blocks[key]; b != nil || !o.addEntry() {
+		return b
+	}
+	if s.blocks == nil {
+		s.blocks = map[blockKey]*block{}
+	}
+	b := &block{blockKey: key}
+	s.blocks[key], s.order = b, append(s.order, b)
+	return b
+}
+
+// addEntry accounts for a block or a finish reason. Their number has a limit, because a server could invent any number of indexes.
+func (o *Output) addEntry() bool {
+	hasSpace := (len(o.stream.order)+len(o.stream.ends))*minItemSize < o.limit && o.allocate(blockOverhead)
+	o.truncated = o.truncated || !hasSpace
+	return hasSpace
+}
+
+func (o *Output) addText(key blockKey, text string) {
+	if text == "" || o.truncated {
+		return
+	}
+	if b := o.block(key); b != nil {
+		b.text = o.extend(b.text, text)
+	}
+}
+
+// addToolCall keeps the first ID and name, because some servers repeat them in every chunk.
+func (o *Output) addToolCall(key blockKey, id, name, arguments value) {
+	key.kind = toolCallBlock
+	if o.truncated {
+		return
+	}
+	b := o.block(key)
+	if b == nil {
+		return
+	}
+	if len(b.id) == 0 {
+		b.id = o.extend(b.id, id.text())
+	}
+	if string(b.name) != name.text() {
+		b.name = o.extend(b.name, name.text())
+	}
+	b.text = o.extend(b.text, arguments.text())
+}
+
+func (o *Output) end(choice int64, reason value) {
+	s := &o.stream
+	if _, hasEnded := s.ends[choice]; reason.text() == "" || !hasEnded && !o.addEntry() {
+		return
+	}
+	if s.ends == nil {
+		s.ends = map[int64]value{}
+	}
+	s.ends[choice] = value(`"` + reason.text()[:min(len(reason.text()), minStringSize)] + `"`)
+}
+
+// messages returns one message for each choice.
+func (s *stream) messages(e *encoder, isComplete bool) (messages []message) {
+	parts := map[int64][]string{}
+	for choice := range s.ends {
+		parts[choice] = nil
+	}
+	for _, b := range s.order {
+		parts[b.choice] = append(parts[b.choice], b.parts(e)...)
+	}
+	isUnknownAPI := len(s.order) == 1 && s.order[0].kind == unknownBlock
+	for _, choice := range slices.Sorted(maps.Keys(parts)) {
+		reason := s.ends[choice]
+		if isUnknownAPI {
+			reason = cmp.Or(reason, value(endOf(isComplete)))
+		}
+		messages = append(messages, message{role: assistant, parts: parts[choice], finishReason: e.finishReason(reason, parts[choice])})
+	}
+	return messages
+}
+
+func (b *block) parts(e *encoder) []string {
+	quoted := func(text []byte) value { return value(`"` + string(text) + `"`) }
+	switch b.kind {
+	case toolCallBlock:
+		return []string{e.toolCallPart(quoted(b.id), quoted(b.name), cmp.Or(emptyArguments(b.text), quoted(b.text)))}
+	case wholeBlock:
+		return mergeOutput(e.messages(view(b.text))).parts
+	case unknownBlock:
+		return []string{e.plainPart(b.text)}
+	case summaryBlock:
+		return []string{e.textPart(string(reasoningBlock), string(b.text))}
+	default:
+		return []string{e.textPart(string(b.kind), string(b.text))}
+	}
+}
+
+// emptyArguments is for a tool without parameters, for which Anthropic's API streams no text.
+func emptyArguments(text []byte) value {
+	if len(text) == 0 {
+		return "{}"
+	}
+	return ""
+}

@@ -1,0 +1,118 @@
+package genai
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/tidwall/gjson"
+)
+
+const (
+	cutMarker = "[…truncated…]"
+	// minStringSize keeps names, roles and IDs whole when an item is shortened.
+	minStringSize = 96
+	// minShortenedSize is the least space for which shortening an item is worthwhile.
+	minShortenedSize = 512
+)
+
+// list holds the encoded items of one attribute, oldest first.
+type list []string
+
+// size is an upper bound for the length of the JSON array.
+func (l list) size() int {
+	size := len("[]")
+	for _, item := range l {
+		size += len(item) + len(",")
+	}
+	return size
+}
+
+// String returns a JSON array, or "" for an empty list.
+func (l list) String() string {
+	if len(l) == 0 {
+		return ""
+	}
+	return arrayOf(l)
+}
+
+// wrapFunc builds an item of a list's schema around a JSON string. It is used for items that are too large even with short strings.
+type wrapFunc func(item, quoted string) string
+
+// newest returns the last items that fit into a size. The oldest of them may be shortened.
+func (l list) newest(limit int, wrap wrapFunc) list {
+	left := limit - len("[]")
+	for i, item := range slices.Backward(l) {
+		left -= len(",")
+		if len(item) <= left {
+			left -= len(item)
+			continue
+		}
+		kept := slices.Clone(l[i+1:]) // The old array would keep the dropped items in memory.
+		if left >= minShortenedSize {
+			kept = slices.Insert(kept, 0, shorten(item, left, wrap))
+		}
+		return kept
+	}
+	return l
+}
+
+// shorten cuts the middle out of an item's longest strings until it fits into a size.
+func shorten(item string, limit int, wrap wrapFunc) string {
+	var sizes []int
+	mapStrings(item, func(text string) string {
+		if len(text) > minStringSize {
+			sizes = append(sizes, len(text))
+		}
+		return ""
+	})
+	fits := func(maxString int) bool {
+		total := len(item)
+		for _, size := range sizes {
+			total -= max(0, size-maxString)
+		}
+		return total <= limit
+	}
+	if !fits(minStringSize) {
+		e := encoder{limit: limit}
+		return wrap(item, `"`+cutMiddle(value(e.quotePlain(item)).text(), limit-len(wrap(item, `""`)))+`"`)
+	}
+	maxString := sort.Search(limit+1, func(size int) bool { return !fits(size) }) - 1
+	return mapStrings(item, func(text string) string { return `"` + cutMiddle(text, maxString) + `"` })
+}
+
+// cutMiddle shortens escaped text to a size. It keeps both ends, because a long prompt has its question at one of them.
+func cutMiddle(text string, limit int) string {
+	if len(text) <= limit {
+		return text
+	}
+	half := max(0, limit-len(cutMarker)) / 2
+	head, tail := 0, 0
+	for tail < len(text)-half {
+		size := 1
+		if !isPlain[text[tail]] {
+			size, _ = nextCharacter(text[tail:])
+		}
+		if tail += size; tail <= half {
+			head = tail
+		}
+	}
+	return text[:head] + cutMarker + text[tail:]
+}
+
+func wrapMessage(item, quoted string) string {
+	short := func(name string) string {
+		if v := value(gjson.Get(item, name).Raw); v != "" {
+			return `"` + cutMiddle(v.text(), minStringSize) + `"`
+		}
+		return ""
+	}
+	return objectOf("role", short("role"), "parts", "["+wrapPart(item, quoted)+"]", "finish_reason", short("finish_reason"))
+}
+
+func wrapPart(_, quoted string) string { return objectOf("type", `"text"`, "content", quoted) }
+
+func wrapTool(_, quoted string) string {
+	return objectOf("type", `"truncated"`, "name", `""`, "description", quoted)
+}
+
+func wrapParameters(_, quoted string) string { return objectOf("truncated", quoted) }

@@ -1,0 +1,98 @@
+package genai
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
+
+// value is the text of a JSON value. It is empty for a member that is absent.
+type value string
+
+func (v value) isString() bool { return strings.HasPrefix(string(v), `"`) }
+func (v value) isObject() bool { return strings.HasPrefix(string(v), "{") }
+func (v value) isArray() bool  { return strings.HasPrefix(string(v), "[") }
+func (v value) isNumber() bool { return v != "" && strings.IndexByte("-0123456789", v[0]) >= 0 }
+
+func (v value) isEmpty() bool { return v == "" || v == "null" || v == `""` || v == "[]" || v == "{}" }
+
+// text returns a string without its quotes but with its escapes. It returns "" for other values.
+func (v value) text() string {
+	if !v.isString() || len(v) < 2 {
+		return ""
+	}
+	return string(v[1 : len(v)-1])
+}
+
+// decoded returns a string without its escapes. It returns "" for other values.
+func (v value) decoded() string { return gjson.Parse(string(v)).Str }
+
+func (v value) number() int64 { return gjson.Parse(string(v)).Int() }
+
+// items iterates over an array. Any other value that is not empty is its own only item.
+func (v value) items(yield func(value) bool) {
+	switch {
+	case v.isArray():
+		gjson.Parse(string(v)).ForEach(func(_, item gjson.Result) bool { return yield(value(item.Raw)) })
+	case !v.isEmpty():
+		yield(v)
+	}
+}
+
+// object holds the members of a JSON object that have not been taken yet.
+type object []member
+
+type member struct {
+	name  string
+	value value
+}
+
+// maxMembers bounds the memory for an object with millions of members. No API has nearly as many.
+const maxMembers = 1024
+
+// members appends the members of an object to o, and reports whether all of them were kept.
+func (v value) members(o object) (_ object, isComplete bool) {
+	isComplete = true
+	if !v.isObject() {
+		return o, isComplete
+	}
+	gjson.Parse(string(v)).ForEach(func(name, v gjson.Result) bool {
+		if isComplete = len(o) < maxMembers; isComplete {
+			o = append(o, member{name.Str, value(v.Raw)})
+		}
+		return isComplete
+	})
+	return o, isComplete
+}
+
+// get returns the last member with a name. Engines also use the last one, so a duplicate cannot hide a prompt.
+func (o object) get(name string) value {
+	for _, m := range slices.Backward(o) {
+		if m.name == name {
+			return m.value
+		}
+	}
+	return ""
+}
+
+// first returns the first of the members that is not empty.
+func (o object) first(names ...string) value {
+	for _, name := range names {
+		if v := o.get(name); !v.isEmpty() {
+			return v
+		}
+	}
+	return ""
+}
+
+// take returns a member and removes it. Earlier duplicates stay, so they are recorded with the unrecognized members.
+func (o *object) take(name string) value {
+	for i, m := range slices.Backward(*o) {
+		if m.name == name {
+			*o = slices.Delete(*o, i, i+1)
+			return m.value
+		}
+	}
+	return ""
+}
