@@ -19,6 +19,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
@@ -42,7 +43,9 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 		disaggregate(s, balancing.VLLM, []string{prefill.Listener.Addr().String()}, []string{backend.Listener.Addr().String()})
 	}
 	c.publish(t, listener, backend.Listener.Addr(), closing)
-	p := start(t, c.address)
+	auditEndpoint := httptest.NewServer(&otlptest.Receiver{})
+	t.Cleanup(auditEndpoint.Close)
+	p := start(t, c.address, "--audit-log-endpoint="+auditEndpoint.URL)
 	gangwaytesting.Eventually(t, "the backend responds", returns("http://"+listener, http.StatusNotFound, ""))
 	gangwaytesting.Eventually(t, "a connection is closed", func(ctx context.Context) error {
 		connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", closing)

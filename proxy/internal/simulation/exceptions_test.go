@@ -4,6 +4,8 @@ import "github.com/gangway-serving/gangway/internal/testing/exceptions"
 
 // Each exception is explained where it applies. TestLives and TestRandomScenarios print the counts with -v.
 
+var auditRecordIsTruncated = exceptions.New("audit log: the record is truncated")
+
 // These exceptions excuse a failed request.
 var (
 	notRetriedAtOldServer = exceptions.New("bad version: a failed request has side effects")

@@ -134,6 +134,9 @@ func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
 			w.order.pass(w.order.placeOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
 		},
 	}
+	if s.HasAuditLog {
+		w.enableAuditLog(&options)
+	}
 	p := proxy.New(options)
 	t.Cleanup(p.Close)
 	if err := p.Apply(resources(w.configuration())); err != nil {

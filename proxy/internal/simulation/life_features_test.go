@@ -113,6 +113,7 @@ var features = []feature{
 		s.before("Give the engines VLLM_ENABLE_RESPONSES_API_STORE=1. Fetch each response of research at /v1/responses/ID until it is completed, and once more.")
 	}},
 	{"users", addUsers},
+	{"audit-log", addAuditLog},
 	// A feature that changes the model belongs above, so that the further models get it too.
 	{sharedAliasFeature, shareAlias},
 	{ownFallbackFeature, fallBackToOwnModel},

@@ -32,6 +32,7 @@ var lifePromises = []struct {
 	{"A bad version costs no request", []func(*judge){
 		(*judge).oldVersionAnswers, (*judge).failedVersionComesLast, (*judge).onlyBadVersionsAreBlamed, (*judge).badVersionsAreHeld,
 	}},
+	{"Each request has one audit record that matches what its client saw", []func(*judge){(*judge).eachRequestHasOneAuditRecord}},
 	{"Side effects happen at most once", []func(*judge){(*judge).sideEffectsHappenOnce}},
 	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
 	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},

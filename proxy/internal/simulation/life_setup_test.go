@@ -21,6 +21,7 @@ type setup struct {
 	// models has that first model, and then the further models of its host.
 	models []*model
 	recipe
+	auditSettings
 	// duration is how long the clients begin calls.
 	duration, troubleBegins time.Duration
 	// noticed is 0, or when the data planes must have found an outage. Until then, docs/providers.md lets them lose requests.
@@ -124,7 +125,7 @@ func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted = map[string]time.Duration{}
-	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true}
+	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w
 		d := w.deployments[0]
@@ -147,6 +148,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 		w.awaitLog()
 		then(r, t)
 		w.awaitLog()
+		w.awaitAuditRecords()
 		r.ledger = w.readLedger()
 	})
 	return r

@@ -124,6 +124,9 @@ func (r *request) parse(body string, err error) *result {
 	for _, e := range r.eventsOf(body, err) {
 		read.add(e)
 	}
+	for _, tokens := range read.tokensBySequence {
+		r.receivedTokens += tokens
+	}
 	outcome := &result{outcome: answered}
 	switch {
 	case read.failure != "":

@@ -49,6 +49,8 @@ type request struct {
 	// seenBy are the Pods that have got any of it, also for prefill.
 	seenBy []*engine
 	told   told
+	// receivedTokens is how many tokens its client has read in the response.
+	receivedTokens int
 	// atBadVersion has the times at which it has come to an engine with a defect. metDefect says that it has failed there.
 	atBadVersion []time.Duration
 	metDefect    bool
@@ -220,7 +222,8 @@ func (r *request) readRefusal(response *http.Response) *result {
 func (r *request) readAnswer(body io.Reader) *result {
 	var text bytes.Buffer
 	for {
-		_, err := io.CopyN(&text, body, readSize)
+		n, err := io.CopyN(&text, body, readSize)
+		r.receivedTokens += bytes.Count(text.Bytes()[text.Len()-int(n):], []byte(tokenText))
 		if errors.Is(err, io.EOF) {
 			break
 		}

@@ -33,6 +33,7 @@ type scenario struct {
 	WithoutRules bool
 	// SharesPrompts lets the data planes tell each other of their picks. KeepsUsage turns on the access log and the ledger.
 	SharesPrompts, KeepsUsage bool
+	auditSettings
 }
 
 // model is the model of a team, with its policies and its clients.

@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
@@ -29,6 +30,7 @@ type world struct {
 	dataPlanes   [planes]dataPlane
 	callers      []*caller
 	log          accessLog
+	audit        otlptest.Receiver
 
 	// mu guards the following, with all engines and requests.
 	mu          sync.Mutex
@@ -116,6 +118,9 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 		}
 	}
 	w.controlPlane = startControlPlane(t, &w.network, w.Models)
+	if w.HasAuditLog {
+		w.startAuditEndpoint(t)
+	}
 	for plane := range planes {
 		w.dataPlanes[plane] = w.startDataPlane(t, plane)
 		// Data planes do not report at the same moment.

@@ -92,7 +92,7 @@ func (x *exporter) takeBatches() (batches [][]entry) {
 	switch x.lastFailure() {
 	case "":
 		most = x.senders
-	case auditlog.Unauthorized:
+	case auditlog.Unauthorized, auditlog.InvalidSecret:
 		// OTLP forbids retrying a refused batch, so the other records wait until a probe shows that the credentials work.
 		return nil
 	default:

@@ -13,13 +13,37 @@ const maxErrorEvent = 2 << 10
 
 func (o *Output) splitEvents(p []byte) {
 	splitter := &o.stream.splitter
+	if len(splitter.Rest()) == 0 {
+		p = o.readRepeats(p)
+	}
 	err := splitter.Split(p, func(event sse.Event) error {
-		o.readEvent(event)
+		if len(o.readRepeats(event)) > 0 {
+			o.readAndLearn(event)
+		}
 		return nil
 	})
 	if pending := cap(splitter.Rest()); err != nil || pending > 0 && !o.reserve(o.allocated+pending) {
 		*splitter, o.format, o.truncated = sse.Splitter{}, notRecorded, true
 	}
+}
+
+// readRepeats reads the events at the start of p that match the template, and returns the rest.
+func (o *Output) readRepeats(p []byte) []byte {
+	t := &o.stream.template
+	for text, size := t.match(p); size > 0; text, size = t.match(p) {
+		t.block.text, p = o.extend(t.block.text, string(view(text))), p[size:]
+	}
+	return p
+}
+
+func (o *Output) readAndLearn(event sse.Event) {
+	s := &o.stream
+	s.added = 0
+	o.readEvent(event)
+	if s.added == 1 {
+		o.learn(event, s.lastBlock, s.lastText)
+	}
+	s.lastText = "" // It is a view of the caller's buffer.
 }
 
 // finishEvents reads a last event that lacks its blank line, as lenient clients do.

@@ -89,7 +89,7 @@ func (e *encoder) partOf(item value, o object) []string {
 	var part string
 	switch kind := o.get("type").text(); kind {
 	case "":
-		part = e.textOrOther("text", item)
+		return appendPart(nil, e.textOrOther("text", item))
 	case "text", "input_text", "output_text":
 		return appendPart(nil, e.textOrOther("text", o.get("text")))
 	case "thinking":

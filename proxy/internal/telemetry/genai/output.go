@@ -116,7 +116,7 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	case response.get("choices").isArray():
 		for _, item := range e.lastItems(response.get("choices")) {
 			choice := e.object(item)
-			m := mergeOutput(e.messages(cmp.Or(choice.first("message", "text"), item)))
+			m := mergeOutput(e.messages(cmp.Or(choice.get("message"), choice.get("text"), item)))
 			m.finishReason = e.finishReason(choice.get("finish_reason"), m.parts)
 			messages = append(messages, m)
 		}

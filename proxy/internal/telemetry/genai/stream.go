@@ -16,6 +16,12 @@ type stream struct {
 	order []*block
 	// ends holds the finish reason of each choice.
 	ends map[int64]value
+
+	template template
+	// added counts the texts that the current event has added. The last of them was lastText, in lastBlock.
+	added     int
+	lastText  string
+	lastBlock *block
 }
 
 // blockKey identifies a part of a message: the choice, the API's one or two indexes within it, and the kind of part.
@@ -76,6 +82,7 @@ func (o *Output) addText(key blockKey, text string) {
 	}
 	if b := o.block(key); b != nil {
 		b.text = o.extend(b.text, text)
+		o.stream.added, o.stream.lastText, o.stream.lastBlock = o.stream.added+1, text, b
 	}
 }
 
@@ -95,7 +102,7 @@ func (o *Output) addToolCall(key blockKey, id, name, arguments value) {
 	if string(b.name) != name.text() {
 		b.name = o.extend(b.name, name.text())
 	}
-	b.text = o.extend(b.text, arguments.text())
+	o.addText(key, arguments.text())
 }
 
 func (o *Output) end(choice int64, reason value) {

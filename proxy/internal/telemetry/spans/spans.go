@@ -159,5 +159,7 @@ func (s *Request) End(r Result) {
 // Text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
 // returns a copy, so that a span does not keep a long text in memory.
 func Text(s string) string {
-	return strings.Clone(strings.ToValidUTF8(s[:min(len(s), maxText)], "\uFFFD"))
+	s = strings.ToValidUTF8(s[:min(len(s), maxText)], "\uFFFD")
+	// A replacement is longer than the byte that it replaces.
+	return strings.Clone(strings.ToValidUTF8(s[:min(len(s), maxText)], ""))
 }
