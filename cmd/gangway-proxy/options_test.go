@@ -46,6 +46,9 @@ func TestInvalidFlags(t *testing.T) {
 		"--body-buffer-budget=0":           `--body-buffer-budget: Invalid value: "0": must be a positive number of bytes; for example 64Mi`,
 		"--client-timeout=0s":              `--client-timeout: Invalid value: "0s": must be positive; for example 1m`,
 		"--tracing-endpoint=http://c:4317": `--tracing-endpoint: Invalid value: "http://c:4317": uses the port for OTLP over gRPC; use the grpc or grpcs scheme, or port 4318`,
+		"--audit-log-on-failure=Reject":    `--audit-log-on-failure: Invalid value: "Reject": requires --audit-log-endpoint; without it, no request is recorded`,
+		"--audit-log-buffer-size=2Mi":      `--audit-log-buffer-size: Invalid value: "2Mi": must be a number of bytes from 4Mi to 64Gi`,
+		"--audit-log-max-record-size=1":    `--audit-log-max-record-size: Invalid value: "1": must be a number of bytes from 32Ki to 16Mi`,
 		"--access-log=text":                `--access-log: Invalid value: "text": must be json or off`,
 	} {
 		code, _, stderr := runWith(t, append(valid, arg)...)

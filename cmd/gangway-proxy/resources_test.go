@@ -13,6 +13,7 @@ import (
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -25,6 +26,15 @@ func TestLimitsFollowTheResources(t *testing.T) {
 		var o proxy.Options
 		if r.fit(&o); want != [2]int64{int64(o.MaxConnections), o.BodyBufferBudget} {
 			t.Errorf("%+v: %d connections and %d bytes, want %v", r, o.MaxConnections, o.BodyBufferBudget, want)
+		}
+	}
+}
+
+func TestTheAuditBufferFollowsTheMemoryLimit(t *testing.T) {
+	for memory, want := range map[int64]int64{math.MaxInt64: 128 << 20, 256 << 20: 32 << 20} {
+		o := proxy.Options{AuditLog: &auditlog.Settings{}}
+		if (resources{memory, 1 << 20}).fit(&o); o.AuditLog.BufferSize != want {
+			t.Errorf("a limit of %d bytes gives a buffer of %d, want %d", memory, o.AuditLog.BufferSize, want)
 		}
 	}
 }
