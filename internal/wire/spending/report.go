@@ -128,9 +128,37 @@ func Merge(reports ...Report) (sum Report) {
 			sum.Since = r.Since
 		}
 	}
-	sum.Rows = join(sum.Rows, Row.Compare, (*Row).Add)
-	sum.Budgets = join(sum.Budgets, Budget.Compare, func(b *Budget, o Budget) { b.Spent = b.Spent.Plus(o.Spent) })
+	sum.canonicalizeUsers()
+	sum.joinEqual()
 	return sum
+}
+
+// JoinSpellings adds up the rows and budgets that a proxy Pod of release 0.7.0 reports separately for each spelling of a user.
+// Names from tokens stay as they are, because a report does not say which claim they came from.
+func (r *Report) JoinSpellings() {
+	hasChanged := r.canonicalizeUsers()
+	if hasChanged {
+		r.joinEqual()
+	}
+}
+
+func (r *Report) canonicalizeUsers() (hasChanged bool) {
+	canonicalize := func(name *string) {
+		canonical := UserClaims(nil).Canonical("", *name)
+		*name, hasChanged = canonical, hasChanged || canonical != *name
+	}
+	for i := range r.Rows {
+		canonicalize(&r.Rows[i].User)
+	}
+	for i := range r.Budgets {
+		canonicalize(&r.Budgets[i].User)
+	}
+	return hasChanged
+}
+
+func (r *Report) joinEqual() {
+	r.Rows = join(r.Rows, Row.Compare, (*Row).Add)
+	r.Budgets = join(r.Budgets, Budget.Compare, func(b *Budget, o Budget) { b.Spent = b.Spent.Plus(o.Spent) })
 }
 
 // join sorts a list, and adds up the elements that compare as equal.

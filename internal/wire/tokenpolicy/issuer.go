@@ -29,6 +29,9 @@ type Issuer struct {
 // HasOwnAudienceClaim reports whether the audience is in another claim than aud.
 func (i *Issuer) HasOwnAudienceClaim() bool { return i.AudienceClaim != "" && i.AudienceClaim != "aud" }
 
+// NamesUsersBySubject reports whether user names come from the claim sub, which OpenID Connect defines as case-sensitive.
+func (i *Issuer) NamesUsersBySubject() bool { return i.UserClaim == "" || i.UserClaim == "sub" }
+
 // HasUserClaim reports whether any issuer of a policy has a UserClaim.
 func (c *Config) HasUserClaim() bool {
 	return slices.ContainsFunc(c.Issuers, func(i Issuer) bool { return i.UserClaim != "" })

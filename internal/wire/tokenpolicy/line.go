@@ -28,7 +28,7 @@ type Key struct {
 	Ends string
 	// Created is zero if it is not known, and Expires for a key that never does.
 	Created, Expires time.Time
-	// User is the person within the client who has the key. It can be empty.
+	// User is the person within the client who has the key, as the line spells it. It can be empty.
 	User string
 	// ForUsers says that the key is an application's, which names the user of each request in a header. Such a key has no User.
 	ForUsers bool
@@ -157,7 +157,9 @@ func (k Key) Line() string {
 }
 
 // HasSameUser reports whether requests with two keys of a client count for the same user.
-func (k Key) HasSameUser(other Key) bool { return k.User == other.User && k.ForUsers == other.ForUsers }
+func (k Key) HasSameUser(other Key) bool {
+	return spending.SameUser(k.User, other.User) && k.ForUsers == other.ForUsers
+}
 
 // ExpiresBefore reports whether the key expires before a time, where zero means never.
 func (k Key) ExpiresBefore(t time.Time) bool {

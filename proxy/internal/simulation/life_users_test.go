@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-const userHeader = "X-User"
+const userHeader, aliceAddress = "X-User", "alice@example.com"
 
 // sender is a way in which a person calls as a member of a client.
 type sender struct {
@@ -22,9 +22,15 @@ type sender struct {
 
 var senders = []sender{
 	{"", tokenpolicy.Key{}, "bob", ""},
-	{"-alice", tokenpolicy.Key{User: "alice"}, "bob", "alice"},
-	{"-page", tokenpolicy.Key{ForUsers: true}, "alice", "alice"},
+	{"-alice", tokenpolicy.Key{User: "Alice@Example.com\r"}, "bob", aliceAddress},
+	{"-page", tokenpolicy.Key{ForUsers: true}, aliceAddress, aliceAddress},
 	{"-page", tokenpolicy.Key{ForUsers: true}, "bob", "bob"},
+}
+
+// respellings has other values of the userHeader that must not change who is charged.
+var respellings = map[string][]string{
+	aliceAddress: {aliceAddress, "ALICE@EXAMPLE.COM", "alice@Example.com\u00a0"},
+	"bob":        {"bob", "\ufeffbob"},
 }
 
 func addUsers(s *setup, _ *rand.Rand) {
@@ -46,8 +52,8 @@ func (c *call) sender() sender {
 func (c *call) credentials() string {
 	s := c.sender()
 	headers := "Authorization: Bearer " + c.apiKey() + s.keySuffix
-	if s.header != "" {
-		headers += "\r\n" + userHeader + ": " + s.header
+	if spellings := respellings[s.header]; len(spellings) > 0 {
+		headers += "\r\n" + userHeader + ": " + spellings[crc32.ChecksumIEEE([]byte("spelling of "+c.topic))%uint32(len(spellings))]
 	}
 	return headers
 }

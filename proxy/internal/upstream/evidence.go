@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
@@ -208,7 +209,7 @@ func (d *round) describe() *description {
 	described := &description{Request: contradiction.Request{Client: call.Client, Kind: call.Name}, mayFetchURL: p == nil || p.HasURLs()}
 	user := d.request.User
 	if p != nil {
-		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, p.Text(payload.SafetyIdentifier), p.Text(payload.User))
+		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, account.UserInBody(p))
 	}
 	// Whatever routes the request identifies its conversation. A prompt comes last, because one user can have many.
 	described.Conversation = cmp.Or(d.request.Key, d.request.SessionID)

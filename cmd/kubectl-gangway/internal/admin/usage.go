@@ -134,6 +134,7 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 		if err != nil {
 			return usage, err
 		}
+		answer.JoinSpellings()
 		answer.Rows, answer.Problems = append(usage.Rows, answer.Rows...), append(usage.Problems, answer.Problems...)
 		usage = answer
 	}

@@ -16,8 +16,10 @@ import (
 type Account struct {
 	*Policy
 	Identity
-	// User is the person within the client, for usage and budgets. It can be empty.
+	// User is the canonical name of the person within the client. It can be empty.
 	User string
+	// spelling is User as the credential or the header spelled it.
+	spelling string
 	// Subject is ISSUER#SUBJECT of a token, and KeyEnds has the last characters of an API key if they are known.
 	Subject, KeyEnds string
 }
@@ -52,7 +54,7 @@ func (a Account) Counter(cluster string, isModel bool, p *payload.Request) quota
 		// The prefix keeps this counter apart from the counters of users named in a body, so nobody can use it up by naming this user.
 		key.Part = "user-" + quota.PartOf(a.User)
 	case p != nil:
-		key.Part = quota.PartOf(cmp.Or(p.Text(payload.SafetyIdentifier), p.Text(payload.User)))
+		key.Part = quota.PartOf(UserInBody(p))
 	}
 	return key
 }

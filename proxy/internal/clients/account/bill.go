@@ -20,9 +20,9 @@ func (a Account) UserBudget() *spending.Limit {
 	return a.Spending.UserBudgetOf(a.Client)
 }
 
-// InLedger returns the client and its user as the ledger knows them.
+// InLedger returns the client and its user as the ledger knows them. The ledger needs the original spelling of the user's name.
 func (a Account) InLedger() ledger.Client {
-	return ledger.Client{FoundBy: a.FoundBy, Name: a.Client, User: a.User}
+	return ledger.Client{FoundBy: a.FoundBy, Name: a.Client, User: a.spelling}
 }
 
 // KeepUsage reports whether any policy has prices, a budget or usage.
@@ -53,6 +53,6 @@ func (all Accounts) Bill(arrived time.Time, cluster string) ledger.Bill {
 		}
 	}
 	payer := all.Payer()
-	b.Usage.Client, b.Usage.Price = ledger.Client{FoundBy: payer.Name, Name: payer.Client, User: payer.User}, pricing.InUsage.Price
+	b.Usage.Client, b.Usage.Price = ledger.Client{FoundBy: payer.Name, Name: payer.Client, User: payer.spelling}, pricing.InUsage.Price
 	return b
 }

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -15,8 +16,8 @@ import (
 // codeInvalidUser refuses a request whose credential is valid, but whose user has no usable name.
 const codeInvalidUser = "invalid_user"
 
-// userOfKey returns the user of a request with a key of a client, or "". Only an application's key may name a user in a header, so
-// the holder of another key cannot charge a colleague.
+// userOfKey returns the user of a request with a key of a client as it was spelled, or "". Only an application's key may name a user
+// in a header, so the holder of another key cannot charge a colleague.
 func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials) (string, *Refusal) {
 	if !key.ForUsers {
 		return key.User, nil
@@ -38,7 +39,23 @@ func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials
 		// Browsers and Python's http.client send Latin-1. Decoding cannot fail, since each byte is valid in Latin-1.
 		name, _ = charmap.ISO8859_1.NewDecoder().String(name)
 	}
+	if spending.NamesNobody(name) {
+		// The request is not rejected, because an application also sends its placeholder when it lists models on nobody's behalf.
+		return "", nil
+	}
 	return name, nil
+}
+
+// UserInBody returns the canonical name of the user that a request body names, or "". The caller can choose this name freely.
+func UserInBody(p *payload.Request) string {
+	name := p.Text(payload.SafetyIdentifier)
+	if spending.NamesNobody(name) {
+		name = p.Text(payload.User)
+	}
+	if spending.NamesNobody(name) {
+		return ""
+	}
+	return spending.CanonicalUser(name)
 }
 
 func invalidUser(format string, args ...any) *Refusal {

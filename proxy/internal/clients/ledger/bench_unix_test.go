@@ -74,7 +74,7 @@ func BenchmarkMonthOfUsers(b *testing.B) {
 			}
 			l.Close()
 			q := spending.Query{Gateway: gateway, From: "2100-12-01", To: "2100-12-31", ByClient: true, ByUser: true}
-			pagesOf := newSums(q).pagesOf
+			pagesOf := newSums(q, nil).pagesOf
 			for day := range days {
 				for i, to := range pagesOf(noon.AddDate(0, 0, 1-day)) {
 					if from := pagesOf(noon)[i]; from != to {

@@ -100,7 +100,7 @@ func (l *Ledger) charge(p page, r row, t spending.Totals) {
 		users.spend(user, t) // The rows of users are parts of their client's row, so a client without a row has none.
 		return
 	}
-	l.count(users, row{user, r.model}, t)
+	l.count(users, row{users.storedAs(user, r.User), r.model}, t)
 }
 
 // recordCacheWrites leaves out writes without a price of their own. vLLM reports some for nearly each request, which would double the

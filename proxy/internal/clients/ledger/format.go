@@ -33,7 +33,8 @@ import (
 //
 // Each page has a twin for users, which earlier data planes never read, such as gangway:usage:users:refunded:{GATEWAY:2026-12-29}. Its
 // fields are POLICY USER CLIENT, where USER is escaped as in the path of a URL. The roster gangway:usage:users:roster:{2026-12} has
-// such a field without a value for each named user of a month, and the number of a client's users in the field #POLICY CLIENT.
+// such a field without a value for each named user of a month, and the number of a client's users in the field #POLICY CLIENT. If
+// the listed spelling is not canonical, the field #=POLICY USER CLIENT marks the canonical name as listed.
 //
 // The hash gangway:usage:background:{ID} has the Bill of a background response in the field bill, as JSON. Once a fetch has
 // corrected that bill, the field claim has the token of the correction. A bill with a user is in the field userBill instead.

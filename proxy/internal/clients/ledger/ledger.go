@@ -16,7 +16,8 @@
 // Without a store the running totals are all there is.
 //
 // A request with a user counts twice in this way: for its client, and on pages of their own for the user. So the numbers of clients do
-// not depend on users, and the requests without a user are the difference. roster.go limits the number of users.
+// not depend on users, and the requests without a user are the difference. roster.go limits the number of users, and spellings.go
+// combines the spellings of a user's name.
 //
 // A response in the background is first billed with an estimate. background.go says how a fetch corrects that bill once.
 package ledger
@@ -72,6 +73,9 @@ type Ledger struct {
 	// rosters are by the start of their month. maxUsers is for each client in a roster.
 	rosters  map[time.Time]*roster
 	maxUsers int
+	// claims is replaced and never modified, so a copy can be used without the lock.
+	claims          spending.UserClaims
+	storedSpellings map[policyMonth]rosterSpellings
 
 	background background
 
@@ -86,7 +90,7 @@ type Ledger struct {
 func New(storeURL, credentials string, log logr.Logger) *Ledger {
 	l := &Ledger{
 		log: log, sheets: map[page]*sheet{}, maxMemory: maxMemory, since: time.Now(),
-		rosters: map[time.Time]*roster{}, maxUsers: spending.MaxUsers,
+		rosters: map[time.Time]*roster{}, maxUsers: spending.MaxUsers, storedSpellings: map[policyMonth]rosterSpellings{},
 	}
 	l.open, l.stop = context.WithCancel(context.Background())
 	if address, err := storeurl.Parse(storeURL); err == nil {
@@ -121,7 +125,7 @@ func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 func (l *Ledger) sheet(p page) *sheet {
 	s := l.sheets[p]
 	if s == nil {
-		s = newSheet(p)
+		s = newSheet(p, l.claims)
 		l.sheets[p] = s
 	}
 	return s

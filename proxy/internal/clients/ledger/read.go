@@ -45,7 +45,9 @@ func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, e
 		report.Since = l.since
 		l.mu.Unlock()
 	}
-	sums := newSums(q)
+	l.mu.Lock()
+	sums := newSums(q, l.claims)
+	l.mu.Unlock()
 	for _, day := range days {
 		sums.begin(day)
 		for _, p := range sums.pagesOf(day) {
@@ -96,20 +98,33 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 	return ctx.Err()
 }
 
-// readStoredClient costs the store the same for any number of other clients.
+// readStoredClient reads single fields, so its cost does not depend on the usage of other clients.
 func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error {
 	if into.figure != charged && !into.dayHasRows {
 		return nil // The other figures are parts of what was charged.
 	}
-	field := into.only.field()
-	value, err := l.store.field(p.key(), field)
-	if err == nil && value != "" {
-		err = p.parseField(field, value, into.add)
+	spellings := []string{""}
+	if into.only.User != "" {
+		var err error
+		spellings, err = l.spellingsOf(p.month(), into.only)
+		if err != nil {
+			return l.readError(p, err)
+		}
 	}
-	if err != nil {
-		return l.readError(p, err)
+	for _, spelling := range spellings {
+		field := into.only.spelled(spelling).field()
+		value, err := l.store.field(p.key(), field)
+		if err == nil && value != "" {
+			err = p.parseField(field, value, into.add)
+		}
+		if err != nil {
+			return l.readError(p, err)
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 	}
-	return ctx.Err()
+	return nil
 }
 
 // readError leaves the text of the error to the log, since it can quote a password.

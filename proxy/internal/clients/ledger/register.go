@@ -11,12 +11,21 @@ import (
 
 // This file keeps the rosters of a data plane in step with the rosters in the store.
 
+// registration is a user under the canonical name, and the spelling that the stored roster should list.
+type registration struct {
+	Client
+	spelling string
+}
+
 // registerUsers returns nil when the store has decided on all users who were unregistered at the call. It requires the turn.
 func (l *Ledger) registerUsers(now time.Time) error {
-	waiting := map[time.Time][]Client{}
+	waiting := map[time.Time][]registration{}
 	l.mu.Lock()
 	for month, r := range l.rosters {
-		waiting[month] = slices.AppendSeq(slices.Clone(r.mayBeLost), maps.Keys(r.unregistered))
+		waiting[month] = slices.Clone(r.mayBeLost)
+		for user, spelling := range r.unregistered {
+			waiting[month] = append(waiting[month], registration{user, spelling})
+		}
 	}
 	l.mu.Unlock()
 	for month, users := range waiting {
@@ -30,7 +39,7 @@ func (l *Ledger) registerUsers(now time.Time) error {
 	return nil
 }
 
-func (l *Ledger) register(month time.Time, users []Client, now time.Time) error {
+func (l *Ledger) register(month time.Time, users []registration, now time.Time) error {
 	fullClients := map[Client]bool{}
 	for part := range slices.Chunk(users, batchSize) {
 		hasRoom, err := l.store.register(rosterKey(month), part, l.maxUsers, max(rosterExpiry(month).Sub(now), time.Minute))
@@ -40,7 +49,7 @@ func (l *Ledger) register(month time.Time, users []Client, now time.Time) error 
 		l.mu.Lock()
 		for i, user := range part {
 			if hasRoom[i] {
-				delete(l.roster(month).unregistered, user)
+				delete(l.roster(month).unregistered, user.Client)
 			} else {
 				fullClients[user.Whole()] = true
 			}
@@ -68,7 +77,7 @@ func (l *Ledger) registerAgain(s *sheet) {
 	for lost := range s.entries {
 		if lost.isNamedUser() {
 			r := l.roster(s.month())
-			r.mayBeLost = append(r.mayBeLost, lost.Client)
+			r.mayBeLost = append(r.mayBeLost, registration{lost.canonical(l.claims), lost.User})
 		}
 	}
 }
@@ -88,17 +97,26 @@ func (l *Ledger) readRoster(month time.Time, budgets []*sheet) error {
 	if isRead {
 		return nil
 	}
-	err := l.scanRoster(month, func(user Client) {
+	withOthers := map[Client]bool{}
+	err := l.scanRoster(month, func(stored Client) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
+		user := stored.canonical(l.claims)
 		hasOthers := slices.ContainsFunc(budgets, func(s *sheet) bool { return s.spent[user.others()] != spending.Totals{} })
 		if hasOthers && l.countsAs(r, user) == user {
 			r.add(user)
+			withOthers[stored] = true
 		}
 	})
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r.isRead = err == nil
+	counts := map[Client]int{}
+	for stored := range withOthers {
+		client := stored.Whole()
+		counts[client]++
+		r.full[client] = r.full[client] || counts[client] >= l.maxUsers
+	}
 	return err
 }
 
@@ -124,7 +142,9 @@ func (l *Ledger) adoptRoster(month time.Time, clients map[Client]bool, named []C
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r, late := l.roster(month), map[Client]bool{}
-	for _, user := range named {
+	maps.Copy(r.full, clients)
+	for _, stored := range named {
+		user := stored.canonical(l.claims)
 		r.add(user)
 		delete(r.unregistered, user)
 	}

@@ -22,6 +22,7 @@ func (l *Ledger) dropOld(now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	maps.DeleteFunc(l.rosters, func(month time.Time, _ *roster) bool { return now.After(rosterExpiry(month)) })
+	maps.DeleteFunc(l.storedSpellings, func(_ policyMonth, s rosterSpellings) bool { return now.After(s.expires) })
 	if l.store == nil {
 		l.forgetOldNames(now)
 	}

@@ -21,13 +21,16 @@ const (
 
 // roster has the users who count under their names in one month, as far as this data plane knows them. It requires the lock of the Ledger.
 type roster struct {
+	// users has canonical names, as does unregistered.
 	users map[Client]bool
 	// counts has the number of users of each client.
 	counts map[Client]int
-	// unregistered are the users whom the store has not confirmed yet.
-	unregistered map[Client]bool
+	// full has the clients whose stored roster is full. Their count here can be lower, because release 0.7.0 registers each spelling.
+	full map[Client]bool
+	// unregistered has the first spelling of each user whom the store has not confirmed yet.
+	unregistered map[Client]string
 	// mayBeLost are the users whose rows the store has lost. They are registered again, but their rows are not held back.
-	mayBeLost []Client
+	mayBeLost []registration
 	memory    int
 	// isRead says that the users of other data planes were read once.
 	isRead bool
@@ -47,25 +50,25 @@ func (r *roster) remove(user Client) {
 	r.memory -= nameSize + user.size()
 }
 
-// CountsAs returns under which name a user counts at a time: the user's own, or spending.OtherUsers.
+// CountsAs returns under which name a user counts at a time: the user's canonical name, or spending.OtherUsers.
 func (l *Ledger) CountsAs(at time.Time, user Client) Client {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.countsAs(l.roster(at), user)
+	return l.countsAs(l.roster(at), user.canonical(l.claims))
 }
 
-// countsAs requires the lock.
+// countsAs requires the lock and a canonical name.
 func (l *Ledger) countsAs(r *roster, user Client) Client {
 	client := user.Whole()
-	if r.users[user] || r.counts[client] < l.maxUsers && r.memory < client.shareOf(maxRosterMemory) {
+	if r.users[user] || !r.full[client] && r.counts[client] < l.maxUsers && r.memory < client.shareOf(maxRosterMemory) {
 		return user
 	}
 	return user.others()
 }
 
 // enroll is like CountsAs, but also gives a new user a place in the roster. It requires the lock.
-func (l *Ledger) enroll(at time.Time, user Client) Client {
-	r := l.roster(at)
+func (l *Ledger) enroll(at time.Time, sent Client) Client {
+	r, user := l.roster(at), sent.canonical(l.claims)
 	if r.users[user] {
 		return user
 	}
@@ -73,7 +76,7 @@ func (l *Ledger) enroll(at time.Time, user Client) Client {
 	if counted.isNamedUser() {
 		r.add(user)
 		if l.store != nil {
-			r.unregistered[user] = true
+			r.unregistered[user] = sent.User
 		}
 	}
 	return counted
@@ -84,14 +87,14 @@ func (l *Ledger) roster(at time.Time) *roster {
 	month := spending.Month.Start(at)
 	r := l.rosters[month]
 	if r == nil {
-		r = &roster{users: map[Client]bool{}, counts: map[Client]int{}, unregistered: map[Client]bool{}}
+		r = &roster{users: map[Client]bool{}, counts: map[Client]int{}, full: map[Client]bool{}, unregistered: map[Client]string{}}
 		l.rosters[month] = r
 	}
 	return r
 }
 
 // heldBack returns the users whose rows of a sheet must not be sent yet. It requires the lock.
-func (l *Ledger) heldBack(s *sheet) map[Client]bool {
+func (l *Ledger) heldBack(s *sheet) map[Client]string {
 	if !s.ofUsers {
 		return nil
 	}
@@ -103,11 +106,12 @@ func rosterExpiry(month time.Time) time.Time { return spending.Month.End(month).
 
 // moveToOthers adds the rows of some users to spending.OtherUsers. It requires the lock, and that none of these rows was ever sent.
 func (l *Ledger) moveToOthers(s *sheet, moves func(user Client) bool) {
-	s.unsent = slices.DeleteFunc(s.unsent, func(e *entry) bool { return moves(e.Client) })
+	s.unsent = slices.DeleteFunc(s.unsent, func(e *entry) bool { return moves(e.canonical(s.claims)) })
 	for r, e := range s.entries {
-		if moves(r.Client) {
+		if user := r.canonical(s.claims); moves(user) {
 			delete(s.entries, r)
-			delete(s.spent, r.Client)
+			delete(s.spent, user)
+			delete(s.variants, user)
 			l.userMemory -= r.size()
 			l.count(s, row{r.others(), r.model}, e.total)
 		}

@@ -16,8 +16,11 @@ type sheet struct {
 	entries map[row]*entry
 	// unsent are the entries whose totals the store may not have.
 	unsent []*entry
-	// spent has the sums of all data planes, as far as they are known. It is nil for usage.
-	spent map[Client]spending.Totals
+	// spent has the sums of all data planes, as far as they are known. It is nil for usage. Users appear under their canonical names,
+	// whereas entries use the stored spellings.
+	spent    map[Client]spending.Totals
+	variants map[Client]variants
+	claims   spending.UserClaims
 
 	// writer names these running totals in the store. version numbers their last write, and confirmed the last
 	// write that got an answer.
@@ -37,10 +40,10 @@ type entry struct {
 	isUnsent    bool
 }
 
-func newSheet(p page) *sheet {
-	s := &sheet{page: p, entries: map[row]*entry{}, writer: newWriter(), cursor: firstCursor}
+func newSheet(p page, claims spending.UserClaims) *sheet {
+	s := &sheet{page: p, entries: map[row]*entry{}, writer: newWriter(), cursor: firstCursor, claims: claims}
 	if p.forBudget {
-		s.spent = map[Client]spending.Totals{}
+		s.spent, s.variants = map[Client]spending.Totals{}, map[Client]variants{}
 	}
 	return s
 }
@@ -63,12 +66,12 @@ func (s *sheet) markUnsent(e *entry) {
 
 // takeUnsent returns at most n entries, which count as sent from now on, and what was sent of them before. The entries of the users in
 // heldBack stay unsent.
-func (s *sheet) takeUnsent(n int, heldBack map[Client]bool) (taken []*entry, sentBefore []spending.Totals) {
+func (s *sheet) takeUnsent(n int, heldBack map[Client]string) (taken []*entry, sentBefore []spending.Totals) {
 	n = min(n, len(s.unsent))
 	first := s.unsent[:n]
 	s.unsent = s.unsent[n:]
 	for _, e := range first {
-		if heldBack[e.Client] {
+		if _, isHeldBack := heldBack[e.canonical(s.claims)]; isHeldBack {
 			s.unsent = append(s.unsent, e)
 			continue
 		}
@@ -81,23 +84,14 @@ func (s *sheet) takeUnsent(n int, heldBack map[Client]bool) (taken []*entry, sen
 // spend adds to what is known to have counted for a budget. A sheet of usage has no such sums.
 func (s *sheet) spend(c Client, t spending.Totals) {
 	if s.forBudget {
-		s.raiseSpent(c, s.spent[c].Plus(t))
+		s.addSpent(c.canonical(s.claims), c.User, t)
 	}
 }
 
 // raiseSpent never lowers a sum. The store has less than was known only while data planes mend what it has lost.
 func (s *sheet) raiseSpent(c Client, t spending.Totals) {
-	known, found := s.spent[c]
-	if !found && len(s.spent) >= maxBudgetClients && c.isUnlisted() {
-		return
-	}
-	if t.Cost.Compare(known.Cost) < 0 {
-		t.Cost = known.Cost
-	}
-	s.spent[c] = spending.Totals{
-		Requests: max(t.Requests, known.Requests), Input: max(t.Input, known.Input), Cached: max(t.Cached, known.Cached),
-		Output: max(t.Output, known.Output), Cost: t.Cost,
-	}
+	user := c.canonical(s.claims)
+	s.addSpent(user, c.User, t.Minus(s.spentAs(user, c.User)))
 }
 
 // learn takes a sum from the store, which lacks what was counted here since the last write.

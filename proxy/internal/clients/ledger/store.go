@@ -129,11 +129,11 @@ func (s *store) claimBill(key, token string) (*Bill, error) {
 }
 
 // register adds users to a roster, and reports for each user whether the client has room for more. If it has, the user is in the roster.
-func (s *store) register(key string, users []Client, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
+func (s *store) register(key string, users []registration, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
 		for _, user := range users {
-			args = append(args, counterPrefix+user.Whole().field(), user.field())
+			args = append(args, counterPrefix+user.Whole().field(), user.spelled(user.spelling).field(), user.field())
 		}
 		reply, err := redis.Values(registerScript.DoContext(ctx, conn, args...))
 		if err != nil {

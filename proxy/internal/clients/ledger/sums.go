@@ -10,7 +10,8 @@ import (
 
 // sums adds up rows as a query asks for them.
 type sums struct {
-	query spending.Query
+	query  spending.Query
+	claims spending.UserClaims
 	// only limits the report to one client or user. If its Name is empty, all rows count.
 	only Client
 	// day and figure belong to the page that is being read.
@@ -26,8 +27,9 @@ type sums struct {
 	models map[string]string
 }
 
-func newSums(q spending.Query) *sums {
-	return &sums{query: q, only: Client{q.FoundBy, q.Client, q.User}, positions: map[Client]map[string]int{}, models: map[string]string{}}
+func newSums(q spending.Query, claims spending.UserClaims) *sums {
+	only := Client{q.FoundBy, q.Client, q.User}.canonical(claims)
+	return &sums{query: q, claims: claims, only: only, positions: map[Client]map[string]int{}, models: map[string]string{}}
 }
 
 // pagesOf returns the pages of a day that the query needs. Clients come before users, so that a request which is stored in between does
@@ -53,6 +55,7 @@ func (s *sums) begin(day time.Time) {
 }
 
 func (s *sums) add(r row, t spending.Totals) {
+	r.Client = r.canonical(s.claims)
 	if s.only.Name != "" && r.Client != s.only {
 		return
 	}

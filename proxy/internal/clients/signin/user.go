@@ -28,8 +28,9 @@ type User struct {
 	Client string
 	// ID is ISSUER#SUBJECT, because a subject is unique only for its issuer.
 	ID string
-	// Name is ISSUER#VALUE with the value of the UserClaim. It is empty for a token that names nobody.
-	Name string
+	// Name is ISSUER#VALUE with the value of the UserClaim. It is empty for a token that names nobody. VALUE is canonical unless it
+	// is the subject, whereas Spelling has it exactly as in the token.
+	Name, Spelling string
 }
 
 // GroupOf returns the issuer of an unlisted client, and the name of any other.
@@ -40,7 +41,7 @@ func GroupOf(client string) string {
 	return client
 }
 
-// userOf finds the client and the user of a token whose signature is valid. With ErrUserName, only the Name is missing.
+// userOf finds the client and the user of a token whose signature is valid. With ErrUserName, only the name is missing.
 func (i *issuer) userOf(t *Token) (User, error) {
 	claims, err := t.claims()
 	if err != nil {
@@ -57,8 +58,8 @@ func (i *issuer) userOf(t *Token) (User, error) {
 	if err != nil {
 		return User{}, err
 	}
-	name, err := i.nameOf(claims, subject)
-	return User{Client: client, ID: i.qualified(subject), Name: name}, err
+	name, spelling, err := i.nameOf(claims, subject)
+	return User{Client: client, ID: i.qualified(subject), Name: name, Spelling: spelling}, err
 }
 
 // qualified returns a value of a claim in a form that no other issuer can produce.
@@ -103,21 +104,28 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 }
 
 // nameOf falls back to the subject, so that a token without a usable claim still counts against a user's budget.
-func (i *issuer) nameOf(claims map[string]any, subject string) (string, error) {
+func (i *issuer) nameOf(claims map[string]any, subject string) (name, spelling string, _ error) {
 	claim := cmp.Or(i.UserClaim, "sub")
 	values := texts(find(claims, claim))
+	if !i.NamesUsersBySubject() {
+		values = slices.DeleteFunc(values, spending.NamesNobody)
+	}
 	if len(values) == 0 || isUnverified(claims, claim) {
 		if subject == "" {
-			return "", nil
+			return "", "", nil
 		}
-		return i.bySubject(subject), nil
+		return i.bySubject(subject), i.bySubject(subject), nil
 	}
 	value := slices.Min(values)
 	if len(value) > spending.MaxUserName {
-		return "", fmt.Errorf("%w has %d bytes in the claim %q, but at most %d are allowed; shorten it, or set another userClaim",
+		return "", "", fmt.Errorf("%w has %d bytes in the claim %q, but at most %d are allowed; shorten it, or set another userClaim",
 			ErrUserName, len(value), claim, spending.MaxUserName)
 	}
-	return i.qualified(value), nil
+	spelling = i.qualified(value)
+	if canonical := spending.CanonicalUser(value); canonical != value && !i.NamesUsersBySubject() {
+		return i.qualified(canonical), spelling, nil
+	}
+	return spelling, spelling, nil
 }
 
 // find returns a claim by its name, or by a path with dots. The names on the way can have dots themselves, as in

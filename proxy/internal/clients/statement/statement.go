@@ -93,7 +93,7 @@ func (r *Reader) Of(ctx context.Context, routes []Access) Statement {
 	case s.User == nil || s.Usage == nil:
 	case len(users) == 0:
 		s.Problems = append(s.Problems, onlyOfModel)
-	case r.ledger.CountsAs(now, users[0]) != users[0]:
+	case r.ledger.CountsAs(now, users[0]).User == spending.OtherUsers:
 		s.Problems = append(s.Problems, unnamed)
 	default:
 		s.User.Usage = r.usage(ctx, now, gateway, users)

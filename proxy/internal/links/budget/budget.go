@@ -39,15 +39,22 @@ func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Regis
 
 // Configure implements link.Link.
 func (l *Link) Configure(c *request.Config) link.Func {
-	rules := map[string]*spending.Rules{}
+	rules, claims := map[string]*spending.Rules{}, spending.UserClaims{}
 	for _, f := range c.Table.Filters {
 		if f.Name != filter.TokenPolicy {
 			continue
 		}
-		if p := l.policies.Of(f); p.Spending != nil {
+		p := l.policies.Of(f)
+		if p.Spending != nil {
 			rules[p.Name] = p.Spending
 		}
+		for _, issuer := range p.Issuers {
+			if !issuer.NamesUsersBySubject() {
+				claims[p.Name] = append(claims[p.Name], issuer.URL)
+			}
+		}
 	}
+	l.ledger.SetUserClaims(claims)
 	if !maps.Equal(l.rules, rules) {
 		l.rules = rules
 		l.ledger.Configure(rules)

@@ -1,0 +1,151 @@
+package ledger
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+)
+
+// One user can have several spellings, such as Alice@Example.com and alice@example.com. Release 0.7.0 treats them as different users,
+// and it can share the store with this release during an upgrade or after a rollback. Stored names are therefore never rewritten:
+//
+//   - Budgets and reports add up all stored spellings of a user.
+//   - Usage is stored under the canonical name.
+//   - Budget spending is stored under the spelling that the request used. A proxy Pod of 0.7.0 checks only that spelling, so it would
+//     otherwise grant the budget a second time.
+//   - The roster lists the first spelling of each user, and further spellings do not count toward spending.MaxUsers.
+
+const (
+	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use the canonical
+	// row, because an address with 20 letters has a million spellings.
+	maxSpellings = 4
+	// spellingsLifetime is how long the spellings from a roster are reused, so that clients cannot keep the store busy with scans.
+	spellingsLifetime = 30 * time.Second
+)
+
+// SetUserClaims tells the Ledger which names from tokens are compared without regard to case. Call it before Configure.
+func (l *Ledger) SetUserClaims(claims spending.UserClaims) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if maps.EqualFunc(l.claims, claims, slices.Equal) {
+		return
+	}
+	l.claims = claims
+	clear(l.storedSpellings)
+	for _, s := range l.sheets {
+		s.regroup(claims)
+	}
+}
+
+// canonical returns the client with the canonical name of its user.
+func (c Client) canonical(claims spending.UserClaims) Client {
+	if c.User != "" {
+		c.User = claims.Canonical(c.FoundBy, c.User)
+	}
+	return c
+}
+
+func (c Client) spelled(spelling string) Client { return Client{c.FoundBy, c.Name, spelling} }
+
+// variants is the part of a user's spending that is stored under non-canonical spellings.
+type variants struct {
+	total      spending.Totals
+	bySpelling map[string]spending.Totals
+}
+
+// spentAs returns the part of a user's spending that is stored under one spelling.
+func (s *sheet) spentAs(user Client, spelling string) spending.Totals {
+	v := s.variants[user]
+	if spelling == user.User {
+		return s.spent[user].Minus(v.total)
+	}
+	return v.bySpelling[spelling]
+}
+
+// addSpent adds to the spending of a user or a client, which is stored under a spelling.
+func (s *sheet) addSpent(user Client, spelling string, t spending.Totals) {
+	known, found := s.spent[user]
+	if !found && len(s.spent) >= maxBudgetClients && user.isUnlisted() {
+		return
+	}
+	s.spent[user] = known.Plus(t)
+	if spelling == user.User {
+		return
+	}
+	v := s.variants[user]
+	if v.bySpelling == nil {
+		v.bySpelling = map[string]spending.Totals{}
+	}
+	v.total, v.bySpelling[spelling] = v.total.Plus(t), v.bySpelling[spelling].Plus(t)
+	s.variants[user] = v
+}
+
+// storedAs returns the name under which the sheet stores a request that used a spelling.
+func (s *sheet) storedAs(user Client, spelling string) Client {
+	if !s.forBudget || !user.isNamedUser() || spelling == user.User {
+		return user
+	}
+	known := s.variants[user].bySpelling
+	if _, isKnown := known[spelling]; isKnown || len(known) < maxSpellings {
+		return user.spelled(spelling)
+	}
+	return user
+}
+
+// regroup assigns the stored spellings to users again after a userClaim has changed.
+func (s *sheet) regroup(claims spending.UserClaims) {
+	before := *s
+	s.claims = claims
+	if !s.forBudget || !s.ofUsers {
+		return
+	}
+	s.spent, s.variants = map[Client]spending.Totals{}, map[Client]variants{}
+	for user := range before.spent {
+		if t := before.spentAs(user, user.User); t != (spending.Totals{}) {
+			s.spend(user, t)
+		}
+		for spelling, t := range before.variants[user].bySpelling {
+			s.spend(user.spelled(spelling), t)
+		}
+	}
+}
+
+// policyMonth identifies the users that one policy has identified in a month.
+type policyMonth struct {
+	foundBy string
+	month   time.Time
+}
+
+// rosterSpellings has the non-canonical names in a stored roster, by user.
+type rosterSpellings struct {
+	byUser  map[Client][]string
+	expires time.Time
+}
+
+// spellingsOf returns each name under which the store can have usage of a user in a month. The roster has all names that release
+// 0.7.0 has used.
+func (l *Ledger) spellingsOf(month time.Time, user Client) ([]string, error) {
+	key := policyMonth{user.FoundBy, month}
+	l.mu.Lock()
+	known, claims := l.storedSpellings[key], l.claims
+	l.mu.Unlock()
+	if time.Now().After(known.expires) {
+		known = rosterSpellings{map[Client][]string{}, time.Now().Add(spellingsLifetime)}
+		err := l.scanRoster(month, func(stored Client) {
+			if u := stored.canonical(claims); u != stored && u.FoundBy == key.foundBy {
+				known.byUser[u] = append(known.byUser[u], stored.User)
+			}
+		})
+		if err != nil {
+			return nil, err
+		}
+		l.mu.Lock()
+		l.storedSpellings[key] = known
+		l.mu.Unlock()
+	}
+	all := append([]string{user.User}, known.byUser[user]...)
+	slices.Sort(all)
+	return slices.Compact(all), nil // A scan can return a field twice.
+}
