@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -40,29 +40,34 @@ func (e *entry) choose(c choice) (keys []*line, err error) {
 // keysOfUser returns the lines with the keys of a user. It includes lines that have such a key without naming the user, since
 // they would keep a revoked key valid.
 func (e *entry) keysOfUser(user string) ([]*line, error) {
-	hashes, others := sets.New[string](), sets.New[string]()
+	hashes := sets.New[string]()
 	for _, l := range e.keys() {
-		if l.User == user {
+		if spending.SameUser(l.User, user) {
 			hashes.Insert(l.Hash)
-		} else if l.User != "" {
-			others.Insert(l.User)
 		}
 	}
 	if len(hashes) > 0 {
 		return slices.DeleteFunc(e.keys(), func(l *line) bool { return !hashes.Has(l.Hash) }), nil
 	}
 	wayOut := "to see which users have keys, run kubectl gangway key list"
-	if best, isSimilar := nearest.Name(user, sets.List(others)); isSimilar {
-		wayOut = fmt.Sprintf("did you mean %q?", best)
+	if similar := similarUsers(user, e.users()); len(similar) > 0 {
+		wayOut = didYouMean(similar)
 	}
 	if e.hasKeyForUsers() {
-		// The name may belong to a user of the application, who has no key. Suggesting a similar name would then point to a colleague.
-		wayOut = lockOutInApplication + ". To see which users have keys, run kubectl gangway key list"
+		// The name may belong to a user of the application, who has no key. A similar name would then belong to a colleague.
+		wayOut += "\nnote: " + lockOutInApplication
 	}
 	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), wayOut)
 }
 
 const lockOutInApplication = "the users of an application share its --for-users key, so block such a user in the application"
+
+func (e *entry) users() (names []string) {
+	for _, l := range e.keys() {
+		names = append(names, l.User)
+	}
+	return names
+}
 
 func (e *entry) hasKeyForUsers() bool {
 	return slices.ContainsFunc(e.keys(), func(l *line) bool { return l.ForUsers })
@@ -80,7 +85,7 @@ func withEnds(keys []*line, ends, owner string) ([]*line, error) {
 		return keys, nil
 	}
 	wayOut := "omit --key"
-	if slices.ContainsFunc(keys, func(l *line) bool { return l.User != keys[0].User }) {
+	if slices.ContainsFunc(keys, func(l *line) bool { return !spending.SameUser(l.User, keys[0].User) }) {
 		wayOut = "add --user"
 	}
 	return nil, fmt.Errorf("--key matches %d keys of %s: use the full key, or %s", len(keys), owner, wayOut)

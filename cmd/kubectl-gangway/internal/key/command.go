@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -56,6 +57,11 @@ func newCreate(o *cli.Options) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if forUsers && user != "" {
 				return errors.New("--user and --for-users cannot be used together: use --user for a person, or --for-users for an application that identifies its users")
+			}
+			// Other commands accept a placeholder, so that such a key from an earlier release can be revoked.
+			if user != "" && spending.NamesNobody(string(user)) {
+				return fmt.Errorf("--user=%q is an unexpanded placeholder, not a user: use the person's name, "+
+					"or --for-users for an application that identifies its users", string(user))
 			}
 			return s.issue(cmd.Context(), args[0], expires, func(_ *entry, key *tokenpolicy.Key) (string, error) {
 				key.User, key.ForUsers = string(user), forUsers
@@ -121,18 +127,25 @@ func newRevoke(o *cli.Options) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var revoked int
 			var hasApplication bool
+			var remainingUsers []string
 			name, err := s.edit(cmd.Context(), args[0], func(e *entry) error {
 				chosen, err := e.choose(which)
 				revoked = len(chosen)
 				e.remove(chosen)
-				hasApplication = e.hasKeyForUsers()
+				hasApplication, remainingUsers = e.hasKeyForUsers(), e.users()
 				return err
 			})
 			if err != nil {
 				return err
 			}
 			fmt.Fprintf(o.Out, "Revoked %s of %s in the Secret %s.\n", words.Count(revoked, "key"), holder(args[0], string(which.user)), name)
-			if which.user != "" && hasApplication {
+			if which.user == "" {
+				return nil
+			}
+			if similar := similarUsers(string(which.user), remainingUsers); len(similar) > 0 {
+				fmt.Fprintln(o.ErrOut, noteOnSimilar(similar))
+			}
+			if hasApplication {
 				fmt.Fprintln(o.ErrOut, "note:", lockOutInApplication)
 			}
 			return nil

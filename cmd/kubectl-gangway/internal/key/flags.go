@@ -57,7 +57,8 @@ func (u *userName) String() string { return string(*u) }
 func (*userName) Type() string { return "string" }
 
 func (u *userName) Set(text string) error {
-	if strings.TrimSpace(text) == "" || !utf8.ValidString(text) {
+	text = spending.TrimUser(text)
+	if text == "" || !utf8.ValidString(text) {
 		return errors.New("use a UTF-8 name such as alice, or omit the flag")
 	}
 	if err := spending.CheckUserName(text); err != nil {

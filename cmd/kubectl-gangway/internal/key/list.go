@@ -11,6 +11,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -52,23 +54,28 @@ func newList(o *cli.Options) *cobra.Command {
 		Args:    cli.Arguments(0, "CLIENT"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			rows, err := s.rows(cmd.Context())
-			if len(args) > 0 {
-				rows = slices.DeleteFunc(rows, func(r row) bool { return r.Client != args[0] })
+			if err != nil {
+				return err
 			}
-			if user != "" {
-				rows = slices.DeleteFunc(rows, func(r row) bool { return r.User != string(user) })
+			var hint string
+			if len(args) > 0 {
+				rows, hint = rowsOfClient(rows, args[0])
+			}
+			if user != "" && len(rows) > 0 {
+				rows, hint = rowsOfUser(rows, string(user))
 			}
 			switch {
-			case err != nil:
-				return err
 			case output != "":
-				return cli.Encode(o.Out, output, map[string][]row{"items": append([]row{}, rows...)})
+				err = cli.Encode(o.Out, output, map[string][]row{"items": append([]row{}, rows...)})
 			case len(rows) == 0:
 				fmt.Fprintln(o.ErrOut, "No keys found.")
 			default:
 				table(rows).Write(o.Out, 0)
 			}
-			return nil
+			if hint != "" {
+				fmt.Fprintln(o.ErrOut, hint)
+			}
+			return err
 		},
 		ValidArgsFunction: s.completeClients,
 	}
@@ -76,6 +83,42 @@ func newList(o *cli.Options) *cobra.Command {
 	cmd.Flags().Var(&user, "user", "List only the keys of this user.")
 	cli.AddOutputFlag(cmd, &output, "json", "yaml")
 	return cmd
+}
+
+// rowsOfClient also returns a hint if the client has no keys, but a client with a similar name does.
+func rowsOfClient(all []row, client string) (rows []row, hint string) {
+	var others []string
+	for _, r := range all {
+		if r.Client == client {
+			rows = append(rows, r)
+		} else {
+			others = append(others, r.Client)
+		}
+	}
+	if best, isSimilar := nearest.Name(client, slices.Compact(others)); isSimilar && len(rows) == 0 {
+		hint = fmt.Sprintf("note: did you mean the client %q?", best)
+	}
+	return rows, hint
+}
+
+// rowsOfUser also returns a hint if users with similar names have keys.
+func rowsOfUser(all []row, user string) (rows []row, hint string) {
+	var others []string
+	for _, r := range all {
+		if spending.SameUser(r.User, user) {
+			rows = append(rows, r)
+		} else {
+			others = append(others, r.User)
+		}
+	}
+	switch similar := similarUsers(user, others); {
+	case len(similar) == 0:
+		return rows, ""
+	case len(rows) == 0:
+		return nil, "note: " + didYouMean(similar)
+	default:
+		return rows, noteOnSimilar(similar)
+	}
 }
 
 func (s *secrets) rows(ctx context.Context) (rows []row, _ error) {
