@@ -76,6 +76,9 @@ func TestPricesAndClientsThatDoNotFitGetAWarning(t *testing.T) {
 		{keyed, "", chat, "apiKeys: {secret: own}", ""},
 		{keyed, "", chat, "clients: [{name: alice, models: [m, fast]}]", "other clients can still use the model"},
 		{keyed, "", chat, "clients: [{name: alice, models: [fast]}, {name: bob, priority: 1}]", ""},
+
+		{keyed, "", chat, "scope: user, tokensPerMinute: 10", "no policy limits the total of each client"},
+		{team, "member", "HTTPRoute, name: api", "scope: user, tokensPerMinute: 10", ""},
 	} {
 		user, recorder := c.recordingClient(t, test.user)
 		gangwaytesting.Eventually(t, "the warning for "+test.spec, func(ctx context.Context) error {

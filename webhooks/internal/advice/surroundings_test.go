@@ -18,6 +18,7 @@ const (
 	// onRoute follows tokenPolicy.
 	onRoute     = `policy.spec.targetRefs.0: {group: gateway.networking.k8s.io, kind: HTTPRoute, name: chat}`
 	keysAbove   = `otherPolicy: ` + aKeyPolicy
+	limitsAbove = keysAbove + `, otherPolicy.spec.tokensPerMinute: 10000`
 	signInAbove = keysAbove + `, otherPolicy.spec.apiKeys: null, otherPolicy.spec.clients: [{name: staff, claimValues: [/staff]}],
 		otherPolicy.spec.jwt: [{issuer: "https://login.example.com", audiences: [llm]}]`
 )
@@ -48,6 +49,17 @@ var surroundingsEntries = []entry{
 		given:  given(vllmService, tokenPolicy, onRoute, signInAbove, `otherPolicy.spec.apiKeys.secret: api-keys, ref.models: [qwen], policy.spec.clients: [{name: staff, models: [qwen]}]`),
 		advice: ways{`list its clients in allowedClients`: `policy.spec.allowedClients: [staff]`},
 	},
+	{
+		rule: "user-scope-only", given: given(vllmService, tokenPolicy, `policy.spec.scope: user`), harm: lacksAScope, because: "only [user]",
+		advice: ways{
+			`a listener (sectionName)`: limitsAbove + `, policy.spec.targetRefs.0.sectionName: http`,
+			`an HTTPRoute`:             limitsAbove + `, ` + onRoute,
+		},
+	},
+	{
+		rule: "policy-conflict", given: given(vllmService, tokenPolicy, limitsAbove, `policy.spec.scope: user`), harm: lacksAScope, because: "only [apiKey]",
+		advice: ways{`attach "limits" to a narrower target, such as a listener (sectionName)`: `policy.spec.targetRefs.0.sectionName: http`, `an HTTPRoute`: onRoute},
+	},
 }
 
 func (w *world) surroundings(p *gangwayv1alpha1.TokenPolicy) guards.Surroundings {
@@ -61,6 +73,22 @@ func (w *world) surroundings(p *gangwayv1alpha1.TokenPolicy) guards.Surroundings
 		}
 	}
 	return s
+}
+
+// lacksAScope checks that the data planes get limits for both clients and users.
+func lacksAScope(w *world) error {
+	_, snapshot := w.translate()
+	var scopes []string
+	for _, f := range snapshot.Filters {
+		var config tokenpolicy.Config
+		if f.Name == tokenpolicy.Filter && json.Unmarshal(f.Config, &config) == nil && config.Limits() {
+			scopes = append(scopes, config.Scope)
+		}
+	}
+	if !slices.Contains(scopes, tokenpolicy.ScopeAPIKey) || !slices.Contains(scopes, tokenpolicy.ScopeUser) {
+		return fmt.Errorf("the limits have only %v as their scope", scopes)
+	}
+	return nil
 }
 
 func chatIsFree(w *world) error {

@@ -35,7 +35,7 @@ var (
 func Rules() []validating.Rule {
 	return []validating.Rule{
 		warnChallenge, warnOpenModel, warnNoStore, warnPriceOfNoModel, warnUnknownClient, warnNobodyAllowed, warnNoCommonCredential, warnNotPrivate,
-		warnAliasGuards,
+		warnAliasGuards, warnUnlimitedClient,
 	}
 }
 

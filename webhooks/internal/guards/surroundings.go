@@ -55,6 +55,15 @@ func (s Surroundings) parents() (all []parent) {
 
 // ways returns those on which requests reach the policy. areAll is false if there may be others.
 func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
+	paths, areAll := s.paths()
+	for _, levels := range paths {
+		ways = append(ways, s.wayThrough(levels))
+	}
+	return ways, areAll
+}
+
+// paths returns the levels that requests pass up to each target of the policy. areAll is false if there may be other paths.
+func (s Surroundings) paths() (paths [][]policies.Level, areAll bool) {
 	areAll = true
 	parents := s.parents()
 	for _, t := range policies.TargetsOf(s.Policy) {
@@ -62,32 +71,32 @@ func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
 		isTarget := func(p parent) bool { return p.Level == target.Whole() }
 		switch o, i := s.objectOf(t), slices.IndexFunc(parents, isTarget); {
 		case t.Kind == "Gateway": // Nothing is above a Gateway, so it need not exist yet.
-			ways = append(ways, s.wayThrough(policies.Levels(target.NamespacedName, target)))
+			paths = append(paths, policies.Levels(target.NamespacedName, target))
 		case i >= 0:
-			ways = append(ways, s.wayThrough(policies.Levels(parents[i].gateway, target)))
+			paths = append(paths, policies.Levels(parents[i].gateway, target))
 		case o == nil:
 			areAll = false
 		default:
 			r := routeOf(o)
 			for _, ref := range r.parents {
-				found := s.waysFrom(ref, r, target)
-				ways, areAll = append(ways, found...), areAll && len(found) > 0
+				found := s.pathsFrom(ref, r, target)
+				paths, areAll = append(paths, found...), areAll && len(found) > 0
 			}
 		}
 	}
-	return ways, areAll
+	return paths, areAll
 }
 
-// waysFrom returns a way for each listener that a parentRef of a route selects.
-func (s Surroundings) waysFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (ways []tokenrules.Way) {
+// pathsFrom returns a path for each listener that a parentRef of a route selects.
+func (s Surroundings) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
 	for _, p := range s.parents() {
 		for _, l := range p.listeners {
 			if isHTTP(l) && p.serves(l, r, ref) {
-				ways = append(ways, s.wayThrough(policies.Levels(p.gateway, p.levelOf(l), target)))
+				paths = append(paths, policies.Levels(p.gateway, p.levelOf(l), target))
 			}
 		}
 	}
-	return ways
+	return paths
 }
 
 // wayThrough returns the Finders that come before the policy.

@@ -53,7 +53,7 @@ func (s Surroundings) Warnings() []validating.Warning {
 	if s.losesConflict() {
 		return nil // The rule policy-conflict says that the policy has no effect.
 	}
-	return slices.Concat(s.priceWarnings(), s.clientWarnings(), s.notPrivateWarnings())
+	return slices.Concat(s.priceWarnings(), s.clientWarnings(), s.notPrivateWarnings(), s.userScopeWarnings())
 }
 
 func warnOf(rule validating.Rule, mistakes []tokenrules.Mistake) (warnings []validating.Warning) {

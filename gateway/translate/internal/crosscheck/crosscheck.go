@@ -4,6 +4,7 @@
 //   - passages.go: which policies the requests of each rule pass, and which backends they reach.
 //   - prices.go: the models that a budget does not count, and the prices that match no model.
 //   - clients.go: the names that are no clients, and the keys that a policy above refuses.
+//   - scopes.go: the clients that have limits only for each of their users.
 //
 // The rules that admission shares are in package tokenrules.
 package crosscheck
@@ -45,6 +46,7 @@ func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.P
 			// A policy that does not apply has no models and no clients, and its status says why.
 			if accepted := meta.FindStatusCondition(list, string(gatewayv1.PolicyConditionAccepted)); accepted.Status == metav1.ConditionTrue {
 				accepted.Message = withSentence(accepted.Message, clients.note(name, p))
+				accepted.Message = withSentence(accepted.Message, unlimitedNote(c, clients.chains.Get(name), p, gateway))
 				addUnresolved(list, clients.problem(name, p, gateway))
 				list = withCondition(list, conditions.UnmatchedPrices, prices.unmatched(name, p), p.Generation)
 			}

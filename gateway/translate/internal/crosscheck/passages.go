@@ -94,7 +94,7 @@ func newPassages(c *cluster.Cluster, attachments *attachment.Attachments, all *t
 // needsPassages is false for the most common policy, which has the keys and limits of a whole Gateway.
 func needsPassages(p *gangwayv1alpha1.TokenPolicy) bool {
 	switch {
-	case policies.Spending(&p.Spec) != nil:
+	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser:
 		return true
 	case policies.Authenticates(&p.Spec):
 		return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool { return t.Kind != cluster.Gateway || t.Section != "" })

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
 )
 
 // decision is what becomes of one targetRef of a policy on one Gateway.
@@ -65,7 +67,8 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 	// The loser of a conflict is skipped, even a guard. The target is closed only if the loser is private, or has keys and the
 	// winner has none.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
-		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; merge the two, or delete one", winner.Kind, winner.Name)
+		fix := tokenrules.ConflictFix(j.oldestOn(p, ref.target), p.Object)
+		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; %s", winner.Kind, winner.Name, fix)
 		if result.IsPrivate || result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
 			return decision{action: closeRoutes, on: ref.target, problem: conflict}
 		}
@@ -88,8 +91,12 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 // displacedBy returns the policy that applies to a target in the place of p: the oldest one of its kind, even if that is invalid.
 // WasmPlugins displace nothing, so all of them apply.
 func (j *judge) displacedBy(p *subject, t target) (winner cluster.Ref, loses bool) {
-	oldest := j.contenders.Get(kindOnTarget{p.name.Kind, t})[0]
+	oldest := j.oldestOn(p, t)
 	return cluster.Ref{Kind: p.name.Kind, NamespacedName: cluster.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
+}
+
+func (j *judge) oldestOn(p *subject, t target) metav1.Object {
+	return j.contenders.Get(kindOnTarget{p.name.Kind, t})[0]
 }
 
 // guardWithoutSection decides about a guard whose rule or listener does not exist. It may have been renamed, and must then not

@@ -1,0 +1,36 @@
+package crosscheck
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// unlimitedNote says that a policy limits each user while no policy limits the client, or returns "". Admission warns of this too,
+// but it does not notice when the policy with the per-client limits is changed or deleted later.
+func unlimitedNote(c *cluster.Cluster, chains []chain, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) string {
+	if p.Spec.Scope != tokenpolicy.ScopeUser {
+		return ""
+	}
+	var all [][]*gangwayv1alpha1.TokenPolicy
+	for _, one := range chains {
+		if one.gateway != gateway {
+			continue
+		}
+		var passed []*gangwayv1alpha1.TokenPolicy
+		for _, name := range one.policies() {
+			if other := tokenPolicy(c, name); other != nil {
+				passed = append(passed, other)
+			}
+		}
+		all = append(all, passed)
+	}
+	mistakes := tokenrules.UnlimitedClients(p, all)
+	if len(mistakes) == 0 {
+		return ""
+	}
+	return "Each user gets the full limit, and " + mistakes[0].Problem + "; " + mistakes[0].Fix + "."
+}
