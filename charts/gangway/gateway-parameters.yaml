@@ -2,6 +2,13 @@
 - affinity
 - allowedInGateways
 - allowedPrivateRanges
+- auditLogBufferSize
+- auditLogEndpoint
+- auditLogExcludeClients
+- auditLogExcludeModels
+- auditLogMaxRecordSize
+- auditLogOnFailure
+- auditLogSecret
 - bodyBufferBudget
 - clientTimeout
 - clusterRanges

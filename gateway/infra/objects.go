@@ -231,6 +231,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 		},
 	}
 	d.parameters.mountStoreSecret(&pod)
+	d.parameters.addAuditLog(&pod)
 	if d.parameters.Proxy == ProxyEnvoy {
 		d.useEnvoy(&pod.Containers[0])
 	}

@@ -38,7 +38,7 @@ type Parameters struct {
 	PreStop time.Duration
 	// DrainTimeout is the time for open requests after PreStop. 0: the default of the Proxy.
 	DrainTimeout time.Duration
-	// Settings are the values of flags of gangway-proxy, by the key of their parameter.
+	// Settings are the values of flags of gangway-proxy, by the key of their parameter. auditLogSecret has the name of its Secret.
 	Settings map[string]string
 	// RateLimitStoreSecret names the Secret with the credentials for the setting rateLimitStore.
 	RateLimitStoreSecret string
@@ -151,7 +151,9 @@ func parsePluginNamespaces(_ *Parameters, value string) string {
 }
 
 // gatewayKeys returns the keys that a GatewayClass can allow for its Gateways.
-func gatewayKeys() sets.Set[string] { return sets.KeySet(parsers).Union(sets.KeySet(settings)) }
+func gatewayKeys() sets.Set[string] {
+	return sets.KeySet(parsers).Union(sets.KeySet(settings)).Union(sets.KeySet(auditSettings))
+}
 
 func classKeys() sets.Set[string] {
 	return gatewayKeys().Insert(keyOfGateways, egress.ClusterParameter)
@@ -183,13 +185,20 @@ func join(keys sets.Set[string]) string { return strings.Join(sets.List(keys), "
 
 // ParseParameters returns the defaults with the changes in the ConfigMap of a GatewayClass, or all errors in it.
 func ParseParameters(data map[string]string, defaults Parameters) (Parameters, field.ErrorList) {
-	return parse(data, defaults, classKeys())
+	p, errs := parse(data, defaults, classKeys())
+	if len(errs) == 0 {
+		errs = validateClassAuditLog(&p, data)
+	}
+	return p, errs
 }
 
 // ParseGatewayParameters returns the parameters of a GatewayClass with the changes in the ConfigMap of a Gateway, or all
 // errors in it.
 func ParseGatewayParameters(data map[string]string, class Parameters) (Parameters, field.ErrorList) {
-	p, errs := parse(data, class, class.OfGateways)
+	p, errs := parse(data, inheritAuditLog(class, data), class.OfGateways)
+	if len(errs) == 0 {
+		errs = validateGatewayAuditLog(&p, &class, data)
+	}
 	if _, own := data[keyStoreSecret]; !own && p.Settings[keyStore] != class.Settings[keyStore] {
 		p.RateLimitStoreSecret = "" // Another server must not get the password.
 	}
@@ -236,8 +245,11 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 
 // invalidValue shortens a long value, so that the rule fits in a condition.
 func invalidValue(key, value, rule string) *field.Error {
-	if key == keyStore || key == keyTracingEndpoint {
+	switch key {
+	case keyStore, keyTracingEndpoint, keyAuditEndpoint:
 		value = storeurl.Redact(value)
+	case keyAuditSecret:
+		value = redactHeader(value)
 	}
 	if short := fmt.Sprintf("%.100s", value); short != value {
 		value = short + "..."

@@ -35,6 +35,9 @@ func TestDocumentedParameters(t *testing.T) {
 		}
 		for _, value := range code.FindAllStringSubmatch(strings.Join(cells[3:], " "), -1) {
 			data := map[string]string{keyImage: "registry.example/gangway:v1"}
+			if _, needsEndpoint := auditSettings[key]; needsEndpoint {
+				data[keyAuditEndpoint] = collector
+			}
 			data[key] = value[1]
 			if _, errs := ParseParameters(data, defaults); len(errs) > 0 {
 				t.Errorf("the value %q of %s in docs/gateway.md is invalid: %v", value[1], key, errs.ToAggregate())

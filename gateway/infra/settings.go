@@ -51,7 +51,11 @@ var envoyVariables = map[string]string{"trustedHops": "TRUSTED_HOPS", "trustedRa
 func (p *Parameters) set(key, text string) (rule string) {
 	value := ""
 	if text != "" {
-		value, rule = settings[key].parse(text)
+		s, isGeneral := settings[key]
+		if !isGeneral {
+			s = auditSettings[key]
+		}
+		value, rule = s.parse(text)
 	}
 	if value == p.Settings[key] {
 		return rule
@@ -69,7 +73,9 @@ func (p *Parameters) set(key, text string) (rule string) {
 func (p *Parameters) flags() []string {
 	flags := []string{"--drain-timeout=" + p.drainTimeout().String()}
 	for _, key := range slices.Sorted(maps.Keys(p.Settings)) {
-		flags = append(flags, "--"+settings[key].flag+"="+p.Settings[key])
+		if s, isGeneral := settings[key]; isGeneral { // addAuditLog adds the others.
+			flags = append(flags, "--"+s.flag+"="+p.Settings[key])
+		}
 	}
 	return flags
 }

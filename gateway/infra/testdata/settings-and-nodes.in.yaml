@@ -25,6 +25,13 @@ data:
   rateLimitStoreSecret: valkey
   tracingEndpoint: grpc://collector.monitoring.svc:4317
   tracingSampleRatio: "0.1"
+  auditLogEndpoint: https://langfuse.example.com/api/public/otel
+  auditLogSecret: langfuse
+  auditLogOnFailure: Reject
+  auditLogMaxRecordSize: 2Mi
+  auditLogBufferSize: 8Mi
+  auditLogExcludeModels: team-a/chat, sandbox/*
+  auditLogExcludeClients: ai/probe
   externalTrafficPolicy: Local
   imagePullSecrets: registry, mirror, registry
   priorityClassName: edge

@@ -162,6 +162,13 @@ spec:
         - --trusted-ranges=10.0.0.0/8,fd00::/8
         - --upstream-idle-timeout=1s
         - --rate-limit-store-credentials=/etc/gangway/rate-limit-store
+        - --audit-log-buffer-size=8388608
+        - --audit-log-endpoint=https://langfuse.example.com/api/public/otel
+        - --audit-log-exclude-clients=ai/probe
+        - --audit-log-exclude-models=team-a/chat,sandbox/*
+        - --audit-log-max-record-size=2097152
+        - --audit-log-on-failure=Reject
+        - --audit-log-headers=/etc/gangway/audit-log
         command:
         - /gangway-proxy
         env:
@@ -210,6 +217,9 @@ spec:
         - mountPath: /etc/gangway/rate-limit-store
           name: rate-limit-store
           readOnly: true
+        - mountPath: /etc/gangway/audit-log
+          name: audit-log
+          readOnly: true
       imagePullSecrets:
       - name: mirror
       - name: registry
@@ -227,7 +237,7 @@ spec:
         - name: net.ipv4.ip_unprivileged_port_start
           value: "0"
       serviceAccountName: llm-gangway
-      terminationGracePeriodSeconds: 1820
+      terminationGracePeriodSeconds: 1830
       tolerations:
       - key: edge
         operator: Exists
@@ -254,4 +264,9 @@ spec:
           defaultMode: 288
           optional: true
           secretName: valkey
+      - name: audit-log
+        secret:
+          defaultMode: 288
+          optional: true
+          secretName: langfuse
 status: {}

@@ -8,6 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
 )
 
+// EndpointParameter is the Gateway parameter that enables the audit log.
+const EndpointParameter = "auditLogEndpoint"
+
 const (
 	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
 	DefaultMaxRecordSize = 1 << 20

@@ -20,6 +20,9 @@ type Endpoint struct {
 	URL string
 }
 
+// ErrCredentials means that a URL has a part that could contain a credential.
+var ErrCredentials = errors.New("must not contain a user, query or fragment; use a collector in the cluster to add vendor credentials")
+
 var schemes = map[string]string{"http": "http", "https": "https", "grpc": "http", "grpcs": "https"}
 
 // ParseEndpoint returns an Endpoint, or the rule that the text breaks.
@@ -32,7 +35,7 @@ func ParseEndpoint(text string) (Endpoint, error) {
 	grpc, hasPath := strings.HasPrefix(u.Scheme, "grpc"), strings.Trim(u.Path, "/") != ""
 	switch {
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "":
-		return Endpoint{}, errors.New("must not contain a user, query or fragment; use a collector in the cluster to add vendor credentials")
+		return Endpoint{}, ErrCredentials
 	case grpc && (hasPath || u.Port() == ""):
 		return Endpoint{}, errors.New("must have a port and no path with gRPC, for example grpc://collector.monitoring.svc:4317")
 	case !grpc && !hasPath && u.Port() == grpcPort:
