@@ -187,6 +187,30 @@ groups:
     annotations:
       summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} cannot write usage to Valkey
       description: The proxy Pods buffer usage in memory and lose it if they stop. Clients can exceed their budgets.
+  - alert: GangwayAuditLogExportFails
+    expr: max by (namespace, gateway) (gangway_proxy_audit_export_failing) == 1
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} cannot export its audit records
+      description: The proxy Pods buffer records in memory and lose them if they stop. When a buffer is full, records are dropped or requests are rejected.
+  - alert: GangwayAuditLogLosesRecords
+    # Skipped records do not count, because any unauthenticated caller could trigger the alert with them.
+    expr: sum by (namespace, gateway, result) (increase(gangway_proxy_audit_records_total{result=~"dropped|refused|unsent"}[15m])) > 0
+    labels:
+      severity: critical
+    annotations:
+      summary: Audit records of Gateway {{ $labels.namespace }}/{{ $labels.gateway }} were {{ $labels.result }}
+      description: The audit log is incomplete, and the records cannot be recovered.
+  - alert: GangwayAuditLogRejectsRequests
+    expr: sum by (namespace, gateway) (rate(gangway_proxy_audit_rejected_requests_total[2m])) > 0
+    for: 3m
+    labels:
+      severity: critical
+    annotations:
+      summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} is rejecting requests that it cannot record
+      description: Clients receive status 503, because auditLogOnFailure is Reject.
   - alert: GangwayBudgetNearlySpent
     expr: max by (namespace, gateway, policy, client) (gangway_proxy_budget_spent_ratio) >= 0.8
     for: 1m

@@ -279,6 +279,45 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayGatewayUsageNotStored",alertstate="firing",severity="warning",namespace="ai",gateway="llm"}', value: 1}
 
+- name: GangwayAuditLogExportFails
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_audit_export_failing{namespace="ai",gateway="llm",pod="a"}', values: "1x30"}
+  - {series: 'gangway_proxy_audit_export_failing{namespace="ai",gateway="llm",pod="b"}', values: "0x30"}
+  - {series: 'gangway_proxy_audit_export_failing{namespace="ai",gateway="brief",pod="c"}', values: "0x18 1x2 0x10"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayAuditLogExportFails",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAuditLogExportFails",alertstate="firing",severity="warning",namespace="ai",gateway="llm"}', value: 1}
+
+- name: GangwayAuditLogLosesRecords
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="dropped"}', values: "0x5 1x30"}
+  - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="refused"}', values: "0x35"}
+  - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="exported"}', values: "0+100x35"}
+  - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="skipped"}', values: "0+100x35"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayAuditLogLosesRecords"}
+    eval_time: 10m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAuditLogLosesRecords",alertstate="firing",severity="critical",namespace="ai",gateway="llm",result="dropped"}', value: 1}
+  - expr: ALERTS{alertname="GangwayAuditLogLosesRecords"}
+    eval_time: 30m
+    exp_samples: []
+
+- name: GangwayAuditLogRejectsRequests
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_audit_rejected_requests_total{namespace="ai",gateway="llm"}', values: "0+10x30"}
+  - {series: 'gangway_proxy_audit_rejected_requests_total{namespace="ai",gateway="brief"}', values: "0x18 5x12"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayAuditLogRejectsRequests",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAuditLogRejectsRequests",alertstate="firing",severity="critical",namespace="ai",gateway="llm"}', value: 1}
+
 - name: GangwayBudgetNearlySpent
   interval: 1m
   input_series:
