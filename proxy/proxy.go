@@ -15,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	loadexchange "github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
@@ -230,8 +231,10 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 
 // ReportLoad tells the control plane the load of this node once a second, and follows its advice, until ctx is done.
 func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
-	storeState := func() (storefailure.Reason, storefailure.Usage) { return p.storeFailure(), p.ledger.StoreState() }
-	p.upstream.Load().Report(ctx, controlPlane, node, storeState, p.options.Log)
+	addState := func(m *loadexchange.Message) {
+		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.auditLogState()
+	}
+	p.upstream.Load().Report(ctx, controlPlane, node, addState, p.options.Log)
 }
 
 // SharePrompts tells the other data planes of the Gateway where this node sends prompts, and hears the same of them, until ctx is

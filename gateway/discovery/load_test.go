@@ -14,6 +14,7 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
@@ -94,6 +95,30 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 			}
 		}
 		expect(t, "the reports", j.read(), "failure=ReadOnly", "failure=StoreError", "failure=")
+	})
+}
+
+// auditJournal notes the state of the audit log in each Report.
+type auditJournal struct{ loadJournal }
+
+func (j *auditJournal) Report(r Report) {
+	j.add("%t:%s", r.Load.AuditLog.Enabled, r.Load.AuditLog.Failure)
+}
+
+func TestOnlyKnownAuditLogFailuresArePassedOnWhenTheyChange(t *testing.T) {
+	variants(t, func(t *testing.T, f *fixture, connect func() player) {
+		j := &auditJournal{}
+		f.Observer = j
+		f.publish("a")
+		accept(all(connect()))
+		j.read()
+		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
+		for _, failure := range []auditlog.Failure{auditlog.Refused, auditlog.Refused, "any text", ""} {
+			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), AuditLog: auditlog.State{Enabled: true, Failure: failure}}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		expect(t, "the reports", j.read(), "true:Refused", "true:ExportFailed", "true:")
 	})
 }
 

@@ -71,6 +71,9 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		// The data plane has what it had on the connection before.
 		r.Version = last.Version
 	}
+	if !load.CanReport {
+		load.AuditLog = last.AuditLog // Until the first report on this connection, a zero state would claim that the audit log is off.
+	}
 	load.CanReport = load.CanReport || last.CanReport
 	if load.Awaited {
 		load.StoreFailure, load.UsageStore = last.StoreFailure, last.UsageStore // A new connection says nothing about the store.
@@ -85,6 +88,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		text, err = json.Marshal(stored{r, demand.Stored{
 			CanReport: true, TooLarge: true, StoreFailure: load.StoreFailure, UsageStore: load.UsageStore, SendsKeepAlives: load.SendsKeepAlives,
 			ChecksAllowedClients: load.ChecksAllowedClients, ChoosesModels: load.ChoosesModels, ChecksUserBudgets: load.ChecksUserBudgets,
+			AuditLog: load.AuditLog,
 		}})
 	}
 	if err != nil {

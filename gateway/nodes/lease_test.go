@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
@@ -79,5 +80,25 @@ func TestStoreFailureOutlastsANewConnectionUntilItsFirstReport(t *testing.T) {
 	}
 	if got := store(t, lease, "b", true, demand.Stored{CanReport: true, ByModel: demand.Report{}}); got.StoreFailure != "" {
 		t.Errorf("after a report without a failure, got %+v", got)
+	}
+}
+
+func TestAuditLogStateOutlastsAnotherReplicaAndALargeLoad(t *testing.T) {
+	lease, state := &coordinationv1.Lease{}, auditlog.State{Enabled: true, Failure: auditlog.Unreachable}
+	large := demand.Stored{CanReport: true, ByModel: demand.Report{}, AuditLog: state}
+	for i := range 4000 {
+		large.ByModel[modelinfo.NewID("ModelServing", "team-search", fmt.Sprint("qwen3-32b-instruct-", i)).Key()] = demand.Load{Requests: busy}
+	}
+	if got := store(t, lease, "a", true, large); !got.TooLarge || got.AuditLog != state {
+		t.Errorf("too large: %t, state: %+v", got.TooLarge, got.AuditLog)
+	}
+	for _, beforeReport := range []demand.Stored{{Awaited: true}, {}} {
+		if got := store(t, lease, "b", true, beforeReport); got.AuditLog != state {
+			t.Errorf("before the first report to another replica, got %+v", got.AuditLog)
+		}
+	}
+	state.Failure = ""
+	if got := store(t, lease, "b", true, demand.Stored{CanReport: true, ByModel: demand.Report{}, AuditLog: state}); got.AuditLog != state {
+		t.Errorf("after a report without a failure, got %+v", got.AuditLog)
 	}
 }

@@ -58,6 +58,9 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	}
 	translated.Conditions = slices.Concat(translated.Conditions, lagging)
 	d := &dataPlanes{infrastructure, servicesOf(g, services.Items), versions, reports}
+	if translated.Conditions, err = w.withAuditLog(ctx, g, d, translated.Conditions); err != nil {
+		return reconcile.Result{}, err
+	}
 	next := g.DeepCopy()
 	next.Status = d.merge(g, translated, d.programmed(g))
 	next.Status.Addresses = d.addresses()

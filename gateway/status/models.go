@@ -60,7 +60,8 @@ var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		lease := o.(*coordinationv1.Lease)
 		report, until, err := nodes.Read(lease)
 		if err == nil {
-			report.Load = demand.Stored{StoreFailure: report.Load.StoreFailure, UsageStore: report.Load.UsageStore}
+			l := report.Load
+			report.Load = demand.Stored{StoreFailure: l.StoreFailure, UsageStore: l.UsageStore, CanReport: l.CanReport, AuditLog: l.AuditLog}
 		}
 		return []any{report, until, lease.Spec.HolderIdentity}
 	}

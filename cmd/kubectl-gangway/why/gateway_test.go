@@ -12,7 +12,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-func TestWhySaysThatDataPlanesLagBehind(t *testing.T) {
+func TestWhyShowsTheProblemsOfTheGateway(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
 	gateway := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: "llm"}, Spec: gatewayv1.GatewaySpec{
 		GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
@@ -25,11 +25,19 @@ func TestWhySaysThatDataPlanesLagBehind(t *testing.T) {
 	meta.SetStatusCondition(&gateway.Status.Conditions, metav1.Condition{
 		Type: conditions.DataPlanesBehind, Status: metav1.ConditionTrue, Reason: conditions.ReasonOutdatedConfiguration, Message: "The message",
 	})
+	meta.SetStatusCondition(&gateway.Status.Conditions, metav1.Condition{
+		Type: conditions.AuditLogReady, Status: metav1.ConditionFalse, Reason: conditions.ReasonRejectingRequests, Message: "The buffer is full",
+	})
 	if err := server.Client.Status().Update(t.Context(), gateway); err != nil {
 		t.Fatal(err)
 	}
-	want := "Gateway " + s.namespace + "/llm: its proxy Pods have an outdated configuration\n  Why:     The message\n"
-	if out, _, _ := s.run("ms/sample"); !strings.Contains(out, want) {
-		t.Errorf("got:\n%s\nwant:\n%s", out, want)
+	out, _, _ := s.run("ms/sample")
+	for _, want := range []string{
+		"Gateway " + s.namespace + "/llm: its proxy Pods have an outdated configuration\n  Why:     The message\n",
+		"Gateway " + s.namespace + "/llm: its audit log is not ready\n  Why:     The buffer is full\n",
+	} {
+		if !strings.Contains(out, want) {
+			t.Errorf("got:\n%s\nwant:\n%s", out, want)
+		}
 	}
 }

@@ -128,6 +128,7 @@ var abnormal = map[string]metav1.ConditionStatus{
 	"Conflicted": metav1.ConditionTrue, "PartiallyInvalid": metav1.ConditionTrue, conditions.IgnoredFields: metav1.ConditionTrue,
 	conditions.DetachedGuard: metav1.ConditionTrue, conditions.DataPlanesBehind: metav1.ConditionTrue, conditions.UnmatchedPrices: metav1.ConditionTrue,
 	conditions.Shadowed: metav1.ConditionTrue, conditions.FallbackResolved: metav1.ConditionFalse, conditions.GuardsDiffer: metav1.ConditionTrue,
+	conditions.AuditLogReady: metav1.ConditionFalse,
 }
 
 func appendProblems(problems []string, list []metav1.Condition) []string {

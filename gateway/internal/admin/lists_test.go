@@ -16,3 +16,10 @@ func TestLagIsAProblemOfTheGateway(t *testing.T) {
 	}}
 	must(t, gangwaytesting.Equal([]string{"The message"}, (&gateway{}).summary(status, nil).Problems))
 }
+
+func TestOnlyAFailingAuditLogIsAProblemOfTheGateway(t *testing.T) {
+	for state, want := range map[metav1.ConditionStatus][]string{metav1.ConditionFalse: {"The message"}, metav1.ConditionTrue: nil, metav1.ConditionUnknown: nil} {
+		status := &gatewayv1.GatewayStatus{Conditions: []metav1.Condition{{Type: conditions.AuditLogReady, Status: state, Message: "The message"}}}
+		must(t, gangwaytesting.Equal(want, (&gateway{}).summary(status, nil).Problems))
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
@@ -143,6 +144,8 @@ type Stored struct {
 	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
 	// UsageStore says how well that store keeps usage.
 	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
+	// AuditLog is zero if the proxy Pod has no audit log. It is only meaningful with CanReport.
+	AuditLog auditlog.State `json:"auditLog,omitzero"`
 	// SendsKeepAlives says that it has announced the feature. Envoy and releases before 0.5.0 do not.
 	SendsKeepAlives bool `json:"sendsKeepAlives,omitempty"`
 	// ChecksAllowedClients says that it has announced the filter of private policies. Releases before 0.6.0 do not.

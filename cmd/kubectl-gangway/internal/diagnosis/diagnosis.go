@@ -36,7 +36,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 	} else {
 		a.Answer = explain.VLLMService(*m.VLLMService, m.Observed)
 	}
-	a.addGatewayLag(m)
+	a.addGatewayProblems(m)
 	for _, add := range []func(context.Context, client.Reader, evidence.Model) error{
 		a.addStandIns, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
 	} {

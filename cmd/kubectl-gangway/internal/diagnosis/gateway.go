@@ -1,8 +1,6 @@
 package diagnosis
 
 import (
-	"fmt"
-
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -12,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// addGatewayLag says if data planes of the model's Gateway lag behind. Requests can then fail although the model is Ready.
-func (a *Answer) addGatewayLag(m evidence.Model) {
+// addGatewayProblems adds the conditions of the model's Gateway that can make requests fail although the model is Ready.
+func (a *Answer) addGatewayProblems(m evidence.Model) {
 	var gateway *gatewayv1.Gateway
 	if m.ModelServing != nil {
 		gateway = m.ModelServing.Route.Gateway
@@ -23,16 +21,12 @@ func (a *Answer) addGatewayLag(m evidence.Model) {
 	if gateway == nil {
 		return
 	}
-	behind := meta.FindStatusCondition(gateway.Status.Conditions, conditions.DataPlanesBehind)
-	if behind == nil || behind.Status != metav1.ConditionTrue {
-		return
-	}
 	name := gateway.Namespace + "/" + gateway.Name
-	a.Findings = append(a.Findings, explain.Finding{
-		Subject: "Gateway",
-		Names:   []string{name},
-		State:   "its proxy Pods have an outdated configuration",
-		Why:     []string{behind.Message},
-		Advice:  fmt.Sprintf("see their state with kubectl gangway gateway nodes %s", name),
-	})
+	add := func(conditionType string, abnormal metav1.ConditionStatus, state, advice string) {
+		if c := meta.FindStatusCondition(gateway.Status.Conditions, conditionType); c != nil && c.Status == abnormal {
+			a.Findings = append(a.Findings, explain.Finding{Subject: "Gateway", Names: []string{name}, State: state, Why: []string{c.Message}, Advice: advice})
+		}
+	}
+	add(conditions.DataPlanesBehind, metav1.ConditionTrue, "its proxy Pods have an outdated configuration", "see their state with kubectl gangway gateway nodes "+name)
+	add(conditions.AuditLogReady, metav1.ConditionFalse, "its audit log is not ready", "")
 }

@@ -11,6 +11,8 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -87,6 +89,12 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 	if r.envoy {
 		all = append(all, report.True(names.ConditionEnvoy, report.New("Configured",
 			"The proxy Pods run Envoy, which cannot route by the model in the request body or scale a model up from zero"), g.Generation))
+	}
+	if r.cluster.Parameter(g.Gateway, auditlog.EndpointParameter) != "" {
+		// The status writer replaces this condition with what the proxy Pods report.
+		all = append(all, metav1.Condition{
+			Type: conditions.AuditLogReady, Status: metav1.ConditionUnknown, Reason: conditions.ReasonAuditLogPending, ObservedGeneration: g.Generation,
+		})
 	}
 	ignored := r.ignoredInListeners(&g.Parent)
 	if g.isDefault {

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
@@ -33,6 +34,8 @@ type Message struct {
 	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
 	// UsageStore says how well that store keeps usage.
 	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
+	// AuditLog is zero if the proxy Pod has no audit log.
+	AuditLog auditlog.State `json:"auditLog,omitzero"`
 }
 
 // Validate returns an error if a number cannot be one of requests.

@@ -12,15 +12,14 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 // quietFailures is how many reports in a row can fail without a line in the log. Some do whenever the data plane connects.
 const quietFailures = 15
 
 // Report sends the load to the control plane and follows its advice, until ctx is done. The last advice remains in force while
-// that fails. Each report also says whether the store of rate limits fails.
-func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, storeState func() (storefailure.Reason, storefailure.Usage), log logr.Logger) {
+// that fails. addState completes each message with the state of Valkey and the audit log.
+func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, addState func(*exchange.Message), log logr.Logger) {
 	ticker := time.NewTicker(demand.Interval)
 	defer ticker.Stop()
 	r := reporter{connection: connection}
@@ -31,7 +30,7 @@ func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface
 		case <-ticker.C:
 		}
 		m := &exchange.Message{Node: node, Report: c.Sample()}
-		m.StoreFailure, m.UsageStore = storeState()
+		addState(m)
 		advice, err := r.send(ctx, m)
 		if err == nil {
 			failures = 0

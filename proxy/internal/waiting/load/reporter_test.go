@@ -15,7 +15,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
@@ -62,7 +61,7 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 				t.Errorf("%s: the share is %d, want %d", when, got, want)
 			}
 		}
-		go c.Report(t.Context(), connection, "ai/llm/a", func() (storefailure.Reason, storefailure.Usage) { return "", storefailure.Usage{} }, logr.Discard())
+		go c.Report(t.Context(), connection, "ai/llm/a", func(*exchange.Message) {}, logr.Discard())
 		expect("at the start", 0, 32)
 		expect("beside a busy data plane", demand.Interval*3/2, 16)
 		if heard.Load() != 8 {

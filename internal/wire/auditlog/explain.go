@@ -1,0 +1,26 @@
+package auditlog
+
+// ExportFailed replaces a Failure that this release does not know.
+const ExportFailed Failure = "ExportFailed"
+
+var explanations = map[Failure]string{
+	Unreachable: "the endpoint is not responding; check that it is running, that proxy Pods can reach it, " +
+		"and that the scheme in auditLogEndpoint matches its protocol and its use of TLS",
+	Overloaded:   "the endpoint asks for retries, for example with status 429 or 503; check its health, and raise its capacity or rate limit",
+	Unauthorized: "the endpoint does not accept the credentials; check the headers in the Secret that auditLogSecret names",
+	Refused: "the endpoint refuses the records or redirects them; check the path in auditLogEndpoint, " +
+		"and that the endpoint accepts requests as large as auditLogMaxRecordSize",
+	InvalidSecret: "the Secret that auditLogSecret names is missing, empty or invalid; create it in the Gateway's namespace, with one key for each request header",
+	ExportFailed:  "the reason is unknown to this version of the control plane; upgrade the control plane",
+}
+
+// Known returns ExportFailed for a Failure of a later release, so that arbitrary text cannot become the reason of a condition.
+func (f Failure) Known() Failure {
+	if f != "" && explanations[f] == "" {
+		return ExportFailed
+	}
+	return f
+}
+
+// Explain returns what is wrong and how to fix it.
+func (f Failure) Explain() string { return explanations[f.Known()] }
