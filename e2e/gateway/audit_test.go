@@ -1,0 +1,174 @@
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	collectorpb "go.opentelemetry.io/proto/otlp/collector/trace/v1"
+	commonpb "go.opentelemetry.io/proto/otlp/common/v1"
+	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
+	"google.golang.org/protobuf/proto"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/e2e/modelserver"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const (
+	auditCredential = "Bearer audit-token"
+	// auditLatency makes sure that a proxy Pod still has unsent records when its last request ends.
+	auditLatency = 300 * time.Millisecond
+)
+
+// auditReceiver is an OTLP endpoint that requires auditCredential.
+type auditReceiver struct {
+	*httptest.Server
+	mu sync.Mutex
+	// spans are keyed by their ID, because delivery is at least once.
+	spans map[string]*tracepb.Span
+}
+
+func startAuditReceiver(t *testing.T, ns string) *auditReceiver {
+	t.Helper()
+	// The address of a Service is one of this machine that Pods can reach.
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "collector"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
+	create(t, service)
+	socket, err := net.Listen("tcp", net.JoinHostPort(service.Spec.ClusterIP, "0"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &auditReceiver{spans: map[string]*tracepb.Span{}}
+	r.Server = &httptest.Server{Listener: socket, Config: &http.Server{Handler: r, ReadHeaderTimeout: timeout}}
+	r.Start()
+	t.Cleanup(r.Close)
+	return r
+}
+
+func (r *auditReceiver) ServeHTTP(w http.ResponseWriter, request *http.Request) {
+	if request.Header.Get("Authorization") != auditCredential {
+		w.WriteHeader(http.StatusUnauthorized)
+		return
+	}
+	var export collectorpb.ExportTraceServiceRequest
+	if body, err := io.ReadAll(request.Body); err != nil || proto.Unmarshal(body, &export) != nil {
+		w.WriteHeader(http.StatusBadRequest)
+		return
+	}
+	select {
+	case <-time.After(auditLatency):
+	case <-request.Context().Done():
+		return // The Pod did not wait for the response, so these records do not count.
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, resource := range export.GetResourceSpans() {
+		for _, scope := range resource.GetScopeSpans() {
+			for _, span := range scope.GetSpans() {
+				r.spans[string(span.GetSpanId())] = span
+			}
+		}
+	}
+}
+
+// count returns the number of records that contain a text in both the prompt and the response.
+func (r *auditReceiver) count(text string) (n int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, span := range r.spans {
+		has := func(key string) bool {
+			return slices.ContainsFunc(span.GetAttributes(), func(a *commonpb.KeyValue) bool {
+				return a.GetKey() == key && strings.Contains(a.GetValue().GetStringValue(), text)
+			})
+		}
+		if has("gen_ai.input.messages") && has("gen_ai.output.messages") {
+			n++
+		}
+	}
+	return n
+}
+
+// awaitAuditCondition waits for a part of "STATUS REASON: MESSAGE", and returns all of it.
+func awaitAuditCondition(t *testing.T, g *gatewayv1.Gateway, want string) (got string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the audit log condition", func(ctx context.Context) error {
+		current := &gatewayv1.Gateway{}
+		if err := k8s.Get(ctx, client.ObjectKeyFromObject(g), current); err != nil {
+			return err
+		}
+		if c := meta.FindStatusCondition(current.Status.Conditions, conditions.AuditLogReady); c != nil {
+			got = fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message)
+		}
+		if !strings.Contains(got, want) {
+			return fmt.Errorf("got %q, want %q", got, want)
+		}
+		return nil
+	})
+	return got
+}
+
+func TestAuditLogOfAGatewayClass(t *testing.T) {
+	t.Parallel()
+	requiresGangway(t)
+	ns := namespace(t, nil)
+	receiver := startAuditReceiver(t, ns)
+	s, g := slowModelServing(t, ns, refTo(hostOf(ns, "llm"))), makeGateway(ns, listener(nil))
+	g.Spec.GatewayClassName = classWith(t, ns, map[string]string{
+		"auditLogEndpoint": receiver.URL, "auditLogSecret": "collector", "preStop": "3s", "drainTimeout": "10s",
+	})
+	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "collector"}, StringData: map[string]string{"Authorization": auditCredential}}, g, s.Object)
+	address, c := s.waitReady(t), httpClient(g, nil)
+	awaitTwoDataPlanes(t, ns)
+	waitServed(t, c, address, "llm")
+	const recording = "True Recording: All proxy Pods record requests in the audit log."
+	awaitAuditCondition(t, g, recording)
+
+	stop := modelserver.StartLoad(t.Context(), c, address, "llm")
+	defer stop()
+	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: names.DataPlane(g.Name, ns)}}
+	awaitRollout(t, deployment)
+	generation := deployment.Generation
+	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: ns}}
+	edit(t, parameters, func(c *corev1.ConfigMap) { c.Data["auditLogOnFailure"] = "Block" })
+	if got := awaitAuditCondition(t, g, `data[auditLogOnFailure]: Invalid value: "Block": must be Drop`); !strings.HasPrefix(got, recording) {
+		t.Errorf("with an invalid parameter, the condition is %q", got)
+	}
+	awaitRollout(t, deployment)
+	if deployment.Generation != generation {
+		t.Errorf("an invalid parameter has changed the Deployment from generation %d to %d", generation, deployment.Generation)
+	}
+	edit(t, parameters, func(c *corev1.ConfigMap) { delete(c.Data, "auditLogOnFailure") })
+
+	restart(t, deployment)
+	load := stop()
+	t.Logf("%d requests, %d failed", load.Sent, len(load.Failed))
+	if len(load.Failed) > 0 || load.Sent < 10 || load.Sent >= modelserver.MaxLoadRequests {
+		t.Fatalf("%d of %d requests failed, among them %q; want none of 10 to %d", len(load.Failed), load.Sent, load.Failed[:min(3, len(load.Failed))], modelserver.MaxLoadRequests)
+	}
+	gangwaytesting.Eventually(t, "each request has one record", func(context.Context) error {
+		return gangwaytesting.Equal(load.Sent, receiver.count("one two three"))
+	})
+	awaitAuditCondition(t, g, recording)
+
+	receiver.Close()
+	response, err := modelserver.Request(t.Context(), c, http.MethodPost, address+"/v1/chat/completions", modelserver.ChatBody("llm", "hello", false))
+	if err != nil || response.Code != http.StatusOK {
+		t.Fatalf("without the endpoint, a request got status %d: %v", response.Code, err)
+	}
+	t.Log(awaitAuditCondition(t, g, "False Unreachable: Exports from proxy Pod"))
+}
