@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/links/auth"
 	"github.com/gangway-serving/gangway/proxy/internal/links/batch"
 	"github.com/gangway-serving/gangway/proxy/internal/links/budget"
+	"github.com/gangway-serving/gangway/proxy/internal/links/cachesalt"
 	"github.com/gangway-serving/gangway/proxy/internal/links/cors"
 	"github.com/gangway-serving/gangway/proxy/internal/links/fallback"
 	"github.com/gangway-serving/gangway/proxy/internal/links/gate"
@@ -88,6 +89,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: fallback.Count(o.Registry), For: link.Balanced | link.Fallback},
 		{Link: usageoption.Final(), For: link.Forwarded | link.Fallback},
 		{Link: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
+		{Link: cachesalt.Link{}, For: link.Forwarded},
 		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
 		{Link: link.Func(session.Link), For: link.Balanced},
 		{Link: link.Func(hashkey.Link), For: link.Forwarded},

@@ -31,6 +31,7 @@ spec:
   budget: {per: Month, cost: "500", onLimit: reject}
   userBudget: {per: Month, cost: "20", onLimit: reject}
   usage: {}
+  cacheIsolation: User
   clients:
   - name: support
     claimValues: ["staff:Support"]

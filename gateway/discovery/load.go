@@ -74,7 +74,7 @@ func (d *dataPlane) announce() {
 // setLoad keeps a state for the loadLifetime.
 func (d *dataPlane) setLoad(state demand.Stored) {
 	state.SendsKeepAlives, state.ChecksAllowedClients, state.ChoosesModels = d.sendsKeepAlives, d.checksAllowedClients, d.choosesModels
-	state.ChecksUserBudgets = d.checksUserBudgets
+	state.ChecksUserBudgets, state.IsolatesCaches = d.checksUserBudgets, d.isolatesCaches
 	d.observe(func() {
 		d.load = state
 		if d.loadExpiry == nil {

@@ -140,7 +140,7 @@ type dataPlane struct {
 	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
 	bootstrapOnly bool
 	// These fields say which features the data plane has announced.
-	sendsKeepAlives, checksAllowedClients, choosesModels, checksUserBudgets bool
+	sendsKeepAlives, checksAllowedClients, choosesModels, checksUserBudgets, isolatesCaches bool
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -171,6 +171,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	d.checksAllowedClients = slices.Contains(first.features, tokenpolicy.AllowedClientsFeature)
 	d.choosesModels = slices.Contains(first.features, reach.ChoiceFeature)
 	d.checksUserBudgets = slices.Contains(first.features, tokenpolicy.UserBudgetFeature)
+	d.isolatesCaches = slices.Contains(first.features, tokenpolicy.CacheIsolationFeature)
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it

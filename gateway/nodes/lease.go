@@ -88,7 +88,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		text, err = json.Marshal(stored{r, demand.Stored{
 			CanReport: true, TooLarge: true, StoreFailure: load.StoreFailure, UsageStore: load.UsageStore, SendsKeepAlives: load.SendsKeepAlives,
 			ChecksAllowedClients: load.ChecksAllowedClients, ChoosesModels: load.ChoosesModels, ChecksUserBudgets: load.ChecksUserBudgets,
-			AuditLog: load.AuditLog,
+			AuditLog: load.AuditLog, IsolatesCaches: load.IsolatesCaches,
 		}})
 	}
 	if err != nil {

@@ -68,6 +68,7 @@ type Source struct {
 	plugins    *plugins.Loader
 	issuers    *issuers.Keeper
 	proxy      readProxy
+	cacheKey   *cacheKey
 	kinds      []watcher
 	objects
 	published map[types.NamespacedName]*xds.Resources
@@ -93,6 +94,10 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 		changes: newChanges(o.SettleDelay, o.SettleMax), metrics: newMetrics(registry),
 		translator: translate.New(o.Translate), published: map[types.NamespacedName]*xds.Resources{}, first: make(chan struct{}),
 		wholeGateways: map[*gatewayv1.Gateway]wholeGateway{},
+	}
+	s.cacheKey = &cacheKey{
+		name: types.NamespacedName{Namespace: o.Namespace, Name: policies.CacheKeySecret}, live: s.live, writer: mgr.GetClient(),
+		retry: time.AfterFunc(math.MaxInt64, func() { s.changes.add(false) }),
 	}
 	s.objects = newObjects(s)
 	s.plugins = plugins.NewLoader(func() { s.changes.add(false) })
@@ -171,6 +176,7 @@ func (s *Source) Start(ctx context.Context) error {
 	s.changes.add(true) // also if no kind is served
 	backoff, retry := newBackoff(), time.AfterFunc(math.MaxInt64, func() { s.changes.add(true) })
 	defer retry.Stop()
+	defer s.cacheKey.retry.Stop()
 	for {
 		batch, err := s.changes.next(ctx)
 		if err != nil {
@@ -231,6 +237,7 @@ func (s *Source) build(ctx context.Context) error {
 		references.Insert(reference{"ConfigMap", s.issuers.NameOf(id)})
 	}
 	references.Insert(s.proxyReferences())
+	references.Insert(s.cacheKey.reference())
 	if r.Secrets, err = s.secrets.objects(ctx, references); err != nil {
 		return err
 	}
@@ -240,6 +247,7 @@ func (s *Source) build(ctx context.Context) error {
 	r.Parameters = parameters(r, s.options.Namespace)
 	r.KeySets = s.keySets(r)
 	s.addHTTPProxy(ctx, r)
+	s.cacheKey.addTo(ctx, r)
 	clusterRanges := s.addClusterRanges(r)
 	s.plugins.SetClusterRanges(clusterRanges)
 	r.Plugins = s.plugins.Load(ctx, s.pluginRequests(r))

@@ -33,6 +33,9 @@ func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
 		return &newField{"spec.keepAlive has no effect", "0.5.0", func(r *discovery.Report) bool { return !r.Load.SendsKeepAlives }}
 	}
+	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && policies.IsolatesCaches(&p.Spec) {
+		return &newField{"spec.cacheIsolation makes its routes return status 503", "0.8.0", func(r *discovery.Report) bool { return !r.Load.IsolatesCaches }}
+	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && policies.EnforcesUserBudget(&p.Spec) {
 		return &newField{"userBudget makes its routes return status 503", "0.7.0", func(r *discovery.Report) bool { return !r.Load.ChecksUserBudgets }}
 	}

@@ -68,6 +68,13 @@ func TestUserBudgetNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
 		". userBudget makes its routes return status 503 in proxy Pod pod-0, which is older than 0.7.0; upgrade it")
 }
 
+func TestCacheIsolationNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
+	t.Parallel()
+	testNoteOnOlderDataPlane(t, "cacheIsolation: Client", ". The Gateway sets a cache_salt for each client. "+
+		"Audio and image endpoints, WebSockets, gRPC, and the Ollama, Cohere chat and Vertex AI APIs have no salt and are not isolated",
+		". spec.cacheIsolation makes its routes return status 503 in proxy Pod pod-0, which is older than 0.8.0; upgrade it")
+}
+
 // testNoteOnOlderDataPlane checks the status of a policy with a field. always is what the status says in any case, and note is
 // what the status adds for an older data plane.
 func testNoteOnOlderDataPlane(t *testing.T, field, always, note string) {
@@ -82,9 +89,9 @@ func testNoteOnOlderDataPlane(t *testing.T, field, always, note string) {
 	b.create(policy)
 	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "keys"}, Data: map[string][]byte{"a": []byte("sk-a")}}
 	for _, note := range []string{note, ""} {
-		b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: demand.Stored{ChecksAllowedClients: note == "", ChecksUserBudgets: note == ""}})
+		b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: demand.Stored{ChecksAllowedClients: note == "", ChecksUserBudgets: note == "", IsolatesCaches: note == ""}})
 		r := b.read()
-		r.Policies, r.Secrets = []metav1.Object{policy.DeepCopy()}, []*corev1.Secret{keys}
+		r.Policies, r.Secrets, r.CacheKey = []metav1.Object{policy.DeepCopy()}, []*corev1.Secret{keys}, make([]byte, 32)
 		b.translate(r)
 		gangwaytesting.Eventually(t, "the policy is accepted"+note, func(context.Context) error {
 			b.get(policy)

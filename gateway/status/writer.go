@@ -207,7 +207,7 @@ var optionalConditions = sets.New(
 	string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteConditionPartiallyInvalid), conditions.IgnoredFields,
 	conditions.DataPlanesBehind, conditions.DetachedGuard, conditions.StoreUnavailable, conditions.Slots, names.ConditionEnvoy,
 	conditions.Closed, conditions.Shadowed, conditions.FallbackResolved, conditions.UsageAtRisk, conditions.UnpricedModels, conditions.UnmatchedPrices,
-	conditions.GuardsDiffer, conditions.AuditLogReady,
+	conditions.GuardsDiffer, conditions.AuditLogReady, conditions.SharedCaches,
 )
 
 // mergeConditions returns the current conditions with ours as they are next, and the time at which their status has changed.

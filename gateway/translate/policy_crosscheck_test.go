@@ -39,7 +39,7 @@ func conditionOfTested(t *testing.T, translator *Translator, conditionType strin
 	t.Helper()
 	const open = "protocol: HTTP, allowedRoutes: {namespaces: {from: All}}"
 	r := (*Resources)(clustertest.Parse(t, append(manifests, clustertest.Gateway("name: a, port: 80, "+open, "name: b, port: 81, "+open))...))
-	r.KeySets = map[string]policies.KeySet{}
+	r.KeySets, r.CacheKey = map[string]policies.KeySet{}, testCacheKey
 	for _, o := range r.Policies {
 		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && len(p.Spec.JWT) > 0 {
 			r.KeySets[policies.KeySetID(p.Namespace, &p.Spec.JWT[0])] = policies.KeySet{Keys: "{}"}

@@ -68,6 +68,8 @@ type Resources struct {
 	HTTPProxy egress.Proxy
 	// Nodes say which Pods of models are about to stop, or have lost a worker. A node that is missing counts as healthy.
 	Nodes []*corev1.Node
+	// CacheKey is the secret from which cache salts are derived. Without it, a TokenPolicy with cacheIsolation closes its routes.
+	CacheKey []byte
 }
 
 // Options configure the translation.

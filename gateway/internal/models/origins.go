@@ -92,6 +92,20 @@ func (o Origins) server(pod *corev1.Pod) *engine.Server {
 	return o.newest(cmp.Or(o.placeOf(pod), role))
 }
 
+// Engines returns the engines that serve the requests of the model now, or will after a rollout. An unknown engine is nil.
+func (o Origins) Engines(pods []*corev1.Pod) []*engine.Engine {
+	engines := []*engine.Engine{o.newest(engine.RequestRole(o.ms)).Engine}
+	for _, pod := range pods {
+		if o.placeOf(pod) == "" {
+			continue
+		}
+		if e := o.server(pod).Engine; !slices.Contains(engines, e) {
+			engines = append(engines, e)
+		}
+	}
+	return engines
+}
+
 // newest returns the server that the next entry Pod of a role gets.
 func (o Origins) newest(role string) *engine.Server {
 	if o.revisions == nil {

@@ -58,6 +58,11 @@ const (
 	UnmatchedPrices = "gangway.dev/UnmatchedPrices"
 	// ReasonNoSuchModel is the reason of UnmatchedPrices.
 	ReasonNoSuchModel = "NoSuchModel"
+	// SharedCaches is True on a TokenPolicy with cacheIsolation if clients can still share a cache on some of its routes or
+	// backends. Otherwise a policy does not have it.
+	SharedCaches = "gangway.dev/SharedCaches"
+	// ReasonNotIsolated is the reason of SharedCaches.
+	ReasonNotIsolated = "NotIsolated"
 	// ReasonUnknownClient is the reason of ResolvedRefs of a TokenPolicy with a name that is no client.
 	ReasonUnknownClient = "UnknownClient"
 	// ReasonNoCommonCredential is the reason of ResolvedRefs of a TokenPolicy whose keys and tokens the policies above it refuse.

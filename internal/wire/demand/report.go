@@ -154,6 +154,8 @@ type Stored struct {
 	ChoosesModels bool `json:"choosesModels,omitempty"`
 	// ChecksUserBudgets says that it has announced the filter for the budgets of users. Releases before 0.7.0 do not.
 	ChecksUserBudgets bool `json:"checksUserBudgets,omitempty"`
+	// IsolatesCaches says that it has announced the filter for cache isolation. Releases before 0.8.0 do not.
+	IsolatesCaches bool `json:"isolatesCaches,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
 }

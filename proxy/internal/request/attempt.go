@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
@@ -59,6 +60,8 @@ type Attempt struct {
 	// ProviderHost and ProviderCalls are set if the backend is an AIService.
 	ProviderHost  string
 	ProviderCalls int
+	// ProviderPayload is nil unless the provider must get an earlier version of the body than the route's mirrors.
+	ProviderPayload *payload.Request
 	// ProviderMayHaveActed is like Call.MayHaveActed. A request to a provider can lack a Call.
 	ProviderMayHaveActed bool
 

@@ -15,6 +15,8 @@ import (
 // earlierRoute is a route that a request has left for the route of another model.
 type earlierRoute struct {
 	*routing.Route
+	// accounts say who the client was under the policies of the route.
+	accounts account.Accounts
 	// counted are the accounts whose limits and budgets have seen the request there.
 	counted account.Accounts
 	// wasTakenBack says that the request has returned from the route, and has lost what its plugins have done.
@@ -56,7 +58,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 }
 
 func (req *Request) leaveRoute() {
-	earlier := earlierRoute{Route: req.Route}
+	earlier := earlierRoute{Route: req.Route, accounts: req.Client.Accounts}
 	if req.Usage != nil {
 		earlier.counted = req.Client.Accounts
 	}
@@ -65,6 +67,15 @@ func (req *Request) leaveRoute() {
 
 // WasRerouted reports whether the request has had another route.
 func (req *Request) WasRerouted() bool { return len(req.earlier) > 0 }
+
+// EarlierRoutes yields the routes that have led the request to its present route, with the accounts that it had there.
+func (req *Request) EarlierRoutes(yield func(*routing.Route, account.Accounts) bool) {
+	for _, e := range req.earlier {
+		if !e.wasTakenBack && !yield(e.Route, e.accounts) {
+			return
+		}
+	}
+}
 
 // IsBack reports whether the request has been rerouted to the route on which it began.
 func (req *Request) IsBack() bool { return req.WasRerouted() && req.earlier[0].Route == req.Route }

@@ -57,6 +57,7 @@ type Cluster struct {
 	parameters *memo.Table[parameter, string]
 	autoscaled *memo.Table[string, bool]
 	httpProxy  *memo.Table[struct{}, egress.Proxy]
+	cacheKey   *memo.Table[struct{}, string]
 
 	// loaders each take one field of Objects to its Table.
 	loaders []func(*Objects)
@@ -103,6 +104,7 @@ func New() *Cluster {
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
 	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })
+	c.cacheKey = fromMap(c, func(o *Objects) map[struct{}]string { return map[struct{}]string{{}: string(o.CacheKey)} })
 	return c
 }
 
@@ -131,6 +133,9 @@ func (c *Cluster) Parameter(gateway types.NamespacedName, key string) string {
 func (c *Cluster) HTTPProxy(gateway types.NamespacedName) egress.Proxy {
 	return c.httpProxy.Get(struct{}{}).For(gateway.Namespace)
 }
+
+// CacheKey returns the secret from which cache salts are derived, or "".
+func (c *Cluster) CacheKey() string { return c.cacheKey.Get(struct{}{}) }
 
 // RunsEnvoy reports whether the data planes of a Gateway run Envoy instead of gangway-proxy.
 func (c *Cluster) RunsEnvoy(gateway types.NamespacedName) bool {

@@ -49,4 +49,5 @@ type Objects struct {
 	KeySets             map[string]policies.KeySet
 	HTTPProxy           egress.Proxy
 	Nodes               []*corev1.Node
+	CacheKey            []byte
 }

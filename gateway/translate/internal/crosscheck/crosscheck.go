@@ -5,6 +5,7 @@
 //   - prices.go: the models that a budget does not count, and the prices that match no model.
 //   - clients.go: the names that are no clients, and the keys that a policy above refuses.
 //   - scopes.go: the clients that have limits only for each of their users.
+//   - caches.go: the routes and backends on which clients share a prefix cache in spite of cacheIsolation.
 //
 // The rules that admission shares are in package tokenrules.
 package crosscheck
@@ -31,6 +32,7 @@ import (
 func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]gatewayv1.PolicyAncestorStatus] {
 	passages := newPassages(c, attachments, all)
 	prices, clients := newPrices(c, passages), newClients(c, passages)
+	caches := newCaches(c, attachments, passages)
 	return memo.Each(all.Outcomes, func(name cluster.Ref, o *targets.Outcome) *[]gatewayv1.PolicyAncestorStatus {
 		status := slices.Clone(o.Status)
 		p := tokenPolicy(c, name)
@@ -49,6 +51,7 @@ func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.P
 				accepted.Message = withSentence(accepted.Message, unlimitedNote(c, clients.chains.Get(name), p, gateway))
 				addUnresolved(list, clients.problem(name, p, gateway))
 				list = withCondition(list, conditions.UnmatchedPrices, prices.unmatched(name, p), p.Generation)
+				list = withCondition(list, conditions.SharedCaches, caches.shared(name, gateway), p.Generation)
 			}
 			status[i].Conditions = list
 		}

@@ -25,6 +25,8 @@ type passage struct {
 	// isClosed: a policy cannot be enforced, and is missing in the chain.
 	isClosed bool
 	backends []backend
+	// mirrors are the objects that get copies of the requests.
+	mirrors []cluster.Ref
 }
 
 // chain has TokenPolicies that apply together. Thousands of routes can have the same chain, so it can be the key of a Table.
@@ -94,7 +96,7 @@ func newPassages(c *cluster.Cluster, attachments *attachment.Attachments, all *t
 // needsPassages is false for the most common policy, which has the keys and limits of a whole Gateway.
 func needsPassages(p *gangwayv1alpha1.TokenPolicy) bool {
 	switch {
-	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser:
+	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser, policies.IsolatesCaches(&p.Spec):
 		return true
 	case policies.Authenticates(&p.Spec):
 		return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool { return t.Kind != cluster.Gateway || t.Section != "" })
@@ -113,6 +115,11 @@ func passageOf(gateway types.NamespacedName, on targets.OnRule) passage {
 }
 
 func (p *passage) addBackends(route *routes.Route, rule routes.Rule) {
+	for _, m := range rule.Mirrors {
+		if b := route.Backend(m.Backend); b != nil {
+			p.mirrors = append(p.mirrors, cmp.Or(b.OfModel.Model, b.ID.Ref))
+		}
+	}
 	requested := routes.ModelOf(rule.Route)
 	for _, used := range rule.Backends {
 		b := route.Backend(used.Backend)

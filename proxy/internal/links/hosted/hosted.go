@@ -56,6 +56,7 @@ func New(providers *provider.Clients) link.Func {
 			case p == nil:
 				return nil, request.ErrNoBody
 			}
+			p = cmp.Or(attempt.ProviderPayload, p)
 			call, err := newCall(cmp.Or(attempt.Call, &engine.Call{Operation: *req.Operation()}), r, t.Destination.RequestHeaders, p)
 			if err != nil {
 				return nil, forClient(err)

@@ -27,7 +27,10 @@ const (
 var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, EndpointPicker, Mirror, Retry, Provider}
 
 // Guards are no steps of their own. Each says that this data plane enforces a part of a TokenPolicy.
-var Guards = []string{tokenpolicy.ModelsFilter, tokenpolicy.BudgetFilter, tokenpolicy.UserBudgetFilter, tokenpolicy.JWTFilter, tokenpolicy.AllowedClientsFilter}
+var Guards = []string{
+	tokenpolicy.ModelsFilter, tokenpolicy.BudgetFilter, tokenpolicy.UserBudgetFilter, tokenpolicy.JWTFilter, tokenpolicy.AllowedClientsFilter,
+	tokenpolicy.CacheIsolationFilter,
+}
 
 // Has reports whether this data plane can serve a route with a filter.
 func Has(name string) bool { return slices.Contains(Known, name) || slices.Contains(Guards, name) }

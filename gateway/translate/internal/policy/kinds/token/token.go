@@ -38,8 +38,12 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 		config.Spending.Gateway = gateway.String()
 	}
 	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
-	guards := guardFilters(&p.Spec)
+	isolation, withoutKey := isolationFilters(c, &p.Spec, gateway)
+	guards := append(guardFilters(&p.Spec), isolation...)
 	result := policy.Result{Effects: policy.Effects{IsGuard: config.APIKeys || refuses || len(guards) > 0, Authenticates: config.APIKeys}}
+	if withoutKey.Found() {
+		result.IsGuard, result.Invalid = true, withoutKey
+	}
 	result.IsPrivate = config.AllowedClients != nil
 	var hashes []byte
 	var users usersOfKeys
@@ -67,6 +71,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, guards...)
 	hasStore := c.Parameter(gateway, "rateLimitStore") != ""
 	result.Note = strings.TrimSpace(describeCounters(&config, hasStore) + " " + describeUsage(&config, users, hasStore))
+	result.Note = strings.TrimSpace(result.Note + " " + describeIsolation(&p.Spec))
 	result.Ignored = users.ignoredFields(&p.Spec)
 	result.UsageAtRisk = usageAtRisk(&config, hasStore)
 	if config.Scope == tokenpolicy.ScopeModel && len(policies.ClientRates(&p.Spec)) > 0 {

@@ -1,0 +1,221 @@
+package crosscheck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// cause is why clients share a cache in spite of cacheIsolation.
+type cause int
+
+const (
+	noAuthentication cause = iota
+	provider
+	engineWithoutSalt
+	unknownEngine
+	partlySalted
+)
+
+// causeMessages each take a list of objects.
+var causeMessages = [...]string{
+	noAuthentication:  "No policy authenticates the clients of %s, so all requests share one salt; add apiKeys or jwt",
+	provider:          "Providers get the original request, so the caches of %s are not isolated; use a separate provider account for each team",
+	engineWithoutSalt: "llama.cpp ignores cache_salt, so the caches of %s are not isolated; use vLLM or SGLang, or a private model for each team",
+	unknownEngine:     "Gangway cannot identify the engine of %s; verify that it supports cache_salt",
+	partlySalted:      "SGLang uses cache_salt only to generate text, so embeddings, reranking and scoring on %s are not isolated; use vLLM for those",
+}
+
+// gap is a route or a backend on which clients share a cache.
+type gap struct {
+	cause  cause
+	object cluster.Ref
+}
+
+func (g gap) String() string { return g.object.Kind + " " + g.object.NamespacedName.String() }
+
+func compareGaps(a, b gap) int {
+	return cmp.Or(cmp.Compare(a.cause, b.cause), strings.Compare(a.object.Kind, b.object.Kind), cluster.CompareNames(a.object.NamespacedName, b.object.NamespacedName))
+}
+
+type gapOfPolicy struct {
+	policyOnGateway
+	gap
+}
+
+// servedName is a model name that a route matches. A fallback is looked up only in the namespace of its route.
+type servedName struct {
+	gateway         types.NamespacedName
+	namespace, name string
+}
+
+// isolation is what the policies of a chain require. It is empty unless one of them has cacheIsolation.
+type isolation struct {
+	policies      []cluster.Ref
+	authenticates bool
+}
+
+// caches finds where a policy with cacheIsolation cannot isolate its clients.
+type caches struct {
+	cluster     *cluster.Cluster
+	attachments *attachment.Attachments
+	gaps        *memo.Table[policyOnGateway, []gap]
+	// routesByName resolves fallbacks, whose own routes need not have any policy.
+	routesByName *memo.Table[servedName, []cluster.Ref]
+	causesOf     func(backend cluster.Ref) []cause
+	// isolationOf keeps routes from depending on the rest of a policy, such as its status.
+	isolationOf func(chain) isolation
+}
+
+func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages *memo.Table[cluster.Ref, *[]passage]) *caches {
+	all := &caches{cluster: c, attachments: attachments}
+	all.causesOf, all.isolationOf = memo.Func(c.Graph, all.findCauses), memo.Func(c.Graph, all.findIsolation)
+	byName := func(a, b cluster.Ref) int {
+		return cmp.Or(strings.Compare(a.Kind, b.Kind), strings.Compare(a.Name, b.Name))
+	}
+	all.routesByName = memo.Group(attachments.Routes, byName, func(name cluster.Ref, a *attachment.Attachment, put func(servedName, cluster.Ref)) {
+		for _, place := range a.Places {
+			for _, rule := range a.Route.Rules {
+				if model := routes.ModelOf(rule.Route); model != "" {
+					put(servedName{place.Gateway, name.Namespace, model}, name)
+				}
+			}
+		}
+	})
+	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ cluster.Ref, found *[]gapOfPolicy, put func(policyOnGateway, gap)) {
+		for _, one := range *found {
+			put(one.policyOnGateway, one.gap)
+		}
+	})
+	return all
+}
+
+func (all *caches) findIsolation(c chain) (found isolation) {
+	authenticates := false
+	for _, name := range c.policies() {
+		if p := tokenPolicy(all.cluster, name); p != nil {
+			authenticates = authenticates || policies.Authenticates(&p.Spec)
+			if policies.IsolatesCaches(&p.Spec) {
+				found.policies = append(found.policies, name)
+			}
+		}
+	}
+	found.authenticates = authenticates && len(found.policies) > 0
+	return found
+}
+
+func (all *caches) gapsOf(route cluster.Ref, passages *[]passage) *[]gapOfPolicy {
+	var found []gapOfPolicy
+	for _, way := range *passages {
+		required := all.isolationOf(way.chain)
+		if len(required.policies) == 0 || way.isClosed {
+			continue
+		}
+		var gaps []gap
+		if !required.authenticates && len(way.backends) > 0 {
+			gaps = append(gaps, gap{noAuthentication, route})
+		}
+		for _, object := range all.receivers(route, way) {
+			for _, why := range all.causesOf(object) {
+				gaps = append(gaps, gap{why, object})
+			}
+		}
+		for _, name := range required.policies {
+			for _, g := range gaps {
+				found = append(found, gapOfPolicy{policyOnGateway{name, way.gateway}, g})
+			}
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return &found
+}
+
+// receivers returns all objects that can get the prompts of a passage: its backends, its mirrors, and those of its fallback.
+func (all *caches) receivers(route cluster.Ref, way passage) []cluster.Ref {
+	ways := []passage{way}
+	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
+		var fallback passage
+		for _, ref := range all.routesByName.Get(servedName{way.gateway, route.Namespace, name}) {
+			other := all.attachments.Routes.Get(ref).Route
+			for _, rule := range other.Rules {
+				if routes.ModelOf(rule.Route) == name {
+					fallback.addBackends(other, rule)
+				}
+			}
+		}
+		ways = append(ways, fallback)
+	}
+	var objects []cluster.Ref
+	for _, each := range ways {
+		objects = append(objects, each.mirrors...)
+		for _, b := range each.backends {
+			objects = append(objects, b.object)
+		}
+	}
+	return objects
+}
+
+func (all *caches) findCauses(object cluster.Ref) (causes []cause) {
+	switch object.Kind {
+	case cluster.AIService:
+		return []cause{provider}
+	case cluster.VLLMService:
+		return nil
+	case cluster.ModelServing:
+	default:
+		return []cause{unknownEngine}
+	}
+	ms := all.cluster.ModelServings.Get(object.NamespacedName)
+	if ms == nil {
+		return nil
+	}
+	origins := models.NewOrigins(ms, all.cluster.Revisions.Get(object.NamespacedName))
+	for _, e := range origins.Engines(all.cluster.PodsOfModel(object)) {
+		switch e {
+		case engine.VLLM:
+		case engine.SGLang:
+			causes = append(causes, partlySalted)
+		case engine.LlamaCpp:
+			causes = append(causes, engineWithoutSalt)
+		default:
+			causes = append(causes, unknownEngine)
+		}
+	}
+	slices.Sort(causes)
+	return causes
+}
+
+// shared returns the problem of the condition SharedCaches.
+func (all *caches) shared(policy cluster.Ref, gateway types.NamespacedName) report.Problem {
+	const most = 10
+	var objects [len(causeMessages)][]string
+	for _, g := range slices.Compact(slices.Clone(all.gaps.Get(policyOnGateway{policy, gateway}))) {
+		objects[g.cause] = append(objects[g.cause], g.String())
+	}
+	var sentences []string
+	for why, names := range objects {
+		if len(names) > 0 {
+			sentences = append(sentences, fmt.Sprintf(causeMessages[why], words.Abridge(names, most)))
+		}
+	}
+	if len(sentences) == 0 {
+		return report.Problem{}
+	}
+	return report.New(conditions.ReasonNotIsolated, strings.Join(sentences, ". "))
+}

@@ -1,0 +1,48 @@
+package token
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// minCacheKey is the length in bytes below which a client could guess the key from its own salt.
+const minCacheKey = 32
+
+// isolationFilters returns nothing for a policy without cacheIsolation, and a problem if the policy cannot be enforced.
+func isolationFilters(c *cluster.Cluster, s *gangwayv1alpha1.TokenPolicySpec, gateway types.NamespacedName) ([]ir.Filter, report.Problem) {
+	if !policies.IsolatesCaches(s) {
+		return nil, report.Problem{}
+	}
+	key := c.CacheKey()
+	if len(key) < minCacheKey {
+		return nil, report.Newf(gatewayv1.PolicyReasonInvalid,
+			"spec.cacheIsolation: the Secret %s in the control plane's namespace must have an entry %q of at least %d bytes; "+
+				"delete the Secret so that Gangway creates it again, or see the control plane's log if it does not exist",
+			policies.CacheKeySecret, policies.CacheKeyEntry, minCacheKey)
+	}
+	// The owner of a Gateway can read what its proxy Pods get, and must not be able to compute the salts of other Gateways.
+	mac := hmac.New(sha256.New, []byte(key))
+	mac.Write([]byte("gangway.dev/cache-salt/" + gateway.String()))
+	return []ir.Filter{policy.NewFilter(tokenpolicy.CacheIsolationFilter, tokenpolicy.CacheIsolation{By: s.CacheIsolation}, mac.Sum(nil))}, report.Problem{}
+}
+
+// describeIsolation says only what the Gateway does. The crosscheck step reports the backends for which that is not enough.
+func describeIsolation(s *gangwayv1alpha1.TokenPolicySpec) string {
+	if !policies.IsolatesCaches(s) {
+		return ""
+	}
+	return "The Gateway sets a cache_salt for each " + strings.ToLower(s.CacheIsolation) + ". " +
+		"Audio and image endpoints, WebSockets, gRPC, and the Ollama, Cohere chat and Vertex AI APIs have no salt and are not isolated."
+}

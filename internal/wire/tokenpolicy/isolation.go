@@ -1,0 +1,21 @@
+package tokenpolicy
+
+// CacheIsolationFilter is the name of the filter that isolates prefix caches. Its configuration is a CacheIsolation in JSON, and
+// its secret is the Gateway's key for cache salts. A proxy Pod of an older release lacks the filter, so it closes the route
+// instead of serving it from a shared cache.
+const CacheIsolationFilter = "token-policy-cache-isolation"
+
+// CacheIsolationFeature is the client feature by which a proxy Pod announces the CacheIsolationFilter.
+const CacheIsolationFeature = "gangway.dev/filter/" + CacheIsolationFilter
+
+// These are the values of spec.cacheIsolation that enable isolation.
+const (
+	IsolateClients = "Client"
+	IsolateUsers   = "User"
+)
+
+// CacheIsolation is the configuration of the CacheIsolationFilter.
+type CacheIsolation struct {
+	// By is IsolateClients or IsolateUsers.
+	By string `json:"by"`
+}
