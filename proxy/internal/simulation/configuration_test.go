@@ -41,6 +41,7 @@ func (w *world) configuration() *ir.Snapshot {
 	for _, d := range w.deployments {
 		if d.Name == "" {
 			s.Filters = append(s.Filters, d.tokenPolicy(w.KeepsUsage))
+			s.Filters = append(s.Filters, d.isolationFilters()...)
 		}
 		d.addRoutes(s)
 		b := d.withPods(d.withSizing(d.backend(w.WithoutRules)))

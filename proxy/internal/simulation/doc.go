@@ -30,6 +30,8 @@
 //     has room. A good version is not blamed.
 //  13. No request waits for a lost worker for more than half a minute after its node is known to be unreachable.
 //  14. Side effects happen at most once. No second server or fallback gets a Responses request with side effects.
+//  15. No two clients ever share a salt. With cacheIsolation, a client or user has one salt on all data planes, servers, roles and
+//     models, which its own cache_salt can only divide. Providers never get that salt.
 //
 // An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //

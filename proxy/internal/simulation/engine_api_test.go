@@ -96,6 +96,7 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusBadRequest, "The prompt is not allowed.")
 		return
 	}
+	api.world.noteSalt(api.engine, sender, body)
 	api.world.noteSideEffects(api.engine, sender, body)
 	found := api.world.meet(api.engine, sender)
 	if found.Status != 0 {

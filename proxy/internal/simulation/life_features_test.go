@@ -114,6 +114,7 @@ var features = []feature{
 	}},
 	{"users", addUsers},
 	{"audit-log", addAuditLog},
+	{"cache-isolation", isolateCaches},
 	// A feature that changes the model belongs above, so that the further models get it too.
 	{sharedAliasFeature, shareAlias},
 	{ownFallbackFeature, fallBackToOwnModel},

@@ -34,6 +34,7 @@ var lifePromises = []struct {
 	}},
 	{"Each request has one audit record that matches what its client saw", []func(*judge){(*judge).eachRequestHasOneAuditRecord}},
 	{"Side effects happen at most once", []func(*judge){(*judge).sideEffectsHappenOnce}},
+	{"No two clients ever share a salt", []func(*judge){(*judge).saltsHaveOneOwner}},
 	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
 	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},
 }

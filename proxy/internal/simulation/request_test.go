@@ -51,6 +51,8 @@ type request struct {
 	told   told
 	// receivedTokens is how many tokens its client has read in the response.
 	receivedTokens int
+	// salts has an entry for each call that an engine or a provider has got for it.
+	salts []sentSalt
 	// atBadVersion has the times at which it has come to an engine with a defect. metDefect says that it has failed there.
 	atBadVersion []time.Duration
 	metDefect    bool
@@ -108,7 +110,7 @@ func (c *client) apiKey() string { return "sk-" + c.Name }
 func (c *call) body() []byte {
 	fields := object{"model": c.way().name, "stream": c.Stream}
 	if c.Tenants > 0 {
-		fields["cache_salt"] = fmt.Sprint("tenant-", c.tenant)
+		fields["cache_salt"] = c.ownSalt()
 	}
 	if c.UsesTools && c.api() == chatAPI {
 		fields["tools"] = []object{{"type": "function", "function": object{"name": "search"}}}

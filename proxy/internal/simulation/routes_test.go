@@ -62,6 +62,9 @@ func (m *model) ownWay() way {
 // addRoutes adds the routes of a model, with the filters that only they use.
 func (m *model) addRoutes(s *ir.Snapshot) {
 	filters := []ir.FilterRef{{Name: tokenpolicy.Filter, Policy: m.policyName("clients")}}
+	for _, f := range m.isolationFilters() {
+		filters = append(filters, ir.FilterRef{Name: f.Name, Policy: f.Policy})
+	}
 	if m.Fallback {
 		m.addProvider(s)
 		addRoute(s, m.host(), newRoute(m.Team+"/"+providerName+"/0/0", m.providerBackend(), filters, providerName, reach.Rules{}))

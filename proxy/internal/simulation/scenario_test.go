@@ -105,6 +105,8 @@ type model struct {
 	PricesCache bool
 	// HasUsers gives each call of its clients one of the senders.
 	HasUsers bool
+	// CacheIsolation is empty, or the field of its TokenPolicy.
+	CacheIsolation string
 
 	// TokensPerMinute is the limit of each client, or with SharedLimit that of all together.
 	TokensPerMinute int
