@@ -29,6 +29,7 @@ func TestVLLMCallsTools(t *testing.T) {
 	f := m.fleet()
 	t.Run("chats stay on their ranks", (&ranked{fleet: f, model: m, ranks: 2}).keepsChatsOnTheirRanks)
 	t.Run("as directly", f.callsToolsAsItsServer)
+	t.Run("teams do not share a cache", f.isolatesTheCachesOfTeams)
 	t.Run("for the clients of the page", f.acceptsTheClientsOfThePage)
 }
 

@@ -27,6 +27,7 @@ func TestVLLMPrefillAndDecode(t *testing.T) {
 		{"answers equal those of a plain server", p.answersAsAPlainServer},
 		{"with the blocks of another prompt they differ", p.answersFromTheBlocks},
 		{"later turns are cached", p.cachesLaterTurns},
+		{"teams do not share a cache", p.isolatesTheCachesOfTeams},
 		{"no blocks stay after mixed requests", p.strandsNoBlocks},
 		{"a request fails if prefill ends before the read", p.failsWithoutItsPrefill},
 	} {
