@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -25,6 +26,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
+	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -32,7 +34,7 @@ import (
 
 const (
 	auditCredential = "Bearer audit-token"
-	// auditLatency makes sure that a proxy Pod still has unsent records when its last request ends.
+	// auditLatency is how long an export takes. A Pod that exited without waiting for its exports would lose them.
 	auditLatency = 300 * time.Millisecond
 )
 
@@ -42,6 +44,9 @@ type auditReceiver struct {
 	mu sync.Mutex
 	// spans are keyed by their ID, because delivery is at least once.
 	spans map[string]*tracepb.Span
+	// delayed are the Pods whose exports wait until their drain has ended, and flushes counts those exports.
+	delayed []corev1.Pod
+	flushes int
 }
 
 func startAuditReceiver(t *testing.T, ns string) *auditReceiver {
@@ -70,6 +75,11 @@ func (r *auditReceiver) ServeHTTP(w http.ResponseWriter, request *http.Request) 
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
+	address, isDelayed := r.delayedSender(&export)
+	if isDelayed && gangwaytesting.Await(request.Context(), timeout, func(ctx context.Context) error { return checkDrained(ctx, address) }) != nil {
+		w.WriteHeader(http.StatusServiceUnavailable)
+		return
+	}
 	select {
 	case <-time.After(auditLatency):
 	case <-request.Context().Done():
@@ -77,6 +87,9 @@ func (r *auditReceiver) ServeHTTP(w http.ResponseWriter, request *http.Request) 
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if isDelayed {
+		r.flushes++
+	}
 	for _, resource := range export.GetResourceSpans() {
 		for _, scope := range resource.GetScopeSpans() {
 			for _, span := range scope.GetSpans() {
@@ -86,17 +99,57 @@ func (r *auditReceiver) ServeHTTP(w http.ResponseWriter, request *http.Request) 
 	}
 }
 
+// checkDrained returns nil once a proxy Pod is shutting down and has closed its last client connection.
+func checkDrained(ctx context.Context, address string) error {
+	c, admin := clientFor(address), urlOf("http", address, ir.AdminPort)
+	defer c.CloseIdleConnections()
+	ready, readyErr := modelserver.Request(ctx, c, http.MethodGet, admin+"/readyz", "")
+	metrics, err := modelserver.Request(ctx, c, http.MethodGet, admin+"/metrics", "")
+	if ready.Code == http.StatusOK || !strings.Contains(string(metrics.Body), "\ngangway_proxy_client_connections 0\n") {
+		return errors.Join(errors.New("the Pod is still serving"), readyErr, err)
+	}
+	return readyErr
+}
+
+// delayUntilDrained makes the records of some Pods depend on their final flush.
+func (r *auditReceiver) delayUntilDrained(pods []corev1.Pod) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.delayed = pods
+}
+
+// delayedSender identifies a Pod by its name, because its replacement can get the same address.
+func (r *auditReceiver) delayedSender(export *collectorpb.ExportTraceServiceRequest) (address string, isDelayed bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, pod := range r.delayed {
+		for _, spans := range export.GetResourceSpans() {
+			if hasAttribute(spans.GetResource().GetAttributes(), "k8s.pod.name", pod.Name) {
+				return pod.Status.PodIP, true
+			}
+		}
+	}
+	return "", false
+}
+
+func hasAttribute(attributes []*commonpb.KeyValue, key, text string) bool {
+	return slices.ContainsFunc(attributes, func(a *commonpb.KeyValue) bool {
+		return a.GetKey() == key && strings.Contains(a.GetValue().GetStringValue(), text)
+	})
+}
+
+func (r *auditReceiver) hasReceivedFlush() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.flushes > 0
+}
+
 // count returns the number of records that contain a text in both the prompt and the response.
 func (r *auditReceiver) count(text string) (n int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, span := range r.spans {
-		has := func(key string) bool {
-			return slices.ContainsFunc(span.GetAttributes(), func(a *commonpb.KeyValue) bool {
-				return a.GetKey() == key && strings.Contains(a.GetValue().GetStringValue(), text)
-			})
-		}
-		if has("gen_ai.input.messages") && has("gen_ai.output.messages") {
+		if hasAttribute(span.GetAttributes(), "gen_ai.input.messages", text) && hasAttribute(span.GetAttributes(), "gen_ai.output.messages", text) {
 			n++
 		}
 	}
@@ -154,11 +207,19 @@ func TestAuditLogOfAGatewayClass(t *testing.T) {
 	}
 	edit(t, parameters, func(c *corev1.ConfigMap) { delete(c.Data, "auditLogOnFailure") })
 
+	var oldPods corev1.PodList
+	if err := k8s.List(t.Context(), &oldPods, client.InNamespace(ns), client.HasLabels{names.LabelGatewayClass}); err != nil {
+		t.Fatal(err)
+	}
+	receiver.delayUntilDrained(oldPods.Items)
 	restart(t, deployment)
 	load := stop()
 	t.Logf("%d requests, %d failed", load.Sent, len(load.Failed))
 	if len(load.Failed) > 0 || load.Sent < 10 || load.Sent >= modelserver.MaxLoadRequests {
 		t.Fatalf("%d of %d requests failed, among them %q; want none of 10 to %d", len(load.Failed), load.Sent, load.Failed[:min(3, len(load.Failed))], modelserver.MaxLoadRequests)
+	}
+	if !receiver.hasReceivedFlush() {
+		t.Fatal("no Pod exported records after its drain")
 	}
 	gangwaytesting.Eventually(t, "each request has one record", func(context.Context) error {
 		return gangwaytesting.Equal(load.Sent, receiver.count("one two three"))
