@@ -148,7 +148,8 @@ func TestUsageByUser(t *testing.T) {
 			usage.Budgets = []spending.Budget{budget("research", "", 500), budget("research", "alice", 5), budget("support", "alice", 20)}
 			return usage
 		case "odd/names":
-			return answerFor(q, rowsOf("page", "", "(none)", "(total)", spending.OtherUsers, "=1+1", "'=1+1", "a\n=b", `"a\n=b"`, "\x1b[2J", "bob", "bob ", "bob   7", "007", "Zoë O'Neil")...)
+			return answerFor(q, rowsOf("page", "", "(none)", "(total)", spending.OtherUsers, "=1+1", "'=1+1", "a\n=b", `"a\n=b"`, "\x1b[2J", "bob", "bob ", "bob   7", "007",
+				"https://issuer#bob ", "Zoë O'Neil")...)
 		case "teams/llm":
 			return answerFor(q, rowsOf("research", "")...)
 		}
