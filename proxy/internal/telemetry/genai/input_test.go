@@ -110,9 +110,9 @@ func TestReadInput(t *testing.T) {
 				{"type":"document","source":{"type":"text","media_type":"text/plain","data":"A contract."}},
 				{"type":"image_embeds","image_embeds":"` + png + `"},
 				{"type":"tool_result","tool_use_id":"c1","content":[{"type":"image","source":{"type":"base64","media_type":"image/png","data":"` + png + `"}}]}]}]}`,
-			messages: `[{"role":"tool","parts":[{"type":"tool_call_response","id":"c1","response":[{"type":"media","modality":"image","mime_type":"image/png","size":300}]}]},
-				{"role":"user","parts":[{"type":"media","modality":"image","mime_type":"image/png","size":300},
-				{"type":"uri","modality":"image","uri":"https://example.com/a.png"},{"type":"media","modality":"audio","mime_type":"audio/wav","size":3},
+			messages: `[{"role":"tool","parts":[{"type":"tool_call_response","id":"c1","response":[{"type":"blob","modality":"image","mime_type":"image/png","content":"","size":300}]}]},
+				{"role":"user","parts":[{"type":"blob","modality":"image","mime_type":"image/png","content":"","size":300},
+				{"type":"uri","modality":"image","uri":"https://example.com/a.png"},{"type":"blob","modality":"audio","mime_type":"audio/wav","content":"","size":3},
 				{"type":"file","modality":"document","file_id":"f1"},{"type":"text","content":"A contract."},
 				{"type":"other","value":{"type":"image_embeds","image_embeds":"[300 bytes of binary data]"}},
 				{"type":"other","value":{"images":["[300 bytes of binary data]"]}}]}]`,
@@ -162,7 +162,7 @@ func TestAFormHasItsPromptAndTheSizeOfItsFile(t *testing.T) {
 	}
 	c := ReadInput(p, roomy)
 	wantJSON(t, "messages", c.Messages(),
-		`[{"role":"user","parts":[{"type":"text","content":"a \"name\"\r\n\\"},{"type":"media","modality":"audio","mime_type":"audio/wave","size":17}]}]`)
+		`[{"role":"user","parts":[{"type":"text","content":"a \"name\"\r\n\\"},{"type":"blob","modality":"audio","mime_type":"audio/wave","content":"","size":17}]}]`)
 }
 
 func TestAnUnparsedBodyIsText(t *testing.T) {

@@ -39,9 +39,11 @@ func (e *encoder) media(modality string, part object) string {
 	return e.mediaPart(modality, cmp.Or(mimeType, part.get("media_type").text()), decodedSize(data))
 }
 
-// mediaPart has its own type, because the conventions' blob part requires the bytes.
+// mediaPart is a blob with a size and without its bytes. A custom type would be more precise, but Phoenix hides such parts, and a
+// reader would not see that a message had an attachment.
 func (e *encoder) mediaPart(modality, mimeType string, size int) string {
-	return objectOf("type", `"media"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)), "size", strconv.Itoa(size))
+	return objectOf("type", `"blob"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)),
+		"content", `""`, "size", strconv.Itoa(size))
 }
 
 // modalityOf returns the modality of a MIME type, or "" if the type is not for media.

@@ -155,6 +155,10 @@ func (e *encoder) textOrOther(kind string, v value) string {
 }
 
 func (e *encoder) textPart(kind, escaped string) string {
+	if kind == "refusal" {
+		// The conventions have no part for a refusal, and Phoenix would show a custom one as an empty response.
+		return objectOf("type", `"text"`, "content", e.quote(escaped), "refusal", "true")
+	}
 	return objectOf("type", `"`+kind+`"`, "content", e.quote(escaped))
 }
 

@@ -61,6 +61,20 @@ var responsesDeltas = []string{
 	`{"type":"response.function_call_arguments.delta","output_index":2,"delta":"{\"port\":"}`,
 }
 
+func TestARefusalIsMarkedText(t *testing.T) {
+	for name, tc := range map[string]struct{ path, contentType, body string }{
+		"chat":        {"chat/completions", "application/json", `{"choices":[{"message":{"role":"assistant","refusal":"No."},"finish_reason":"stop"}]}`},
+		"chat stream": {"chat/completions", "text/event-stream", events(chunk(0, `{"refusal":"No."}`), `{"choices":[{"index":0,"finish_reason":"stop"}]}`)},
+		"responses":   {"responses", "application/json", `{"status":"completed","output":[{"role":"assistant","content":[{"type":"refusal","refusal":"No."}]}]}`},
+	} {
+		var c Content
+		assemble(t, &c, tc.path, tc.contentType, 1<<20, tc.body)
+		if got, want := c.Output(), "["+reply("stop", `{"type":"text","content":"No.","refusal":true}`)+"]"; got != want {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
+}
+
 func TestEveryAPIGivesTheSameOutput(t *testing.T) {
 	for name, body := range map[string]string{
 		"chat/completions": `{"id":"r1","model":"m","usage":{"prompt_tokens":7,"completion_tokens":9},"choices":[{"finish_reason":"tool_calls","message":{"role":"assistant",
@@ -135,11 +149,11 @@ func TestOtherOutputs(t *testing.T) {
 		"text labeled as events": {path: "generate", contentType: stream, body: "plain", want: reply("stop", text("plain"))},
 		"embeddings":             {path: "embeddings", contentType: document, body: `{"data":[{"embedding":[1]}]}`},
 		"speech": {
-			path: "audio/speech", contentType: "audio/mpeg", body: "sound", want: reply("stop", `{"type":"media","modality":"audio","mime_type":"audio/mpeg","size":5}`),
+			path: "audio/speech", contentType: "audio/mpeg", body: "sound", want: reply("stop", `{"type":"blob","modality":"audio","mime_type":"audio/mpeg","content":"","size":5}`),
 		},
 		"images": {
 			path: "images/generations", contentType: document, body: `{"data":[{"b64_json":"AAAA"}]}`,
-			want: reply("stop", `{"type":"media","modality":"image","mime_type":"application/json","size":30}`),
+			want: reply("stop", `{"type":"blob","modality":"image","mime_type":"application/json","content":"","size":30}`),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
