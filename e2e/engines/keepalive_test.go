@@ -20,6 +20,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/gangway-serving/gangway/e2e/internal/process"
 	"github.com/gangway-serving/gangway/e2e/internal/sdks"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -105,7 +106,7 @@ func TestSDKsWaitBehindNginxOnlyWithKeepAlives(t *testing.T) {
 			}
 		})
 	}
-	gangwaytesting.EventuallyWithin(t, startLimit, "all SDKs wait for the model", func(context.Context) error {
+	gangwaytesting.EventuallyWithin(t, process.StartLimit, "all SDKs wait for the model", func(context.Context) error {
 		return gangwaytesting.Equal(len(sdks.Languages)*len(sdks.APIs), waking.sum(t, "gangway_proxy_model_waiting_requests"))
 	})
 	time.Sleep(silence) // This is the cold start.
@@ -152,7 +153,7 @@ func TestCodexWaitsOnlyWithKeepAlives(t *testing.T) {
 	for want, config := range map[string]*ir.Snapshot{"marmalade": keptAlive(commenting(silence)), "idle timeout waiting for SSE": commenting(forEver)} {
 		provider := fmt.Sprintf(`model_providers.gangway={name="gangway",base_url="%s/v1",wire_api="responses",stream_idle_timeout_ms=%d,stream_max_retries=0}`,
 			startDataPlane(t, config).url, idleTimeout.Milliseconds())
-		ctx, cancel := context.WithTimeout(t.Context(), startLimit)
+		ctx, cancel := context.WithTimeout(t.Context(), process.StartLimit)
 		t.Cleanup(cancel)
 		codex := exec.CommandContext(ctx, inRoot(t, "e2e/agents/node_modules/.bin/codex"),
 			"exec", "--skip-git-repo-check", "--model", modelName, "-c", "model_provider=gangway", "-c", provider, "Hello")

@@ -1,12 +1,8 @@
 package gateway
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -63,16 +59,8 @@ func (m *model) policy(spec gangwayv1alpha1.TokenPolicySpec) *gangwayv1alpha1.To
 
 // writeModel returns the folder of a model with a script in e2e/python. It is written once for each version of that.
 func writeModel(t *testing.T, e *realEngine, name string) string {
-	script := "e2e/python/write_" + name + ".py"
-	dir := filepath.Join(root, fmt.Sprintf("bin/%s-%.6x", name, sha256.Sum256(readRepositoryFile(t, script))))
-	if _, err := os.Stat(dir); err == nil {
-		return dir
-	}
-	cmd := exec.CommandContext(t.Context(), filepath.Join(root, "e2e", e.Name, "run.sh"), "python3", filepath.Join(root, script), dir+".new")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%s: %v\n%s", cmd, err, out)
-	}
-	if err := os.Rename(dir+".new", dir); err != nil {
+	dir, err := e.WriteModel(t.Context(), root, name)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return dir
