@@ -14,6 +14,7 @@ updates:
   - /hack/tools/actionlint
   - /hack/tools/cert-manager
   - /hack/tools/cluster
+  - /hack/tools/collector
   - /hack/tools/generators
   - /hack/tools/golangci-lint
   - /hack/tools/kind

@@ -112,7 +112,7 @@ func TestEachTestOfASplitPhaseRunsInOneSuite(t *testing.T) {
 // A package without an API server belongs to make test, wherever it is.
 func TestEachPackageIsInOnePhase(t *testing.T) {
 	phasesOf := map[string][]string{}
-	for _, phase := range []string{"unit-short", "envtest", "behavior", "e2e", "e2e-gangway-gateway", "e2e-download", "e2e-engines", "e2e-envoy", "conformance"} {
+	for _, phase := range []string{"unit-short", "envtest", "behavior", "e2e", "e2e-gangway-gateway", "e2e-audit", "e2e-download", "e2e-engines", "e2e-envoy", "conformance"} {
 		for _, pkg := range selectionOf(t, phase, "").packages {
 			phasesOf[pkg] = append(phasesOf[pkg], phase)
 		}

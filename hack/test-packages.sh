@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 kind=$1
 
-has_own_phase() { [[ $1 =~ ^\./(e2e(/download|/engines|/envoy|/gateway|/gateway/conformance)?|hack/behavior)$ ]]; }
+has_own_phase() { [[ $1 =~ ^\./(e2e(/audit|/download|/engines|/envoy|/gateway|/gateway/conformance)?|hack/behavior)$ ]]; }
 starts_api_server() { grep -qE '\b(RunWith|Start)APIServer\(' "$1"/*_test.go; }
 # The use of synctest is no sign of concurrency: a simulation in one goroutine takes its clock from there.
 has_concurrency() { grep -qE '^[[:space:]]*go |"sync(/atomic)?"$|httptest|\.Go\(|\.Parallel\(|AfterFunc\(|<-' "$1"/*.go; }

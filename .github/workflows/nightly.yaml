@@ -32,6 +32,7 @@ jobs:
         - e2e-vllm
         - e2e-engines
         - e2e-download
+        - e2e-audit
         - e2e-sglang
         - e2e-sglang-ranks
         - e2e-routers

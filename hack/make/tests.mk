@@ -97,14 +97,17 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 	$(GOTEST) -count=1 -parallel=5 -v $(call part_of,./e2e/gateway,$(REAL_ENGINE_TESTS))
 
 e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-browser ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite llama-server
-	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v -run=^TestVLLM $(call part_of,./e2e/gateway)
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite need-phoenix llama-server
+	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v -run=^TestVLLM $(call part_of,./e2e/gateway ./e2e/audit)
 
 e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short replay through the data plane; requires root
 	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m unittest replay.test_replay
 
 e2e-download: need-linux hub-clients need-squid ## Test the download of weights with an old and the current client of Hugging Face; requires root
 	$(GOTEST) -count=1 -parallel=4 -v ./e2e/download
+
+e2e-audit: need-root need-iproute need-phoenix need-collector ## Send the audit log to Phoenix and to the OpenTelemetry Collector, and validate its records; requires root
+	$(GOTEST) -count=1 -v -skip=^TestVLLM ./e2e/audit
 
 e2e-engines: need-root need-sdks llama-server need-iproute need-nginx ## Test what Gangway believes of vLLM, llama.cpp and their clients: routes, failures, flags and keep-alives; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-agents

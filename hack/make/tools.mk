@@ -101,6 +101,12 @@ need-agents: e2e/agents/node_modules/.package-lock.json
 need-bucket: vllm
 	@e2e/bucket/install.sh
 
+need-phoenix: vllm
+	@e2e/phoenix/install.sh
+
+need-collector:
+	@$(PROVIDE) otelcol
+
 need-flite:
 	@hack/need.sh flite flite
 

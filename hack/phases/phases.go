@@ -77,6 +77,7 @@ var tests = []phase{
 	{name: "unit-race", suite: allSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
 	{name: "e2e-engines", suite: allSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
 	{name: "e2e-download", suite: allSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
+	{name: "e2e-audit", suite: allSuite, after: []string{"e2e-download"}, network: true, programs: []string{"ip"}, needsVLLM: true},
 
 	{name: "e2e", suite: quickSuite, rest: fullSuite, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "envtest", suite: quickSuite, rest: fullSuite, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
@@ -91,7 +92,7 @@ var tests = []phase{
 	{name: "soak", suite: allSuite, after: []string{"e2e-keycloak"}, background: true},
 	{name: "envtest-race", suite: allSuite, after: []string{"envtest", "race-build"}, programs: []string{"gcc", "redis-server", "npm", squidWithTLS}},
 	{name: "docs-test", suite: allSuite, after: []string{"envtest-race"}, programs: []string{"npm", "chromium"}},
-	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-download"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
+	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-audit"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-sglang"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
 	{

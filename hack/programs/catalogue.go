@@ -129,6 +129,7 @@ var catalogue = []program{
 		name: "pebble", module: "pebble", versionOf: "github.com/letsencrypt/pebble/v2",
 		pkg: "github.com/letsencrypt/pebble/v2/cmd/pebble",
 	},
+	{name: "otelcol", module: "collector", versionOf: "go.opentelemetry.io/collector/otelcol", pkg: "./otelcol"},
 	{
 		name: "controller-gen", module: "generators", versionOf: "sigs.k8s.io/controller-tools",
 		pkg: "sigs.k8s.io/controller-tools/cmd/controller-gen",
