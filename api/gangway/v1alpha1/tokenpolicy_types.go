@@ -115,8 +115,8 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self >= 0.01 && self <= 60.0",message="must be a factor from 0.01 to 60, such as 1.5, not a number of tokens"
 	Burst float64 `json:"burst,omitempty"`
 
-	// Scope determines whether limits apply per client, per model, or per end user of a client. If none of a route's
-	// policies sets `apiKeys` or `jwt`, the Gateway attributes all requests to one client.
+	// Scope determines whether limits apply per client, per model, or per end user of a client. To limit both clients and users, use
+	// two policies. If none of a route's policies sets `apiKeys` or `jwt`, the Gateway attributes all requests to one client.
 	// +optional
 	// +kubebuilder:default=apiKey
 	// +kubebuilder:validation:Enum=apiKey;model;user
@@ -282,7 +282,7 @@ type TokenPolicyClient struct {
 
 	// UserHeader is the header that an application, such as a chat UI, uses to identify each request's user. The Gateway
 	// accepts the header only with API keys that you created for this policy by using `--for-users`. The Gateway does not
-	// forward the header to the engine.
+	// forward the header to the engine. Email addresses are compared without regard to case.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=X-OpenWebUI-User-Email
@@ -340,7 +340,7 @@ type TokenPolicyIssuer struct {
 
 	// UserClaim is the claim that identifies the user for usage records and `userBudget`. Choose a claim that users
 	// cannot edit. If a token omits the claim, Gangway uses the `sub` claim. Gangway stores the user's identity only if
-	// an applicable policy sets `userClaim` or `userBudget`.
+	// an applicable policy sets `userClaim` or `userBudget`. Email addresses are compared without regard to case, except in `sub`.
 	// Since: Gangway 0.7.0.
 	// +optional
 	// +kubebuilder:example=preferred_username

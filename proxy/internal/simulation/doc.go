@@ -32,6 +32,7 @@
 //  14. Side effects happen at most once. No second server or fallback gets a Responses request with side effects.
 //  15. No two clients ever share a salt. With cacheIsolation, a client or user has one salt on all data planes, servers, roles and
 //     models, which its own cache_salt can only divide. Providers never get that salt.
+//  16. Each request has one audit record, with the prompt that its client sent and the response that the client received.
 //
 // An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //

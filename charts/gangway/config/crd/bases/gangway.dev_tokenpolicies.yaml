@@ -359,8 +359,9 @@ spec:
                         such as a chat UI, uses to identify each request''s user.
                         The Gateway accepts the header only with API keys that you
                         created for this policy by using `--for-users`. The Gateway
-                        does not forward the header to the engine. Since: Gangway
-                        0.7.0. Limits: up to 128 characters. Example: X-OpenWebUI-User-Email'
+                        does not forward the header to the engine. Email addresses
+                        are compared without regard to case. Since: Gangway 0.7.0.
+                        Limits: up to 128 characters. Example: X-OpenWebUI-User-Email'
                       example: X-OpenWebUI-User-Email
                       maxLength: 128
                       type: string
@@ -531,8 +532,10 @@ spec:
                         for usage records and `userBudget`. Choose a claim that users
                         cannot edit. If a token omits the claim, Gangway uses the
                         `sub` claim. Gangway stores the user''s identity only if an
-                        applicable policy sets `userClaim` or `userBudget`. Since:
-                        Gangway 0.7.0. Limits: 1 to 256 characters. Example: preferred_username'
+                        applicable policy sets `userClaim` or `userBudget`. Email
+                        addresses are compared without regard to case, except in `sub`.
+                        Since: Gangway 0.7.0. Limits: 1 to 256 characters. Example:
+                        preferred_username'
                       example: preferred_username
                       maxLength: 256
                       minLength: 1
@@ -703,9 +706,10 @@ spec:
               scope:
                 default: apiKey
                 description: 'Scope determines whether limits apply per client, per
-                  model, or per end user of a client. If none of a route''s policies
-                  sets `apiKeys` or `jwt`, the Gateway attributes all requests to
-                  one client. Default: apiKey.'
+                  model, or per end user of a client. To limit both clients and users,
+                  use two policies. If none of a route''s policies sets `apiKeys`
+                  or `jwt`, the Gateway attributes all requests to one client. Default:
+                  apiKey.'
                 enum:
                 - apiKey
                 - model
