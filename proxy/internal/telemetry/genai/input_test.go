@@ -60,7 +60,7 @@ func wantJSON(t *testing.T, what, got, want string) {
 }
 
 func userText(text string) string {
-	return fmt.Sprintf(`{"role":"user","parts":[{"type":"text","content":"%s"}]}`, text)
+	return `{"role":"user","parts":[{"type":"text","content":"` + text + `"}]}`
 }
 
 func TestReadInput(t *testing.T) {
