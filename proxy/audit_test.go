@@ -40,10 +40,6 @@ func replyAtNoon(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, auditedReply)
 }
 
-func (h *host) replying() *ir.Snapshot {
-	return h.snapshotWith(func(_ string, w http.ResponseWriter, r *http.Request) { replyAtNoon(w, r) })
-}
-
 type audited struct {
 	*observed
 	otlptest.Receiver
