@@ -79,7 +79,7 @@ func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
 		f.countSlots(node, 1)
 	}
 	for _, l := range c.Limits.all {
-		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return l.takes(pod) > 0 }) {
+		if l.appliesTo(pods) {
 			shares := make(map[*corev1.Pod]share, len(l.uses()))
 			e := l.count(pods, c.Limits.gone, func(pod *corev1.Pod, s share) { shares[pod] = s })
 			f.limits = append(f.limits, trackedLimit{e, shares})
@@ -170,7 +170,7 @@ func (f *Fit) Fits() bool {
 		}
 	}
 	for i := range f.limits {
-		if f.limits[i].Needed > f.limits[i].Left() {
+		if f.limits[i].IsOver() {
 			return false
 		}
 	}

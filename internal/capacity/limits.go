@@ -130,11 +130,18 @@ type Excess struct {
 // Left returns how much of the limit is not used.
 func (e Excess) Left() int64 { return max(0, e.Most-e.Used) }
 
+// IsOver reports whether more is needed than is left.
+func (e Excess) IsOver() bool { return e.Needed > e.Left() }
+
+func (l limit) appliesTo(pods []*corev1.Pod) bool {
+	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return l.takes(pod) > 0 })
+}
+
 // Exceeded returns the limits that have no room for some Pods together, the quotas first.
 func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 	for _, one := range l.all {
 		e := one.count(pods, l.gone, nil)
-		if e.Needed <= e.Left() {
+		if !e.IsOver() {
 			continue
 		}
 		held := map[modelinfo.ID]int64{}
@@ -149,7 +156,7 @@ func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 // FirstExceeded returns the first limit of Exceeded, or nil. It is cheaper, because it does not identify the holders.
 func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
 	for i := range l.all {
-		if e := l.all[i].count(pods, l.gone, nil); e.Needed > e.Left() {
+		if l.all[i].count(pods, l.gone, nil).IsOver() {
 			return &l.all[i].Limit
 		}
 	}

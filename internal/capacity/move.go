@@ -94,10 +94,6 @@ func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
 // haveRoomBeside reports whether the limits that apply to some Pods have room for both these Pods and their rivals.
 func (l Limits) haveRoomBeside(pods, rivals []*corev1.Pod) bool {
 	return !slices.ContainsFunc(l.all, func(one limit) bool {
-		if !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return one.takes(pod) > 0 }) {
-			return false
-		}
-		e := one.count(slices.Concat(pods, rivals), l.gone, nil)
-		return e.Needed > e.Left()
+		return one.appliesTo(pods) && one.count(slices.Concat(pods, rivals), l.gone, nil).IsOver()
 	})
 }

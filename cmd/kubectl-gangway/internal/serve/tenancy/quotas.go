@@ -47,7 +47,7 @@ func (q Quotas) check(change Change) error {
 		if mayGetAll {
 			e.Used = 0
 		}
-		if e.Needed > e.Left() {
+		if e.IsOver() {
 			why := fmt.Sprintf("%s, and %s would need %s", e, words.Count(count, "Pod"), capacity.Format(e.Resource, e.Needed))
 			return &Refusal{ms.Namespace, why, "ask for a higher quota, or " + wayPast(string(e.Key))}
 		}
