@@ -78,6 +78,9 @@ func (w *clusterWatch) markChanged() {
 // is not possible, the swap worker therefore falls back to polling.
 func (w *clusterWatch) run(ctx context.Context, kind schema.GroupVersionKind) {
 	events, err := w.open(ctx, kind)
+	if err == nil {
+		defer events.Stop()
+	}
 	if ctx.Err() != nil || meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 		return // A cluster without a kind's CRD has no objects of that kind.
 	}
@@ -86,7 +89,6 @@ func (w *clusterWatch) run(ctx context.Context, kind schema.GroupVersionKind) {
 		ctrl.LoggerFrom(ctx).V(1).Info("Polling the cluster for waiting models", "reason", err.Error())
 		return
 	}
-	defer events.Stop()
 	for e := range events.ResultChan() {
 		if kind != podList || affectsSwaps(e) {
 			w.markChanged()
