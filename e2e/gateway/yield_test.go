@@ -355,6 +355,8 @@ func BenchmarkWakeInTurn(b *testing.B) {
 		}
 		if stopped := m.pool.history.since(begin, stopping); len(stopped) > 0 {
 			stop = last(gone).Sub(stopped[0].seen)
+			times["before-stop"] = append(times["before-stop"], stopped[0].seen.Sub(begin))
+			times["after-stop"] = append(times["after-stop"], last(scheduled).Sub(last(gone)))
 		}
 		return last(scheduled).Sub(begin) - stop, stop
 	}
