@@ -180,6 +180,9 @@ func TestAUsersOwnRouteIsAuditedAndUnchanged(t *testing.T) {
 		}
 	}
 	b.wantRecord(t, "POST /v1/chat/completions "+gzipText(body), complete, "Content-Encoding: gzip")
+	for _, untrue := range []string{"gzip", "br"} {
+		b.wantRecord(t, "POST /v1/chat/completions "+body, complete, "Content-Encoding: "+untrue)
+	}
 	b.wantRecord(t, "GET /v1/responses/r1", map[string]string{inputKey: "", outputKey: auditedOutput})
 	b.wantRecord(t, "POST /v1/chat/completions "+body+strings.Repeat(" ", maxBuffered), map[string]string{httpStatusKey: "413"})
 	b.wantRecord(t, "POST /v1/audio/transcriptions "+strings.Repeat("-", maxBuffered+1), map[string]string{httpStatusKey: "200", "gangway.audit.truncated": "true"},

@@ -121,11 +121,8 @@ func readInput(req *request.Request, r *http.Request, limit int) (_ genai.Conten
 	if req.Attempt.Destination == nil && !isLoaded(r) || isUpload && !body.Of(r).TryLoad() {
 		return genai.Unread(), "", nil // No model gets the first kind, and the log would keep only the size of the second.
 	}
-	err := req.Body.Decompress(r)
-	if request.IsUnreadable(err) {
-		return genai.Unread(), "", nil
-	}
-	if err != nil {
+	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
+	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
 		return genai.Content{}, "", err
 	}
 	// Body.Payload would tell later middleware that it may edit the request, and the audit log should not change what a server gets.
