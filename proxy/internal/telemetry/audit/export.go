@@ -18,19 +18,24 @@ const (
 	minBackoff, maxBackoff = 250 * time.Millisecond, 5 * time.Second
 	// maxRetryAfter keeps a wrong Retry-After from stopping the log for days.
 	maxRetryAfter = 5 * time.Minute
+	// trialInterval is how often one record tests an endpoint that has refused every probe since the Pod started.
+	trialInterval = time.Minute
 	// batchEnvelope is the space in an export request that is left for the resource.
 	batchEnvelope = 2 << 10
 )
 
 // exporter is the state of the goroutine that empties the buffer.
 //
-// While exports fail, it sends one batch at a time, with a backoff. Without a batch it sends a probe, which is an export without
-// spans. That shows a wrong endpoint before any record is lost, and shows a recovery while no request is being served.
+// OTLP forbids retrying a refused batch, so records are not spent on testing a failing endpoint. They wait until the endpoint
+// accepts a probe, which is an export without spans. Probes also show a wrong endpoint at startup, and a recovery without traffic.
 type exporter struct {
 	*Log
 	backoff time.Duration
-	// refusals counts the batches that were refused in a row.
-	refusals int
+	// hasAcceptedProbe is false for an endpoint that may refuse empty exports but accept records.
+	hasAcceptedProbe bool
+	// refusals counts the attempts in a row in which records were refused, without a failed probe in between.
+	refusals    int
+	lastRefusal time.Time
 }
 
 func (l *Log) export(ctx context.Context) {
@@ -38,11 +43,13 @@ func (l *Log) export(ctx context.Context) {
 	x := &exporter{Log: l}
 	x.probe(ctx)
 	for x.waitForWork(ctx) {
-		batches := x.takeBatches()
-		if len(batches) == 0 {
-			x.probe(ctx)
-		} else {
+		if x.needsProbe() && !x.probe(ctx) {
+			continue
+		}
+		if batches := x.takeBatches(); len(batches) > 0 {
 			x.send(ctx, batches)
+		} else {
+			x.conclude(ctx, outcome{}) // The probe has succeeded, and there is no record to confirm the recovery.
 		}
 	}
 }
@@ -68,9 +75,15 @@ func (x *exporter) waitForWork(ctx context.Context) bool {
 	return false
 }
 
-// needsProbe is false after repeated refusals. The endpoint may accept probes and still refuse every record, so only an accepted
-// record shows that it works again. The records of rejected requests provide those attempts.
-func (x *exporter) needsProbe() bool { return x.lastFailure() != "" && x.refusals < 2 }
+// needsProbe reports whether the endpoint is failing, unless only a record can show that it works.
+func (x *exporter) needsProbe() bool {
+	failure := x.lastFailure()
+	hasQueued, _ := x.buffer.status()
+	// The records of rejected requests test such an endpoint, so it can recover even if no request is served.
+	refusesOnlyRecords := x.refusals >= 2
+	mayRefuseOnlyProbes := failure == auditlog.Refused && !x.hasAcceptedProbe && hasQueued && time.Since(x.lastRefusal) >= trialInterval
+	return failure != "" && !refusesOnlyRecords && !mayRefuseOnlyProbes
+}
 
 // pause ends early if the Log is closed and has nothing left to send.
 func (x *exporter) pause(ctx context.Context, d time.Duration) {
@@ -88,17 +101,14 @@ func (x *exporter) pause(ctx context.Context, d time.Duration) {
 }
 
 func (x *exporter) takeBatches() (batches [][]entry) {
-	most := 1
-	switch x.lastFailure() {
-	case "":
-		most = x.senders
-	case auditlog.Unauthorized, auditlog.InvalidSecret:
-		// OTLP forbids retrying a refused batch, so the other records wait until a probe shows that the credentials work.
-		return nil
-	default:
+	most, size := x.senders, int(x.settings.MaxRecordSize)-batchEnvelope
+	if failure := x.lastFailure(); isPermanent(failure) {
+		most, size = 1, 0 // A batch always has at least one record, and another refusal should cost no more.
+	} else if failure != "" {
+		most = 1
 	}
 	for range most {
-		if batch := x.buffer.take(int(x.settings.MaxRecordSize) - batchEnvelope); len(batch) > 0 {
+		if batch := x.buffer.take(size); len(batch) > 0 {
 			batches = append(batches, batch)
 		}
 	}
@@ -106,7 +116,7 @@ func (x *exporter) takeBatches() (batches [][]entry) {
 }
 
 // probe gives up when the Log is done, because a silent endpoint should not delay a shutdown that has nothing to flush.
-func (x *exporter) probe(ctx context.Context) {
+func (x *exporter) probe(ctx context.Context) (isAccepted bool) {
 	probeCtx, cancel := context.WithCancel(ctx)
 	var result outcome
 	var sending sync.WaitGroup
@@ -118,9 +128,16 @@ func (x *exporter) probe(ctx context.Context) {
 	isAbandoned := probeCtx.Err() == nil
 	cancel()
 	sending.Wait()
-	if !isAbandoned {
+	switch {
+	case isAbandoned:
+		return false
+	case result.failure != "":
+		x.refusals = 0
 		x.conclude(ctx, result)
+		return false
 	}
+	x.hasAcceptedProbe = true
+	return true
 }
 
 func (x *exporter) send(ctx context.Context, batches [][]entry) {
@@ -137,10 +154,15 @@ func (x *exporter) send(ctx context.Context, batches [][]entry) {
 			worst = result
 		}
 	}
-	if hasQueued, _ := x.buffer.status(); worst.failure == "" && hasQueued && len(batches) < x.senders {
-		defer x.pause(ctx, batchDelay)
+	if worst.failure == auditlog.Refused || worst.failure == auditlog.Unauthorized {
+		x.refusals, x.lastRefusal = x.refusals+1, time.Now()
+	} else {
+		x.refusals = 0
 	}
 	x.conclude(ctx, worst)
+	if hasQueued, _ := x.buffer.status(); worst.failure == "" && hasQueued && len(batches) < x.senders {
+		x.pause(ctx, batchDelay)
+	}
 }
 
 // settle counts and frees a batch, or queues it again.
@@ -149,15 +171,9 @@ func (x *exporter) settle(batch []entry, result outcome) {
 	switch result.failure {
 	case auditlog.Unreachable, auditlog.Overloaded, auditlog.InvalidSecret:
 		x.buffer.putBack(batch)
-		x.refusals = 0
 		return
-	case auditlog.Refused:
+	case auditlog.Refused, auditlog.Unauthorized:
 		refused = len(batch)
-		x.refusals++
-	case auditlog.Unauthorized:
-		refused, x.refusals = len(batch), 0
-	default:
-		x.refusals = 0
 	}
 	x.buffer.release(batch)
 	x.countLost(x.metrics.refused, refused)

@@ -32,7 +32,8 @@ var chat = inference.Of(http.MethodPost, "/v1/chat/completions")
 type bed struct {
 	*Log
 	otlptest.Receiver
-	t *testing.T
+	t         *testing.T
+	maxExport int64
 	// trouble replaces the Receiver while it is set.
 	trouble atomic.Pointer[http.HandlerFunc]
 	isDown  atomic.Bool
@@ -73,30 +74,39 @@ func (*pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
 func withBed(t *testing.T, s auditlog.Settings, test func(*testing.T, *bed)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		b, listener := &bed{t: t}, &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}
-		server := &http.Server{Handler: http.HandlerFunc(b.serve), ReadHeaderTimeout: time.Hour}
-		go func() { _ = server.Serve(listener) }()
-		s.Endpoint = otlp.Endpoint{URL: "http://collector.test/v1/traces"}
-		logger := funcr.New(func(_, line string) {
-			b.mu.Lock()
-			defer b.mu.Unlock()
-			b.logged += line + "\n"
-		}, funcr.Options{})
-		b.Log = New(s, logger, nil, func(context.Context, string, string) (net.Conn, error) {
-			if b.isDown.Load() {
-				return nil, errors.New("connection refused")
-			}
-			return listener.dial(), nil
-		})
-		defer server.Close()
-		defer b.Close()
-		synctest.Wait()
+		b := &bed{t: t}
+		defer b.start(s)()
 		test(t, b)
 	})
 }
 
+// start returns after the first probe.
+func (b *bed) start(s auditlog.Settings) (stop func()) {
+	listener := &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}
+	server := &http.Server{Handler: http.HandlerFunc(b.serve), ReadHeaderTimeout: time.Hour}
+	go func() { _ = server.Serve(listener) }()
+	s.Endpoint = otlp.Endpoint{URL: "http://collector.test/v1/traces"}
+	b.maxExport = s.WithDefaults().MaxRecordSize
+	logger := funcr.New(func(_, line string) {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.logged += line + "\n"
+	}, funcr.Options{})
+	b.Log = New(s, logger, nil, func(context.Context, string, string) (net.Conn, error) {
+		if b.isDown.Load() {
+			return nil, errors.New("connection refused")
+		}
+		return listener.dial(), nil
+	})
+	synctest.Wait()
+	return func() {
+		b.Close()
+		_ = server.Close()
+	}
+}
+
 func (b *bed) serve(w http.ResponseWriter, r *http.Request) {
-	if r.ContentLength > b.settings.MaxRecordSize {
+	if r.ContentLength > b.maxExport {
 		b.t.Errorf("an export has %d bytes", r.ContentLength)
 	}
 	if b.isDown.Load() {
@@ -294,6 +304,39 @@ func TestARefusedBatchIsNotRetried(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestABacklogSurvivesAnEndpointThatRefusesEverything(t *testing.T) {
+	for _, status := range []int{http.StatusInternalServerError, http.StatusNotFound, http.StatusUnauthorized} {
+		withBed(t, auditlog.Settings{OnFailure: auditlog.Reject}, func(_ *testing.T, b *bed) {
+			b.fail(respond(http.StatusServiceUnavailable))
+			for range 60 {
+				b.request(1)
+			}
+			pass(time.Minute)
+			b.fail(respond(status))
+			pass(3 * trialInterval)
+			b.heal()
+			pass(2 * maxBackoff)
+			b.want("exported 60, dropped 0, refused 0, unsent 0", auditlog.State{})
+		})
+	}
+}
+
+func TestAnEndpointThatRefusesOnlyProbesGetsRecords(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := &bed{t: t}
+		b.fail(func(w http.ResponseWriter, r *http.Request) {
+			if r.Header.Get("Spans") == "0" {
+				w.WriteHeader(http.StatusBadRequest)
+			}
+		})
+		defer b.start(auditlog.Settings{})()
+		b.request(1)
+		b.request(1)
+		pass(maxBackoff)
+		b.want("exported 2, dropped 0, refused 0, unsent 0", auditlog.State{})
+	})
 }
 
 func TestAnEndpointThatAcceptsOnlyProbesDoesNotCountAsWorking(t *testing.T) {
