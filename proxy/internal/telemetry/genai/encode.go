@@ -56,11 +56,15 @@ func (e *encoder) quotePlain(plain string) string {
 // copyOf returns a value as valid JSON. Malformed JSON becomes a string.
 func (e *encoder) copyOf(v value) string { return e.copyWith(v, e.quote) }
 
-// copyWithoutMedia is for values whose meaning is unknown. It replaces long base64 strings with their size.
+// copyWithoutMedia is for values whose meaning is unknown. It replaces long base64 strings with their size, and removes
+// the credentials from URLs.
 func (e *encoder) copyWithoutMedia(v value) string {
 	return e.copyWith(v, func(text string) string {
 		if _, data := splitDataURL(text); isBase64(data) {
 			return fmt.Sprintf(`"[%d bytes of binary data]"`, decodedSize(data))
+		}
+		if isLink := strings.HasPrefix(text, "http") && !strings.Contains(text, " "); isLink && strings.ContainsAny(text, "?@") {
+			return e.quotePlain(withoutCredentials(value(`"` + text + `"`).decoded()))
 		}
 		return e.quote(text)
 	})

@@ -95,8 +95,10 @@ func (o *Output) readChunk(e *encoder, chunk object) {
 		o.addText(blockKey{choice: index, kind: reasoningBlock}, delta.first("reasoning", "reasoning_content").text())
 		o.addText(blockKey{choice: index, kind: textBlock}, cmp.Or(delta.get("content").text(), choice.get("text").text()))
 		o.addText(blockKey{choice: index, kind: refusalBlock}, delta.get("refusal").text())
-		if content := delta.get("content"); content.isArray() { // Mistral streams its reasoning as a list of parts.
-			o.addText(blockKey{choice: index, kind: unknownBlock}, string(content)+"\n")
+		for _, m := range delta {
+			if !m.value.isEmpty() && !isKnownDelta(m) {
+				o.addText(blockKey{choice: index, kind: unknownBlock}, e.join(object{m}, func(m member) string { return e.copyWithoutMedia(m.value) })+"\n")
+			}
 		}
 		for item := range delta.first("tool_calls", "function_call").items {
 			call := e.object(item)
@@ -106,6 +108,15 @@ func (o *Output) readChunk(e *encoder, chunk object) {
 		}
 		o.end(index, choice.get("finish_reason"))
 	}
+}
+
+// isKnownDelta is false for extensions, such as audio transcripts or content that is a list of parts.
+func isKnownDelta(m member) bool {
+	switch m.name {
+	case "role", "content", "reasoning", "reasoning_content", "refusal":
+		return m.value.isString()
+	}
+	return m.name == "tool_calls" || m.name == "function_call"
 }
 
 // readMessagesEvent reads an event of Anthropic's API.

@@ -60,7 +60,7 @@ func (c *Content) Fit(limit int) {
 var promptMembers = []struct {
 	name    string
 	isNamed bool
-}{{"documents", true}, {"texts", true}, {"query", true}, {"inputs", false}, {"prompt", false}, {"input", false}, {"messages", false}}
+}{{"documents", true}, {"texts", true}, {"query", true}, {"inputs", false}, {"text", false}, {"prompt", false}, {"input", false}, {"messages", false}}
 
 // ReadInput converts a request, and fits it into a size.
 func ReadInput(p *payload.Request, limit int) Content {
@@ -75,6 +75,9 @@ func ReadInput(p *payload.Request, limit int) Content {
 		c.tools = append(c.tools, e.tool(definition))
 	}
 	for _, m := range slices.Backward(promptMembers) {
+		if m.name == "text" && request.get(m.name).isObject() {
+			continue // SGLang has its prompt here, but the Responses API has the format of the output.
+		}
 		name := ""
 		if m.isNamed {
 			name = e.quote(m.name)

@@ -118,6 +118,14 @@ func TestReadInput(t *testing.T) {
 				{"type":"other","value":{"images":["[300 bytes of binary data]"]}}]}]`,
 		},
 		"base64 as text is a prompt": {body: `{"prompt":"` + png + `"}`, messages: "[" + userText(png) + "]"},
+		"SGLang": {
+			body:     `{"text":"` + png + `","image_data":"https://example.com/a.png?sig=s"}`,
+			messages: "[" + userText(png) + "]", parameters: `{"image_data":"https://example.com/a.png"}`,
+		},
+		"Azure's data sources": {
+			body:       `{"text":{"verbosity":"low"},"prompt_cache_key":"k","data_sources":[{"parameters":{"authentication":{"type":"api_key","key":"s"}}}]}`,
+			parameters: `{"text":{"verbosity":"low"},"prompt_cache_key":"k","data_sources":[{"parameters":{"authentication":{"type":"api_key","key":"[redacted]"}}}]}`,
+		},
 		"credentials": {
 			body: `{"api_key":"s","cache_salt":"s","max_tokens":5,"chat_template_kwargs":{"key":"a prompt"},
 				"mcp_servers":[{"name":"n","url":"https://example.com/s/mcp","authorization_token":"s"}],

@@ -111,13 +111,19 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	}
 	response := e.object(text)
 	o.summarize(e, response)
+	finishReason := func(given value, parts []string) string {
+		if given.isEmpty() && o.truncated && isComplete {
+			return `"unknown"` // The client received the reason, but it is in the truncated part.
+		}
+		return e.finishReason(given, parts)
+	}
 	var messages []message
 	switch {
 	case response.get("choices").isArray():
 		for _, item := range e.lastItems(response.get("choices")) {
 			choice := e.object(item)
 			m := mergeOutput(e.messages(cmp.Or(choice.get("message"), choice.get("text"), item)))
-			m.finishReason = e.finishReason(choice.get("finish_reason"), m.parts)
+			m.finishReason = finishReason(choice.get("finish_reason"), m.parts)
 			messages = append(messages, m)
 		}
 		return messages
@@ -126,11 +132,11 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 			messages = append(messages, e.messages(item)...)
 		}
 		m := mergeOutput(messages)
-		m.finishReason = e.finishReason(e.endOfResponse(response), m.parts)
+		m.finishReason = finishReason(e.endOfResponse(response), m.parts)
 		return []message{m}
 	case response.get("content").isArray():
 		parts := e.parts(response.get("content"))
-		return []message{{role: assistant, parts: parts, finishReason: e.finishReason(response.get("stop_reason"), parts)}}
+		return []message{{role: assistant, parts: parts, finishReason: finishReason(response.get("stop_reason"), parts)}}
 	}
 	return []message{{role: assistant, parts: []string{e.plainPart(o.document)}, finishReason: endOf(isComplete)}}
 }

@@ -133,6 +133,16 @@ func TestOtherOutputs(t *testing.T) {
 			path: "completions", contentType: stream, body: events(`{"choices":[{"text":"a"}]}`, `{"choices":[{"text":"b","finish_reason":"length"}]}`),
 			want: reply("length", text("ab")),
 		},
+		"tool calls without an index": {
+			path: "chat/completions", contentType: stream,
+			body: events(chunk(0, `{"tool_calls":[{"id":"c1","function":{"name":"read"}}]}`), chunk(0, `{"tool_calls":[{"function":{"arguments":"a"}}]}`),
+				chunk(0, `{"tool_calls":[{"id":"c2","function":{"name":"delete"}}]}`), chunk(0, `{"tool_calls":[{"function":{"arguments":"b"}}]}`)),
+			want: reply("error", `{"type":"tool_call","id":"c1","name":"read","arguments":"a"},{"type":"tool_call","id":"c2","name":"delete","arguments":"b"}`),
+		},
+		"an extension in a delta": {
+			path: "chat/completions", contentType: stream, body: events(chunk(0, `{"audio":{"transcript":"Hi"}}`), `{"choices":[{"finish_reason":"stop"}]}`),
+			want: reply("stop", text(`{\"audio\":{\"transcript\":\"Hi\"}}\n`)),
+		},
 		"an empty completion": {path: "completions", contentType: document, body: `{"choices":[{"text":"","finish_reason":"stop"}]}`, want: reply("stop", "")},
 		"an interrupted Responses stream": {
 			path: "responses", contentType: stream,
@@ -178,7 +188,8 @@ func TestALongResponseKeepsItsBeginning(t *testing.T) {
 	} {
 		var c Content
 		assemble(t, &c, "chat/completions", contentType, limit, body)
-		if text := gjson.Get(c.Output(), "0.parts.0.content").Str; !c.Truncated || strings.Count(text, "word ") < limit/6 {
+		isError := contentType == "application/json" && gjson.Get(c.Output(), "0.finish_reason").Str == "error"
+		if text := gjson.Get(c.Output(), "0.parts.0.content").Str; !c.Truncated || isError || strings.Count(text, "word ") < limit/6 {
 			t.Errorf("%s: Truncated is %t, and the text has %d bytes", contentType, c.Truncated, len(text))
 		}
 	}

@@ -10,7 +10,7 @@ import (
 // Redacted replaces a credential.
 const Redacted = "[redacted]"
 
-var credentialName = regexp.MustCompile(`(?i)(key|authorization|token|secrets?|password|credentials?|headers|salt)$`)
+var credentialName = regexp.MustCompile(`(?i)((^|api.?|access.?|secret.?|extra.?)key|authorization|token|secrets?|password|credentials?|connection_string|headers|salt)$`)
 
 // tool converts a tool definition. Only a tool that the server runs, such as an MCP server, can have credentials.
 func (e *encoder) tool(definition value) string {
@@ -30,15 +30,27 @@ func (e *encoder) tool(definition value) string {
 // parameters encodes the members of a request that are not messages or tools.
 func (e *encoder) parameters(request object) string {
 	return e.join(request, func(m member) string {
-		if m.name != "mcp_servers" {
-			return e.setting(m)
+		if m.name == "mcp_servers" || m.name == "data_sources" { // Anthropic and Azure take the credentials for other services here.
+			const maxDepth = 6
+			return e.nestedSetting(m, maxDepth)
 		}
-		var servers []string
-		for _, server := range e.lastItems(m.value) {
-			servers = append(servers, e.join(e.object(server), e.setting))
-		}
-		return arrayOf(servers)
+		return e.setting(m)
 	})
+}
+
+func (e *encoder) nestedSetting(m member, depth int) string {
+	switch {
+	case depth == 0, credentialName.MatchString(m.name):
+	case m.value.isObject():
+		return e.join(e.object(m.value), func(inner member) string { return e.nestedSetting(inner, depth-1) })
+	case m.value.isArray():
+		var items []string
+		for _, item := range e.lastItems(m.value) {
+			items = append(items, e.nestedSetting(member{m.name, item}, depth-1))
+		}
+		return arrayOf(items)
+	}
+	return e.setting(m)
 }
 
 // setting encodes a member's value without credentials. It does not look deeper, where the names belong to the client: a prompt

@@ -92,6 +92,11 @@ func (o *Output) addToolCall(key blockKey, id, name, arguments value) {
 	if o.truncated {
 		return
 	}
+	// Some providers give all calls the same index, or none. A new ID together with a name then starts another call.
+	if b := o.stream.blocks[key]; b != nil && len(b.id) > 0 && id.text() != "" && id.text() != string(b.id) && name.text() != "" {
+		delete(o.stream.blocks, key)
+		b.subindex, o.stream.template.block = -1, nil
+	}
 	b := o.block(key)
 	if b == nil {
 		return
