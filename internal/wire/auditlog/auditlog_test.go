@@ -6,12 +6,12 @@ import (
 )
 
 func TestNamesMatchOnlyInTheirNamespace(t *testing.T) {
-	names, err := ParseNames("team-a/chat,\r\n sandbox/*  ai/ci.bot\n")
+	names, err := ParseNames("team-a/chat,\r\n sandbox/*  ai//bots\n")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for text, want := range map[string]bool{
-		"team-a/chat": true, "sandbox/anything": true, "ai/ci.bot": true, "team-b/chat": false, "team-a/chat2": false, "team-a/*": false,
+		"team-a/chat": true, "sandbox/anything": true, "ai//bots": true, "team-b/chat": false, "team-a/chat2": false, "team-a/*": false,
 	} {
 		namespace, name, _ := strings.Cut(text, "/")
 		if got := names.Has(namespace, name); got != want {
@@ -21,7 +21,7 @@ func TestNamesMatchOnlyInTheirNamespace(t *testing.T) {
 }
 
 func TestInvalidNamesAreQuoted(t *testing.T) {
-	for _, item := range []string{"chat", "*", "*/chat", "team-a/", "team-a/ch*", "Team/chat", "a/b/c", "a/$(HOME)", "[a/b]"} {
+	for _, item := range []string{"chat", "*", "*/chat", "team-a/", "team-a/ch*", "Team/chat", "a/$(HOME)", "[a/b]"} {
 		if _, err := ParseNames("ai/chat, " + item); err == nil || !strings.Contains(err.Error(), `"`+item+`" is neither`) {
 			t.Errorf("%s: got %v", item, err)
 		}

@@ -27,8 +27,8 @@ func ParseNames(text string) (Names, error) {
 	names := Names{}
 	for item := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
 		namespace, name, _ := strings.Cut(item, "/")
-		// Kubernetes expands $(NAME) in the arguments of a container.
-		isName := name == anyName || name != "" && !strings.ContainsAny(name, `*/$"'[]`)
+		// A client from an SSO group can have slashes in its name. Kubernetes would expand $(NAME) in the proxy's arguments.
+		isName := name == anyName || name != "" && !strings.ContainsAny(name, `*$"'[]`)
 		if !isName || len(validation.IsDNS1123Label(namespace)) > 0 {
 			return nil, fmt.Errorf("must be a list of NAMESPACE/NAME or NAMESPACE/*, for example team-a/chat, sandbox/*; %.100q is neither", item)
 		}

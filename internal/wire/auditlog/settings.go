@@ -15,12 +15,14 @@ const (
 	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
 	DefaultMaxRecordSize = 1 << 20
 	// MinRecordSize and MaxRecordSize are the range of Settings.MaxRecordSize.
-	MinRecordSize, MaxRecordSize = 32 << 10, 16 << 20
+	MinRecordSize = 32 << 10
+	MaxRecordSize = 16 << 20
 
 	// DefaultBufferSize applies unless an eighth of the Pod's memory limit is smaller.
 	DefaultBufferSize = 128 << 20
 	// MinBufferSize and MaxBufferSize are the range of Settings.BufferSize.
-	MinBufferSize, MaxBufferSize = 1 << 20, 64 << 30
+	MinBufferSize = 1 << 20
+	MaxBufferSize = 64 << 30
 	// RecordsPerBuffer is the least number of full records that a buffer must hold.
 	RecordsPerBuffer = 4
 )
