@@ -240,6 +240,14 @@ func TestAuditExclusions(t *testing.T) {
 	}
 }
 
+func TestAnExcludedModelThatIsMirroredToAnotherIsAudited(t *testing.T) {
+	h := newHost(t).route("", `{backendRefs: [{name: web, port: 80}], filters: [{type: RequestMirror, requestMirror: {backendRef: {name: engine, port: 80}}}]}`)
+	excluded, _ := auditlog.ParseNames("ai/web")
+	s := h.snapshotWith(func(_ string, w http.ResponseWriter, r *http.Request) { replyAtNoon(w, r) })
+	b := newAudited(t, s, auditlog.Settings{ExcludedModels: excluded})
+	b.wantRecord(t, auditedChat("m"), map[string]string{inputKey: auditedInput, outputKey: auditedOutput})
+}
+
 func TestRejectStopsRequestsBeforeTheModel(t *testing.T) {
 	var isExpired atomic.Bool
 	isExpired.Store(true)

@@ -31,7 +31,11 @@ var errUnavailable = &request.Error{
 // New returns the middleware. log is nil if the audit log is off.
 func New(log *audit.Log) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
-		if log == nil || reachesOnlyExcludedModels(log, t) {
+		if log == nil {
+			return next
+		}
+		isMirrored := mirrorsToAuditedModel(log, t)
+		if !isMirrored && reachesOnlyExcludedModels(log, t) {
 			return next
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
@@ -43,7 +47,7 @@ func New(log *audit.Log) link.Func {
 				}
 			}
 			if req.Audit != nil {
-				req.Audit.IsRequired = req.Audit.IsRequired || !isExcludedModel(log, attempt.Backend())
+				req.Audit.IsRequired = req.Audit.IsRequired || isMirrored || !isExcludedModel(log, attempt.Backend())
 				attempt.NeedPlainResponse(r)
 			}
 			return next(req, attempt, r)
@@ -89,6 +93,18 @@ func reachesOnlyExcludedModels(log *audit.Log, t link.Target) bool {
 	return t.Destination != nil && !slices.ContainsFunc(t.Route.Forward.Destinations(), needsRecord)
 }
 
+func mirrorsToAuditedModel(log *audit.Log, t link.Target) bool {
+	if t.Destination == nil {
+		return false
+	}
+	for i := range t.Route.Forward.Mirrors {
+		if !isExcludedModel(log, t.Route.Forward.Mirrors[i].Cluster) {
+			return true
+		}
+	}
+	return false
+}
+
 func isExcludedClient(log *audit.Log, req *request.Request) bool {
 	who := req.Client.Accounts.Verified()
 	namespace, _, _ := strings.Cut(who.FoundBy, "/")
@@ -118,8 +134,11 @@ func readInput(req *request.Request, r *http.Request, limit int) (_ genai.Conten
 	}
 	contentType := strings.Join(r.Header["Content-Type"], ",")
 	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil
-	if req.Attempt.Destination == nil && !isLoaded(r) || isUpload && !body.Of(r).TryLoad() {
-		return genai.Unread(), "", nil // No model gets the first kind, and the log would keep only the size of the second.
+	if req.Attempt.Destination == nil && !isLoaded(r) {
+		return genai.Unread(), "", nil // The request reaches no backend, so its body is not worth the memory.
+	}
+	if isUpload && !body.Of(r).TryLoad() {
+		return genai.Unread(), "", nil // The log would keep only the size of a file, so a large one is not rejected.
 	}
 	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
 	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
@@ -143,10 +162,10 @@ func isLoaded(r *http.Request) bool {
 }
 
 func factsOf(req *request.Request, result spans.Result) *audit.Facts {
-	l := &req.Log
+	l, who := &req.Log, req.Client.Accounts.Verified()
 	facts := &audit.Facts{
-		Start: l.Time, Result: result, RequestedModel: l.Model, Policy: req.Client.Accounts.Verified().FoundBy,
-		User: l.User, Issuer: l.Issuer, Subject: l.Subject, TraceID: l.TraceID, Credentials: req.Client.VerifiedCredentials(),
+		Start: l.Time, Result: result, RequestedModel: l.Model, Policy: who.FoundBy,
+		User: cmp.Or(who.User, who.Subject), Issuer: l.Issuer, Subject: l.Subject, TraceID: l.TraceID, Credentials: req.Client.VerifiedCredentials(),
 	}
 	// The body of a response names the alias that the client asked for, not the model behind it.
 	if req.Route != nil && !req.Replied {

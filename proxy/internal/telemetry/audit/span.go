@@ -20,7 +20,7 @@ import (
 
 const (
 	maxErrorMessage = 2 << 10
-	// minCredential keeps a key such as "test" from removing that word from prompts. It is also longer than the replacement.
+	// minCredential leaves shorter keys alone, because they could be ordinary words. Redacting a key also never makes a record longer.
 	minCredential = 16
 )
 
@@ -56,7 +56,7 @@ func newSpan(operation *inference.Operation, f *Facts) *tracepb.Span {
 		span.Attributes = append(span.Attributes, convertAttribute(a))
 	}
 	addShort(span, semconv.GenAIResponseModelKey, f.RespondingModel)
-	addShort(span, semconv.UserIDKey, cmp.Or(f.User, f.Subject))
+	addShort(span, semconv.UserIDKey, f.User)
 	addShort(span, "gangway.token_policy", f.Policy)
 	addShort(span, "gangway.token.issuer", f.Issuer)
 	addShort(span, "gangway.token.subject", f.Subject)
