@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// The translation knows whether a Gateway's parameters ask for an audit log, but only its proxy Pods know whether they keep one.
+// A Gateway's parameters say whether an audit log is configured, and the Leases of its proxy Pods say whether it works.
 // This file replaces the translated condition AuditLogReady with what their Leases say.
 
 // maxAuditNames limits the Pods that one sentence of the message names.

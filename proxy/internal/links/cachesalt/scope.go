@@ -45,7 +45,7 @@ func (s *scope) add(required isolation, accounts account.Accounts) {
 }
 
 // salt returns 64 hexadecimal digits. vLLM allows up to 128 characters, except for @, /, \ and NUL. The request's own salt is one
-// more input, so it can divide the scope but cannot lead out of it. Changing this function discards all isolated caches.
+// more input, so a caller cannot use it to select another caller's cache. Changing this function discards all isolated caches.
 func (s *scope) salt(ofRequest string) string {
 	mac := hmac.New(sha256.New, s.key)
 	// The lengths keep the client "ab" with the user "c" apart from the client "a" with the user "bc".

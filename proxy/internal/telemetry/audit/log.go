@@ -78,7 +78,7 @@ func isRecent(t *time.Time, period time.Duration) bool { return t != nil && time
 
 func (l *Log) lastFailure() auditlog.Failure { return l.failure.Load().(auditlog.Failure) }
 
-// rejectsAll reports whether requests are rejected although the buffer may have space. Waiting would not help their records.
+// rejectsAll reports whether OnFailure is Reject and the last export failed permanently.
 func (l *Log) rejectsAll() bool {
 	return l.settings.OnFailure == auditlog.Reject && isPermanent(l.lastFailure())
 }

@@ -12,7 +12,7 @@ import (
 const (
 	// metadataSize covers everything in a record except its content. Each of those attributes has a maximum length.
 	metadataSize = 10 << 10
-	// responseReserve holds about 6,000 tokens. Reserving a whole record for each request would allow only a hundred streams.
+	// responseReserve holds about 6,000 tokens. Reserving the maximum record size would limit a Pod to about 100 streams.
 	responseReserve = 32 << 10
 )
 
