@@ -14,14 +14,16 @@ const EndpointParameter = "auditLogEndpoint"
 const (
 	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
 	DefaultMaxRecordSize = 1 << 20
-	// MinRecordSize and MaxRecordSize are the range of Settings.MaxRecordSize.
+	// MinRecordSize leaves space for some content beside a record's other attributes.
 	MinRecordSize = 32 << 10
+	// MaxRecordSize is below the 20 MiB that a collector accepts over HTTP by default.
 	MaxRecordSize = 16 << 20
 
 	// DefaultBufferSize applies unless an eighth of the Pod's memory limit is smaller.
 	DefaultBufferSize = 128 << 20
-	// MinBufferSize and MaxBufferSize are the range of Settings.BufferSize.
+	// MinBufferSize is the lower limit for Settings.BufferSize.
 	MinBufferSize = 1 << 20
+	// MaxBufferSize is the upper limit for Settings.BufferSize.
 	MaxBufferSize = 64 << 30
 	// RecordsPerBuffer is the least number of full records that a buffer must hold.
 	RecordsPerBuffer = 4
