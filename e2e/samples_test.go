@@ -117,6 +117,12 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 		for i, block := range fence.FindAllSubmatch([]byte(page.Text), -1) {
 			found++
 			t.Run(fmt.Sprintf("%s %d", page.Path, i+1), func(t *testing.T) {
+				if otherProgramsFile.Match(block[1]) {
+					if err := yaml.UnmarshalStrict(block[1], &map[string]any{}); err != nil {
+						t.Error(err)
+					}
+					return
+				}
 				path := filepath.Join(t.TempDir(), "manifest.yaml")
 				if err := os.WriteFile(path, completeManifest(t, block[1]), 0o600); err != nil {
 					t.Fatal(err)
@@ -129,6 +135,9 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 		t.Errorf("only %d YAML blocks found", found)
 	}
 }
+
+// otherProgramsFile matches the configuration files of other programs. They are not manifests, so only their syntax is checked.
+var otherProgramsFile = regexp.MustCompile(`^# (librechat|otel-collector)\.yaml\n`)
 
 // policyFields begin the fragments that belong to the spec of a TokenPolicy.
 var policyFields = regexp.MustCompile(`^(apiKeys|clients|jwt):`)
