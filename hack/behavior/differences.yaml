@@ -16,3 +16,7 @@
   differences:
     - 'chart-everything: ConfigMap gangway-dashboard: data: gangway.json: was "a long text with the hash *'
     - 'chart-everything: ConfigMap gangway-gateway-dashboard: data: gangway-gateway.json: was "a long text with the hash *'
+- release: 0.8.0
+  reason: The audit log has three new alerts. They cannot fire without auditLogEndpoint, because their metrics do not exist then.
+  differences:
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: adds {"alert":"GangwayAuditLog*'
