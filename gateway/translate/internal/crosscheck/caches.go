@@ -146,7 +146,7 @@ func (all *caches) gapsOf(route cluster.Ref, passages *[]passage) *[]gapOfPolicy
 	return &found
 }
 
-// receivers returns all objects that can get the prompts of a passage: its backends, its mirrors, and those of its fallback.
+// receivers returns all objects that can get the prompts of a passage: its backends and mirrors, including the fallback's.
 func (all *caches) receivers(route cluster.Ref, way passage) []cluster.Ref {
 	ways := []passage{way}
 	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
