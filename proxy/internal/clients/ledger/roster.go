@@ -27,7 +27,7 @@ type roster struct {
 	counts map[Client]int
 	// full has the clients whose stored roster is full. Their count here can be lower, because release 0.7.0 registers each spelling.
 	full map[Client]bool
-	// unregistered has the first spelling of each user whom the store has not confirmed yet.
+	// unregistered has the first spelling of each user whom Valkey has not confirmed yet.
 	unregistered map[Client]string
 	// mayBeLost are the users whose rows the store has lost. They are registered again, but their rows are not held back.
 	mayBeLost []registration

@@ -9,7 +9,7 @@ import (
 )
 
 // One user can have several spellings, such as Alice@Example.com and alice@example.com. Release 0.7.0 treats them as different users,
-// and it can share the store with this release during an upgrade or after a rollback. Stored names are therefore never rewritten:
+// and it can share Valkey with this release during an upgrade or after a rollback. Stored names are therefore never rewritten:
 //
 //   - Budgets and reports add up all stored spellings of a user.
 //   - Usage is stored under the canonical name.
@@ -21,7 +21,7 @@ const (
 	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use the canonical
 	// row, because an address with 20 letters has a million spellings.
 	maxSpellings = 4
-	// spellingsLifetime is how long the spellings from a roster are reused, so that clients cannot keep the store busy with scans.
+	// spellingsLifetime is how long the spellings from a roster are reused, so that clients cannot keep Valkey busy with scans.
 	spellingsLifetime = 30 * time.Second
 )
 
@@ -124,7 +124,7 @@ type rosterSpellings struct {
 	expires time.Time
 }
 
-// spellingsOf returns each name under which the store can have usage of a user in a month. The roster has all names that release
+// spellingsOf returns each name under which Valkey can hold a user's usage for a month. The roster has all names that release
 // 0.7.0 has used.
 func (l *Ledger) spellingsOf(month time.Time, user Client) ([]string, error) {
 	key := policyMonth{user.FoundBy, month}
