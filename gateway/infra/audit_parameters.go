@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
@@ -187,13 +186,7 @@ func (p *Parameters) addAuditLog(pod *corev1.PodSpec) {
 		}
 		c.Args = append(c.Args, "--"+auditSettings[key].flag+"="+value)
 	}
-	if p.Settings[keyAuditSecret] == "" {
-		return
+	if secret := p.Settings[keyAuditSecret]; secret != "" {
+		mountOptionalSecret(pod, "audit-log", secret, auditHeaders)
 	}
-	// The volume is optional so that a Pod starts without the Secret, and can report that it is missing.
-	const volume = "audit-log"
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
-		SecretName: p.Settings[keyAuditSecret], DefaultMode: ptr.To[int32](0o440), Optional: ptr.To(true),
-	}}})
-	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: volume, MountPath: auditHeaders, ReadOnly: true})
 }

@@ -261,3 +261,12 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 	// Envoy closes all connections when it receives SIGTERM, so that comes as late as possible.
 	c.Lifecycle.PreStop.Sleep.Seconds = d.drained()
 }
+
+// mountOptionalSecret lets the proxy start without the Secret, so that it can report that the Secret is missing.
+func mountOptionalSecret(pod *corev1.PodSpec, volume, secret, dir string) {
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
+		SecretName: secret, DefaultMode: ptr.To[int32](0o440), Optional: ptr.To(true),
+	}}})
+	c := &pod.Containers[0]
+	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: volume, MountPath: dir, ReadOnly: true})
+}

@@ -3,7 +3,6 @@ package infra
 import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"k8s.io/utils/ptr"
 )
 
 const (
@@ -25,11 +24,7 @@ func (p *Parameters) mountStoreSecret(pod *corev1.PodSpec) {
 	if p.RateLimitStoreSecret == "" || p.Settings[keyStore] == "" {
 		return
 	}
-	const volume = "rate-limit-store"
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
-		SecretName: p.RateLimitStoreSecret, DefaultMode: ptr.To[int32](0o440), Optional: ptr.To(true),
-	}}})
+	mountOptionalSecret(pod, "rate-limit-store", p.RateLimitStoreSecret, storeCredentials)
 	c := &pod.Containers[0]
-	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: volume, MountPath: storeCredentials, ReadOnly: true})
 	c.Args = append(c.Args, "--rate-limit-store-credentials="+storeCredentials)
 }
