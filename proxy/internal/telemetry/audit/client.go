@@ -36,6 +36,11 @@ type outcome struct {
 	rejected int
 }
 
+// isRefusal reports whether the endpoint refused the records, so that OTLP forbids sending them again.
+func (o outcome) isRefusal() bool {
+	return o.failure == auditlog.Refused || o.failure == auditlog.Unauthorized
+}
+
 // transport is OTLP over HTTP or gRPC. The clients of the OpenTelemetry SDK do not fit here: their errors do not say whether an
 // export can be retried or how many spans were rejected, and their headers cannot change when a Secret is rotated.
 type transport interface {

@@ -154,7 +154,7 @@ func (x *exporter) send(ctx context.Context, batches [][]entry) {
 			worst = result
 		}
 	}
-	if worst.failure == auditlog.Refused || worst.failure == auditlog.Unauthorized {
+	if worst.isRefusal() {
 		x.refusals, x.lastRefusal = x.refusals+1, time.Now()
 	} else {
 		x.refusals = 0
@@ -168,12 +168,12 @@ func (x *exporter) send(ctx context.Context, batches [][]entry) {
 // settle counts and frees a batch, or queues it again.
 func (x *exporter) settle(batch []entry, result outcome) {
 	refused := min(result.rejected, len(batch))
-	switch result.failure {
-	case auditlog.Unreachable, auditlog.Overloaded, auditlog.InvalidSecret:
+	switch {
+	case result.isRefusal():
+		refused = len(batch)
+	case result.failure != "":
 		x.buffer.putBack(batch)
 		return
-	case auditlog.Refused, auditlog.Unauthorized:
-		refused = len(batch)
 	}
 	x.buffer.release(batch)
 	x.countLost(x.metrics.refused, refused)
