@@ -70,3 +70,7 @@ func OwnerReference(ms *workloadv1alpha1.ModelServing) metav1.OwnerReference {
 
 // AnnotationRestartedAt is the annotation by which kubectl rollout restart and kubectl gangway restart change a Pod template.
 const AnnotationRestartedAt = "kubectl.kubernetes.io/restartedAt"
+
+// LabelClaimTemplateFor hands a ResourceClaimTemplate over to the ModelServing that it names. The manager deletes
+// such a template once the model no longer uses it, and never touches a template without the label.
+const LabelClaimTemplateFor = "gangway.dev/claim-template-for"
