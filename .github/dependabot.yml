@@ -19,6 +19,7 @@ updates:
   - /hack/tools/golangci-lint
   - /hack/tools/kind
   - /hack/tools/kubernetes
+  - /hack/tools/kueue
   - /hack/tools/pebble
   - /hack/tools/picker
   - /hack/tools/volcano

@@ -94,6 +94,7 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 	for resource, crd := range map[string]string{
 		"scaledobjects.keda.sh":                     "keda/keda.sh_scaledobjects.yaml",
 		"leaderworkersets.leaderworkerset.x-k8s.io": "lws/leaderworkerset.x-k8s.io_leaderworkersets.yaml",
+		"clusterqueues.kueue.x-k8s.io":              "kueue",
 	} {
 		crd = repositoryPath("bin/manifests/" + crd)
 		kubectl(t, "apply", "--server-side", "-f", crd)

@@ -118,6 +118,14 @@ var catalogue = []program{
 		image:  "docker.io/volcanosh/vc-webhook-manager",
 	},
 	{
+		// Kueue cannot print its version, so a downloaded program could not be verified.
+		name: "kueue", module: "kueue", versionOf: "sigs.k8s.io/kueue",
+		pkg: "sigs.k8s.io/kueue/cmd/kueue",
+		// This omits an alpha feature that is off by default and would compile most of kube-scheduler.
+		tags:   "exclude_scheduler_library",
+		stamps: stamp("sigs.k8s.io/kueue/pkg/version.GitVersion"),
+	},
+	{
 		name: "cert-manager", module: "cert-manager", versionOf: "github.com/cert-manager/cert-manager",
 		pkg: "./cert-manager",
 	},

@@ -20,6 +20,9 @@ var crds = []manifests{
 	{"gateway-api", "go.mod", "sigs.k8s.io/gateway-api", []string{"config/crd/standard"}},
 	{"gateway-api-experimental", "go.mod", "sigs.k8s.io/gateway-api", []string{"config/crd/experimental"}},
 	{"cert-manager", "go.mod", "github.com/cert-manager/cert-manager", []string{"deploy/crds"}},
+	{"kueue", "hack/tools/kueue/go.mod", "sigs.k8s.io/kueue", []string{"config/components/crd/bases"}},
+	// The local cluster installs Kueue from its own kustomization, which adds the webhooks and RBAC rules.
+	{"kueue-config", "hack/tools/kueue/go.mod", "sigs.k8s.io/kueue", []string{"config"}},
 	{"keda", "hack/tools/crds/go.mod", "github.com/kedacore/keda/v2", []string{"config/crd/bases"}},
 	{"lws", "hack/tools/crds/go.mod", "sigs.k8s.io/lws", []string{"config/crd/bases"}},
 }
