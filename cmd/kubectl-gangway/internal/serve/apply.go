@@ -20,6 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
@@ -38,7 +39,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	var changes []fields.Change
 	if before != nil {
 		r.keepEarlierChoices(&d, before, after)
-		changes, outcome = fields.Compare("spec", specOf(before), specOf(after)), "unchanged"
+		changes, outcome = compare(before, after), "unchanged"
 	}
 	if len(changes) > 0 && !r.overwrite {
 		return fmt.Errorf("%s already exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
@@ -110,13 +111,18 @@ func (r *runner) writeModel(ctx context.Context, d decision, c client.Client) (b
 	return before, after, err
 }
 
-// withManifest returns a copy of a model with the spec of the manifest. It has kubectl's record of that, so that a later
+// withManifest returns a copy of a model with the spec and the queue of the manifest. It has kubectl's record of that, so that a later
 // kubectl apply of an edited manifest also removes fields.
 func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alpha1.ModelServing {
 	result := ms.DeepCopy()
 	result.Spec = *d.object.Spec.DeepCopy()
 	if d.Replicas == nil {
 		result.Spec.Replicas = ms.Spec.Replicas // An autoscaler or the user has set them.
+	}
+	if d.QueueName != "" {
+		metav1.SetMetaDataLabel(&result.ObjectMeta, manifest.QueueLabel, d.QueueName)
+	} else if d.Queue != nil {
+		delete(result.Labels, manifest.QueueLabel)
 	}
 	record, _ := yaml.YAMLToJSON(d.manifest) // The object was read from it.
 	metav1.SetMetaDataAnnotation(&result.ObjectMeta, corev1.LastAppliedConfigAnnotation, string(record)+"\n")
@@ -135,6 +141,18 @@ func specOf(ms *workloadv1alpha1.ModelServing) map[string]any {
 	return spec
 }
 
+func labelsOf(ms *workloadv1alpha1.ModelServing) map[string]any {
+	labels := map[string]any{}
+	for key, value := range ms.Labels {
+		labels[key] = value
+	}
+	return labels
+}
+
+func compare(before, after *workloadv1alpha1.ModelServing) []fields.Change {
+	return slices.Concat(fields.Compare("metadata.labels", labelsOf(before), labelsOf(after)), fields.Compare("spec", specOf(before), specOf(after)))
+}
+
 func describe(changes []fields.Change) string {
 	var paths []string
 	for _, change := range changes {
@@ -147,7 +165,7 @@ func describe(changes []fields.Change) string {
 func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing) error {
 	input, err := json.Marshal(map[string]any{
 		"apiVersion": workloadv1alpha1.GroupVersion.String(), "kind": workloadv1alpha1.ModelServingKind,
-		"metadata": metav1.ObjectMeta{Namespace: after.Namespace, Name: after.Name, Labels: after.Labels},
+		"metadata": map[string]any{"namespace": after.Namespace, "name": after.Name, "labels": withRemovals(labelsOf(after), labelsOf(before))},
 		"spec":     withRemovals(specOf(after), specOf(before)),
 	})
 	if err != nil {

@@ -61,6 +61,7 @@ func (r *runner) readModels(ctx context.Context, c *manifest.Cluster) error {
 	if err := r.client.List(ctx, &modelServings, client.InNamespace(c.Namespace)); err != nil {
 		return fmt.Errorf("list the ModelServings: %w", err)
 	}
+	c.ModelServings = modelServings.Items
 	var vllmServices aiinfrav1alpha1.VLLMServiceList
 	if err := ifAllowed("the VLLMServices", r.client.List(ctx, &vllmServices, client.InNamespace(c.Namespace))); err != nil {
 		return err

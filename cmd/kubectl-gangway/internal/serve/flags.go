@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // addFlags returns a function that completes and checks the wish, once the flags are parsed.
@@ -65,7 +66,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		"true if the namespace is labeled with that level.")
 	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Share GPUs with other models that use this flag: "+
 		"an idle model scales to zero when another needs its GPUs. Use with --host-path or --claim.")
-	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if it is installed.")
+	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if it is installed and can schedule the model.")
+	queue := flags.String("queue", "", "Kueue LocalQueue that admits the model. If omitted, an existing model stays in its queue. To leave the queue, set an empty name.")
 
 	flags.StringVar(&r.like, "like", "", "For your own weights: their base model on the Hugging Face Hub, or a local directory that contains their config.json.")
 	flags.StringVar(&w.ServiceAccount, "service-account", "", "ServiceAccount for the Pods, such as one that has read access to the bucket.")
@@ -87,6 +89,9 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	return func() (err error) {
 		if flags.Changed("replicas") {
 			w.Replicas = replicas
+		}
+		if flags.Changed("queue") {
+			w.Queue = queue
 		}
 		w.Hardware.Resource = map[string]corev1.ResourceName{"nvidia": sizing.NVIDIA, "amd": sizing.AMD}[vendor]
 		if *memory != "" {
@@ -111,6 +116,9 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		if err := r.checkSharing(); err != nil {
 			return err
 		}
+		if err := r.checkQueue(*queue); err != nil {
+			return err
+		}
 		return r.checkFlags()
 	}
 }
@@ -121,6 +129,17 @@ func (r *runner) checkSharing() error {
 		return errors.New("--share-gpus swaps models on shared GPUs, but --cpu does not use GPUs: remove one of the flags")
 	case w.ShareGPUs && w.Replicas != nil && *w.Replicas == 0:
 		return errors.New("a model with --replicas=0 does not scale up on a request: omit that flag, because --share-gpus already frees the GPUs of an idle model")
+	}
+	return nil
+}
+
+func (r *runner) checkQueue(name string) error {
+	switch {
+	case name == "":
+	case len(validation.IsDNS1123Subdomain(name)) > 0 || len(name) > validation.LabelValueMaxLength:
+		return fmt.Errorf("--queue=%+.100q is invalid: use a name from kubectl get localqueues that has at most %d characters", name, validation.LabelValueMaxLength)
+	case r.wish.Scheduler == naming.SchedulerVolcano:
+		return errors.New("--queue is for Kueue, which cannot admit a model that Volcano schedules: remove --scheduler to use Kueue, or --queue to use Volcano")
 	}
 	return nil
 }

@@ -38,6 +38,9 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	if c.ShareGPUs {
 		row("GPUs", "shared: the model is swapped out when it is idle and another model needs the GPUs, and a request swaps it back in")
 	}
+	if c.QueueName != "" {
+		row("Queue", "%s, a LocalQueue of Kueue", c.QueueName)
+	}
 	if c.Model.Task == model.Chat {
 		row("Parsers", "%s for tools, %s for reasoning", c.Tools, c.Reasoning)
 	}

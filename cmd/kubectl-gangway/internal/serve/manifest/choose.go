@@ -13,6 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
@@ -21,7 +22,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
-	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
 )
 
@@ -43,6 +43,8 @@ type Wish struct {
 	Requests                map[string]string
 	Limits                  map[string]string
 	Scheduler, RuntimeClass string
+	// Queue names a LocalQueue of Kueue. It is nil without --queue, and empty to take a model out of its queue.
+	Queue *string
 	// Restricted runs the Pods as the level of Pod Security with that name asks.
 	Restricted bool
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
@@ -71,6 +73,8 @@ func (w *Wish) EngineFlags(m *model.Model) *engine.Server {
 type Cluster struct {
 	listener.Cluster
 	Nodes []corev1.Node
+	// ModelServings are those of the namespace.
+	ModelServings []workloadv1alpha1.ModelServing
 	// DRA is a sentence with the way out if only Dynamic Resource Allocation offers GPUs.
 	DRA string
 	// User is one other than root that the namespace admits.
@@ -95,6 +99,8 @@ type Choices struct {
 	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
 	Volumes               []Volume
 	EnvSecret, PullSecret string
+	// QueueName is the LocalQueue through which Kueue admits the Pods, or "".
+	QueueName string
 	// Notes are what the user must know: each guess, and each thing that will not work.
 	Notes []string
 
@@ -109,6 +115,8 @@ type Choices struct {
 	// HasObstacles says that the Pods would not start on some nodes with GPUs, which NodeAffinity may therefore exclude.
 	HasObstacles bool
 
+	// existing is the model that the manifest would replace, or nil.
+	existing *workloadv1alpha1.ModelServing
 	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
 	allowsHost bool
 	// sequences is how many requests of a model with a state have room at once, or 0.
@@ -130,6 +138,12 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c.countAdditionalFiles()
 	c.Name = cmp.Or(c.Name, objectName(c.defaultName()))
 	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
+	if i := slices.IndexFunc(cluster.ModelServings, func(ms workloadv1alpha1.ModelServing) bool { return ms.Name == c.Name }); i >= 0 {
+		c.existing = &cluster.ModelServings[i]
+	}
+	if err := c.chooseQueue(); err != nil {
+		return nil, err
+	}
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
@@ -219,24 +233,6 @@ func (c *Choices) imageFor(vendor corev1.ResourceName) string {
 		return images.SGLang.Name
 	}
 	return ""
-}
-
-func (c *Choices) chooseScheduler(cluster Cluster) {
-	switch {
-	case c.Scheduler != "":
-	case cluster.HasVolcano:
-		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "Volcano is installed in the cluster."
-	default:
-		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Volcano is not installed in the cluster."
-	}
-	if c.Layout.Nodes <= 1 || c.Scheduler != corev1.DefaultSchedulerName {
-		return
-	}
-	c.HasGang = cluster.HasKubernetesGangs
-	if !c.HasGang {
-		c.note("the %d Pods are scheduled individually, so some can hold GPUs while the others wait; with Volcano, they would be scheduled together or not at all",
-			c.Layout.Nodes)
-	}
 }
 
 // Paths returns the prefixes that clients need. Clients of rerankers follow Jina's or Cohere's API, which have their own.

@@ -1,0 +1,55 @@
+package manifest
+
+import (
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// QueueLabel names the LocalQueue through which Kueue admits a model.
+const QueueLabel = "kueue.x-k8s.io/queue-name"
+
+// chooseQueue keeps an existing model in its queue unless --queue is set, because it would otherwise leave its quota unnoticed.
+func (c *Choices) chooseQueue() error {
+	if c.Queue != nil {
+		c.QueueName = *c.Queue
+		return nil
+	}
+	// Kueue does not admit a model that Volcano schedules, so such a model's label is like any other label.
+	if c.existing == nil || c.existing.Spec.SchedulerName == naming.SchedulerVolcano {
+		return nil
+	}
+	c.QueueName = c.existing.Labels[QueueLabel]
+	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
+		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
+	}
+	return nil
+}
+
+func (c *Choices) chooseScheduler(cluster Cluster) {
+	switch {
+	case c.Scheduler != "":
+	case c.QueueName != "":
+		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Kueue admits the Pods, and the default scheduler places them."
+	case cluster.HasVolcano:
+		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "Volcano is installed in the cluster."
+	default:
+		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Volcano is not installed in the cluster."
+	}
+	c.chooseGang(cluster)
+}
+
+// chooseGang decides how the Pods of a multi-node replica start together without Volcano.
+func (c *Choices) chooseGang(cluster Cluster) {
+	switch pods := c.Layout.Nodes; {
+	case pods <= 1 || c.Scheduler != corev1.DefaultSchedulerName:
+	case c.QueueName != "":
+		c.note("Kueue admits the %d Pods together, but it grants quota and not nodes; to reserve nodes for all of them, use Kueue's topology-aware scheduling", pods)
+	case cluster.HasKubernetesGangs:
+		c.HasGang = true
+	default:
+		c.note("the %d Pods are scheduled individually, so some can hold GPUs while the others wait; with Volcano, they would be scheduled together or not at all", pods)
+	}
+}

@@ -1,0 +1,45 @@
+package serve
+
+import (
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+func TestQueueInTheManifest(t *testing.T) {
+	w := newWorld(t)
+	ms := w.serve(qwen, "--dry-run", "--queue=123", "--nodes=2").succeeds("grants quota and not nodes").lacks("individually", "gangPolicy").admitted()
+	w.must(gangwaytesting.Equal(map[string]string{manifest.QueueLabel: "123"}, ms.Labels))
+	w.must(gangwaytesting.Equal(corev1.DefaultSchedulerName, ms.Spec.SchedulerName))
+
+	for _, name := range []string{"Team_A", "team/a", strings.Repeat("a", 64)} {
+		w.serve(qwen, "--queue="+name).fails("is invalid", "kubectl get localqueues")
+	}
+	w.serve(qwen, "--queue=team", "--scheduler=volcano").fails("remove --scheduler")
+}
+
+func TestAModelLeavesItsQueueOnlyOnRequest(t *testing.T) {
+	w := newWorld(t)
+	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false")...) }
+	wantQueue := func(name string) {
+		t.Helper()
+		w.must(gangwaytesting.Equal(name, w.model().Labels[manifest.QueueLabel]))
+	}
+	serve("--queue=team").succeeds("Queue:    team", "created")
+	serve().succeeds("Queue:    team", "unchanged")
+	serve("--dry-run").succeeds("queue-name: team")
+	serve("--context-length=8192", "--overwrite").succeeds("configured")
+	wantQueue("team")
+	serve("--scheduler=volcano", "--overwrite").fails(`add --queue=""`)
+
+	serve("--context-length=8192", "--queue=other").fails("differs in metadata.labels", "--overwrite")
+	serve("--queue=other", "--overwrite").succeeds("configured")
+	wantQueue("other")
+	serve("--queue=").fails("metadata.labels", "--overwrite")
+	serve("--queue=", "--overwrite").succeeds("configured").lacks("Queue:")
+	wantQueue("")
+}
