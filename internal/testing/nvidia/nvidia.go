@@ -1,0 +1,142 @@
+// Package nvidia builds the objects that NVIDIA's DRA driver publishes, and claims for its devices.
+package nvidia
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/devices"
+)
+
+// Product is a GPU model. The versions are semantic versions, and Memory is a quantity.
+type Product struct{ Name, Architecture, ComputeCapability, DriverVersion, Memory string }
+
+// L4 is a small GPU without MIG.
+var L4 = Product{"NVIDIA L4", "Ada Lovelace", "8.9.0", "580.65.6", "23034Mi"}
+
+// A100 is the model with 80 GB.
+var A100 = Product{"NVIDIA A100-SXM4-80GB", "Ampere", "8.0.0", "580.65.6", "80Gi"}
+
+// H100 is the SXM model.
+var H100 = Product{"NVIDIA H100 80GB HBM3", "Hopper", "9.0.0", "580.65.6", "81559Mi"}
+
+// RequestName is the name of the request in a ClaimSpec.
+const RequestName = "gpu"
+
+// Slice returns a node's slice with whole GPUs, which are named gpu-0, gpu-1 and so on.
+func Slice(node string, p Product, gpus int) *resourcev1.ResourceSlice {
+	s := &resourcev1.ResourceSlice{
+		ObjectMeta: metav1.ObjectMeta{Name: node + "-" + devices.Driver},
+		Spec: resourcev1.ResourceSliceSpec{
+			Driver: devices.Driver, NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, Generation: 1, ResourceSliceCount: 1},
+		},
+	}
+	for i := range gpus {
+		d := p.device(fmt.Sprint("gpu-", i), devices.TypeGPU, resource.MustParse(p.Memory))
+		d.Attributes["uuid"] = text(fmt.Sprintf("GPU-%s-%d", node, i))
+		d.Attributes["resource.kubernetes.io/pciBusID"] = text(fmt.Sprintf("0000:%02x:00.0", i+1))
+		s.Spec.Devices = append(s.Spec.Devices, d)
+	}
+	return s
+}
+
+// MIGSlice returns a node's slice with a static MIG device for each profile. The second of "1g.10gb" is named gpu-0-mig-1g10gb-1.
+func MIGSlice(node string, p Product, profiles ...string) *resourcev1.ResourceSlice {
+	s := Slice(node, p, 0)
+	for i, profile := range profiles {
+		_, size, _ := strings.Cut(strings.TrimSuffix(profile, "gb"), "g.")
+		gigabytes, err := strconv.ParseInt(size, 10, 64)
+		if err != nil {
+			panic(fmt.Sprintf("MIG profile %q is not like 1g.10gb", profile))
+		}
+		// A MIG device has slightly less memory than its name says.
+		memory := resource.NewQuantity(gigabytes<<30-256<<20, resource.BinarySI)
+		d := p.device(fmt.Sprintf("gpu-0-mig-%s-%d", strings.ReplaceAll(profile, ".", ""), i), devices.TypeMIG, *memory)
+		d.Attributes["uuid"], d.Attributes["parentUUID"] = text(fmt.Sprintf("MIG-%s-%d", node, i)), text("GPU-"+node+"-0")
+		d.Attributes["profile"] = text(profile)
+		s.Spec.Devices = append(s.Spec.Devices, d)
+	}
+	return s
+}
+
+func (p Product) device(name, kind string, memory resource.Quantity) resourcev1.Device {
+	return resourcev1.Device{
+		Name: name,
+		Attributes: map[resourcev1.QualifiedName]resourcev1.DeviceAttribute{
+			"type": text(kind), "productName": text(p.Name), "brand": text("Nvidia"), "architecture": text(p.Architecture),
+			"cudaComputeCapability": {VersionValue: &p.ComputeCapability},
+			"driverVersion":         {VersionValue: &p.DriverVersion},
+			"cudaDriverVersion":     {VersionValue: new("13.0.0")},
+		},
+		Capacity: map[resourcev1.QualifiedName]resourcev1.DeviceCapacity{"memory": {Value: memory}},
+	}
+}
+
+func text(s string) resourcev1.DeviceAttribute { return resourcev1.DeviceAttribute{StringValue: &s} }
+
+// Classes returns the classes gpu.nvidia.com and mig.nvidia.com.
+func Classes() []resourcev1.DeviceClass {
+	class := func(name, kind string, extendedResource *string) resourcev1.DeviceClass {
+		return resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{
+			Selectors: Selectors(fmt.Sprintf("device.driver == '%s' && %s", devices.Driver, Has("type", kind))), ExtendedResourceName: extendedResource,
+		}}
+	}
+	return []resourcev1.DeviceClass{class(devices.ClassGPU, devices.TypeGPU, new("nvidia.com/gpu")), class(devices.ClassMIG, devices.TypeMIG, nil)}
+}
+
+// Has returns an expression that compares an attribute with a string.
+func Has(attribute, value string) string {
+	return fmt.Sprintf("device.attributes['%s'].%s == '%s'", devices.Driver, attribute, value)
+}
+
+// Selectors returns a selector for each CEL expression.
+func Selectors(expressions ...string) (all []resourcev1.DeviceSelector) {
+	for _, expression := range expressions {
+		all = append(all, resourcev1.DeviceSelector{CEL: &resourcev1.CELDeviceSelector{Expression: expression}})
+	}
+	return all
+}
+
+// ClaimSpec returns a spec with one request.
+func ClaimSpec(class string, count int64, selectors ...string) resourcev1.ResourceClaimSpec {
+	return resourcev1.ResourceClaimSpec{Devices: resourcev1.DeviceClaim{Requests: []resourcev1.DeviceRequest{{
+		Name: RequestName,
+		Exactly: &resourcev1.ExactDeviceRequest{
+			DeviceClassName: class, AllocationMode: resourcev1.DeviceAllocationModeExactCount, Count: count, Selectors: Selectors(selectors...),
+		},
+	}}}}
+}
+
+// Template returns a ResourceClaimTemplate.
+func Template(namespace, name string, spec resourcev1.ResourceClaimSpec) *resourcev1.ResourceClaimTemplate {
+	return &resourcev1.ResourceClaimTemplate{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: resourcev1.ResourceClaimTemplateSpec{Spec: spec},
+	}
+}
+
+// Allocated returns a claim that holds some devices of a node, and is reserved for some Pods.
+func Allocated(namespace, name, node string, deviceNames []string, pods ...*corev1.Pod) *resourcev1.ResourceClaim {
+	class := devices.ClassGPU
+	if strings.Contains(deviceNames[0], "-mig-") {
+		class = devices.ClassMIG
+	}
+	claim := &resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: ClaimSpec(class, int64(len(deviceNames)))}
+	onNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
+	claim.Status.Allocation = &resourcev1.AllocationResult{
+		NodeSelector: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{onNode}}}},
+	}
+	for _, device := range deviceNames {
+		claim.Status.Allocation.Devices.Results = append(claim.Status.Allocation.Devices.Results,
+			resourcev1.DeviceRequestAllocationResult{Request: RequestName, Driver: devices.Driver, Pool: node, Device: device})
+	}
+	for _, pod := range pods {
+		claim.Status.ReservedFor = append(claim.Status.ReservedFor, resourcev1.ResourceClaimConsumerReference{Resource: "pods", Name: pod.Name, UID: pod.UID})
+	}
+	return claim
+}
