@@ -31,7 +31,15 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if err != nil {
 		return err
 	}
-	before, after, err := r.writeModel(ctx, d, client.NewDryRunClient(r.client))
+	needsTemplate, err := r.needsTemplate(ctx, d.template)
+	if err != nil {
+		return err
+	}
+	dryRun, err := r.dryRunClient(d)
+	if err != nil {
+		return err
+	}
+	before, after, err := r.writeModel(ctx, d, dryRun)
 	if err != nil {
 		return err
 	}
@@ -54,25 +62,39 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	r.printNotes(d.Notes)
 	if len(changes) > 0 {
 		outcome = "configured"
-		if err := r.printPlan(inventory.NewContext(ctx, d.inventory), before, after); err != nil {
-			return err
-		}
 	}
+	// The plan follows the template, so that admission checks the model against it.
+	err = r.withTemplate(ctx, d, needsTemplate, func() error {
+		if len(changes) > 0 {
+			if err := r.printPlan(inventory.NewContext(ctx, d.inventory), before, after); err != nil {
+				return err
+			}
+		}
+		return r.write(ctx, d, secret, before == nil, len(changes) > 0)
+	})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(r.Out, name, outcome)
+	return nil
+}
+
+// write stores the Secret, if there is one, and the model.
+func (r *runner) write(ctx context.Context, d decision, secret *corev1.Secret, isNew, isChanged bool) (err error) {
 	if secret != nil {
 		if err := createOrUpdate(ctx, r.client, secret); err != nil {
 			return fmt.Errorf("write the Secret %q: %w", secret.Name, err)
 		}
 		fmt.Fprintf(r.Out, "secret/%s contains your token\n", secret.Name)
 	}
-	if before == nil {
+	if isNew {
 		err = r.client.Create(ctx, withManifest(d.object, d), strict)
-	} else if len(changes) > 0 {
+	} else if isChanged {
 		_, _, err = r.writeModel(ctx, d, r.client)
 	}
 	if err != nil {
-		return fmt.Errorf("write %s: %w", name, err)
+		return fmt.Errorf("write %s: %w", cli.ModelServing.Argument(d.Name), err)
 	}
-	fmt.Fprintln(r.Out, name, outcome)
 	return nil
 }
 

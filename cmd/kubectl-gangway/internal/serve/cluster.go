@@ -17,7 +17,6 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/dra"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
@@ -39,7 +38,7 @@ func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error
 		return c, err
 	}
 	for _, read := range []func(context.Context, *manifest.Cluster) error{
-		r.readModels, r.readNamespace, r.readNodes, r.readSchedulers, r.readGateways, r.readPolicies, r.readClaim,
+		r.readModels, r.readNamespace, r.readNodes, r.readDevices, r.readSchedulers, r.readGateways, r.readPolicies, r.readClaim,
 	} {
 		if err := read(ctx, &c); err != nil {
 			return c, err
@@ -93,18 +92,18 @@ func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 		return errors.New("you do not have permission to list nodes, so their GPUs are unknown: specify the memory per GPU, as in --gpu-memory=80Gi, or add --cpu")
 	}
 	c.Nodes = nodes.Items
-	if err == nil && !r.wish.CPU && !r.wish.Hardware.FindsGPUs(c.Nodes) {
-		c.DRA = dra.Explain(ctx, r.client)
-	}
 	return ifAllowed("the nodes", err)
 }
 
-func (r *runner) readSchedulers(_ context.Context, c *manifest.Cluster) (err error) {
+func (r *runner) readSchedulers(ctx context.Context, c *manifest.Cluster) (err error) {
 	apis := observe.Cluster(r.client, nil) // Only schemas need discovery.
 	c.HasVolcano, err = apis.HasKind(volcano.API.GangKind())
+	if err == nil && c.HasVolcano && r.mayUseDRA(c) {
+		err = r.readVolcano(ctx, c)
+	}
 	// The question for a kind that the cluster lacks reads all APIs again, and rewrites kubectl's cache of them. Volcano's
 	// Pods need no other gangs.
-	if err != nil || c.HasVolcano && r.wish.Scheduler == "" {
+	if err != nil || c.HasVolcano && r.wish.Scheduler == "" && c.VolcanoIgnoresClaims == "" {
 		return err
 	}
 	c.HasKubernetesGangs, err = apis.HasKind(kubernetes.API.GangKind())

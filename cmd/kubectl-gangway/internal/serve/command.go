@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	resourcev1 "k8s.io/api/resource/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -35,7 +36,8 @@ model is ready, the command prints an example request.
 
 The command reads the model's metadata and inspects the cluster's GPUs, Gateways, and schedulers. It then creates a regular
 ModelServing with a suitable GPU count, inference engine image, tool-calling and reasoning parsers, and route. You can
-override each choice with a flag. Arguments after -- are passed to the inference engine.
+override each choice with a flag. Arguments after -- are passed to the inference engine. If the GPUs are allocated through
+Dynamic Resource Allocation (DRA), the command also creates a ResourceClaimTemplate.
 
 For a model on the Hub, MODEL is OWNER/NAME or the URL of the model's page. The HF_TOKEN and HF_ENDPOINT environment
 variables work as they do in Hugging Face's own tools.
@@ -120,7 +122,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	if r.dryRun {
 		r.printNotes(d.Notes)
 		r.notePods(ctx, d)
-		_, err := r.Out.Write(d.manifest)
+		_, err := r.Out.Write(d.documents())
 		return err
 	}
 	if err := r.apply(ctx, d); err != nil {
@@ -144,10 +146,21 @@ type decision struct {
 	manifest []byte
 	// object is read from the manifest.
 	object *workloadv1alpha1.ModelServing
+	// templateManifest is empty and template is nil unless the Pods claim their GPUs through DRA.
+	templateManifest []byte
+	template         *resourcev1.ResourceClaimTemplate
 	// neighbours are the models of its namespace.
 	neighbours []route.Input
 	inventory  inventory.Inventory
 	quotas     tenancy.Quotas
+}
+
+// documents returns all manifests, in the order in which they must be applied.
+func (d decision) documents() []byte {
+	if d.template == nil {
+		return d.manifest
+	}
+	return slices.Concat(d.templateManifest, []byte("---\n"), d.manifest)
 }
 
 // decide changes nothing.
@@ -201,6 +214,13 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	}
 	if err := yaml.UnmarshalStrict(d.manifest, d.object); err != nil {
 		return decision{}, fmt.Errorf("read the manifest: %w", err)
+	}
+	d.templateManifest, err = d.ClaimTemplateYAML()
+	if err != nil {
+		return decision{}, err
+	}
+	if err := yaml.UnmarshalStrict(d.templateManifest, &d.template); err != nil {
+		return decision{}, fmt.Errorf("read the manifest of the ResourceClaimTemplate: %w", err)
 	}
 	// Admission's own rules judge the names and paths in the flags, also for a dry run of a user who may only read.
 	if errs, _ := admission.ModelServing(d.object, nil, route.Input{}, cluster.HasVolcano); len(errs) > 0 {

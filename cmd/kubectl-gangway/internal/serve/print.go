@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -34,6 +35,9 @@ func (r *runner) printChoices(c *manifest.Choices) {
 		row("Engine", "%s on %d nodes, each with %d x %s", c.Image, l.Nodes, c.GPUsOfPod(), sizing.Size(l.Pool.Memory))
 	default:
 		row("Engine", "%s on %s with %s", c.Image, words.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
+	}
+	if p := c.Layout.Pool; p.UsesDRA() {
+		row("Claim", "%s, through the DeviceClass %s", cmp.Or(p.GPU.Product, "any GPU with enough memory"), p.Claim.Class)
 	}
 	if c.ShareGPUs {
 		row("GPUs", "shared: the model is swapped out when it is idle and another model needs the GPUs, and a request swaps it back in")

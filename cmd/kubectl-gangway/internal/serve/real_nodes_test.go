@@ -137,10 +137,4 @@ func TestNodesThatOfferNoGPUs(t *testing.T) {
 	w.addRealNode(realnodes.Node(t, "pool-at-zero"))
 	w.onOwnNodes(quickStart).fails("--gpu-memory if an autoscaler")
 	w.onOwnNodes(quickStart + "--gpu-memory=80Gi").succeeds("driver 580 or later and about 38.6 GiB of free disk").lacks("not start")
-
-	slice := realnodes.Slice(w.addRealNode(realnodes.Node(t, "dra")).Name)
-	w.must(server.Client.Create(t.Context(), slice))
-	t.Cleanup(func() { w.must(server.Client.Delete(context.Background(), slice)) })
-	w.onOwnNodes(quickStart).lacks("--cpu").fails("the GPUs are allocated through DRA", "does not count DRA devices", "gpus.md#dra")
-	w.onOwnNodes(quickStart+"--gpu-memory=80Gi").succeeds("extendedResourceName nvidia.com/gpu").lacks("autoscaler", "must wait").admitted()
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/internal/devices"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
@@ -75,14 +76,17 @@ type Cluster struct {
 	Nodes []corev1.Node
 	// ModelServings are those of the namespace.
 	ModelServings []workloadv1alpha1.ModelServing
-	// DRA is a sentence with the way out if only Dynamic Resource Allocation offers GPUs.
-	DRA string
+	// Devices are those that the cluster offers through DRA. It may be nil.
+	Devices *devices.Catalog
 	// User is one other than root that the namespace admits.
 	User poduser.User
 	// ClaimModes are those of the claim with the user's own weights, if they are known.
 	ClaimModes []corev1.PersistentVolumeAccessMode
 	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
 	HasVolcano, HasKubernetesGangs bool
+	// VolcanoIgnoresClaims says why Volcano may not allocate resource claims and how to fix that. It is empty if Volcano does.
+	VolcanoIgnoresClaims string
+	IsVolcanoConfigKnown bool
 }
 
 // Choices are the Wish with all gaps filled.
@@ -147,8 +151,13 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
+	// An existing model keeps its mechanism, so that the same command does not move it when the cluster gains the other one.
+	c.Hardware.Devices, c.Hardware.Mechanism = cluster.Devices, cmp.Or(c.Hardware.Mechanism, c.existingMechanism())
 	if err := c.chooseSize(cluster); err != nil {
-		return nil, err
+		return nil, c.suggestOtherMechanism(err, m, cluster, wish)
+	}
+	if p := c.Layout.Pool; p.UsesDRA() && !p.IsAssumed {
+		cluster.Nodes = p.Members()
 	}
 	if err := c.chooseImage(); err != nil {
 		return nil, err
@@ -166,6 +175,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	}
 	c.HasSurge = c.HasSurge && !c.AllowDowntime
 	c.chooseScheduler(cluster)
+	c.noteDRA(cluster)
 	c.fitNamespace(cluster)
 	c.provideAdditional()
 	c.noteDraft()

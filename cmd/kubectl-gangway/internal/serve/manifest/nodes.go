@@ -1,7 +1,6 @@
 package manifest
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -21,24 +20,28 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 	hardware.Obstacles = c.obstacles()
 	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
-	if errors.Is(err, sizing.ErrNoGPUs) && cluster.DRA != "" {
-		return l, fmt.Errorf("%s; or, if a DeviceClass has an extendedResourceName, specify the memory per GPU, as in --gpu-memory=80Gi", cluster.DRA)
-	}
 	if err != nil {
+		return l, c.explainFailure(err, cluster)
+	}
+	if err := c.checkAssumedDevices(l.Pool, cluster); err != nil {
 		return l, err
 	}
+	c.noteHiddenDevices(l.Pool, cluster)
 	c.HasSurge = l.HasRoomForSurge(c.replicas())
-	c.explainNodes(l, cluster.DRA)
+	c.explainNodes(l, cluster)
 	c.explainGeneration(l.Pool)
 	c.adaptToSharedGPU(l.Pool, size.Settings.Share)
 	return l, nil
 }
 
-func (c *Choices) explainNodes(l sizing.Layout, dra string) {
+func (c *Choices) explainNodes(l sizing.Layout, cluster Cluster) {
 	p := l.Pool
 	switch {
-	case p.IsAssumed && dra != "":
-		c.note("the Pods start only if a DeviceClass has the extendedResourceName %s, because %s", p.Resource, dra)
+	case c.needsExtendedResource(p, cluster): // Its note depends on the scheduler.
+	case p.IsAssumed && p.UsesDRA():
+		c.note("no nodes with such GPUs were found, so serve assumes nodes that offer up to %d GPUs through DRA; "+
+			"to change that, use --node-selector, --dra=false, --gpus and --nodes", p.GPUsPerNode)
+		c.noteNeedsOfImage(images.Find(c.imageFor(p.Vendor())))
 	case p.IsAssumed:
 		c.note("no nodes with such GPUs were found, so serve assumes that an autoscaler adds nodes with up to %d x %s; "+
 			"to change that, use --node-selector, --gpu-vendor, --gpus and --nodes", p.GPUsPerNode, p.Resource)

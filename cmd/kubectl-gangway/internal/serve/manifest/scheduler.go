@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
 
@@ -33,12 +34,26 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 	case c.Scheduler != "":
 	case c.QueueName != "":
 		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Kueue admits the Pods, and the default scheduler places them."
+	case cluster.HasVolcano && !c.volcanoCanSchedule(cluster):
+		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, cluster.VolcanoIgnoresClaims+"."
 	case cluster.HasVolcano:
 		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "Volcano is installed in the cluster."
 	default:
 		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Volcano is not installed in the cluster."
 	}
+	if c.Scheduler == naming.SchedulerVolcano && !c.volcanoCanSchedule(cluster) {
+		c.Notes = append(c.Notes, cluster.VolcanoIgnoresClaims)
+	}
 	c.chooseGang(cluster)
+}
+
+// volcanoCanSchedule reports whether Volcano is known to allocate the Pods' GPUs.
+func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
+	if !c.Layout.Pool.UsesDRA() || cluster.VolcanoIgnoresClaims == "" {
+		return true
+	}
+	// A user who may not read Volcano's configuration does not override the choice of one who may.
+	return !cluster.IsVolcanoConfigKnown && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == naming.SchedulerVolcano
 }
 
 // chooseGang decides how the Pods of a multi-node replica start together without Volcano.
@@ -49,6 +64,9 @@ func (c *Choices) chooseGang(cluster Cluster) {
 		c.note("Kueue admits the %d Pods together, but it grants quota and not nodes; to reserve nodes for all of them, use Kueue's topology-aware scheduling", pods)
 	case cluster.HasKubernetesGangs:
 		c.HasGang = true
+	case cluster.HasVolcano && !c.volcanoCanSchedule(cluster):
+		c.note("the %d Pods are scheduled individually, so some can hold GPUs while the others wait, because %s; "+
+			"if Volcano does allocate claims, add --scheduler=volcano", pods, cluster.VolcanoIgnoresClaims)
 	default:
 		c.note("the %d Pods are scheduled individually, so some can hold GPUs while the others wait; with Volcano, they would be scheduled together or not at all", pods)
 	}

@@ -2,7 +2,7 @@ package manifest
 
 import (
 	"bytes"
-	_ "embed" // For the template.
+	"embed"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -14,15 +14,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-//go:embed modelserving.tmpl
-var text string
+//go:embed *.tmpl
+var files embed.FS
 
-var modelServing = template.Must(template.New("").Funcs(template.FuncMap{"q": scalar, "comment": comment}).Parse(text))
+var templates = template.Must(template.New("").Funcs(template.FuncMap{"q": scalar, "comment": comment, "indent": indent}).ParseFS(files, "*.tmpl"))
 
 // YAML returns the manifest. It is both what --dry-run prints and what is applied.
-func (c *Choices) YAML() ([]byte, error) {
+func (c *Choices) YAML() ([]byte, error) { return c.write("modelserving.tmpl") }
+
+// ClaimTemplateYAML returns the manifest of the ResourceClaimTemplate, or nil if the Pods do not use DRA.
+func (c *Choices) ClaimTemplateYAML() ([]byte, error) {
+	if !c.Layout.Pool.UsesDRA() {
+		return nil, nil
+	}
+	return c.write("claimtemplate.tmpl")
+}
+
+func (c *Choices) write(file string) ([]byte, error) {
 	var out bytes.Buffer
-	if err := modelServing.Execute(&out, c); err != nil {
+	if err := templates.ExecuteTemplate(&out, file, c); err != nil {
 		return nil, fmt.Errorf("write the manifest: %w", err)
 	}
 	return out.Bytes(), nil
@@ -45,6 +55,12 @@ func scalar(value any) string {
 		return text
 	}
 	return strconv.QuoteToASCII(text)
+}
+
+// indent returns the lines of a block scalar.
+func indent(width int, text string) string {
+	prefix := strings.Repeat(" ", width)
+	return prefix + strings.ReplaceAll(text, "\n", "\n"+prefix)
 }
 
 const commentWidth = 120

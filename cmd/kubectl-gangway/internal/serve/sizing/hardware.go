@@ -1,7 +1,6 @@
 package sizing
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // The resources of whole GPUs. They also stand for their vendors.
@@ -31,6 +31,10 @@ type Hardware struct {
 	// GPUMemory is that of one GPU, in bytes. It holds for nodes that state none, and excludes the nodes that state less.
 	GPUMemory    float64
 	NodeSelector map[string]string
+	// Mechanism limits the choice to GPUs that are offered in one way.
+	Mechanism Mechanism
+	// Devices are those that the cluster offers through DRA.
+	Devices *devices.Catalog
 	// Tolerated are keys of taints.
 	Tolerated []string
 	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
@@ -55,26 +59,12 @@ func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 // Allows reports whether the user's selector and tolerations let a Pod use a node.
 func (h Hardware) Allows(node *corev1.Node) bool { return h.selects(node) && h.untolerated(node) == "" }
 
-// FindsGPUs reports whether a node that the user has selected offers GPUs as a resource.
-func (h Hardware) FindsGPUs(nodes []corev1.Node) bool {
-	return slices.ContainsFunc(nodes, func(node corev1.Node) bool { return len(h.resourcesOf(&node)) > 0 })
-}
+// FindsGPUs reports whether a node that the user has selected offers GPUs.
+func (h Hardware) FindsGPUs(nodes []corev1.Node) bool { return len(h.offers(nodes)) > 0 }
 
 // FindsObstacle reports whether a node that the user has selected offers GPUs, and has an obstacle.
 func (h Hardware) FindsObstacle(nodes []corev1.Node) bool {
-	return slices.ContainsFunc(nodes, func(node corev1.Node) bool {
-		return slices.ContainsFunc(h.resourcesOf(&node), func(resource corev1.ResourceName) bool { return h.avoids(resource, &node) })
-	})
-}
-
-// resourcesOf returns the GPUs that a node offers, if the user has selected the node and their vendor.
-func (h Hardware) resourcesOf(node *corev1.Node) (resources []corev1.ResourceName) {
-	for resource, units := range node.Status.Allocatable {
-		if vendor := VendorOf(resource); vendor != "" && vendor == cmp.Or(h.Resource, vendor) && units.Sign() > 0 && h.selects(node) {
-			resources = append(resources, resource)
-		}
-	}
-	return resources
+	return slices.ContainsFunc(h.offers(nodes), func(o offer) bool { return h.avoids(o.resource, o.node) })
 }
 
 func (h Hardware) avoids(resource corev1.ResourceName, node *corev1.Node) bool {

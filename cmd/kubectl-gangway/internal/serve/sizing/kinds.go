@@ -23,13 +23,15 @@ const (
 	largestOutdated = 48 * GiB
 )
 
-// kind is the nodes that have the same GPUs, as far as their labels tell.
+// kind is the nodes that have the same GPUs, as far as their labels or ResourceSlices tell.
 type kind struct {
 	resource corev1.ResourceName
 	gpu      gpulabels.GPU
 	// like selects the nodes, if they state their memory.
 	like  gpulabels.Term
 	nodes []*corev1.Node
+	// deviceType is zero for a device plugin.
+	deviceType
 }
 
 // survey finds the nodes that a model can use.
@@ -53,38 +55,46 @@ func NeedsOf(m *model.Model) model.Needs {
 
 // kinds returns those that the user's flags allow, the smallest GPUs first. If a flag could add further nodes, hint says so.
 func (s survey) kinds() (kinds []*kind, hint error) {
-	byLabels := map[string]*kind{}
-	for i := range s.nodes {
-		node := &s.nodes[i]
-		for _, resource := range s.resourcesOf(node) {
-			k := s.kindOf(resource, node)
-			switch taint := s.untolerated(node); {
-			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(resource, node):
-			case taint != "":
-				hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, node.Name)
-			case k.gpu.MiB == 0 && s.GPUMemory == 0:
-				hint = cmp.Or(hint, fmt.Errorf("the labels of %s do not specify its GPU memory: specify the memory per GPU, as in --gpu-memory=80Gi", node.Name))
-			default:
-				key := fmt.Sprint(resource, k.like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
-				known := cmp.Or(byLabels[key], k)
-				known.gpu.MiB, known.nodes = min(known.gpu.MiB, k.gpu.MiB), append(known.nodes, node)
-				byLabels[key] = known
+	byKey := map[string]*kind{}
+	for _, o := range s.offers(s.nodes) {
+		k := s.kindOf(o)
+		switch taint := s.untolerated(o.node); {
+		case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(o.resource, o.node):
+		case taint != "":
+			hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, o.node.Name)
+		case k.gpu.MiB == 0 && s.GPUMemory == 0:
+			source := "labels"
+			if k.class != "" {
+				source = "ResourceSlices"
 			}
+			hint = cmp.Or(hint, fmt.Errorf("the %s of %s do not specify its GPU memory: specify the memory per GPU, as in --gpu-memory=80Gi", source, o.node.Name))
+		default:
+			known := cmp.Or(byKey[k.key()], k)
+			known.gpu.MiB, known.nodes = min(known.gpu.MiB, k.gpu.MiB), append(known.nodes, o.node)
+			byKey[k.key()] = known
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(byLabels)) {
-		kinds = append(kinds, byLabels[key])
+	for _, key := range slices.Sorted(maps.Keys(byKey)) {
+		kinds = append(kinds, byKey[key])
 	}
 	slices.SortStableFunc(kinds, func(a, b *kind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	return kinds, hint
 }
 
-func (s survey) kindOf(resource corev1.ResourceName, node *corev1.Node) *kind {
-	k := &kind{resource: resource, gpu: gpulabels.OfNode(resource, node)}
-	if k.gpu.MiB > 0 {
-		k.like = gpulabels.Like(resource, node, s.needs.Capability > leastCapability)
+func (s survey) kindOf(o offer) *kind {
+	k := &kind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType}
+	if k.gpu.MiB > 0 && k.class == "" {
+		k.like = gpulabels.Like(o.resource, o.node, s.needs.Capability > leastCapability)
 	}
 	return k
+}
+
+// key is equal for the nodes of one kind. The keys of device plugins sort first, so these win a tie with DRA.
+func (k *kind) key() string {
+	if k.class != "" {
+		return fmt.Sprintf("~%q %d", k.deviceType, roundedGiB(k.gpu))
+	}
+	return fmt.Sprint(k.resource, k.like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
 }
 
 // memoryOf returns what an engine has of one GPU, by the labels or else by the user's word.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // Pool is a set of nodes on which a model can run.
@@ -23,6 +24,8 @@ type Pool struct {
 	GPUsPerNode, Nodes int
 	// GPU is what the labels say of the smallest GPUs.
 	GPU gpulabels.GPU
+	// Claim selects the GPUs if they are allocated through DRA. Resource then only names their vendor.
+	Claim Claim
 	// IsAssumed says that no such node is known, and IsClosed that the pool counts on nodes that are cordoned or not Ready.
 	IsAssumed, IsClosed bool
 	// LacksKernels says that the GPUs are too old for the model, and IsDoubtful that they may be.
@@ -100,6 +103,11 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 	case err != nil:
 		return Layout{}, nil, err
 	}
+	if l.Pool.UsesDRA() {
+		claim, term := s.claim(m, l, wish)
+		l.Pool.Claim = claim
+		return l, []gpulabels.Term{term}, nil
+	}
 	return l, s.selector(m, l, wish), nil
 }
 
@@ -124,11 +132,18 @@ func (s survey) assume() (*kind, error) {
 	case stated > 0 && stated < statedShare*s.GPUMemory:
 		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
 	case stated > 0 || s.GPUMemory > 0:
-		return &kind{resource: resource, gpu: gpu}, nil
+		k := &kind{resource: resource, gpu: gpu}
+		if s.assumesDRA(s.nodes) {
+			k.class = devices.ClassGPU
+		}
+		return k, nil
 	}
 	which := "no node"
 	if len(selector) > 0 {
 		which += " with " + selector.String()
+	}
+	if s.Mechanism == DRA {
+		return nil, fmt.Errorf("%s offers GPUs through DRA: %w", which, ErrNoGPUs)
 	}
 	return nil, fmt.Errorf("%s offers %s: %w", which, cmp.Or(s.Resource, NVIDIA+" or "+AMD), ErrNoGPUs)
 }
@@ -161,9 +176,10 @@ func (s survey) pools(kinds []*kind) (pools []Pool) {
 // poolOf leaves GPUsPerNode and Nodes to the caller.
 func (s survey) poolOf(k *kind) Pool {
 	memory := s.memoryOf(k)
+	selectsGeneration := k.class != "" && len(k.nodes) == 0 // See assumedConditions.
 	return Pool{
 		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
-		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu),
+		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: Claim{Class: k.class},
 	}
 }
 
@@ -201,7 +217,7 @@ func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
 	first := p.kinds[0]
 	for _, k := range others {
 		open := k.gpusOfNodes(isOpen)
-		if k.resource == first.resource && k.gpu.MiB >= first.gpu.MiB && s.canStandIn(k.gpu, first) && len(open) > 0 {
+		if k.resource == first.resource && k.class == first.class && k.gpu.MiB >= first.gpu.MiB && s.canStandIn(k.gpu, first) && len(open) > 0 {
 			p.kinds, p.open = append(slices.Clip(p.kinds), k), slices.Concat(p.open, open)
 			p.GPUsPerNode, p.Nodes = slices.Max(p.open), 1
 			pools = append(pools, p.unjoined())

@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // selector returns terms that admit all nodes of the layout's pool, and no GPU that is known to be worse. There are terms also
@@ -61,6 +62,15 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 			term = k.excluding(node, term, gpulabels.Traits(k.resource))
 		case s.avoids(k.resource, node):
 			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, platform.PoolLabels, gpulabels.Traits(k.resource)))
+		}
+	}
+	if len(k.nodes) == 0 || s.Devices.ClassFor(k.resource) == nil {
+		return term
+	}
+	// Kubernetes can also satisfy a request for the resource with a DRA device.
+	for _, o := range s.deviceOffers(s.nodes) {
+		if o.class == devices.ClassGPU && isWorse(o.gpu) && term.Admits(o.real) {
+			term = k.excluding(o.real, term, slices.Concat(platform.PoolLabels, gpulabels.Traits(k.resource)))
 		}
 	}
 	return term

@@ -73,7 +73,7 @@ func wayPast(why string) string {
 		return "add --claim, because weights stored in a Pod count toward its ephemeral-storage"
 	case has("cpu", "memory"):
 		return "set --requests and --limits to values that the namespace allows, as in --limits=cpu=4,memory=32Gi"
-	case has("gpu", "pods"):
+	case has("gpu", "pods", "deviceclass"):
 		return "request less with --replicas, --gpus or a smaller model"
 	}
 	return "fix that problem, or edit and apply the --dry-run manifest"
