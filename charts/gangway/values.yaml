@@ -78,6 +78,10 @@ requireGateway: false
 # Always create Pods with their scheduler and gang annotations, which is faster than having the Pod webhook inject them.
 completePods: false
 
+kueue:
+  # Let Kueue admit the Pods of models that have the label kueue.x-k8s.io/queue-name. Running Pods are not restarted. Install Kueue separately.
+  enabled: false
+
 # The value reported in a ModelServing's status.currentRevision and updateRevision: name, or hash as in Kthena.
 statusRevision: name
 

@@ -75,6 +75,8 @@ func TestValues(t *testing.T) {
 		"requireGateway":                   {values: "requireGateway: true", path: container + "args.1", want: "--require-gateway"},
 		"statusRevision":                   {values: "statusRevision: hash", path: container + "args.1", want: "--status-revision=hash"},
 		"completePods":                     {values: "completePods: true", path: container + "args.1", want: "--complete-pods"},
+		"kueue.enabled":                    {values: "kueue: {enabled: true}", path: container + "args.1", want: "--kueue"},
+		"kueue, absent":                    {values: "{kueue: null, logLevel: debug}", path: container + "args.1", want: "--log-level=debug"},
 		"watchNamespaces":                  {values: "watchNamespaces: [a, b]", path: container + "args.1", want: "--watch-namespaces=a,b"},
 		"logLevel":                         {values: "logLevel: debug", path: container + "args.1", want: "--log-level=debug"},
 		"logLevel as a number":             {values: "logLevel: 4", path: container + "args.1", want: "--log-level=4"},

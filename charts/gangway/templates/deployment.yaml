@@ -17,6 +17,7 @@
 {{- if .Values.requireGateway }}{{ $args = append $args "--require-gateway" }}{{ end }}
 {{- if eq (.Values.statusRevision | default "name") "hash" }}{{ $args = append $args "--status-revision=hash" }}{{ end }}
 {{- if .Values.completePods }}{{ $args = append $args "--complete-pods" }}{{ end }}
+{{- if (.Values.kueue).enabled }}{{ $args = append $args "--kueue" }}{{ end }}
 {{- with .Values.watchNamespaces }}{{ $args = append $args (printf "--watch-namespaces=%s" (join "," .)) }}{{ end }}
 {{- with include "gangway.webhookPort" . }}
 {{- $args = append $args (printf "--webhook-bind-address=:%s" .) }}
