@@ -131,3 +131,31 @@ func TestOnlyPodsOfARevisionOfGangway05NeedAShell(t *testing.T) {
 	f.setImage(0, "example/vllm:without-python")
 	expectPrograms("a rollout with another image for the download")
 }
+
+func TestOnlyNewRevisionsMountTheCompileCacheWithoutASubPath(t *testing.T) {
+	f := newReadyFixture(t, oneRole(1))
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model", HostPath: "/var/lib/models"}
+	})
+	folder := "/var/lib/models/" + f.ModelServing.Namespace
+	expectCache := func(after, hostPath, subPath string) {
+		t.Helper()
+		f.settle()
+		pod := f.pod("ms-0-a-0-0").Spec
+		mounts := pod.Containers[0].VolumeMounts
+		mount := mounts[slices.IndexFunc(mounts, func(m corev1.VolumeMount) bool { return m.MountPath == "/gangway/caches" })]
+		volume := pod.Volumes[slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })]
+		if volume.HostPath.Path != hostPath || mount.SubPath != subPath {
+			t.Errorf("after %s, the cache is the subPath %q of %s, want %q of %s", after, mount.SubPath, volume.HostPath.Path, subPath, hostPath)
+		}
+	}
+	expectCache("the first download", folder+"/caches", "")
+
+	for _, r := range f.Revisions {
+		delete(r.Annotations, "gangway.dev/weights-without-subpath")
+	}
+	f.removePods("ms-0-a-0-0")
+	expectCache("the loss of a Pod of an earlier release", folder, "caches")
+	f.setImage(0, "example/vllm:2")
+	expectCache("its next rollout", folder+"/caches", "")
+}

@@ -40,4 +40,7 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 		compilecache.SeparateNodes(&pod.Spec, t.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod.Spec, t.Weights.Model, scripts)
 	}
+	if t.Choice.WithoutSubPath {
+		weightsmount.AvoidSubPaths(&pod.Spec)
+	}
 }

@@ -45,13 +45,17 @@ const (
 	defaultsNoShell
 	// defaultsNoShellOpenRequests is defaultsNoShell with the delay of defaultsOpenRequests.
 	defaultsNoShellOpenRequests
+	// defaultsNoSubPath is defaultsNoShell without subPath mounts of the weights' hostPath, which do not work on Talos.
+	defaultsNoSubPath
+	// defaultsNoSubPathOpenRequests is defaultsNoSubPath with the delay of defaultsOpenRequests.
+	defaultsNoSubPathOpenRequests
 
 	// latestDefaults is the latest version that all models get.
-	latestDefaults = defaultsNoShell
+	latestDefaults = defaultsNoSubPath
 )
 
 func (v defaultsVersion) waitsForOpenRequests() bool {
-	return v == defaultsOpenRequests || v == defaultsEngineOpenRequests || v >= defaultsNoShellOpenRequests
+	return v == defaultsOpenRequests || v == defaultsEngineOpenRequests || v == defaultsNoShellOpenRequests || v >= defaultsNoSubPathOpenRequests
 }
 
 // includes reports whether a version has all defaults of another one.
@@ -89,7 +93,7 @@ func newestDefaults(s Snapshot) defaultsVersion {
 	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
 	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
 	if isBehindOwnGateway || precedesGateway || waitsAlready {
-		return defaultsNoShellOpenRequests
+		return defaultsNoSubPathOpenRequests
 	}
 	return latestDefaults
 }

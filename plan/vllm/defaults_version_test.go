@@ -1,12 +1,19 @@
 package vllm
 
 import (
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
 
 // upgradedSnapshot has the Deployment and the status of Gangway 0.1.0.
@@ -75,8 +82,9 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 
 func TestDefaultsOfEachReleaseWaitForTheUser(t *testing.T) {
 	for released, next := range map[defaultsVersion]defaultsVersion{
-		defaultsExitLog: defaultsNoShell, defaultsOpenRequests: defaultsNoShellOpenRequests,
-		defaultsEngine: defaultsNoShell, defaultsEngineOpenRequests: defaultsNoShellOpenRequests,
+		defaultsExitLog: defaultsNoSubPath, defaultsOpenRequests: defaultsNoSubPathOpenRequests,
+		defaultsEngine: defaultsNoSubPath, defaultsEngineOpenRequests: defaultsNoSubPathOpenRequests,
+		defaultsNoShell: defaultsNoSubPath, defaultsNoShellOpenRequests: defaultsNoSubPathOpenRequests,
 	} {
 		s := upgradedSnapshot()
 		spec := &s.VLLMService.Spec
@@ -136,5 +144,31 @@ func TestDefaultsOfGangway05NeverChange(t *testing.T) {
 		if got := templateHash(v, version); got != hash {
 			t.Errorf("version %d has the hash %s, want %s", version, got, hash)
 		}
+	}
+}
+
+// With adapters in a directory, the Pod mounts the model's own folder a second time, beside the compile cache.
+func TestOnlyNewTemplatesAvoidSubPathsOfAHostPath(t *testing.T) {
+	s := downloadedSnapshot()
+	v := s.VLLMService
+	v.Spec.Image, v.Spec.Env = "vllm/vllm-openai:v0.36.0", append(v.Spec.Env, corev1.EnvVar{Name: engine.VLLMAdapterFolder, Value: "/adapters"})
+	v.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", HostPath: "/var/lib/models"}
+	mountWeights(v, &weights.Output{Commit: strings.Repeat("a", 40)})
+	// mounted returns the host directory of each mount, and counts the subPaths.
+	mounted := func(version defaultsVersion) (folders map[string]string, subPaths int) {
+		pod, folders := podSpec(v, version), map[string]string{}
+		for _, m := range pod.Containers[0].VolumeMounts {
+			volume := pod.Volumes[slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == m.Name })]
+			if volume.HostPath != nil {
+				folders[fmt.Sprint(m.MountPath, m.ReadOnly)] = path.Join(volume.HostPath.Path, m.SubPath)
+				subPaths += min(len(m.SubPath), 1)
+			}
+		}
+		return folders, subPaths
+	}
+	released, releasedSubPaths := mounted(defaultsNoShell)
+	latest, latestSubPaths := mounted(latestDefaults)
+	if releasedSubPaths != 2 || latestSubPaths != 0 || !maps.Equal(released, latest) {
+		t.Errorf("got %d subPaths in %v and then %d in %v, want 2 and then 0 for the same directories", releasedSubPaths, released, latestSubPaths, latest)
 	}
 }

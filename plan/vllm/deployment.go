@@ -16,6 +16,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/loranames"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
@@ -165,6 +166,9 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		compilecache.SeparateNodes(&pod, s.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod, s.Weights.Model, scripts)
 		loranames.KeepNameOfHub(&pod, s.Weights.Model)
+	}
+	if version >= defaultsNoSubPath && s.Weights != nil {
+		weightsmount.AvoidSubPaths(&pod)
 	}
 	return pod
 }

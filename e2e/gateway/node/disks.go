@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -24,13 +25,31 @@ const DiskSizeAnnotation = "test.gangway.dev/disk-size"
 // machine, by which tests hand files to Pods.
 func (c *container) directoryOfHostPath(source *corev1.HostPathVolumeSource) (string, error) {
 	if source.Type == nil || *source.Type != corev1.HostPathDirectoryOrCreate {
-		return source.Path, nil
+		return c.directoryOnDisk(source.Path)
 	}
 	size, err := c.diskSize()
 	if err != nil {
 		return "", err
 	}
 	return c.mountDisk(c.pod.Spec.NodeName+source.Path, cmp.Or(size, maxVolumeBytes))
+}
+
+// directoryOnDisk returns the directory of a host path that lies inside another hostPath volume of the Pod, and otherwise the
+// path itself. It creates a missing directory as the container runtime does.
+func (c *container) directoryOnDisk(hostPath string) (string, error) {
+	for _, v := range c.pod.Spec.Volumes {
+		if v.HostPath == nil || v.HostPath.Type == nil || *v.HostPath.Type != corev1.HostPathDirectoryOrCreate {
+			continue
+		}
+		if below, isInside := strings.CutPrefix(hostPath, v.HostPath.Path+"/"); isInside {
+			disk, err := c.directoryOfHostPath(v.HostPath)
+			if err != nil {
+				return "", err
+			}
+			return filepath.Join(disk, below), os.MkdirAll(filepath.Join(disk, below), 0o755)
+		}
+	}
+	return hostPath, nil
 }
 
 func (c *container) directoryOfEmptyDir(name string) (string, error) {

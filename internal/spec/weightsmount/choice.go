@@ -14,6 +14,9 @@ const annotationChoice = "gangway.dev/weights-format"
 // annotationWithoutShell has Choice.WithoutShell on a ControllerRevision.
 const annotationWithoutShell = "gangway.dev/weights-without-shell"
 
+// annotationWithoutSubPath has Choice.WithoutSubPath on a ControllerRevision.
+const annotationWithoutSubPath = "gangway.dev/weights-without-subpath"
+
 // annotationAdditional has Choice.Additional, beside annotationChoice.
 const annotationAdditional = "gangway.dev/weights-additional"
 
@@ -29,6 +32,9 @@ type Choice struct {
 	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell, and whose
 	// download has only a part of the engine's access to the hub. A Deployment has that in the version of its defaults.
 	WithoutShell bool
+	// WithoutSubPath reports whether the Pods get AvoidSubPaths. It is false in revisions from before Gangway 0.8.0, and in those
+	// without a hostPath. A Deployment records this in the version of its defaults instead.
+	WithoutSubPath bool
 }
 
 // RecordedChoice returns the Choice of a ControllerRevision or a Deployment.
@@ -36,8 +42,9 @@ func RecordedChoice(o metav1.Object) Choice {
 	asked, found, _ := strings.Cut(o.GetAnnotations()[annotationChoice], "/")
 	return Choice{
 		Asked: download.Format(asked), Found: download.Format(found),
-		Additional:   Commits(o.GetAnnotations()[annotationAdditional]),
-		WithoutShell: o.GetAnnotations()[annotationWithoutShell] != "",
+		Additional:     Commits(o.GetAnnotations()[annotationAdditional]),
+		WithoutShell:   o.GetAnnotations()[annotationWithoutShell] != "",
+		WithoutSubPath: o.GetAnnotations()[annotationWithoutSubPath] != "",
 	}
 }
 
@@ -53,5 +60,8 @@ func (c Choice) Record(o *metav1.ObjectMeta) {
 	}
 	if c.WithoutShell {
 		metav1.SetMetaDataAnnotation(o, annotationWithoutShell, "true")
+	}
+	if c.WithoutSubPath {
+		metav1.SetMetaDataAnnotation(o, annotationWithoutSubPath, "true")
 	}
 }
