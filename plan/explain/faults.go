@@ -34,13 +34,26 @@ var faults = []fault{
 			`forward compatibility was attempted on non supported HW`, `unsupported display driver / cuda driver combination`,
 		),
 		cause: "the NVIDIA driver on the node is too old for the image, or is incompatible with the image's CUDA version",
-		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one (CUDA 13 requires %d or later); or use an image for an earlier CUDA version, such as %s, which requires driver %d or later",
-			images.VLLM.Driver, images.VLLMForCUDA12.Name, images.VLLMForCUDA12.Driver),
+		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one (CUDA 13 requires %d or later); "+
+			"or use an image for an earlier CUDA version, such as %s, which requires driver %d or later; "+
+			"on a GeForce GPU, the NVIDIA Container Toolkit can demand %d for %s and %d for the earlier image, unless you set the variable %s=1",
+			images.VLLM.Driver, images.VLLMForCUDA12.Name, images.VLLMForCUDA12.Driver,
+			images.VLLM.GeForceDriver, images.VLLM.Name, images.VLLMForCUDA12.GeForceDriver, images.SkipCheckVariable),
 	},
 	{
-		message: anyOf(`nvidia-container-cli: initialization error`),
-		cause:   "the NVIDIA driver on the node is not working",
-		advice:  "install or repair the driver so that nvidia-smi works on the node; after a driver upgrade, restart the node",
+		message: anyOf(
+			`nvidia-container-cli: initialization error`, // NVIDIA's container toolkit in its legacy mode
+			// Since version 1.18, the toolkit generates a CDI specification for each container. Up to 1.18.1, it only logs a failure
+			// to do so, and then does not find the device.
+			`failed to generate CDI spec`, `failed to create the automatic CDI modifier`, `unresolvable CDI devices runtime\.nvidia\.com/`,
+		),
+		cause:  "the NVIDIA driver on the node is not working",
+		advice: "install or repair the driver so that nvidia-smi works on the node; after a driver upgrade, restart the node",
+	},
+	{
+		message: anyOf(`unresolvable CDI devices \S*nvidia\.com/`), // the CDI library in containerd, CRI-O and NVIDIA's container toolkit
+		cause:   "the node's CDI specification for its GPUs is missing or out of date",
+		advice:  "check that nvidia-smi works on the node; then restart the NVIDIA device plugin, DRA driver or container toolkit on that node",
 	},
 	{
 		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd
@@ -193,4 +206,5 @@ func failuresOf(pod *corev1.Pod) (messages []string) {
 // hiddenCause matches lines that name the cause of an exit without being its last error: PyTorch only warns of an old driver, the
 // container runtime quotes NVIDIA's hook below its own error, and the hub's client reports a refused certificate as a lost
 // connection. No other line of a log counts, since engines warn of much that does no harm.
-var hiddenCause = regexp.MustCompile(`(CUDA initialization|nvidia-container-cli|certificate verify failed): .{1,400}`)
+var hiddenCause = regexp.MustCompile(`(CUDA initialization|nvidia-container-cli|certificate verify failed): .{1,400}|` +
+	`(failed to generate CDI spec|unresolvable CDI devices).{1,400}`)

@@ -66,3 +66,13 @@ func TestCompiledCodeOnADiskWithNoexec(t *testing.T) {
 	fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
 	wantFault(t, f, fault)
 }
+
+func TestFaultsOfTheContainerToolkit(t *testing.T) {
+	for _, name := range []string{"toolkit-geforce", "toolkit-no-driver", "toolkit-1.18-no-driver", "toolkit-1.19-no-driver", "containerd-stale-cdi"} {
+		t.Run(name, func(t *testing.T) {
+			f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults[name]
+			fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+			wantFault(t, f, fault)
+		})
+	}
+}

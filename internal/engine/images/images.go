@@ -13,6 +13,9 @@ type Image struct {
 	Name string
 	// Driver is the oldest major version of NVIDIA's driver on which the image starts.
 	Driver int
+	// GeForceDriver is the oldest driver that fully supports the image's CUDA version. The image's NVIDIA_REQUIRE_CUDA admits older
+	// drivers only for a list of brands, which lacks GeForce and TITAN. See SkipCheckVariable.
+	GeForceDriver int
 	// DiskBytes is an estimate of what the unpacked image takes of a node's disk.
 	DiskBytes int64
 }
@@ -25,17 +28,21 @@ const (
 
 // These are the versions whose flags and parsers are tested. The images for NVIDIA's GPUs are built for CUDA 13.
 var (
-	VLLM       = Image{Name: "vllm/vllm-openai:" + vllmVersion, Driver: 580, DiskBytes: gpuImageBytes}
+	VLLM       = Image{Name: "vllm/vllm-openai:" + vllmVersion, Driver: 580, GeForceDriver: 595, DiskBytes: gpuImageBytes}
 	VLLMForAMD = Image{Name: "vllm/vllm-openai-rocm:" + vllmVersion, DiskBytes: gpuImageBytes}
 	VLLMForCPU = Image{Name: "vllm/vllm-openai-cpu:" + vllmVersion}
 	SGLang     = Image{Name: "lmsysorg/sglang:v1.0.1", Driver: 580, DiskBytes: gpuImageBytes}
 )
 
 // VLLMForCUDA12 is the last release of vLLM for older drivers. Its NVIDIA_REQUIRE_CUDA lists the drivers from 535 on.
-var VLLMForCUDA12 = Image{Name: "vllm/vllm-openai:v0.32.0-cu129", Driver: 535, DiskBytes: gpuImageBytes}
+var VLLMForCUDA12 = Image{Name: "vllm/vllm-openai:v0.32.0-cu129", Driver: 535, GeForceDriver: 575, DiskBytes: gpuImageBytes}
 
 // CompatibilityVariable makes vLLM load the compatibility libraries of its image, which work only on GPUs for data centers.
 const CompatibilityVariable = "VLLM_ENABLE_CUDA_COMPATIBILITY"
+
+// SkipCheckVariable makes the NVIDIA Container Toolkit ignore NVIDIA_REQUIRE_CUDA. The toolkit checks that requirement only in its
+// legacy mode, which was the default before version 1.18.
+const SkipCheckVariable = "NVIDIA_DISABLE_REQUIRE"
 
 // HasCompatibilityWith reports whether CompatibilityVariable lets the image start on a driver that is otherwise too old.
 func (i Image) HasCompatibilityWith(driver int) bool {

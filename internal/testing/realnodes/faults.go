@@ -19,6 +19,25 @@ var Faults = map[string]Fault{
 			"nvidia-container-cli: requirement error: unsatisfied condition: cuda>=13.2, please update your driver to a newer version, or use an earlier cuda container: unknown",
 		"too old for the image", "v0.32.0-cu129",
 	},
+	"toolkit-geforce": {
+		"StartError", "nvidia-container-cli: requirement error: unsatisfied condition: cuda>=12.9, please update your driver to a newer version, or use an earlier cuda container",
+		"too old for the image", "575 for the earlier image, unless you set the variable NVIDIA_DISABLE_REQUIRE=1",
+	},
+	"toolkit-1.19-no-driver": {
+		"StartError", "failed to create containerd task: failed to create shim task: OCI runtime create failed: could not apply required modification to OCI specification: " +
+			`error modifying OCI spec: failed to create the automatic CDI modifier: failed to generate CDI spec for mode "auto": ` +
+			"failed to construct device spec generators: failed to initialize NVML: Driver Not Loaded: unknown",
+		"on the node is not working", "nvidia-smi",
+	},
+	"toolkit-1.18-no-driver": {
+		"StartError", "failed to create containerd task: failed to create shim task: OCI runtime create failed: could not apply required modification to OCI specification: " +
+			"error modifying OCI spec: failed to inject CDI devices: unresolvable CDI devices runtime.nvidia.com/gpu=all: unknown",
+		"on the node is not working", "nvidia-smi",
+	},
+	"containerd-stale-cdi": {
+		"CreateContainerError", "CDI device injection failed: unresolvable CDI devices k8s.device-plugin.nvidia.com/gpu=GPU-0",
+		"missing or out of date", "restart the NVIDIA device plugin",
+	},
 	"torch-old-driver": {
 		"Error", "(EngineCore pid=7) RuntimeError: The NVIDIA driver on your system is too old (found version 12040).\n" +
 			"(APIServer pid=1) RuntimeError: Engine core initialization failed. See root cause above.\n",

@@ -89,3 +89,8 @@ func capabilityOf(product string) float64 {
 	}
 	return 0
 }
+
+var geForceProducts = anyWord("geforce|titan")
+
+// IsGeForce reports whether a GPU is one of NVIDIA's consumer products, which cannot use CUDA's forward compatibility.
+func (g GPU) IsGeForce() bool { return geForceProducts.MatchString(g.Product) }

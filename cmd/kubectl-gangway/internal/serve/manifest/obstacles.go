@@ -27,7 +27,7 @@ var (
 	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others hold no replica.
 	obstacles = []siteCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
 	// doubts may keep a Pod from starting, but a Node does not tell. So they get a note, and do not affect the choice of nodes.
-	doubts = []siteCheck{(*Choices).smallFolder, (*Choices).missingRuntime}
+	doubts = []siteCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
 )
 
 func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) site {
@@ -87,23 +87,49 @@ func (c *Choices) admits(node *corev1.Node) bool {
 func (c *Choices) oldDriver(s site) string {
 	driver := gpulabels.Driver(s.Node)
 	usesCompatibility, _ := strconv.ParseBool(c.envValue(images.CompatibilityVariable))
-	if c.CPU || driver == 0 || driver >= s.image.Driver || usesCompatibility && s.image.HasCompatibilityWith(driver) {
+	hasCompatibility := s.image.HasCompatibilityWith(driver) && !s.isGeForce()
+	if c.CPU || driver == 0 || driver >= s.image.Driver || usesCompatibility && hasCompatibility {
 		return ""
 	}
 	note := fmt.Sprintf("the model will probably not start: %s needs NVIDIA driver %d or later, but node %s has %d; upgrade the driver",
 		s.image.Name, s.image.Driver, s.Name, driver)
+	if c.mayFailDriverCheck(s, s.image) {
+		note += fmt.Sprintf(", preferably to %d or later for a GeForce GPU", s.image.GeForceDriver)
+	}
 	if older := images.VLLMForCUDA12; driver >= older.Driver {
 		flags := "--image=" + older.Name
 		if !c.isVLLM() {
 			flags = "--engine=vllm " + flags
 		}
+		if c.mayFailDriverCheck(s, older) {
+			flags += " --env=" + images.SkipCheckVariable + "=1"
+		}
 		note += ", or use an earlier vLLM, which does not support the newest models, with " + flags
 	}
-	if s.image.HasCompatibilityWith(driver) {
+	if hasCompatibility {
 		note += "; on a data center GPU, --env=" + images.CompatibilityVariable + "=1 also works"
 	}
 	return note
 }
+
+// driverCheck is only a doubt, because a Node does not show the mode of its container toolkit.
+func (c *Choices) driverCheck(s site) string {
+	if c.CPU || c.oldDriver(s) != "" || !c.mayFailDriverCheck(s, s.image) {
+		return ""
+	}
+	return fmt.Sprintf("on a GeForce GPU, the NVIDIA Container Toolkit before version 1.18 starts %s only with driver %d or later, but node %s has %d; "+
+		"if the container does not start, upgrade the driver or the toolkit, or add --env=%s=1",
+		s.image.Name, s.image.GeForceDriver, s.Name, gpulabels.Driver(s.Node), images.SkipCheckVariable)
+}
+
+// mayFailDriverCheck reports whether the legacy mode of NVIDIA's container toolkit would refuse an image on a GeForce GPU.
+func (c *Choices) mayFailDriverCheck(s site, image images.Image) bool {
+	driver := gpulabels.Driver(s.Node)
+	skipsCheck, _ := strconv.ParseBool(c.envValue(images.SkipCheckVariable))
+	return s.isGeForce() && driver > 0 && driver < image.GeForceDriver && !skipsCheck
+}
+
+func (s site) isGeForce() bool { return gpulabels.OfNode(s.resource, s.Node).IsGeForce() }
 
 func (c *Choices) unreachableMPS(s site) string {
 	if c.allowsHost || c.CPU || gpulabels.OfNode(s.resource, s.Node).Sharing != gpulabels.MPS {
