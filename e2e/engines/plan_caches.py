@@ -1,6 +1,7 @@
 """plan_caches.py FILE: lets vLLM build models without weights, and writes the sizes of their caches to a file.
 
 The input is a list of {"file": name, "config": {...}, "args": [...]}. The result has a Plan for each.
+An entry whose args have --spec-model=NAME also has "draft", the configuration of that draft model.
 """
 
 import argparse
@@ -96,6 +97,26 @@ def write_model(directory: Path, file: str, config: dict[str, Any]) -> None:
         (directory / "consolidated.safetensors").write_bytes(b"\2\0\0\0\0\0\0\0{}")  # It marks Mistral's format.
 
 
+def build_draft(config: Any) -> None:  # noqa: ANN401
+    """Builds the layers that propose tokens, with the configuration that vLLM's speculators give them."""
+    from vllm.config import get_layers_from_vllm_config, replace, set_current_vllm_config
+    from vllm.model_executor.layers.attention_layer_base import AttentionLayerBase
+    from vllm.model_executor.model_loader.utils import initialize_model
+
+    speculation = config.speculative_config
+    if not speculation or speculation.draft_model_config is config.model_config:
+        return
+    own_layers = set(get_layers_from_vllm_config(config, AttentionLayerBase))
+    if speculation.method == "draft_model":
+        alone = replace(config, model_config=speculation.draft_model_config, quant_config=None)
+        with set_current_vllm_config(alone):
+            initialize_model(alone, prefix="draft_model")
+    else:
+        initialize_model(config, model_config=speculation.draft_model_config)
+    for name, layer in get_layers_from_vllm_config(config, AttentionLayerBase).items():
+        layer.is_draft_layer = name not in own_layers
+
+
 def plan(directory: str, args: list[str]) -> Plan:
     from vllm.config import get_layers_from_vllm_config, set_current_vllm_config
     from vllm.distributed import get_tp_group
@@ -116,6 +137,7 @@ def plan(directory: str, args: list[str]) -> Plan:
     with set_current_vllm_config(config), set_default_torch_dtype(config.model_config.dtype):
         with torch.device("meta"):
             initialize_model(config)
+            build_draft(config)
         current_platform.update_block_size_for_backend(config)
         layers = get_kv_cache_layer_configs(config)
         result = sizes_of(list(layers.values()))
@@ -166,6 +188,13 @@ def answer(text: str) -> Plan:
     with tempfile.TemporaryDirectory() as directory:
         try:
             write_model(Path(directory), question["file"], config)
+            for i, arg in enumerate(args):
+                if arg.startswith("--spec-model="):
+                    # The directory keeps the repository's name, from which vLLM infers the method.
+                    draft = Path(directory, arg.removeprefix("--spec-model="))
+                    draft.mkdir(parents=True)
+                    write_model(draft, "config.json", question["draft"])
+                    args[i] = f"--spec-model={draft}"
             return plan(directory, args)
         except Exception:
             return {"error": traceback.format_exc(limit=-3)}

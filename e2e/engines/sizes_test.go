@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,7 +64,7 @@ type cacheSizes struct{ Token, WindowToken, State, Request, Block float64 }
 // estimate is a line of estimates.golden.
 type estimate struct {
 	cacheSizes
-	Model, Flags        string
+	Model, Flags, Draft string
 	Tokens              int
 	Sequence            float64
 	IsGuess, IsUnlisted bool
@@ -73,6 +74,7 @@ type estimate struct {
 type question struct {
 	File   string          `json:"file"`
 	Config json.RawMessage `json:"config"`
+	Draft  json.RawMessage `json:"draft,omitempty"`
 	Args   []string        `json:"args"`
 }
 
@@ -87,28 +89,52 @@ type verdict struct {
 func TestServeAgreesWithVLLM(t *testing.T) {
 	gangwaytesting.Variant(t)
 	withVLLM(t, func(t *testing.T) {
-		estimates := readEstimates(t)
-		// vLLM must refuse these sizes, the first in its configuration and the second in its layers.
-		controls := []estimate{
-			{Model: "Qwen/Qwen2.5-7B-Instruct", Flags: "-tp=8", Tokens: 1024},
-			{Model: "microsoft/Phi-4-mini-instruct", Flags: "-tp=6", Tokens: 1024},
-		}
-		var verdicts []verdict
-		if err := json.Unmarshal(askVLLM(t, "plan_caches.py", questionsAbout(t, append(controls, estimates...))), &verdicts); err != nil {
-			t.Fatal(err)
-		}
-		for i, control := range controls {
-			if verdicts[i].Error == "" {
-				t.Errorf("vLLM accepts the control %s %s", control.Model, control.Flags)
-			}
-		}
-		for i, e := range estimates {
-			for _, fault := range disagreements(e, verdicts[len(controls)+i]) {
-				t.Errorf("%s %s: %s", e.Model, e.Flags, fault)
-			}
-		}
-		t.Logf("checked %d estimates", len(estimates))
+		speculates := func(e estimate) bool { return strings.Contains(e.Flags, "--spec-") }
+		t.Run("plain", func(t *testing.T) {
+			// vLLM must refuse these sizes, the first in its configuration and the second in its layers.
+			compareWithVLLM(t, slices.DeleteFunc(readEstimates(t), speculates), []refusal{
+				{"Qwen/Qwen2.5-7B-Instruct", "-tp=8", "", ""},
+				{"microsoft/Phi-4-mini-instruct", "-tp=6", "", ""},
+			})
+		})
+		t.Run("speculative", func(t *testing.T) {
+			const qwen, dflash, llama = "Qwen/Qwen3-8B", "z-lab/Qwen3-8B-DFlash-b16", "meta-llama/Llama-3.2-1B-Instruct"
+			// These are the rules that serve checks and that vLLM applies before it loads any weights.
+			compareWithVLLM(t, slices.DeleteFunc(readEstimates(t), func(e estimate) bool { return !speculates(e) }), []refusal{
+				{qwen, "--spec-tokens=3 --spec-model=" + llama, llama, "same vocabulary size"},
+				{qwen, "--spec-tokens=3 --spec-method=eagle3 --spec-model=" + dflash, dflash, "is a 'dflash' checkpoint"},
+				{qwen, "--spec-model=" + dflash, dflash, "`num_speculative_tokens` was not provided"},
+				{qwen, "--spec-tokens=3 --spec-method=medusa", "", "medusa"},
+				{qwen, "--spec-tokens=3 --spec-method=eagle3", "", "without speculative model"},
+				{qwen, "--spec-tokens=8 --spec-method=ngram --enable-lora --max-num-seqs=256 --max-num-batched-tokens=2048", "", "increasing max_num_batched_tokens"},
+			})
+		})
 	})
+}
+
+// refusal has flags that vLLM must refuse, and a part of its error.
+type refusal struct{ model, flags, draft, message string }
+
+func compareWithVLLM(t *testing.T, estimates []estimate, refusals []refusal) {
+	var controls []estimate
+	for _, r := range refusals {
+		controls = append(controls, estimate{Model: r.model, Flags: r.flags, Draft: r.draft, Tokens: 1024})
+	}
+	var verdicts []verdict
+	if err := json.Unmarshal(askVLLM(t, "plan_caches.py", questionsAbout(t, append(controls, estimates...))), &verdicts); err != nil {
+		t.Fatal(err)
+	}
+	for i, r := range refusals {
+		if got := verdicts[i].Error; got == "" || !strings.Contains(got, r.message) {
+			t.Errorf("vLLM should refuse %s %s with %q, but its error is %q", r.model, r.flags, r.message, got)
+		}
+	}
+	for i, e := range estimates {
+		for _, fault := range disagreements(e, verdicts[len(controls)+i]) {
+			t.Errorf("%s %s: %s", e.Model, e.Flags, fault)
+		}
+	}
+	t.Logf("checked %d estimates", len(estimates))
 }
 
 func disagreements(e estimate, v verdict) (faults []string) {
@@ -157,7 +183,8 @@ func questionsAbout(t *testing.T, estimates []estimate) (questions []question) {
 		Name, ConfigFile string
 		Config           json.RawMessage
 	}
-	if err := yaml.Unmarshal([]byte(readFile(t, serveFolder+"testdata/models.yaml")), &models); err != nil {
+	text := readFile(t, serveFolder+"testdata/models.yaml") + readFile(t, serveFolder+"testdata/drafts.yaml")
+	if err := yaml.Unmarshal([]byte(text), &models); err != nil {
 		t.Fatal(err)
 	}
 	byName := map[string]question{}
@@ -166,6 +193,7 @@ func questionsAbout(t *testing.T, estimates []estimate) (questions []question) {
 	}
 	for _, e := range estimates {
 		q := byName[e.Model]
+		q.Draft = byName[e.Draft].Config
 		q.Args = append(strings.Fields(e.Flags), fmt.Sprint("--max-model-len=", e.Tokens))
 		questions = append(questions, q)
 	}

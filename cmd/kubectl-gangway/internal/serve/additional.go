@@ -18,7 +18,7 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 	if err != nil {
 		return nil, err
 	}
-	if draft.Model != "" && !engine.IsRepository(draft.Model) {
+	if draft.Model != "" && !engine.IsRepository(draft.Model) && !r.wish.IsModelItself(draft.Model, m) {
 		notes = append(notes, "the draft model is not specified as a Hugging Face repository, so the estimate excludes it; "+
 			"if the engine runs out of memory, raise --gpus")
 	}
@@ -35,7 +35,25 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 			return nil, fmt.Errorf("%s in the engine's flags: %w", u.role, err)
 		}
 	}
+	r.readAdapterBases(ctx, m)
 	return notes, nil
+}
+
+// readAdapterBases reads the models that the adapters were trained on, so that they can be compared with the served model.
+func (r *runner) readAdapterBases(ctx context.Context, m *model.Model) {
+	bases := map[hub.Name]*hub.Repository{}
+	for _, a := range m.Adapters {
+		if a.Base.Model == "" || strings.EqualFold(a.Base.Model, m.Model) {
+			continue
+		}
+		if _, isRead := bases[a.Base]; !isRead {
+			// The engine does not need this repository, which may be private. Without it, only the names are compared.
+			bases[a.Base], _ = r.hub.Read(ctx, a.Base)
+		}
+		if base := bases[a.Base]; base != nil {
+			a.SetBase(base)
+		}
+	}
 }
 
 // use is a repository in the engine's flags.

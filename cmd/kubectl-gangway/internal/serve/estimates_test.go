@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,6 +22,8 @@ import (
 type estimate struct {
 	Model string `json:"model"`
 	Flags string `json:"flags"`
+	// Draft is an entry of drafts.yaml.
+	Draft string `json:"draft,omitempty"`
 	// Token is the size in all layers that keep each token, and WindowToken in all that keep a window.
 	Token       int `json:"token"`
 	WindowToken int `json:"windowToken,omitempty"`
@@ -43,9 +46,32 @@ var ownFlags = map[string][]string{
 	"nvidia/NVIDIA-Nemotron-3-Nano-30B-A3B-BF16": {"--mamba-ssm-cache-dtype=float16"},
 }
 
+// speculativeFlags cover each method, and each way in which the layers of a draft model can differ from those of the model.
+var speculativeFlags = map[string][]string{
+	"Qwen/Qwen3-8B": {
+		"--spec-model=" + eagle + " --spec-tokens=3", "--spec-model=z-lab/Qwen3-8B-DFlash-b16 --spec-tokens=15",
+		"--spec-model=Qwen/Qwen3-0.6B --spec-tokens=3",
+	},
+	"meta-llama/Llama-3.1-8B-Instruct": {
+		"--spec-model=yuhuili/EAGLE-LLaMA3.1-Instruct-8B --spec-tokens=3", "--spec-model=meta-llama/Llama-3.2-1B-Instruct --spec-tokens=3",
+	},
+	"Qwen/Qwen3.8-27B": {
+		"--spec-method=mtp", "--spec-method=mtp --spec-tokens=3", "--spec-method=ngram --spec-tokens=5",
+		"--spec-model=org/qwen-27b-dflash --spec-tokens=15", "--spec-model=org/qwen-27b-sliding-dflash --spec-tokens=7",
+		"--spec-model=Qwen/Qwen3.5-0.8B --spec-tokens=3",
+	},
+	"Qwen/Qwen3.5-35B-A3B":                       {"--spec-model=org/qwen-35b-dflash --spec-tokens=15"},
+	"Qwen/Qwen3-Next-80B-A3B-Instruct":           {"--spec-method=qwen3_next_mtp --spec-tokens=2"},
+	"nvidia/NVIDIA-Nemotron-3-Nano-30B-A3B-BF16": {"--spec-method=ngram --spec-tokens=5"},
+	"zai-org/GLM-4.5-Air-FP8":                    {"--spec-method=mtp --spec-tokens=1"},
+	"openai/gpt-oss-20b":                         {"--spec-model=org/gpt-oss-20b-eagle3 --spec-tokens=3"},
+	"google/gemma-3-27b-it":                      {"--spec-model=org/gemma-3-27b-eagle3 --spec-tokens=3"},
+}
+
 // TestServeAgreesWithVLLM in e2e/engines holds each line of estimates.golden against the real vLLM.
 func TestEstimates(t *testing.T) {
 	w := newWorld(t)
+	w.serveDrafts()
 	t.Setenv("HF_TOKEN", token)
 	r := &runner{Options: cli.NewOptions(genericiooptions.NewTestIOStreamsDiscard())}
 	r.Config.Namespace, r.Config.CacheDir = &w.namespace, &home
@@ -59,7 +85,10 @@ func TestEstimates(t *testing.T) {
 		hasSizes := map[string]bool{}
 		add := func(pool, flags string) {
 			r.wish = manifest.Wish{Engine: "vllm", EngineArgs: strings.Fields(flags), Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool}}}
-			d, err := r.choose(m, cluster)
+			withDraft := *m
+			_, err := r.readAdditional(t.Context(), &withDraft)
+			w.must(err)
+			d, err := r.choose(&withDraft, cluster)
 			if isTooLarge(err) {
 				return
 			}
@@ -73,7 +102,7 @@ func TestEstimates(t *testing.T) {
 		for _, pool := range []string{"80", "24", "141"} {
 			add(pool, "")
 		}
-		for _, flags := range ownFlags[f.Name] {
+		for _, flags := range slices.Concat(ownFlags[f.Name], speculativeFlags[f.Name]) {
 			add("80", flags)
 		}
 		if len(hasSizes) == 0 {
@@ -89,16 +118,24 @@ func estimateOf(c *manifest.Choices, flags string) estimate {
 	l, notes := c.Layout, strings.Join(c.Notes, "\n")
 	cache, tokens := l.Cache(c.Model), min(32768, cmp.Or(c.Model.Shape.Context, 32768))
 	flags = strings.TrimSpace(flags)
-	if cache.Sliding.Count > 0 || c.Model.Shape.IsGuess || c.Model.Task == model.Transcription {
+	if cache.Sliding.Count+cache.DraftSliding.Count > 0 || c.Model.Shape.IsGuess || c.Model.Task == model.Transcription {
 		// The size of the cache depends on the size of a step, for which vLLM takes its default from the memory of the GPU.
-		flags += fmt.Sprint(" --max-num-batched-tokens=", l.TokensInFlight()/(l.Pipeline+1))
+		flags += fmt.Sprint(" --max-num-batched-tokens=", l.BatchTokens())
+	}
+	var draft string
+	if c.Model.Draft != nil {
+		draft = c.Model.Draft.Model
+	}
+	sum := func(own, ofDraft model.Layers) int {
+		return own.Count*int(own.Bytes) + ofDraft.Count*int(ofDraft.Bytes)
 	}
 	return estimate{
 		Model:       c.Model.Model,
 		Flags:       flags,
-		Token:       cache.Full.Count * int(cache.Full.Bytes),
-		WindowToken: cache.Sliding.Count * int(cache.Sliding.Bytes),
-		State:       cache.State.Count * int(cache.State.Bytes),
+		Draft:       draft,
+		Token:       sum(cache.Full, cache.DraftFull),
+		WindowToken: sum(cache.Sliding, cache.DraftSliding),
+		State:       sum(cache.State, cache.DraftState),
 		Tokens:      tokens, Request: int(cache.RequestBytes(tokens, l.TokensInFlight())), Block: int(cache.BlockBytes()), Sequence: int(cache.SequenceBytes()),
 		IsGuess: strings.Contains(notes, "a generous guess") || strings.Contains(notes, "GPUs is a guess"), IsUnlisted: strings.Contains(notes, "through Transformers"),
 	}

@@ -27,7 +27,7 @@ func TestCommandsOfTheManual(t *testing.T) {
 				w := newWorld(t)
 				w.create(ownObjects)
 				w.serveAdapter("my-team/qwen3-sql", nil)
-				w.serveDraft(eagle, false)
+				w.serveDrafts()
 				folder := qwenFolder(t)
 				t.Chdir(filepath.Dir(folder))
 				w.must(os.Symlink(folder, "qwen3-8b"))

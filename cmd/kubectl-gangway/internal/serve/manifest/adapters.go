@@ -37,6 +37,9 @@ func (c *Choices) chooseAdapters() error {
 			return fmt.Errorf("vLLM would reject %s with %s=%d, because the adapter needs %d: remove the flag", a.Model, rankFlag, ownRank, a.Rank)
 		}
 		rank = max(rank, a.Rank)
+		if err := c.compareAdapter(a); err != nil {
+			return err
+		}
 	}
 	if c.Model.Adapter != nil {
 		return c.serveAdapter(c.Model.Adapter)
@@ -50,6 +53,31 @@ func (c *Choices) chooseAdapters() error {
 	}
 	c.addAdapterEmbeddings()
 	return nil
+}
+
+// compareAdapter compares the model with the one that an adapter was trained on. vLLM copies an adapter's matrices into a corner
+// of its own, so it exits only if they are too large. With smaller matrices, it starts and generates nonsense.
+func (c *Choices) compareAdapter(a *model.Adapter) error {
+	m, base := c.Model, a.Base.Model
+	difference, differs := m.Shape.DifferenceTo(a.BaseShape)
+	switch {
+	case differs:
+		problem := fmt.Sprintf("the adapter %s was trained on %s, whose %s is %d, but that of %s is %d",
+			a.Model, base, difference.Name, difference.Other, m.Model, difference.Own)
+		fix := fmt.Sprintf("serve it with %s, or use an adapter for %s", base, m.Model)
+		if m.Shape.Hidden > 0 && a.BaseShape.Hidden > m.Shape.Hidden && c.isVLLM() {
+			return c.refuse(problem, fix)
+		}
+		c.note("%s, so the adapter will fail to load or give wrong responses; %s", problem, fix)
+	case base != "" && m.Adapter == nil && !c.Source.IsOwn() && !m.IsVersionOf(base):
+		c.note("the adapter %s was trained on %s, so its responses may be poor with %s", a.Model, base, m.Model)
+	}
+	return nil
+}
+
+// hasAdapters reports whether the engine will load LoRA adapters.
+func (c *Choices) hasAdapters() bool {
+	return c.Model.Adapter != nil || len(c.RoutedNames()) > 1 || c.written.Has(engine.EnableAdaptersFlag)
 }
 
 // serveAdapter is for the adapter that the user has named as the model.

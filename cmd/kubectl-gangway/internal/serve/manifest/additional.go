@@ -74,7 +74,7 @@ func (c *Choices) noteDraft() {
 		c.note("the model will probably not start: the attention heads of the draft model %s cannot be divided among %d GPUs; "+
 			"choose another draft model, or change --gpus", d.Model, l.Tensor)
 	}
-	if l.Pipeline > 1 {
+	if l.Pipeline > 1 && c.isVLLM() {
 		c.note("only some architectures support a draft model with pipeline parallelism; " +
 			"if the engine exits, remove the draft model, or use GPUs on which tensor parallelism is enough")
 	}

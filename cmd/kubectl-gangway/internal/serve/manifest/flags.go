@@ -29,6 +29,7 @@ func (c *Choices) chooseFlags() {
 	c.addParallelSizes()
 	c.addContext()
 	c.addSequences()
+	c.addDraftMethod()
 	c.adaptToFormat()
 	c.addMistralFormat()
 	switch c.Model.Task {
@@ -82,6 +83,9 @@ func (c *Choices) addParallelSizes() {
 		reason := "Tensor parallelism splits each layer across the GPUs of one node."
 		if l.Tensor > c.GPUsOfPod() {
 			reason = "Tensor parallelism splits each layer across all GPUs, because vLLM is not known to support pipeline parallelism for this model."
+			if c.speculationRefusesPipeline() {
+				reason = "Tensor parallelism splits each layer across all GPUs, because " + sglangLacksPipeline + "."
+			}
 			c.note("the GPUs exchange data between nodes in every layer, which is slow without RDMA: add your RDMA device plugin's resource to the manifest")
 		}
 		c.add(reason, fmt.Sprint("--tensor-parallel-size=", l.Tensor))
@@ -121,7 +125,16 @@ func (c *Choices) addContext() {
 
 // addSequences needs nothing for SGLang, which lowers its limit to the states that have room.
 func (c *Choices) addSequences() {
-	if c.sequences > 0 && c.isVLLM() {
+	if !c.isVLLM() {
+		return
+	}
+	if flag := c.stepLimit(); flag != "" {
+		c.add("With LoRA adapters, vLLM exits unless one step can hold the speculative tokens of all requests.", flag)
+		if strings.HasPrefix(flag, sequencesFlag) {
+			return
+		}
+	}
+	if c.sequences > 0 {
 		c.add("The GPUs can hold the state of this many requests. If the limit is much higher, vLLM exits.", fmt.Sprint(sequencesFlag, "=", c.sequences))
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const (
@@ -23,6 +24,9 @@ const (
 	hostGiBOfGPU = 6
 	// cpuCacheVariable has the GiB of vLLM's cache on the CPU. It overrides the engine's flag.
 	cpuCacheVariable = "VLLM_CPU_KVCACHE_SPACE"
+
+	vllmLacksPipeline   = "vLLM does not support pipeline parallelism for it"
+	sglangLacksPipeline = "SGLang does not support pipeline parallelism with speculative decoding"
 )
 
 // chooseSize lets the user's flags of the engine enter the estimate.
@@ -30,7 +34,7 @@ func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	c.addKernelNeeds()
 	c.noteArchitecture()
 	size := c.Size
-	size.Context, size.NoPipeline = c.context(), c.Model.Shape.Support.LacksPipeline && c.runsKnownCode()
+	size.Context = c.context()
 	size.Settings, err = c.readSettings()
 	if err != nil {
 		return err
@@ -38,10 +42,25 @@ func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	if err := c.checkParallelSizes(size.Settings); err != nil {
 		return err
 	}
+	if err := c.chooseSpeculation(size.Settings); err != nil {
+		return err
+	}
+	size.NoPipeline = c.pipelineRefusal()
 	if c.CPU {
 		return c.chooseCPU(cluster.Nodes, size)
 	}
 	return c.chooseGPUs(cluster, size)
+}
+
+// pipelineRefusal returns why the engine cannot run the model as a pipeline, or "".
+func (c *Choices) pipelineRefusal() string {
+	switch {
+	case c.Model.Shape.Support.LacksPipeline && c.runsKnownCode():
+		return vllmLacksPipeline
+	case c.speculationRefusesPipeline():
+		return sglangLacksPipeline
+	}
+	return ""
 }
 
 func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
@@ -72,7 +91,7 @@ func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout
 		return c.chooseNodes(cluster, size)
 	}
 	withoutPipeline := size
-	withoutPipeline.NoPipeline = true
+	withoutPipeline.NoPipeline = vllmLacksPipeline
 	l, err := c.chooseNodes(cluster, withoutPipeline)
 	if err == nil {
 		return l, nil
@@ -87,6 +106,10 @@ func (c *Choices) explainEstimate(size sizing.Wish) {
 	m, l, wanted := c.Model, c.Layout, size.Settings.Sequences
 	if m.Shape.IsGuess {
 		c.note("the memory that this model's layers need per request is unknown, so the KV cache size is a generous guess; to change the number of GPUs, set --gpus")
+	}
+	if l.HasFewSequences() {
+		c.note("the engine keeps one more state for each of the %d speculative tokens, so the GPUs can run only about %s at a time; "+
+			"to run more, propose fewer tokens, or raise --gpus", m.Speculation.ExtraStates, words.Count(c.sequences, "request"))
 	}
 	switch tokens := l.Context(m); {
 	case !l.Holds(m, cmp.Or(size.Context, 1)):

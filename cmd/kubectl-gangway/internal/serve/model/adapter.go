@@ -18,6 +18,8 @@ type Adapter struct {
 	Commit string
 	// Base is the model that it was trained on. It is zero if the metadata names none on the hub.
 	Base hub.Name
+	// BaseShape is the shape of Base. It is read only if the adapter is served with another model.
+	BaseShape Shape
 	// Rank is the least value of vLLM's --max-lora-rank with which it loads.
 	Rank int
 	// Files are those that the engine reads.
@@ -34,7 +36,7 @@ var vllmRanks = []int{1, 8, 16, 32, 64, 128, 256, 320, 512}
 
 // UncheckedAdapter returns an adapter whose settings are not read.
 func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
-	a := &Adapter{Name: r.Name, Commit: r.Commit, NeedsToken: r.NeedsToken}
+	a := &Adapter{Name: r.Name, Commit: r.Commit, Base: baseOf(r), NeedsToken: r.NeedsToken}
 	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
 	format := slices.IndexFunc(formats, r.Has)
 	if format < 0 {
@@ -58,7 +60,6 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.Base = baseOf(r)
 	const merge = "merge the adapter into its base model with PEFT's merge_and_unload, and serve the result"
 	if setting := unsupportedSetting(r.Config); setting != "" {
 		return nil, fmt.Errorf("vLLM cannot load %s because of %s in its adapter_config.json: %s", r.Model, setting, merge)
@@ -118,6 +119,9 @@ func baseOf(r *hub.Repository) hub.Name {
 	}
 	return hub.Name{}
 }
+
+// SetBase records the shape of the model that the adapter was trained on.
+func (a *Adapter) SetBase(r *hub.Repository) { a.BaseShape = shapeOf(r.Config) }
 
 // HasTemplate reports whether the adapter was trained with a chat template that its repository has.
 func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, hub.TemplateFile) }

@@ -18,33 +18,6 @@ type Additional struct {
 	NeedsToken bool
 }
 
-// Draft is the small model that proposes tokens in speculative decoding.
-type Draft struct {
-	Model       string
-	Shape       Shape
-	MemoryBytes float64
-	// IsUndivided says that tensor parallelism leaves the draft whole.
-	IsUndivided bool
-}
-
-// AddDraft lets a repository draft for the model, or returns why it cannot.
-func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
-	if err := checkFormat(r); err != nil {
-		return err
-	}
-	bytes := weightBytes(r)
-	if bytes == 0 {
-		return lacksWeights(r)
-	}
-	config := r.Config
-	if layers := config.Get("transformer_layer_config"); layers.IsObject() { // The format of the library Speculators.
-		config = layers
-	}
-	m.Draft = &Draft{Model: r.Model, Shape: shapeOf(config), MemoryBytes: loadedBytes(r, bytes), IsUndivided: isUndivided}
-	m.Needs = m.Needs.And(needsOf(r.Config))
-	return m.add(Additional{Name: r.Name, FileBytes: bytes, NeedsToken: r.NeedsToken})
-}
-
 // AddAdapter lets the engine load an adapter. The download is pinned to the commit, so that a newer commit changes the manifest.
 func (m *Model) AddAdapter(a *Adapter) error {
 	before := m.adapterBytes()

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 // Precision has the bytes of a number where flags of the engine set them. The other fields are 0.
@@ -17,7 +19,12 @@ type Cache struct {
 	// Full and Sliding have the bytes of a token, and State has the bytes of a sequence.
 	Full, Sliding, State Layers
 
-	window                   int
+	// DraftFull, DraftSliding and DraftState are the layers of a draft model that cannot share blocks with the model's layers.
+	DraftFull, DraftSliding, DraftState Layers
+
+	window, draftWindow int
+	// extraStates is the number of states that a request keeps for speculative tokens.
+	extraStates              int
 	readsEncoder, compresses bool
 	// tokenStep divides the number of tokens in a block.
 	tokenStep float64
@@ -57,12 +64,65 @@ func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	return c
 }
 
+// Cache returns the part on each GPU, including what speculative decoding adds. The draft model's layers take their blocks from
+// the same pool as the model's layers, so they also change the size of the groups.
+func (m *Model) Cache(tensorSize int, p Precision) Cache {
+	s, speculation := m.Shape, m.Speculation
+	s.state.steps += float64(speculation.Tokens) // A convolution must be able to go back to any of the proposed tokens.
+	if speculation.UsesOwnLayers {
+		s.full.layers += max(s.MTPLayers, 1)
+	}
+	c := s.Cache(tensorSize, p)
+	c.extraStates = speculation.ExtraStates
+	if s.IsKnown() {
+		c.addDraft(m.DraftCache(tensorSize, p))
+	}
+	return c
+}
+
+// DraftCache returns the part of the draft model alone. It is empty if the draft model's layers are unknown.
+func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
+	d := m.Draft
+	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // Gemma's assistants read the model's cache.
+		return Cache{}
+	}
+	if d.IsUndivided {
+		tensorSize = 1
+	}
+	s := d.Shape
+	s.state.steps += float64(m.Speculation.Tokens)
+	return s.Cache(tensorSize, p)
+}
+
+// addDraft merges layers of the same kind and size, and keeps the others apart.
+func (c *Cache) addDraft(d Cache) {
+	hasOnlyFull := c.Sliding.Count+c.State.Count+d.Sliding.Count+d.State.Count == 0
+	if hasOnlyFull && d.Full.Count > 0 { // All layers then form one group, whatever their sizes are.
+		count := c.Full.Count + d.Full.Count
+		c.Full = Layers{count, (c.Full.total() + d.Full.total()) / float64(count)}
+		return
+	}
+	merge := func(own *Layers, other Layers, isSameKind bool) (rest Layers) {
+		if !isSameKind || own.Bytes != other.Bytes {
+			return other
+		}
+		own.Count += other.Count
+		return Layers{}
+	}
+	c.DraftFull, c.DraftState = merge(&c.Full, d.Full, true), merge(&c.State, d.State, true)
+	c.DraftSliding, c.draftWindow = merge(&c.Sliding, d.Sliding, c.Sliding.Count > 0 && c.window == d.window), d.window
+}
+
+func (l Layers) total() float64 { return float64(l.Count) * l.Bytes }
+
 // HasState reports whether each sequence takes a state, so that the memory limits the number of sequences.
-func (c Cache) HasState() bool { return c.State.Count > 0 }
+func (c Cache) HasState() bool { return c.State.Count+c.DraftState.Count > 0 }
 
 // GroupSize returns the number of layers that share a block.
 func (c Cache) GroupSize() int {
-	counts := slices.DeleteFunc([]int{c.Full.Count, c.Sliding.Count, c.State.Count}, func(n int) bool { return n == 0 })
+	// vLLM ignores the sliding layers of a draft model here.
+	counts := []int{c.Full.Count, c.Sliding.Count, c.State.Count, c.DraftFull.Count, c.DraftState.Count}
+	counts = slices.DeleteFunc(counts, func(n int) bool { return n == 0 })
 	if len(counts) == 0 {
 		return 1
 	}
@@ -76,7 +136,7 @@ func (c Cache) GroupSize() int {
 // pageBytes returns the part of a block that one layer has. A page is large enough for a state.
 func (c Cache) pageBytes() float64 {
 	var step float64
-	for _, l := range []Layers{c.Full, c.Sliding} {
+	for _, l := range []Layers{c.Full, c.Sliding, c.DraftFull, c.DraftSliding} {
 		if l.Count > 0 {
 			step = max(step, c.tokenStep*l.Bytes)
 		}
@@ -84,17 +144,23 @@ func (c Cache) pageBytes() float64 {
 	if !c.HasState() {
 		return step
 	}
-	if step == 0 {
-		return c.State.Bytes
+	var state float64
+	for _, l := range []Layers{c.State, c.DraftState} {
+		if l.Count > 0 {
+			state = max(state, l.Bytes)
+		}
 	}
-	return math.Ceil(c.State.Bytes/step) * step
+	if step == 0 {
+		return state
+	}
+	return math.Ceil(state/step) * step
 }
 
 // BlockBytes returns the size of a block. vLLM exits if a model with a state has fewer blocks than --max-num-seqs.
 func (c Cache) BlockBytes() float64 { return float64(c.GroupSize()) * c.pageBytes() }
 
 // RequestBytes returns the most that a request of that many tokens takes. Sliding layers keep the tokens that are in flight
-// beside their window. For the prefix cache, vLLM counts three states.
+// beside their window. For the prefix cache, vLLM counts three states, and speculative tokens add their own.
 func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
 	if c.compresses {
 		tokens += 3 * min(tokens, tokensInFlight) // Until they are merged, they have several vectors of 32 bits.
@@ -102,12 +168,19 @@ func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
 	if c.readsEncoder {
 		tokens += tokensInFlight / 2 // The encoder may fill a whole step, and two steps are in flight.
 	}
-	return c.BlockBytes() * (c.blocks(c.Full, tokens) + c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight)) + 3*c.groups(c.State))
+	full := c.blocks(c.Full, tokens) + c.blocks(c.DraftFull, tokens)
+	sliding := c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight)) + c.blocks(c.DraftSliding, min(tokens, c.draftWindow+tokensInFlight))
+	return c.BlockBytes() * (full + sliding + c.stateBlocks(3))
 }
 
-// SequenceBytes returns the least that a running request takes: its state, and a block for its first tokens.
+// SequenceBytes returns the least that a running request takes: its states, and a block for its first tokens.
 func (c Cache) SequenceBytes() float64 {
-	return c.BlockBytes() * (c.groups(c.Full) + c.groups(c.Sliding) + c.groups(c.State))
+	return c.BlockBytes() * (c.groups(c.Full) + c.groups(c.Sliding) + c.groups(c.DraftFull) + c.groups(c.DraftSliding) + c.stateBlocks(1))
+}
+
+// stateBlocks returns the blocks for some states of a request, and for those of its speculative tokens.
+func (c Cache) stateBlocks(states int) float64 {
+	return float64(states+c.extraStates) * (c.groups(c.State) + c.groups(c.DraftState))
 }
 
 func (c Cache) groups(l Layers) float64 { return math.Ceil(float64(l.Count) / float64(c.GroupSize())) }

@@ -39,6 +39,10 @@ type Model struct {
 	Adapters []*Adapter
 	// Draft is nil unless the engine's flags name a draft on the hub.
 	Draft *Draft
+	// Speculation also covers the methods that need no Draft.
+	Speculation Speculation
+	// Base is the model from which this one was made, according to its model card.
+	Base string
 	// Additional has the repositories of the adapters, of the draft and of another tokenizer.
 	Additional []Additional
 	// NotOnHub has the names in the engine's flags that the hub does not show. They may be relative folders.
@@ -77,6 +81,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	}
 	m := &Model{
 		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
+		Base:                baseOf(r).Model,
 		Architecture:        name(config.Get("architectures.0")),
 		Format:              name(quantizationOf(config).Get("quant_method")),
 		Shape:               shapeOf(config),
@@ -170,6 +175,16 @@ func (m *Model) IsNamed(words ...string) bool {
 	own := strings.ToLower(path.Base(m.Model))
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(own, word) })
 }
+
+// IsVersionOf reports whether the model is another repository's model, or a copy or a quantized version of it. Such versions
+// name their original in the model card, or add a suffix to its name.
+func (m *Model) IsVersionOf(repository string) bool {
+	own, other := strings.ToLower(path.Base(m.Model)), strings.ToLower(path.Base(repository))
+	return strings.EqualFold(m.Base, repository) || formatSuffix.ReplaceAllString(own, "") == formatSuffix.ReplaceAllString(other, "")
+}
+
+// formatSuffix matches the end of a name from the first word that describes the format of the weights.
+var formatSuffix = regexp.MustCompile(`[-_.](fp\d+|bf16|(nv|mx)fp\d|int\d|w\d+a\d+|\dbit|awq|gptq|bnb|unsloth|quantized)\b.*`)
 
 // IsOfType reports whether one of its Types matches one of some patterns, such as qwen3*.
 func (m *Model) IsOfType(patterns ...string) bool {

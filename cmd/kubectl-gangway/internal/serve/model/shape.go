@@ -13,6 +13,13 @@ type Shape struct {
 	Layers int
 	// Context is the greatest number of tokens in a request.
 	Context int
+	// SGLangContext is the context window that SGLang derives, which includes some kinds of RoPE scaling.
+	SGLangContext int
+	// Hidden is the size of a hidden state, and Vocabulary is the number of different tokens. They can lead to a refusal, so
+	// they are never taken from the defaults of a type.
+	Hidden, Vocabulary int
+	// MTPLayers is the number of additional layers for multi-token prediction.
+	MTPLayers int
 	// HasVision says that the model also has an encoder for images.
 	HasVision   bool
 	IsQuantized bool
@@ -96,11 +103,14 @@ func shapeOf(config gjson.Result) Shape {
 		return s
 	}
 	s.Layers, s.heads = layers, heads
+	hiddenKeys := []string{"hidden_size", "dim", "n_embd", "d_model"}
+	s.Hidden, s.Vocabulary = number(languageModel(config), hiddenKeys...), number(text, "unpadded_vocab_size", "vocab_size")
+	s.SGLangContext, s.MTPLayers = sglangContext(text), mtpLayers(config)
 	s.cacheHeads = cmp.Or(number(text, "num_key_value_heads", "n_kv_heads", "num_kv_heads", "multi_query_group_num", "num_attention_groups"), heads)
 	if text.Get("multi_query").Bool() && !text.Get("new_decoder_architecture").Bool() {
 		s.cacheHeads = 1
 	}
-	s.headSize = cmp.Or(number(text, "head_dim", "attention_head_dim", "kv_channels"), number(text, "hidden_size", "dim", "n_embd", "d_model")/heads)
+	s.headSize = cmp.Or(number(text, "head_dim", "attention_head_dim", "kv_channels"), number(text, hiddenKeys...)/heads)
 	s.readsEncoder, s.compresses = config.Get("is_encoder_decoder").Bool(), text.Get("compress_ratios").Exists()
 	s.readLayers(text)
 	if quantization.Get("quant_method").Str == "modelopt" && quantization.Get("kv_cache_scheme.num_bits").Num == 8 {
@@ -121,4 +131,41 @@ func shapeOf(config gjson.Result) Shape {
 	// This many weights of a row share a scale, with FP8, AWQ, GPTQ or compressed-tensors.
 	s.block = number(quantization, "weight_block_size.0", "group_size", "config_groups.*.weights.block_structure.0", "config_groups.*.weights.group_size")
 	return s
+}
+
+// sglangContext follows get_context_length in SGLang.
+func sglangContext(text gjson.Result) int {
+	const byDefault = 2048
+	tokens := number(text, "max_sequence_length", "seq_length", "max_seq_len", "model_max_length", "max_position_embeddings")
+	scaling := gjson.Parse(cmp.Or(text.Get("rope_parameters").Raw, text.Get("rope_scaling").Raw))
+	if factor := scaling.Get("factor").Num; factor > 0 && !scaling.Get("original_max_position_embeddings").Exists() && scaling.Get("rope_type").Str != "llama3" {
+		tokens = int(min(factor*float64(tokens), 1<<30))
+	}
+	return cmp.Or(tokens, byDefault)
+}
+
+// Difference is a dimension in which two models differ.
+type Difference struct {
+	// Name is a phrase such as "hidden size".
+	Name       string
+	Own, Other int
+}
+
+// DifferenceTo returns the first dimension of the weights in which two shapes are known to differ.
+func (s Shape) DifferenceTo(other Shape) (_ Difference, found bool) {
+	if !s.IsKnown() || !other.IsKnown() {
+		return Difference{}, false
+	}
+	for _, d := range []Difference{
+		{"hidden size", s.Hidden, other.Hidden},
+		{"layer count", s.Layers, other.Layers},
+		{"attention head count", s.heads, other.heads},
+		{"key-value head count", s.cacheHeads, other.cacheHeads},
+		{"feed-forward size", s.widths[0], other.widths[0]},
+	} {
+		if d.Own > 0 && d.Other > 0 && d.Own != d.Other {
+			return d, true
+		}
+	}
+	return Difference{}, false
 }

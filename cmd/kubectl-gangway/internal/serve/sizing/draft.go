@@ -1,6 +1,8 @@
 package sizing
 
 import (
+	"slices"
+
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
@@ -25,10 +27,32 @@ func (l Layout) draftParts(m *model.Model) int {
 // draftWeights returns the part of the draft's weights on one GPU.
 func (l Layout) draftWeights(m *model.Model) float64 { return DraftBytes(m) / float64(l.draftParts(m)) }
 
-// draftCache returns what the draft keeps on one GPU of a request of that many tokens.
+// draftCache returns what the draft model keeps of a request on one GPU, beyond its share of the Cache.
 func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 	if m.Draft == nil || !m.Draft.Shape.IsKnown() {
 		return unknownCacheShare * l.draftWeights(m)
 	}
-	return m.Draft.Shape.Cache(l.draftParts(m), l.Settings.Precision).RequestBytes(limited(m, tokens), l.TokensInFlight())
+	bytes := m.DraftCache(l.Tensor, l.Settings.Precision).RequestBytes(limited(m, tokens), l.TokensInFlight())
+	switch {
+	case !m.Shape.IsKnown():
+		return bytes
+	case l.Pipeline > 1:
+		return bytes * (1 - l.stageShare(m))
+	}
+	return 0
+}
+
+// withoutAddedStages returns a layout in which speculative decoding adds no nodes or pipeline stages, even if that layout holds
+// less than best. The purpose of speculative decoding is a lower latency, which a pipeline would undo.
+func (w Wish) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
+	plain, fits := w.firstFit(m.WithoutSpeculation(), candidates)
+	addsStages := func(l Layout) bool { return l.Nodes > plain.Nodes || l.Pipeline > plain.Pipeline }
+	if !fits || !addsStages(best) {
+		return best
+	}
+	compact := slices.DeleteFunc(slices.Clone(candidates), func(l Layout) bool { return addsStages(l) || w.compareFlaws(l, best) > 0 })
+	if l, fits := w.firstFit(m, compact); fits {
+		return l
+	}
+	return best
 }

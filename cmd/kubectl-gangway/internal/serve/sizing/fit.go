@@ -28,13 +28,16 @@ type Layout struct {
 	// IsExpertParallel says that each GPU is a data-parallel rank, and that only the experts are divided.
 	IsExpertParallel bool
 	Settings         Settings
+
+	// hasFewSequences reports whether the layout is only expected to hold the state of one request.
+	hasFewSequences bool
 }
 
 // Wish has what the user has fixed. A field is 0 if the choice is free.
 type Wish struct {
 	Settings Settings
-	// NoPipeline says that the engine cannot divide the layers of the model among stages.
-	NoPipeline bool
+	// NoPipeline says why the engine cannot divide the layers of the model among stages. It is empty if the engine can.
+	NoPipeline string
 
 	GPUs, Nodes, Context int
 	ExpertParallel       bool
@@ -51,23 +54,17 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 			"change or omit --gpus, --nodes and --expert-parallel",
 			describeExperts(m), describe(slices.MaxFunc(pools, compareTotals)))
 	}
-	if len(candidates) == 0 && wish.NoPipeline && wish.GPUs+wish.Nodes > 0 {
-		return Layout{}, fmt.Errorf("%s cannot run on %s, because vLLM does not support pipeline parallelism for it, "+
+	if len(candidates) == 0 && wish.NoPipeline != "" && wish.GPUs+wish.Nodes > 0 {
+		return Layout{}, fmt.Errorf("%s cannot run on %s, because %s, "+
 			"its attention heads must be divided evenly, and %s: change or omit --gpus and --nodes",
-			m.Model, wish, describe(slices.MaxFunc(pools, compareTotals)))
+			m.Model, wish, wish.NoPipeline, describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	if len(candidates) == 0 {
 		return Layout{}, fmt.Errorf("the nodes cannot provide %s for one replica in an even split, because %s: change or omit --gpus, --nodes and the parallel sizes",
 			wish, describe(slices.MaxFunc(pools, compareTotals)))
 	}
-	contexts := []int{usefulContext, leastContext}
-	if wish.Context > 0 {
-		contexts = []int{wish.Context}
-	}
-	for _, tokens := range contexts {
-		if i := slices.IndexFunc(candidates, func(l Layout) bool { return l.Holds(m, tokens) }); i >= 0 {
-			return candidates[i], nil
-		}
+	if l, fits := wish.firstFit(m, candidates); fits {
+		return wish.withoutAddedStages(m, candidates, l), nil
 	}
 	largest := slices.MaxFunc(candidates, func(a, b Layout) int {
 		return cmp.Compare(a.usable(m)*float64(a.GPUs), b.usable(m)*float64(b.GPUs))
@@ -76,11 +73,37 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 		return largest, nil
 	}
 	lower := "--context-length"
+	if m.Speculation.ExtraStates > 0 && largest.Cache(m).HasState() {
+		lower += " or number of speculative tokens"
+	}
 	if wish.Settings.Sequences > 0 && largest.Cache(m).HasState() {
 		lower += " or number of sequences"
 	}
 	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower %s, or more nodes, or override the estimate with --gpus",
-		m.Model, largest.Arithmetic(m, contexts[len(contexts)-1]), describe(largest.Pool), lower)
+		m.Model, largest.Arithmetic(m, cmp.Or(wish.Context, leastContext)), describe(largest.Pool), lower)
+}
+
+// firstFit returns the first candidate that holds a useful context window, or else the smallest acceptable one. Speculative tokens
+// multiply the state of each request, so a model with them may run fewer requests at once rather than be refused.
+func (w Wish) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
+	contexts, fewSequences := []int{usefulContext, leastContext}, []bool{false}
+	if w.Context > 0 {
+		contexts = []int{w.Context}
+	}
+	if m.Speculation.ExtraStates > 0 {
+		fewSequences = append(fewSequences, true)
+	}
+	for _, hasFewSequences := range fewSequences {
+		for _, tokens := range contexts {
+			for _, l := range candidates {
+				l.hasFewSequences = hasFewSequences
+				if l.Holds(m, tokens) {
+					return l, true
+				}
+			}
+		}
+	}
+	return Layout{}, false
 }
 
 // layouts returns those that the nodes and the user allow, the smallest first.
@@ -110,11 +133,11 @@ func (w Wish) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
 		l.Tensor, l.Pipeline, l.Data = w.Settings.Tensor, w.Settings.Pipeline, w.Settings.Data
 	case w.ExpertParallel:
 		l.Data, l.IsExpertParallel, l.Settings.CopiesExperts = l.GPUs, true, false
-	case w.NoPipeline:
+	case w.NoPipeline != "":
 		l.Tensor = l.GPUs
 	default:
 		l.Tensor = gpusOfNode
-		for gpusOfNode%l.Tensor != 0 || !m.Shape.Divides(l.Tensor) {
+		for gpusOfNode%l.Tensor != 0 || !m.Divides(l.Tensor) {
 			l.Tensor--
 		}
 		l.Pipeline = l.GPUs / l.Tensor
@@ -130,7 +153,7 @@ func (l Layout) isAccepted(m *model.Model) bool {
 	case l.IsExpertParallel:
 		return l.GPUs > 1 && m.Experts.Count%l.GPUs == 0
 	}
-	return m.Shape.Divides(l.Tensor) && (!m.Shape.IsKnown() || l.Pipeline <= m.Shape.Layers)
+	return m.Divides(l.Tensor) && (!m.Shape.IsKnown() || l.Pipeline <= m.Shape.Layers)
 }
 
 func (w Wish) String() string {

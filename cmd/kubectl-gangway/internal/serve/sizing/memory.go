@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const (
@@ -118,13 +119,16 @@ func (l Layout) isLarge() bool { return l.Pool.Memory >= 70*GiB }
 
 // Cache returns what one GPU would keep if it had all layers.
 func (l Layout) Cache(m *model.Model) model.Cache {
-	c := m.Shape.Cache(l.Tensor, l.Settings.Precision)
+	c := m.Cache(l.Tensor, l.Settings.Precision)
 	c.Full.Bytes /= float64(max(l.Settings.CacheParts, 1))
 	return c
 }
 
 // TokensInFlight returns how many tokens the engine has scheduled at most. It is one step ahead of its last stage.
-func (l Layout) TokensInFlight() int {
+func (l Layout) TokensInFlight() int { return (l.Pipeline + 1) * l.BatchTokens() }
+
+// BatchTokens returns the greatest number of tokens in a step.
+func (l Layout) BatchTokens() int {
 	batch := 2048
 	switch {
 	case l.Pool.Memory >= 160*GiB:
@@ -132,7 +136,7 @@ func (l Layout) TokensInFlight() int {
 	case l.isLarge():
 		batch = 8192
 	}
-	return (l.Pipeline + 1) * cmp.Or(l.Settings.BatchTokens, batch)
+	return cmp.Or(l.Settings.BatchTokens, batch)
 }
 
 // ranks returns the number of GPUs that work. The user's parallel sizes can leave some of the GPUs idle.
@@ -176,13 +180,24 @@ func (l Layout) stateBytes(m *model.Model) float64 {
 	case !c.HasState():
 		return 0
 	case l.Settings.Sequences == 0:
-		return (leastSequences - 1) * c.SequenceBytes()
+		return float64(l.expectedSequences()-1) * c.SequenceBytes()
 	case m.Shape.IsGuess: // A block can be larger than it seems.
 		return float64(l.Settings.Sequences) * c.SequenceBytes()
 	default: // With less, vLLM would exit.
 		return float64(l.Settings.Sequences) * c.BlockBytes()
 	}
 }
+
+// expectedSequences returns the number of requests whose state must fit if the user has not set a number.
+func (l Layout) expectedSequences() int {
+	if l.hasFewSequences {
+		return 1
+	}
+	return leastSequences
+}
+
+// HasFewSequences reports whether the states of speculative tokens leave room for fewer requests than a layout usually holds.
+func (l Layout) HasFewSequences() bool { return l.hasFewSequences }
 
 func (l Layout) engine(m *model.Model) float64 {
 	if m.Shape.HasVision && !l.Settings.SkipsVision {
@@ -223,7 +238,10 @@ func (l Layout) Arithmetic(m *model.Model, tokens int) string {
 	all := func(bytes float64) string { return Size(bytes * float64(l.ranks())) }
 	ofCache := fmt.Sprintf("of KV cache for %d tokens", tokens)
 	if l.Cache(m).HasState() {
-		ofCache += fmt.Sprintf(" and the state of %d sequences", cmp.Or(l.Settings.Sequences, leastSequences))
+		ofCache += " and the state of " + words.Count(cmp.Or(l.Settings.Sequences, l.expectedSequences()), "sequence")
+		if extra := m.Speculation.ExtraStates; extra > 0 {
+			ofCache += " with " + words.Count(extra, "speculative token")
+		}
 	}
 	switch {
 	case !m.Shape.IsKnown():

@@ -8,6 +8,11 @@ import (
 
 // prefer orders layouts, the best first. Size decides only among layouts with the same flaws.
 func (w Wish) prefer(a, b Layout) int {
+	return cmp.Or(w.compareFlaws(a, b), cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs),
+		cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
+}
+
+func (w Wish) compareFlaws(a, b Layout) int {
 	flawsOfB := w.flaws(b)
 	for i, hasFlaw := range w.flaws(a) {
 		switch {
@@ -18,8 +23,7 @@ func (w Wish) prefer(a, b Layout) int {
 			return -1
 		}
 	}
-	return cmp.Or(cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs), cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)),
-		cmp.Compare(a.Pool.Memory, b.Pool.Memory))
+	return 0
 }
 
 // flaws has the gravest first.

@@ -6,7 +6,7 @@
 - name: Qwen/Qwen3-8B
   tag: text-generation
   files: {model.safetensors: 16.4}
-  config: {model_type: qwen3, architectures: [Qwen3ForCausalLM], num_hidden_layers: 36, num_attention_heads: 32, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 40960, head_dim: 128}
+  config: {model_type: qwen3, architectures: [Qwen3ForCausalLM], num_hidden_layers: 36, vocab_size: 151936, num_attention_heads: 32, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 40960, head_dim: 128}
   markers: "<tool_call> </think> add_generation_prompt enable_thinking <think> </think>"
   vllm: "hermes qwen3"
   sglang: "qwen qwen3"
@@ -90,7 +90,7 @@
 - name: meta-llama/Llama-3.1-8B-Instruct
   tag: text-generation
   files: {model.safetensors: 16.1, original/consolidated.00.pth: 16.1}
-  config: {model_type: llama, architectures: [LlamaForCausalLM], num_hidden_layers: 32, num_attention_heads: 32, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 14336, max_position_embeddings: 131072}
+  config: {model_type: llama, architectures: [LlamaForCausalLM], num_hidden_layers: 32, vocab_size: 128256, num_attention_heads: 32, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 14336, max_position_embeddings: 131072}
   markers: "<|start_header_id|> ipython <|python_tag|>"
   gated: true
   vllm: "llama3_json -"
@@ -185,7 +185,7 @@
 - name: zai-org/GLM-4.5-Air-FP8
   tag: text-generation
   files: {model.safetensors: 112.6}
-  config: {model_type: glm4_moe, architectures: [Glm4MoeForCausalLM], num_hidden_layers: 46, num_attention_heads: 96, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 10944, max_position_embeddings: 131072, head_dim: 128, moe_intermediate_size: 1408, quantization_config: {quant_method: compressed-tensors, config_groups: {group_0: {weights: {group_size: null}}}}}
+  config: {model_type: glm4_moe, architectures: [Glm4MoeForCausalLM], num_hidden_layers: 46, num_nextn_predict_layers: 1, num_attention_heads: 96, num_key_value_heads: 8, hidden_size: 4096, intermediate_size: 10944, max_position_embeddings: 131072, head_dim: 128, moe_intermediate_size: 1408, quantization_config: {quant_method: compressed-tensors, config_groups: {group_0: {weights: {group_size: null}}}}}
   markers: "[gMASK] <tool_call> <arg_key> enable_thinking"
   vllm: "glm45 glm45"
   sglang: "glm glm45"
@@ -376,7 +376,7 @@
 - name: Qwen/Qwen3.8-27B
   tag: image-text-to-text
   files: {model.safetensors: 55.6}
-  config: {model_type: qwen3_5, architectures: [Qwen3_5ForConditionalGeneration], vision_config: {num_heads: 16}, text_config: {model_type: qwen3_5_text, num_hidden_layers: 64, num_attention_heads: 24, num_key_value_heads: 4, hidden_size: 5120, intermediate_size: 17408, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 48, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32}}
+  config: {model_type: qwen3_5, architectures: [Qwen3_5ForConditionalGeneration], vision_config: {num_heads: 16}, text_config: {model_type: qwen3_5_text, num_hidden_layers: 64, mtp_num_hidden_layers: 1, num_attention_heads: 24, num_key_value_heads: 4, hidden_size: 5120, intermediate_size: 17408, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 48, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32}}
   markers: "<tool_call> <function= <parameter= enable_thinking"
   vllm: "qwen3_coder qwen3"
   sglang: "qwen3_coder qwen3"

@@ -1,0 +1,121 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+)
+
+// compareDraft returns an error if the model and its draft model cannot work together, and notes where they may not.
+func (c *Choices) compareDraft(flags engine.Draft) error {
+	m, d := c.Model, c.Model.Draft
+	if flags.Method == engine.MethodLookup || flags.Method == engine.MethodOther {
+		return nil
+	}
+	if err := c.compareDraftMethod(flags); err != nil {
+		return err
+	}
+	// After a wrong method, the comparison continues for the method that the user is advised to set.
+	method := cmp.Or(d.Method, flags.Method)
+	notes := len(c.Notes)
+	if err := c.compareDraftSizes(method); err != nil {
+		return err
+	}
+	if trained := d.Target.Model; trained != "" && len(c.Notes) == notes && !c.Source.IsOwn() && !m.IsVersionOf(trained) {
+		c.note("the draft model %s was trained for %s, so %s may accept few of its tokens", d.Model, trained, m.Model)
+	}
+	if !c.isVLLM() {
+		c.noteDraftFormat(method)
+		return c.extendDraftContext()
+	}
+	if served := cmp.Or(c.context(), m.Shape.Context); method == engine.MethodDraftModel && d.Shape.Context > 0 && d.Shape.Context < served {
+		c.note("vLLM reduces the context window to the %d tokens of the draft model %s; to keep it, use a draft model with a longer one",
+			d.Shape.Context, d.Model)
+	}
+	return nil
+}
+
+func (c *Choices) compareDraftMethod(flags engine.Draft) error {
+	d := c.Model.Draft
+	isEAGLE := func(method engine.DraftMethod) bool {
+		return method == engine.MethodEAGLE || method == engine.MethodMTP
+	}
+	if d.Method == "" || flags.Method == "" || d.Method == flags.Method || !c.isVLLM() && isEAGLE(d.Method) && isEAGLE(flags.Method) {
+		return nil
+	}
+	fix := "set " + c.written.Engine.DraftMethodArgument(d.Method)
+	if flags.MethodName == "" {
+		c.doubt(fmt.Sprintf("vLLM infers the method %s from the name %s, but that is a draft model for %s", flags.Method, d.Model, d.Method), fix)
+		return nil
+	}
+	problem := fmt.Sprintf("%s is a draft model for the method %s, and not for %s", d.Model, d.Method, flags.MethodName)
+	// vLLM checks the method only for some architectures. An EAGLE-3 head fails at the size of its input instead.
+	if c.isVLLM() && d.Method != engine.MethodDraftModel && d.Method != engine.MethodEAGLE {
+		return c.refuse(problem, fix)
+	}
+	c.doubt(problem, fix)
+	return nil
+}
+
+func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
+	m, d := c.Model, c.Model.Draft
+	differs := func(a, b int) bool { return a > 0 && b > 0 && a != b }
+	fix := "use a draft model that was trained for " + m.Model
+	vocabularies := fmt.Sprintf("the draft model %s has a vocabulary of %d tokens, but %s has %d", d.Model, d.Shape.Vocabulary, m.Model, m.Shape.Vocabulary)
+	hasOtherVocabulary := differs(d.Shape.Vocabulary, m.Shape.Vocabulary)
+
+	var problem string
+	// The input of these heads has a fixed size. Other methods have architectures that adapt their input.
+	isCertain := method == engine.MethodEAGLE3 || method == engine.MethodDFlash
+	switch {
+	case method == "":
+	case method == engine.MethodDraftModel:
+		if hasOtherVocabulary {
+			return c.refuse(vocabularies, "use a draft model with the same vocab_size, or an EAGLE-3 draft model that was trained for "+m.Model)
+		}
+	case differs(d.Target.Hidden, m.Shape.Hidden):
+		problem = fmt.Sprintf("the draft model %s reads hidden states of size %d, but those of %s have size %d", d.Model, d.Target.Hidden, m.Model, m.Shape.Hidden)
+	case m.Shape.IsKnown() && d.Target.LastLayer > m.Shape.Layers:
+		problem = fmt.Sprintf("the draft model %s reads layer %d, but %s has only %d layers", d.Model, d.Target.LastLayer, m.Model, m.Shape.Layers)
+		isCertain = isCertain && c.isVLLM() // SGLang reads the layers from other members.
+	case hasOtherVocabulary:
+		problem, isCertain = vocabularies, false
+	}
+	switch {
+	case problem == "":
+	case isCertain:
+		return c.refuse(problem, fix)
+	default:
+		c.doubt(problem, fix)
+	}
+	return nil
+}
+
+// noteDraftFormat is for SGLang. Unlike vLLM, it loads an EAGLE head only if the configuration names one of its own classes.
+func (c *Choices) noteDraftFormat(method engine.DraftMethod) {
+	d := c.Model.Draft
+	isHead := method == engine.MethodEAGLE || method == engine.MethodEAGLE3
+	if isHead && d.IsOfSpeculators || isHead && d.Architecture == "LlamaForCausalLM" {
+		c.doubt(fmt.Sprintf("SGLang does not recognize %s as an EAGLE draft model in this format", d.Model),
+			"use a version for SGLang, whose architecture is LlamaForCausalLMEagle3 or similar, or omit --engine")
+	}
+}
+
+// extendDraftContext is for SGLang, which gives the draft model the model's context window, and exits if the draft model states a
+// shorter one. A longer window cannot make responses wrong, because the model verifies each token.
+func (c *Choices) extendDraftContext() error {
+	d := c.Model.Draft
+	served := cmp.Or(c.context(), c.Model.Shape.SGLangContext)
+	if !d.Shape.IsKnown() || served > 0 && d.Shape.SGLangContext >= served {
+		return nil
+	}
+	c.setEnv(longerContextVariable, "1", fmt.Sprintf("The draft model states a context window of only %d tokens.", d.Shape.SGLangContext))
+	if isOn, err := strconv.ParseBool(strings.ToLower(c.envValue(longerContextVariable))); err == nil && !isOn && served > 0 {
+		return c.refuse(fmt.Sprintf("the draft model %s has a context window of %d tokens, but the model has %d", d.Model, d.Shape.SGLangContext, served),
+			fmt.Sprintf("remove --env=%s, or add --context-length=%d", longerContextVariable, d.Shape.SGLangContext))
+	}
+	return nil
+}

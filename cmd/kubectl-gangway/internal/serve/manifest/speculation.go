@@ -1,0 +1,200 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/images"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+const (
+	// usualDraftTokens is assumed if nothing states the number of speculative tokens.
+	usualDraftTokens = 3
+	batchFlag        = "--max-num-batched-tokens"
+	// longerContextVariable lets SGLang run a model, including a draft model, beyond its stated context window.
+	longerContextVariable = "SGLANG_ALLOW_OVERWRITE_LONGER_CONTEXT_LEN"
+)
+
+// IsModelItself reports whether the draft model in the engine's flags is the served model.
+func (w *Wish) IsModelItself(draft string, m *model.Model) bool {
+	isVariable := !engine.IsReadable(draft) && !strings.Contains(draft, "/")
+	usesModelPath := strings.Contains(strings.Join(w.EngineArgs, " "), engine.Reference(weightsmount.EnvModelPath))
+	return isVariable && usesModelPath || strings.EqualFold(draft, m.Model)
+}
+
+// speculation returns the user's flags for speculative decoding, with the method that the engine will use.
+func (c *Choices) speculation() engine.Draft {
+	flags, _ := c.written.Draft() // The command has already returned this error.
+	switch d := c.Model.Draft; {
+	case c.IsModelItself(flags.Model, c.Model) && (flags.Method == engine.MethodEAGLE || flags.MethodName == "" && c.isVLLM()):
+		flags.Method = engine.MethodMTP
+	case flags.MethodName != "" || d == nil:
+	case c.isVLLM():
+		flags.Method = vllmDetectedMethod(d)
+	default:
+		flags.Method = d.Method // addDraftMethod passes it to SGLang.
+	}
+	return flags
+}
+
+// vllmDetectedMethod returns the method that vLLM uses without a flag. It recognizes EAGLE heads only by their repository's name.
+func vllmDetectedMethod(d *model.Draft) engine.DraftMethod {
+	if d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark || d.Method == engine.MethodMTP {
+		return d.Method
+	}
+	name := strings.ToLower(d.Model)
+	if strings.Contains(name, "eagle-") {
+		return engine.MethodEAGLE
+	}
+	for _, method := range []engine.DraftMethod{engine.MethodEAGLE3, engine.MethodDFlash, engine.MethodDSpark} {
+		if strings.Contains(name, string(method)) {
+			return method
+		}
+	}
+	return engine.MethodDraftModel
+}
+
+// chooseSpeculation checks the flags for speculative decoding, and replaces the Model with a copy that has their Speculation.
+func (c *Choices) chooseSpeculation(settings sizing.Settings) error {
+	flags := c.speculation()
+	if flags.Model == "" && flags.MethodName == "" && (!flags.HasTokens || !c.isVLLM()) {
+		return nil
+	}
+	m := *c.Model
+	m.Speculation = model.Speculation{
+		Tokens:        cmp.Or(flags.Tokens, c.defaultDraftTokens(flags)),
+		UsesOwnLayers: flags.Method == engine.MethodMTP && m.Draft == nil,
+	}
+	if !flags.ReusesState {
+		m.Speculation.ExtraStates = m.Speculation.Tokens
+	}
+	c.Model = &m
+	c.noteMissingDraftFlags(flags)
+	if err := c.checkDraftFlags(flags, settings); err != nil || m.Draft == nil {
+		return err
+	}
+	return c.compareDraft(flags)
+}
+
+// defaultDraftTokens returns the number of speculative tokens that the engine uses if no flag sets it.
+func (c *Choices) defaultDraftTokens(flags engine.Draft) int {
+	switch d := c.Model.Draft; {
+	case d != nil && d.Tokens > 0:
+		return d.Tokens
+	case c.isVLLM() && flags.Method == engine.MethodMTP && !flags.HasTokens:
+		return max(c.Model.Shape.MTPLayers, 1)
+	case c.isVLLM():
+		return usualDraftTokens
+	}
+	steps, _ := strconv.ParseUint(c.writtenValue("--speculative-num-steps"), 10, 16)
+	ofMethod := map[engine.DraftMethod]int{engine.MethodDFlash: 16, engine.MethodLookup: 12}[flags.Method]
+	return cmp.Or(ofMethod, cmp.Or(int(steps), usualDraftTokens)+1) // SGLang also counts the token that the model has sampled.
+}
+
+// refuse returns an error for a problem at which the pinned engine exits. With another image, or with weights or settings that
+// serve has not read, the outcome is not certain, so refuse only adds a note.
+func (c *Choices) refuse(problem, fix string) error {
+	isPinned := c.runsKnownCode() || !c.isVLLM() && (c.Image == "" || images.Find(c.Image) == images.SGLang)
+	if isPinned && !c.Source.IsOwn() && !c.written.HasConfigFile() && !c.written.Has("--hf-overrides", "--hf-config-path", "--json-model-override-args") {
+		return fmt.Errorf("the engine would exit, because %s: %s", problem, fix)
+	}
+	c.doubt(problem, fix)
+	return nil
+}
+
+// doubt adds a note for a problem at which the engine is likely to exit.
+func (c *Choices) doubt(problem, fix string) {
+	c.note("the model will probably not start: %s; %s", problem, fix)
+}
+
+// noteMissingDraftFlags returns no error, because a configuration file or the model's own directory can supply what is missing.
+func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
+	m := c.Model
+	hasDefaultTokens := flags.Method == engine.MethodMTP || flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
+	if c.isVLLM() && !flags.HasTokens && !hasDefaultTokens {
+		c.doubt("vLLM requires a number of speculative tokens", fmt.Sprintf("add %s=%d after --", engine.VLLMDraftTokensFlag, usualDraftTokens))
+	}
+	switch flags.Method {
+	case engine.MethodDraftModel, engine.MethodEAGLE, engine.MethodEAGLE3, engine.MethodDFlash:
+		if flags.Model == "" {
+			c.doubt(fmt.Sprintf("the method %s needs a draft model, but the flags name none", flags.MethodName), "add one that was trained for "+m.Model)
+		}
+	case engine.MethodMTP:
+		// vLLM assumes MTP layers for these types without reading their number.
+		if m.Draft == nil && (flags.Model == "" || c.IsModelItself(flags.Model, m)) && m.Shape.IsKnown() && m.Shape.MTPLayers == 0 &&
+			!m.IsOfType("mimo_v2*", "longcat*", "step*", "minimax_m3*", "dots3*") {
+			c.doubt("the configuration of "+m.Model+" lists no layers for multi-token prediction (MTP)",
+				"use a draft model, or "+c.written.Engine.DraftMethodArgument(engine.MethodLookup))
+		}
+	case engine.MethodLookup:
+		if flags.Model != "" {
+			c.note("the method %s does not use the draft model %s; remove one of the two flags", flags.MethodName, flags.Model)
+		}
+	default:
+	}
+	switch {
+	case flags.MethodName != "" || flags.Method != "":
+	case !c.isVLLM():
+		c.note("SGLang ignores the draft model without %s; add that flag after --, with the algorithm from the draft's model card", engine.SGLangDraftMethodFlag)
+	case flags.Model == "":
+		c.doubt("the flags set a number of speculative tokens, but no method or draft model", "add "+engine.VLLMDraftMethodFlag+" or --spec-model after --")
+	}
+}
+
+// checkDraftFlags checks the combinations of flags that the engines reject, whichever draft model is used.
+func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) error {
+	stepTokens := settings.Sequences * (flags.Tokens + 1)
+	switch {
+	case flags.MethodName != "" && flags.Method == "" && engine.IsReadable(flags.MethodName):
+		return c.refuse(fmt.Sprintf("it has no speculative method %+.40q", flags.MethodName),
+			"use the method from the draft's model card, such as "+c.written.Engine.DraftMethodArgument(engine.MethodEAGLE3))
+	case settings.Pipeline > 1 && c.speculationRefusesPipeline():
+		return c.refuse(sglangLacksPipeline, "use only tensor parallelism, or remove the speculative flags")
+	case !c.hasAdapters():
+	case !c.isVLLM() && flags.Method == engine.MethodDraftModel:
+		return c.refuse("SGLang does not support LoRA adapters with the algorithm STANDALONE", "use an EAGLE3 draft model, or NGRAM")
+	case c.isVLLM() && settings.BatchTokens > 0 && settings.BatchTokens < stepTokens:
+		return c.refuse("with LoRA adapters, one step must hold the speculative tokens of all requests",
+			fmt.Sprintf("raise %s to %d, or lower %s", batchFlag, stepTokens, sequencesFlag))
+	}
+	return nil
+}
+
+// speculationRefusesPipeline follows check_pipeline_parallel_compat in SGLang.
+func (c *Choices) speculationRefusesPipeline() bool {
+	isExempt := c.writtenValue(engine.SGLangModeFlag) == string(engine.Prefill) || c.hasEnv("SGLANG_ENABLE_PP_SPEC")
+	return !c.isVLLM() && c.speculation().Method != "" && !isExempt
+}
+
+// addDraftMethod turns on speculative decoding in SGLang, which does not infer the algorithm from the draft model.
+func (c *Choices) addDraftMethod() {
+	if flags := c.speculation(); !c.isVLLM() && flags.MethodName == "" && flags.Method != "" {
+		c.add("Without an algorithm, SGLang ignores the draft model.", engine.SGLang.DraftMethodArgument(flags.Method))
+	}
+}
+
+// stepLimit returns the argument that lets vLLM combine LoRA adapters with speculative decoding, or "" if none is needed.
+func (c *Choices) stepLimit() string {
+	// On some large GPUs, such as the A100, vLLM uses its smallest default for a step. All of its defaults allow 8 tokens per request.
+	const smallestBatch, tokensOfRequest = 2048, 8
+	if c.Model.Speculation.Tokens == 0 || !c.hasAdapters() {
+		return ""
+	}
+	settings, _ := c.readSettings() // chooseSize has already returned this error.
+	each, batch := c.Model.Speculation.Tokens+1, cmp.Or(settings.BatchTokens, smallestBatch)
+	sequences := cmp.Or(settings.Sequences, c.sequences, c.Layout.DefaultSequences())
+	usesDefaults := settings.Sequences+settings.BatchTokens+c.sequences == 0
+	switch {
+	case sequences*each <= batch, usesDefaults && each <= tokensOfRequest:
+		return ""
+	case settings.Sequences > 0:
+		return fmt.Sprint(batchFlag, "=", max(sequences*each, c.Layout.BatchTokens()))
+	}
+	return fmt.Sprint(sequencesFlag, "=", max(batch/each, 1))
+}
