@@ -22,7 +22,9 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -42,7 +44,12 @@ const (
 
 	// kubernetesGangs has no CRD to watch. It appears when the API server restarts with a feature gate, so it is polled.
 	kubernetesGangs Capability = "podgroups.scheduling.k8s.io"
+	// kueueWorkloads is read only if Options.Kueue is set.
+	kueueWorkloads Capability = kueue.WorkloadCRD
 )
+
+// gangCapabilities maps the API of each gang scheduler to its Capability.
+var gangCapabilities = map[gang.API]Capability{volcano.API: PodGroups, kubernetes.API: kubernetesGangs, kueue.API: kueueWorkloads}
 
 // pollInterval is how often an API without a CRD is checked.
 const pollInterval = 15 * time.Second
@@ -54,15 +61,17 @@ var capabilityVersions = map[Capability]string{
 	HTTPRoutes:          "v1",
 	ServiceMonitors:     "v1",
 	RoleScalingAdapters: "v1alpha1",
+	kueueWorkloads:      kueue.GroupVersion.Version,
 }
 
 // capabilityObjects returns the kinds of an API that Gangway watches.
 func capabilityObjects(of Capability) []client.Object {
+	for api, capability := range gangCapabilities {
+		if capability == of {
+			return []client.Object{api.NewGang()}
+		}
+	}
 	switch of {
-	case PodGroups:
-		return []client.Object{volcano.API.NewGang()}
-	case kubernetesGangs:
-		return []client.Object{kubernetes.API.NewGang()}
 	case Gateways:
 		return []client.Object{&gatewayv1.Gateway{}, &gatewayv1.GatewayClass{}}
 	case HTTPRoutes:
@@ -85,6 +94,8 @@ type Capabilities struct {
 	informers cache.Informers
 	// namespace is one that the manager watches; "" if it watches all.
 	namespace string
+	// usesKueue is Options.Kueue. Without it, Kueue's API counts as not served, and is never read.
+	usesKueue bool
 
 	mu       sync.Mutex
 	known    map[Capability]cluster.CRDVersion
@@ -158,6 +169,9 @@ func (c *Capabilities) get(ctx context.Context, of Capability) (cluster.CRDVersi
 }
 
 func (c *Capabilities) detect(ctx context.Context, of Capability) (cluster.CRDVersion, error) {
+	if of == kueueWorkloads && !c.usesKueue {
+		return cluster.CRDVersion{}, nil
+	}
 	if of != kubernetesGangs {
 		return cluster.DetectCRD(ctx, c.live, string(of), capabilityVersions[of])
 	}

@@ -3,6 +3,7 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -26,9 +27,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
@@ -100,7 +100,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		Watches(&corev1.Node{}, enqueueDrainedFrom(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
 		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(forPVC(routes, routedModelServings))).
 		WatchesMetadata(&corev1.Namespace{}, enqueueModelServings(mgr.GetCache(), client.Object.GetName), builder.WithPredicates(queuePredicate())).
-		WatchesRawSource(capabilities.Changes(all, PodGroups, kubernetesGangs)).
+		WatchesRawSource(capabilities.Changes(all, slices.Collect(maps.Values(gangCapabilities))...)).
 		WithOptions(opts.controller())
 	downloads.watch(b)
 	c, err := routes.watch(b, routedModelServings).Build(r)
@@ -109,12 +109,12 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	}
 	routes.watchLater(c, routedModelServings)
 	capabilities.OnServed(PodGroups, func(context.Context) error { return c.Watch(gangScheduler.changes(r)) })
-	for capability, api := range map[Capability]gang.API{PodGroups: volcano.API, kubernetesGangs: kubernetes.API} {
+	for api, capability := range gangCapabilities {
 		capabilities.OnServed(capability, func(ctx context.Context) error {
 			if err := ownerindex.Add(ctx, indexer, api.NewGang()); err != nil {
 				return err
 			}
-			return c.Watch(source.Kind[client.Object](mgr.GetCache(), api.NewGang(), enqueueOwner(r.pace), podGroupPredicate()))
+			return c.Watch(source.Kind[client.Object](mgr.GetCache(), api.NewGang(), enqueueOwnerOfGang(mgr.GetCache(), r.pace), podGroupPredicate()))
 		})
 	}
 	return nil
@@ -124,13 +124,13 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 func gangSupport(c *Capabilities) func(context.Context) (state.GangSupport, error) {
 	return func(ctx context.Context) (state.GangSupport, error) {
 		support, err := schedulers.Detect(
-			func(api gang.API) (bool, error) {
-				if api == kubernetes.API {
-					return c.Served(ctx, kubernetesGangs)
-				}
-				return c.Served(ctx, PodGroups)
-			},
+			func(api gang.API) (bool, error) { return c.Served(ctx, gangCapabilities[api]) },
 			func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
+		if err == nil && c.usesKueue {
+			var isServed bool
+			isServed, err = c.Served(ctx, kueueWorkloads)
+			support.Scheduler = schedulers.With(support, kueue.Scheduler{Enabled: true, Served: isServed})
+		}
 		return state.GangSupport(support), err
 	}
 }
@@ -154,13 +154,34 @@ func onEvent(enqueue func(context.Context, client.Object, workqueue.TypedRateLim
 // ModelServing of the same name count too: the new one waits for their names.
 func enqueueOwner(pace *pace) handler.EventHandler {
 	return onEvent(func(_ context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-		name := obj.GetLabels()[names.LabelModelServing]
-		if ref := gather.Owner(obj); ref != nil {
-			name = ref.Name
+		addOwner(q, pace, obj)
+	})
+}
+
+func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *pace, obj client.Object) {
+	name := obj.GetLabels()[names.LabelModelServing]
+	if ref := gather.Owner(obj); ref != nil {
+		name = ref.Name
+	}
+	if name != "" {
+		key := types.NamespacedName{Namespace: obj.GetNamespace(), Name: name}
+		q.AddAfter(reconcile.Request{NamespacedName: key}, pace.delay(key))
+	}
+}
+
+// enqueueOwnerOfGang is enqueueOwner for gangs. A gang that its scheduler has just created is owned only by its Pods.
+func enqueueOwnerOfGang(pods client.Reader, pace *pace) handler.EventHandler {
+	return onEvent(func(ctx context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+		addOwner(q, pace, obj)
+		if obj.GetLabels()[names.LabelModelServing] != "" {
+			return
 		}
-		if name != "" {
-			key := types.NamespacedName{Namespace: obj.GetNamespace(), Name: name}
-			q.AddAfter(reconcile.Request{NamespacedName: key}, pace.delay(key))
+		for _, ref := range obj.GetOwnerReferences() {
+			pod := &corev1.Pod{}
+			if ref.Kind == "Pod" && pods.Get(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: ref.Name}, pod, client.UnsafeDisableDeepCopy) == nil {
+				addOwner(q, pace, pod)
+				return
+			}
 		}
 	})
 }

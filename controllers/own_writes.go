@@ -23,7 +23,6 @@ import (
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -141,17 +140,21 @@ func (p *pendingWrites) first() string {
 const (
 	kindPod                = "Pod"
 	kindService            = "Service"
-	kindPodGroup           = "PodGroup"
 	kindControllerRevision = "ControllerRevision"
 )
 
 // cacheSelectors are the label selectors of the caches of these kinds.
-var cacheSelectors = map[string]labels.Selector{
-	kindPod:                gather.Selector(&corev1.Pod{}),
-	kindService:            gather.Selector(&corev1.Service{}),
-	kindPodGroup:           gather.Selector(volcano.API.NewGang()),
-	kindControllerRevision: gather.Selector(&appsv1.ControllerRevision{}),
-}
+var cacheSelectors = func() map[string]labels.Selector {
+	selectors := map[string]labels.Selector{
+		kindPod:                gather.Selector(&corev1.Pod{}),
+		kindService:            gather.Selector(&corev1.Service{}),
+		kindControllerRevision: gather.Selector(&appsv1.ControllerRevision{}),
+	}
+	for _, api := range schedulers.APIs {
+		selectors[api.GangKind().Kind] = gather.Selector(api.NewGang())
+	}
+	return selectors
+}()
 
 // snapshotIndex maps kind and name to the objects of a snapshot.
 type snapshotIndex map[objectKey]metav1.Object

@@ -38,6 +38,9 @@ type Options struct {
 	MemoryLimit int64
 	// RevisionHashes writes hashes instead of names to status.currentRevision and status.updateRevision.
 	RevisionHashes bool
+	// Kueue submits the Pods of models with the label kueue.x-k8s.io/queue-name to Kueue.
+	// Since: Gangway 0.8.0.
+	Kueue bool
 }
 
 const (
@@ -80,6 +83,7 @@ func (o Options) controller() controller.Options {
 func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	opts = opts.withDefaults()
 	capabilities := NewCapabilities(mgr.GetAPIReader(), mgr.GetCache())
+	capabilities.usesKueue = opts.Kueue
 	if len(opts.Namespaces) > 0 {
 		capabilities.namespace = opts.Namespaces[0]
 	}

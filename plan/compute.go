@@ -113,7 +113,7 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 	p = p.withFaultsOfDownload(s, faults, now)
 	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
 	planned.UndrainablePods = write.UndrainablePods(faults)
-	if schedulers.Of(gang.Support(s.Gang)).Refusal() != nil {
+	if schedulers.Of(gang.Support(s.Gang)).ForSpec(s.ModelServing).Refusal() != nil {
 		// The status says already why the scheduler's webhook refuses new gangs.
 		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {
 			return f.Kind != action.NameConflict && action.KindOf(f.Action.Object) == "PodGroup"

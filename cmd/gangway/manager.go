@@ -149,7 +149,7 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 	if err := controllers.SetupWithManager(mgr, controllers.Options{
 		MaxConcurrentReconciles: o.maxConcurrentReconciles, Namespaces: o.watchNamespaces, InjectPods: !o.completePods,
 		MemoryLimit:    memory,
-		RevisionHashes: o.statusRevision == "hash",
+		RevisionHashes: o.statusRevision == "hash", Kueue: o.kueue,
 	}); err != nil {
 		return nil, fmt.Errorf("set up controllers: %w", err)
 	}

@@ -238,7 +238,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 // write does one action. written is the object as the API server has it now; wrote is false when nothing
 // had to be written.
 func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *fault) {
-	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) {
+	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) && !r.isForQuotaGang(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q was not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
 	}
@@ -262,7 +262,7 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 		if d, isDeployment := obj.(*appsv1.Deployment); isDeployment {
 			r.fitTemplate(ctx, d)
 		}
-		if err := r.Client.Update(ctx, obj); err != nil {
+		if err := r.update(ctx, obj); err != nil {
 			return nil, false, failed(a, err)
 		}
 		if obj.GetResourceVersion() == a.Object.GetResourceVersion() {
@@ -277,7 +277,7 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 	}
 }
 
-// isForPodOfDeployment allows the only writes to an object that the owner controls only through others.
+// isForPodOfDeployment allows the writes to a Pod that the owner controls only through others.
 func (r *run) isForPodOfDeployment(a action.Action) bool {
 	name := r.owner.GetName()
 	isAllowed := a.Verb == action.Delete || a.Verb == action.ForceDelete || a.Reason == deletioncost.Reason

@@ -76,13 +76,9 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Services, err = owned(ctx, g, ms, &corev1.Service{}, &corev1.ServiceList{}); err != nil {
 		return s, err
 	}
-	var gangs []gang.Object
-	for _, api := range servedAPIs(s.Gang) {
-		of, err := owned(ctx, g, ms, api.NewGang(), api.NewGangList())
-		if err != nil {
-			return s, err
-		}
-		gangs = append(gangs, of...)
+	gangs, err := g.gangs(ctx, &s)
+	if err != nil {
+		return s, err
 	}
 
 	// After the lists, which show whether the cache has the last write of the Service.
@@ -156,8 +152,10 @@ func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapsh
 
 func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error {
 	lists := []client.ObjectList{&appsv1.ControllerRevisionList{}, &corev1.PodList{}, &corev1.ServiceList{}}
-	for _, api := range servedAPIs(s.Gang) {
-		lists = append(lists, api.NewGangList())
+	for _, api := range schedulers.ServedAPIs(gang.Support(s.Gang)) {
+		if _, holdQuota := api.(gang.QuotaAPI); !holdQuota {
+			lists = append(lists, api.NewGangList())
+		}
 	}
 	for _, list := range lists {
 		if err := g.list(ctx, s.ModelServing, ownerindex.OrphansOf(s.ModelServing.Name), list); err != nil {

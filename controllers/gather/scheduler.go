@@ -2,32 +2,82 @@ package gather
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// servedAPIs returns those of the gang schedulers that are installed.
-func servedAPIs(support state.GangSupport) (apis []gang.API) {
-	if support.PodGroups {
-		apis = append(apis, volcano.API)
+// gangs returns the gangs of a model, of all schedulers that are installed. s must already have the Pods.
+func (g *ModelServings) gangs(ctx context.Context, s *state.Snapshot) (all []gang.Object, err error) {
+	for _, api := range schedulers.ServedAPIs(gang.Support(s.Gang)) {
+		var found []gang.Object
+		if _, holdQuota := api.(gang.QuotaAPI); holdQuota {
+			found, err = g.quotaGangs(ctx, s, api)
+		} else {
+			found, err = owned(ctx, g, s.ModelServing, api.NewGang(), api.NewGangList())
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
 	}
-	if schedulers.Of(gang.Support(support)).Kubernetes.Served {
-		apis = append(apis, kubernetes.API)
+	return all, nil
+}
+
+// quotaGangs returns gangs that have no controller. Those that the planner has updated have the model's label, and a new one is
+// known only by the name in its Pods.
+func (g *ModelServings) quotaGangs(ctx context.Context, s *state.Snapshot, api gang.API) ([]gang.Object, error) {
+	ms, list := s.ModelServing, api.NewGangList()
+	if err := g.list(ctx, ms, ownerindex.OrphansOf(ms.Name), list); err != nil {
+		return nil, err
 	}
-	return apis
+	items, err := meta.ExtractList(list)
+	if err != nil {
+		return nil, fmt.Errorf("read the %T: %w", list, err)
+	}
+	gangs, isKnown := typed[gang.Object](items), map[string]bool{"": true}
+	for _, o := range gangs {
+		isKnown[o.GetName()] = true
+	}
+	for _, pod := range s.Pods {
+		name := api.GangOf(pod)
+		if isKnown[name] {
+			continue
+		}
+		isKnown[name] = true
+		o := api.NewGang()
+		if err := g.Cache.Get(ctx, client.ObjectKey{Namespace: ms.Namespace, Name: name}, o); client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("get %s %q: %w", api.GangKind().Kind, name, err)
+		}
+		if isOfPods(o, s.Pods) {
+			gangs = append(gangs, o)
+		}
+	}
+	return gangs, nil
+}
+
+// isOfPods reports whether one of the Pods owns a gang. Another job could have an object with the same name.
+func isOfPods(o gang.Object, pods []*corev1.Pod) bool {
+	return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+		return ref.Kind == "Pod" && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == ref.Name })
+	})
 }
 
 // addScheduler observes Volcano, if the spec uses it.
 func (g *ModelServings) addScheduler(ctx context.Context, s *state.Snapshot) (err error) {
 	support := gang.Support(s.Gang)
-	hasKubernetes := schedulers.Of(support).Kubernetes.Served
-	if hasKubernetes {
+	set, hasSet := support.Scheduler.(*schedulers.Set)
+	if hasSet {
 		support.Scheduler = nil // It was made before the queue of the namespace was known.
 	}
 	if volcano.Enabled(s.ModelServing, support) {
@@ -39,8 +89,10 @@ func (g *ModelServings) addScheduler(ctx context.Context, s *state.Snapshot) (er
 		}
 		support.Scheduler, err = volcano.Observe(ctx, get, support, s.ModelServing.Annotations)
 	}
-	if hasKubernetes {
-		support.Scheduler = schedulers.WithKubernetes(support)
+	if hasSet {
+		updated := *set
+		updated.Scheduler = schedulers.Of(support).Scheduler
+		support.Scheduler = &updated
 	}
 	s.Gang = state.GangSupport(support)
 	return err

@@ -11,7 +11,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 )
 
 // NewScheme returns a scheme with all types that Gangway reads or writes.
@@ -23,9 +23,11 @@ func NewScheme() (*runtime.Scheme, error) {
 		workloadv1alpha1.AddToScheme,
 		aiinfrav1alpha1.AddToScheme,
 		gangwayv1alpha1.AddToScheme,
-		volcano.API.AddToScheme,
 		gatewayv1.Install,
 	)
+	for _, api := range schedulers.APIs {
+		types.Register(api.AddToScheme)
+	}
 	if err := types.AddToScheme(scheme); err != nil {
 		return nil, fmt.Errorf("register types: %w", err)
 	}

@@ -22,7 +22,8 @@ var (
 // Selector returns which objects of a kind the cache holds: those with Gangway's labels. For a kind that other clients
 // create, such as Gateways, it selects all.
 func Selector(obj runtime.Object) labels.Selector {
-	if schedulers.IsGang(obj) {
+	// A gang that holds quota is created by its scheduler, without Gangway's labels.
+	if schedulers.IsGang(obj) && !schedulers.HoldsQuota(obj) {
 		return hasModelServingLabel
 	}
 	switch o := obj.(type) {

@@ -1,5 +1,5 @@
-// Package gang is what the controllers, the planner, the status and admission ask of a gang scheduler. The packages volcano
-// and kubernetes each answer for one, and package schedulers chooses between them.
+// Package gang defines what the controllers, the planner, the status and admission need from a gang scheduler. Packages volcano,
+// kubernetes and kueue each implement one scheduler, and package schedulers selects the one that applies to a model.
 //
 // A ServingGroup has a main gang, which has its name. A scheduler may add more objects, whose names start with that one.
 package gang
@@ -25,7 +25,7 @@ type List interface {
 
 // API is the kind of object that a scheduler has for a gang. It is known without a cluster.
 type API interface {
-	// SchedulerName is that of the Pods which the scheduler places.
+	// SchedulerName returns the schedulerName that selects this scheduler, or "" if something else selects it.
 	SchedulerName() string
 	// GangKind, AddToScheme, NewGang and NewGangList are what a client needs to list and watch gangs.
 	GangKind() schema.GroupVersionKind

@@ -73,13 +73,19 @@ type Replica struct {
 	// Template is what its new Pods are created from; nil if it gets none for this scheduler.
 	Template *workloadv1alpha1.Role
 	// Required: it is one of those that make up the minimum of its role.
-	Required            bool
+	Required bool
+	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
+	Needed              bool
 	Active, Terminating []*corev1.Pod
+	// NewPods builds the entry Pod and, if the role has workers, one worker Pod. It is nil if Template is nil.
+	NewPods func() []*corev1.Pod
 }
 
 // Layout is what to write for the gangs of a ServingGroup, and where its Pods belong.
 type Layout struct {
 	Create, Update, Delete []Object
+	// UpdatePods are copies of existing Pods with corrected gang metadata.
+	UpdatePods []*corev1.Pod
 	// Waits: the group cannot get Pods yet.
 	Waits bool
 	// Places has the role replicas by ID. It is empty if all Pods are in the main gang.
@@ -90,6 +96,8 @@ type Layout struct {
 type Place struct {
 	// Gang is the one that new Pods join; "" for none.
 	Gang string
+	// Membership is nil unless the Pods need more than the name of the gang.
+	Membership Membership
 	// Waits: the replica cannot get Pods yet. Misplaced: its Pods have no nodes, and are members of another gang.
 	Waits, Misplaced bool
 }

@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
@@ -31,7 +32,10 @@ const (
 	// JoinAnnotation has the name of the PodGroup of Kubernetes that the Pod joins, which only the planner knows. An older
 	// webhook leaves it, so that the Pod is rejected rather than stored without its gang.
 	JoinAnnotation = Prefix + "-group="
-	// Prefix starts both of these invalid names.
+	// QueueGroupAnnotation has the name of the Pod's group in Kueue, and works in the same way. The rest of Kueue's metadata is on
+	// the Pod from the start, so that the Pod gets Kueue's gate even if Kueue's webhook runs first.
+	QueueGroupAnnotation = Prefix + "-queue-group="
+	// Prefix starts all of these invalid names.
 	Prefix = "gangway.dev/inject"
 )
 
@@ -64,6 +68,10 @@ func Gate(complete *corev1.Pod) *corev1.Pod {
 	}
 	if name := kubernetes.API.GangOf(pod); name != "" {
 		pod.Annotations[JoinAnnotation], pod.Spec.SchedulingGroup = name, nil
+	}
+	if name := kueue.API.GangOf(pod); name != "" {
+		pod.Annotations[QueueGroupAnnotation] = name
+		delete(pod.Labels, kueue.LabelGroup)
 	}
 	pod.Spec.SchedulerName = ""
 	pod.Spec.SchedulingGates = append(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: gate})

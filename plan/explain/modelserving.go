@@ -19,7 +19,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
@@ -259,6 +258,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		}
 		f.Advice = advice(g.Problem.Reason, g.Problem.Message)
 	}
+	x.addKueue(g, f)
 	return f
 }
 
@@ -291,7 +291,7 @@ func advice(reason, message string) string {
 	if unscheduled.IsIgnored(message) {
 		return "install and start that scheduler, or set schedulerName to another one"
 	}
-	text := cmp.Or(volcano.Advice(message), problems[reason].advice)
+	text := cmp.Or(schedulers.Advice(message), problems[reason].advice)
 	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
 		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)
 	}
@@ -410,7 +410,8 @@ func unit(roleID string) string {
 
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
-	out := slices.Concat(x.blocked(), x.heldRollout(), x.stuckPods(), x.unusedPrefill(), hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
+	out := slices.Concat(x.blocked(), x.heldRollout(), x.stuckPods(), x.unusedPrefill(), x.outsideQueue(),
+		hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)
@@ -426,7 +427,7 @@ func (x *explanation) conditions() []Finding {
 		(c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed) {
 		add(Finding{State: "no gang scheduling", Why: []string{c.Message}})
 	}
-	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).Refusal(); refusal != nil {
+	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).ForSpec(x.ms).Refusal(); refusal != nil {
 		add(Finding{State: "new Pods cannot be scheduled", Why: []string{refusal.Message}})
 	}
 	// The observed condition, because few users may read the configuration of the scheduler.

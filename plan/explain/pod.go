@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -236,6 +237,9 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 
 // whyTerminating returns who deleted a Pod that still exists.
 func (x *explanation) whyTerminating(p position, pod *state.Pod) string {
+	if facts.HasLostQuota(pod) {
+		return "Kueue evicted it, which does not count as a failure"
+	}
 	if !pod.Removing {
 		return "something other than Gangway deleted it, such as kubectl or a node drain"
 	}

@@ -54,7 +54,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	w := waiter{finding: f, isServing: g.Serving}
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
-		scheduler := installed.Named(schedulers.APIOf(main).SchedulerName())
+		scheduler := installed.OfGang(main)
 		w.pods = unscheduled.OfGang(scheduler, main, g.Group)
 		_, w.obstacles = scheduler.Diagnose(main, w.pods)
 		w.fewest = firstReplicas(w.pods)

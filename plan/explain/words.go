@@ -26,7 +26,7 @@ var writeReasons = map[string]string{
 	"StuckTerminating": "the node is not responding or no longer exists",
 	"Drift":            "the current state differs from the spec, or was changed outside Gangway",
 	"Quota":            "more important Pods need the quota",
-	"Regroup":          "its role replica became required or optional while it was waiting for nodes, and a Pod cannot change its PodGroup",
+	"Regroup":          "its role replica changed gangs or queues while it was waiting, and a Pod cannot change its PodGroup or Workload",
 	"MakeRoom":         "a ServingGroup that is being replaced takes precedence over an optional role replica for the free nodes",
 	"Select":           "labels determine which Pods receive requests and which Pods an autoscaler counts",
 	"Adopt":            "they have the model's labels and no controller",
@@ -96,6 +96,8 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonWeightsFailed:        {"the weights to be downloaded successfully", ""},
 	workloadv1alpha1.ReasonQueueNotFound:        {"the queue to be created", "list the queues: kubectl get queues.scheduling.volcano.sh"},
 	workloadv1alpha1.ReasonQueueNotOpen:         {"the queue to be opened", "list the queues: kubectl get queues.scheduling.volcano.sh"},
+	workloadv1alpha1.ReasonWaitingForQuota:      {"Kueue to admit the Pods", kueueQuotaAdvice},
+	workloadv1alpha1.ReasonKueueUnavailable:     {"Kueue to process the Pods", "fix the problem shown in the message"},
 	workloadv1alpha1.ReasonGangPending:          {"the scheduler to place all required Pods of the gang", "add nodes, free up resources, or lower the resource requests"},
 	workloadv1alpha1.ReasonUnschedulable:        {"the scheduler to place the Pod", "add nodes, free up resources, or lower the resource requests"},
 	workloadv1alpha1.ReasonImagePullFailed:      {"the kubelet to retry the image pull after a back-off", "correct the image or the pull secret"},
@@ -120,7 +122,10 @@ var problems = map[string]help{
 }
 
 // gangReasons are the problems of a ServingGroup that explain why its Pods have no node.
-var gangReasons = []string{workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen}
+var gangReasons = []string{
+	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen,
+	workloadv1alpha1.ReasonWaitingForQuota, workloadv1alpha1.ReasonKueueUnavailable,
+}
 
 // noNodeReasons are the problems of a ServingGroup for which the scheduler has found no nodes.
 var noNodeReasons = []string{workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable}

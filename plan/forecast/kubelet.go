@@ -69,7 +69,7 @@ func (c *cluster) advancePods() bool {
 			members[c.gangOf(p)]++
 		}
 	}
-	refused := schedulers.Of(gang.Support(c.observed.Gang)).Refusal() != nil
+	refused := schedulers.Of(gang.Support(c.observed.Gang)).ForSpec(c.modelServing).Refusal() != nil
 	for name := range c.kubelet.starting {
 		pod, ok := c.pods.get(name)
 		if !ok {

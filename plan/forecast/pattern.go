@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -105,10 +105,13 @@ func (p pattern) shiftWrites(writes []action.Action, periods int) (shifted []act
 	for _, a := range writes {
 		group, roleID := a.Object.GetLabels()[names.LabelGroup], a.Object.GetLabels()[names.LabelRoleID]
 		if toGroup, toRoleID := p.shift(group, roleID, periods); toGroup != group || toRoleID != roleID {
+			original, isPod := a.Object.(*corev1.Pod)
 			a.Object = moveObject(a.Object, map[string]string{group: toGroup, roleID: toRoleID})
 			a.Object.SetName(movedName(a.Object.GetName(), group, roleID, toGroup, toRoleID))
-			if pod, isPod := a.Object.(*corev1.Pod); isPod && kubernetes.API.GangOf(pod) != "" {
-				kubernetes.API.Join(pod, movedName(kubernetes.API.GangOf(pod), group, roleID, toGroup, toRoleID))
+			for _, api := range schedulers.APIs {
+				if isPod && api.GangOf(original) != "" {
+					api.Join(a.Object.(*corev1.Pod), movedName(api.GangOf(original), group, roleID, toGroup, toRoleID))
+				}
 			}
 			shifted = append(shifted, a)
 		}

@@ -15,6 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	internalgang "github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/gang"
@@ -280,7 +281,7 @@ func TestSchedulerOfASnapshotBuildsPodGroups(t *testing.T) {
 	ms := gangwaytesting.ParseSpec("m", "replicas=2 roles=a:2:1")
 	ms.Spec.SchedulerName = "volcano"
 	template, support := revision.TemplateOf(ms), volcano
-	support.Scheduler = schedulers.WithKubernetes(internalgang.Support(support))
+	support.Scheduler = schedulers.With(internalgang.Support(support), kubernetes.Scheduler{Served: true})
 
 	podGroups, want := support.Scheduler.Gang(ms, template), gang.Desired(ms, template, 1, support)
 	if diff := cmp.Diff(want, podGroups.New(1)); diff != "" {

@@ -169,7 +169,10 @@ func (r *Replica) UnreadyPod() *Pod {
 
 func (g *Group) summarize(revisions *Revisions, removals removals) {
 	until, removing := removals.get(g.Name, "", "")
-	if removing && slices.ContainsFunc(g.gangs, func(o gang.Object) bool { return !o.GetCreationTimestamp().After(until.Time) }) {
+	isInRemoval := func(o gang.Object) bool {
+		return !o.GetCreationTimestamp().After(until.Time) && !schedulers.HoldsQuota(o)
+	}
+	if removing && slices.ContainsFunc(g.gangs, isInRemoval) {
 		g.Removing, g.PodGroupRemoving = true, true
 	}
 	for _, r := range g.Replicas {

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -228,7 +229,10 @@ func routeNotReady(c *metav1.Condition) metav1.Condition {
 
 func (r *report) gangScheduling() metav1.Condition {
 	const t = workloadv1alpha1.ConditionGangSchedulingReady
-	if refusal := cmp.Or(r.whyNoGangs(), r.scheduler().Refusal()); refusal != nil {
+	if _, grantsQuota := r.scheduler().(gang.QuotaScheduler); grantsQuota {
+		return r.admission()
+	}
+	if refusal := cmp.Or(r.whyOutsideQuota(), r.whyNoGangs(), r.scheduler().Refusal()); refusal != nil {
 		return condition(t, false, refusal.Reason, refusal.Message)
 	}
 	waiting := ""

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -47,6 +48,7 @@ type check func(*diagnoser, *Group) *problem
 var checks = []check{
 	(*diagnoser).lacksWeights,
 	(*diagnoser).queueRefuses,
+	(*diagnoser).awaitsQuota,
 	(*diagnoser).gangPending,
 	(*diagnoser).unschedulable,
 	eachPod(podFailed),
@@ -237,7 +239,7 @@ const stuckAfter = 30 * time.Second
 func (d *diagnoser) stuckTerminating(g *Group) *problem {
 	for _, pg := range d.schedulers().OfGroup(g.Name, g.PodGroup) {
 		if facts.IsEnding(pg, g.Group) && d.isStuck(pg) {
-			return stuckProblem("PodGroup", pg, "the API server has not removed it")
+			return stuckProblem(action.KindOf(pg), pg, "the API server has not removed it")
 		}
 	}
 	for _, replica := range g.Replicas {

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -161,7 +162,7 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 func (d *diagnoser) roleSurgeWithoutNodes() *problem {
 	for i := range d.Groups {
 		if g := &d.Groups[i]; g.Kept && g.AwaitsUpdate {
-			if found := d.unschedulable(g); found != nil {
+			if found := cmp.Or(d.awaitsQuota(g), d.unschedulable(g)); found != nil {
 				return found
 			}
 		}

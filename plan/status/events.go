@@ -32,6 +32,9 @@ var warningReasons = []struct{ condition, reason string }{
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonGangPending},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotFound},
 	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotOpen},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonWaitingForQuota},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonKueueUnavailable},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonOutsideQueue},
 	{workloadv1alpha1.ConditionSchedulingSupported, workloadv1alpha1.ReasonFeatureIgnored},
 }
 

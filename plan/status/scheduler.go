@@ -13,7 +13,7 @@ func (d *diagnoser) schedulers() schedulers.Set {
 
 // scheduler returns the one that the spec names.
 func (d *diagnoser) scheduler() gang.Scheduler {
-	return d.schedulers().Named(d.ModelServing.Spec.SchedulerName)
+	return d.schedulers().ForSpec(d.ModelServing)
 }
 
 // gangOf returns the main gang of a group with its scheduler; nil for none.
@@ -22,7 +22,7 @@ func (d *diagnoser) gangOf(g *Group) (gang.Object, gang.Scheduler) {
 	if main == nil {
 		return nil, nil
 	}
-	return main, d.schedulers().Named(schedulers.APIOf(main).SchedulerName())
+	return main, d.schedulers().OfGang(main)
 }
 
 func (d *diagnoser) hasGang(g *Group) bool { return d.schedulers().Main(g.Name, g.PodGroup) != nil }
@@ -31,7 +31,7 @@ func (d *diagnoser) hasGang(g *Group) bool { return d.schedulers().Main(g.Name, 
 func (d *diagnoser) whyNoGangs() *gang.Refusal {
 	installed := d.schedulers()
 	installed.Scheduler = schedulers.Of(gang.Support{PodGroups: d.GangInstalled}).Scheduler
-	return installed.Named(d.ModelServing.Spec.SchedulerName).WhyNoGangs(d.ModelServing)
+	return installed.ForSpec(d.ModelServing).WhyNoGangs(d.ModelServing)
 }
 
 // queueRefuses reports a group that needs nodes while its queue takes no Pods.

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/injection"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -21,7 +22,7 @@ type Injection struct {
 	// SchedulerName is the scheduler of the Pod's revision. If it is empty, the Pod keeps its own.
 	SchedulerName string
 	// Annotations assign the Pod to its PodGroup. They are set only for Volcano. For the default
-	// scheduler, Apply and Patch set the schedulingGroup that the controller has asked for.
+	// scheduler, Apply and Patch set the schedulingGroup or Kueue's Pod group that the controller has asked for.
 	Annotations map[string]string
 }
 
@@ -63,6 +64,10 @@ func (in Injection) Apply(pod *corev1.Pod) {
 		delete(pod.Annotations, injection.JoinAnnotation)
 		kubernetes.API.Join(pod, name)
 	}
+	if name, asked := pod.Annotations[injection.QueueGroupAnnotation]; asked {
+		delete(pod.Annotations, injection.QueueGroupAnnotation)
+		kueue.API.Join(pod, name)
+	}
 	if in.SchedulerName != "" {
 		pod.Spec.SchedulerName = in.SchedulerName
 	}
@@ -89,6 +94,10 @@ func (in Injection) Patch(pod *corev1.Pod) []jsonpatch.JsonPatchOperation {
 	if name, asked := pod.Annotations[injection.JoinAnnotation]; asked {
 		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(injection.JoinAnnotation), nil),
 			jsonpatch.NewOperation("add", "/spec/schedulingGroup", corev1.PodSchedulingGroup{PodGroupName: &name}))
+	}
+	if name, asked := pod.Annotations[injection.QueueGroupAnnotation]; asked {
+		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(injection.QueueGroupAnnotation), nil),
+			jsonpatch.NewOperation("add", "/metadata/labels/"+escape.Replace(kueue.LabelGroup), name))
 	}
 	if in.SchedulerName != "" && pod.Spec.SchedulerName != in.SchedulerName {
 		ops = append(ops, jsonpatch.NewOperation("add", "/spec/schedulerName", in.SchedulerName))

@@ -49,6 +49,12 @@ const (
 	ReasonQueueNotFound = "QueueNotFound"
 	// ReasonQueueNotOpen: the queue of the gangs is closed, or not open yet.
 	ReasonQueueNotOpen = "QueueNotOpen"
+	// ReasonWaitingForQuota means that Kueue has not admitted some Pods. The message has the queue and Kueue's reason.
+	// Since: Gangway 0.8.0.
+	ReasonWaitingForQuota = "WaitingForQuota"
+	// ReasonKueueUnavailable means that Kueue is not installed, is not running, or does not manage the model's namespace.
+	// Since: Gangway 0.8.0.
+	ReasonKueueUnavailable = "KueueUnavailable"
 	// ReasonUnschedulable: the scheduler cannot place a Pod. The message is the scheduler's.
 	ReasonUnschedulable = "Unschedulable"
 	// ReasonWithheld: further replicas get no Pods until the first replica of another model has its nodes.
@@ -112,6 +118,9 @@ const (
 	ReasonPodGroupsNotServed = "PodGroupsNotServed"
 	// ReasonSchedulerHasNoGangs: the spec asks for the gangs of no scheduler; no PodGroup is created.
 	ReasonSchedulerHasNoGangs = "SchedulerHasNoGangs"
+	// ReasonOutsideQueue means that the model names a Kueue queue, but some of its Pods do not count against that queue's quota.
+	// Since: Gangway 0.8.0.
+	ReasonOutsideQueue = "OutsideQueue"
 )
 
 // ReasonFeatureIgnored is the reason of ConditionSchedulingSupported. The message names the fields and what to change.

@@ -16,6 +16,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
@@ -36,6 +37,7 @@ type Source interface {
 
 // Observer gathers the input of the planners.
 type Observer struct {
+	source        Source
 	modelServings *gather.ModelServings
 	vllmServices  *gather.VLLMServices
 	missing       *missing
@@ -77,10 +79,9 @@ func New(source Source) (*Observer, error) {
 	}
 	_, isFiles := source.(*files)
 	return &Observer{
-		missing: missing, isFiles: isFiles,
+		source: source, missing: missing, isFiles: isFiles,
 		modelServings: &gather.ModelServings{
 			Cache: cache, Live: live, Route: routes.ForModelServing,
-			Gang: func(context.Context) (state.GangSupport, error) { return gangSupport(source) },
 		},
 		vllmServices: &gather.VLLMServices{
 			Cache: cache, Live: live, Pods: live, Routes: routes, Monitors: serves(vllm.ServiceMonitorKind()),
@@ -89,21 +90,30 @@ func New(source Source) (*Observer, error) {
 }
 
 // gangSupport returns which gang schedulers are installed, and their features.
-func gangSupport(source Source) (state.GangSupport, error) {
+func gangSupport(source Source, ms *workloadv1alpha1.ModelServing) (state.GangSupport, error) {
 	support, err := schedulers.Detect(
 		func(api gang.API) (bool, error) { return source.HasKind(api.GangKind()) },
 		func(field string) (bool, error) { return source.HasSpecField(volcano.API.GangKind(), field) })
+	// Only the models that use Kueue need its Workloads, which many users may not read.
+	if err == nil && kueue.QueueOf(ms) != "" {
+		var isServed bool
+		isServed, err = source.HasKind(kueue.API.GangKind())
+		support.Scheduler = schedulers.With(support, kueue.Scheduler{Served: isServed})
+	}
 	return state.GangSupport(support), err
 }
 
 // ModelServing returns the input of the planner for a ModelServing.
 func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
-	s, err := o.modelServings.Snapshot(ctx, ms)
+	reader := *o.modelServings
+	reader.Gang = func(context.Context) (state.GangSupport, error) { return gangSupport(o.source, ms) }
+	s, err := reader.Snapshot(ctx, ms)
 	if err != nil {
 		return s, fmt.Errorf("read the objects of ModelServing %q: %w", ms.Name, err)
 	}
 	o.assumeGateway(&s.Route)
 	o.assumeQueue(&s)
+	o.assumeKueue(&s)
 	o.noteDownload(&s.Weights)
 	return s, nil
 }

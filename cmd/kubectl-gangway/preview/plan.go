@@ -220,7 +220,7 @@ func (o *Object) warnOfIgnoredFields(ms, old *workloadv1alpha1.ModelServing, sup
 	if old != nil && reflect.DeepEqual(ms.Spec, old.Spec) {
 		return
 	}
-	for _, finding := range schedulers.Of(support).Named(ms.Spec.SchedulerName).Ignored(ms) {
+	for _, finding := range schedulers.Of(support).ForSpec(ms).Ignored(ms) {
 		o.Warnings = append(o.Warnings, finding.String())
 	}
 }

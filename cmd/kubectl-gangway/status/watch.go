@@ -19,8 +19,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
-	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -164,13 +163,11 @@ func (r *runner) targets(args []string) ([]target, error) {
 		}, nil
 	}
 	labeled := with(client.MatchingLabels{names.LabelModelServing: name})
-	return []target{
-		{&workloadv1alpha1.ModelServingList{}, named},
-		{&corev1.PodList{}, labeled},
-		{volcano.API.NewGangList(), labeled},
-		{kubernetes.API.NewGangList(), labeled},
-		{&gatewayv1.HTTPRouteList{}, named},
-	}, nil
+	targets := []target{{&workloadv1alpha1.ModelServingList{}, named}, {&corev1.PodList{}, labeled}, {&gatewayv1.HTTPRouteList{}, named}}
+	for _, api := range schedulers.APIs {
+		targets = append(targets, target{api.NewGangList(), labeled})
+	}
+	return targets, nil
 }
 
 // forward reports the events of a watch. The API server ends each watch after some time. The next one starts with events

@@ -80,7 +80,7 @@ func (c *cluster) snapshot() state.Snapshot {
 		Nodes: map[string]*corev1.Node{"node": {Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}},
 	}
 	if c.served {
-		s.Gang.Scheduler = schedulers.WithKubernetes(gang.Support(s.Gang))
+		s.Gang.Scheduler = schedulers.With(gang.Support(s.Gang), kubernetes.Scheduler{Served: true})
 	}
 	gangs := slices.DeleteFunc(all[gang.Object](c), func(o gang.Object) bool { return !schedulers.IsGang(o) })
 	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)

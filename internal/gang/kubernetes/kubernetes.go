@@ -35,6 +35,9 @@ func IsAskedFor(ms *workloadv1alpha1.ModelServing) bool {
 	return Scheduler{Served: true}.FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
+// IsServed reports whether the cluster has the API.
+func (s Scheduler) IsServed() bool { return s.Served }
+
 // FormsGangs implements gang.Scheduler.
 func (s Scheduler) FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool {
 	return s.Served && schedulerName == s.SchedulerName() && ms.Spec.Template.GangPolicy != nil

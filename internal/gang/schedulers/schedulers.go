@@ -3,18 +3,29 @@
 package schedulers
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
 // APIs are those of all schedulers.
-var APIs = []gang.API{volcano.API, kubernetes.API}
+var APIs = []gang.API{volcano.API, kubernetes.API, kueue.API}
+
+// QuotaAPIs are the APIs of the schedulers that grant quota.
+var QuotaAPIs = []gang.QuotaAPI{kueue.API}
+
+// notInstalled lists the optional schedulers in order of precedence. A model that Kueue admits gets no PodGroups of Kubernetes,
+// because the two would disagree about which replicas belong together.
+var notInstalled = []Optional{kueue.Scheduler{}, kubernetes.Scheduler{}}
 
 // APIOf returns the API of a gang; nil for another object.
 func APIOf(o runtime.Object) gang.API {
@@ -32,11 +43,38 @@ func IsGang(o runtime.Object) bool { return APIOf(o) != nil }
 // StateOf reads a gang.
 func StateOf(o gang.Object) gang.State { return APIOf(o).State(o) }
 
+// HoldsQuota reports whether an object is a gang of a scheduler that grants quota.
+func HoldsQuota(o runtime.Object) bool {
+	_, is := APIOf(o).(gang.QuotaAPI)
+	return is
+}
+
+// AwaitsQuota reports whether any scheduler that grants quota is holding back a Pod.
+func AwaitsQuota(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(QuotaAPIs, func(api gang.QuotaAPI) bool { return api.AwaitsQuota(pod) })
+}
+
+// IsEvicted reports whether any scheduler that grants quota has deleted a Pod.
+func IsEvicted(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(QuotaAPIs, func(api gang.QuotaAPI) bool { return api.IsEvicted(pod) })
+}
+
+// Advice returns the fix for a problem that a scheduler has reported, or "" if the message has no specific fix.
+func Advice(message string) string { return cmp.Or(volcano.Advice(message), kueue.Advice(message)) }
+
+// Optional is a scheduler other than the default one.
+type Optional interface {
+	gang.Scheduler
+	// IsServed reports whether the cluster has the scheduler's API.
+	IsServed() bool
+}
+
 // Set is the schedulers as they were observed for one model. It is read-only.
 type Set struct {
 	// Scheduler is Volcano, the default.
 	gang.Scheduler
-	Kubernetes kubernetes.Scheduler
+	// optional has the same schedulers as notInstalled, in the same order.
+	optional []Optional
 	// Others are the model's gangs that are not Volcano's, by name.
 	Others []gang.Object
 }
@@ -47,13 +85,13 @@ func Of(support gang.Support) Set {
 	case *Set:
 		return *observed
 	case nil:
-		return Set{Scheduler: &volcano.Scheduler{Support: support}}
+		return Set{Scheduler: &volcano.Scheduler{Support: support}, optional: notInstalled}
 	default:
-		return Set{Scheduler: observed}
+		return Set{Scheduler: observed, optional: notInstalled}
 	}
 }
 
-// Detect returns which schedulers a cluster has. hasSpecField is about Volcano's PodGroups.
+// Detect returns which schedulers a cluster has, except for Kueue, which must be enabled first. hasSpecField is about Volcano's PodGroups.
 func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bool, error)) (support gang.Support, err error) {
 	served, err := isServed(volcano.API)
 	if served && err == nil {
@@ -63,25 +101,74 @@ func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bo
 		return support, err
 	}
 	if served, err = isServed(kubernetes.API); served {
-		support.Scheduler = WithKubernetes(support)
+		support.Scheduler = With(support, kubernetes.Scheduler{Served: true})
 	}
 	return support, err
 }
 
-// WithKubernetes returns the value of support.Scheduler for a cluster that serves the PodGroups of Kubernetes.
-func WithKubernetes(support gang.Support) gang.Scheduler {
+// With returns the value of support.Scheduler after an optional scheduler has been observed.
+func With(support gang.Support, observed Optional) gang.Scheduler {
 	s := Of(support)
-	s.Kubernetes.Served = true
+	s.optional = slices.Clone(s.optional)
+	s.optional[slices.IndexFunc(s.optional, func(o Optional) bool { return o.GangKind() == observed.GangKind() })] = observed
 	return &s
 }
 
-// All returns the schedulers in the order of APIs, whether they are installed or not.
-func (s Set) All() [2]gang.Scheduler { return [...]gang.Scheduler{s.Scheduler, s.Kubernetes} }
+// ServedAPIs returns the APIs that the cluster has.
+func ServedAPIs(support gang.Support) (apis []gang.API) {
+	if support.PodGroups {
+		apis = append(apis, volcano.API)
+	}
+	for _, s := range Of(support).optional {
+		if s.IsServed() {
+			apis = append(apis, APIOf(s.NewGang()))
+		}
+	}
+	return apis
+}
 
-// Named returns the scheduler of the Pods with a schedulerName, or else the default.
-func (s Set) Named(schedulerName string) gang.Scheduler {
-	if schedulerName == s.Kubernetes.SchedulerName() {
-		return s.Kubernetes
+// All yields every scheduler, whether it is installed or not.
+func (s Set) All(yield func(gang.Scheduler) bool) {
+	if !yield(s.Scheduler) {
+		return
+	}
+	for _, o := range s.optional {
+		if !yield(o) {
+			return
+		}
+	}
+}
+
+// Quota yields the schedulers that grant quota, whether they are installed or not.
+func (s Set) Quota(yield func(gang.QuotaScheduler) bool) {
+	for _, o := range s.optional {
+		if q, is := o.(gang.QuotaScheduler); is && !yield(q) {
+			return
+		}
+	}
+}
+
+// For returns the scheduler that is responsible for the Pods of a model that have a schedulerName. It falls back to the default.
+func (s Set) For(ms *workloadv1alpha1.ModelServing, schedulerName string) gang.Scheduler {
+	for _, o := range s.optional {
+		if o.FormsGangs(ms, schedulerName) || schedulerName != "" && o.SchedulerName() == schedulerName {
+			return o
+		}
+	}
+	return s.Scheduler
+}
+
+// ForSpec is For with the schedulerName of the model's spec.
+func (s Set) ForSpec(ms *workloadv1alpha1.ModelServing) gang.Scheduler {
+	return s.For(ms, ms.Spec.SchedulerName)
+}
+
+// OfGang returns the scheduler of a gang.
+func (s Set) OfGang(o gang.Object) gang.Scheduler {
+	for _, scheduler := range s.optional {
+		if scheduler.IsGang(o) {
+			return scheduler
+		}
 	}
 	return s.Scheduler
 }
@@ -137,6 +224,11 @@ func Store(gangs []gang.Object, observed gang.Scheduler) (podGroups []*volcano.P
 	if !ok {
 		return podGroups, observed
 	}
-	slices.SortFunc(others, func(a, b gang.Object) int { return strings.Compare(a.GetName(), b.GetName()) })
-	return podGroups, &Set{s.Scheduler, s.Kubernetes, others}
+	slices.SortFunc(others, func(a, b gang.Object) int {
+		if order := strings.Compare(a.GetName(), b.GetName()); order != 0 {
+			return order
+		}
+		return slices.Index(APIs, APIOf(b)) - slices.Index(APIs, APIOf(a))
+	})
+	return podGroups, &Set{s.Scheduler, s.optional, others}
 }

@@ -122,7 +122,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	m := &Model{
 		ModelServing: ms, View: memo.view(s, revisions), Clock: clock, Stuck: stuck,
 		Revisions: revisions, Update: revisions.Update, History: history,
-		Schedulers: gangs, Refusal: gangs.Named(ms.Spec.SchedulerName).Refusal(),
+		Schedulers: gangs, Refusal: gangs.ForSpec(ms).Refusal(),
 		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,
 		Paused:        rollout.IsPaused(&ms.Spec),
 		Deadline:      time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,

@@ -22,9 +22,10 @@ type Observed = state.Group
 // Group is what is known of a ServingGroup, which need not have any objects.
 type Group struct {
 	*Observed
-	// Gangs are its objects of all gang schedulers. Gang is the main one; nil for none.
-	Gangs []gang.Object
-	Gang  gang.Object
+	// Gangs are the objects of gang schedulers that are deleted whenever the group is. QuotaGangs hold its quota, and stay while
+	// the group is recreated. Gang is the main one of either kind, or nil.
+	Gangs, QuotaGangs []gang.Object
+	Gang              gang.Object
 	// Hash is that of the revision of its active Pods or, without any, of the Pods that it had; "" for none.
 	Hash string
 	// Recoveries are its entries of status.recoveries.
@@ -37,6 +38,10 @@ type Group struct {
 func (m *Model) ReadGroup(observed *Observed) Group {
 	g := Group{Observed: observed, Recoveries: m.recoveries[observed.Name], Serving: m.View.IsServing(observed, nil), Remembered: m.memo.has(observed)}
 	g.Gangs, g.Gang = m.Schedulers.OfGroup(g.Name, g.PodGroup), m.Schedulers.Main(g.Name, g.PodGroup)
+	if slices.ContainsFunc(g.Gangs, holdsQuota) {
+		g.QuotaGangs = slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !holdsQuota(o) })
+		g.Gangs = slices.DeleteFunc(slices.Clone(g.Gangs), holdsQuota)
+	}
 	switch {
 	case g.ActivePods == 0:
 		g.Hash = m.lastHash(&g)

@@ -145,7 +145,7 @@ func (m *Memo) Note(g *Group, rests bool) {
 
 func (m *Memo) add(group *Group) {
 	g := &restingGroup{Group: group.Observed}
-	for _, o := range group.Gangs {
+	for _, o := range slices.Concat(group.Gangs, group.QuotaGangs) {
 		g.objects, m.byObject[o] = append(g.objects, o), g
 	}
 	for _, r := range g.Replicas {

@@ -41,6 +41,10 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 			ID: r.ID, Pods: r.Pods, Revision: o.Revisions.NameOf(r.Revision), Removing: r.Removing,
 			Available: r.Available, Unscheduled: !facts.IsScheduled(r.Replica), PodDeleted: slices.Contains(lost, r),
 		}
+		if slices.ContainsFunc(r.Pods, facts.HasLostQuota) {
+			// Preemption is not a failure. The scheduler deletes the whole gang, and the Pods are recreated without a back-off.
+			replica.Pods = slices.DeleteFunc(slices.Clone(r.Pods), facts.HasLostQuota)
+		}
 		if r.Target() != nil {
 			replica.Size = 1 + r.Target().Workers(r.Role)
 		}
@@ -84,7 +88,8 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, recovery.Incomplete{
 				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: isAdded || c.mayBeWithheld(o),
-				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally), WasReady: c.hasServed(),
+				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally) || g.IsLosingQuota(r.Replica),
+				WasReady:         c.hasServed(),
 			})
 		}
 	}

@@ -16,7 +16,7 @@
 //	                  oldGangs    its group starts anew with another revision
 //	MakeRoom          room        it waits for nodes that another group needs more
 //	Withheld          additional  it waits for nodes that the first replica of another model needs
-//	Regroup           regroup     it waits for nodes in a gang to which its role replica no longer belongs
+//	Regroup           regroup     it waits for nodes or quota in a gang to which its role replica no longer belongs
 //	Quota             quota       it holds quota, and its gang or replica cannot be completed
 //	Unwanted          strays      no unit has a Pod of its name
 //	StuckTerminating  stuck       it terminates on a node that is gone
@@ -273,7 +273,8 @@ func additional(o *outcome) (all []proposal) {
 // regroup deletes the role replicas that wait in the wrong gang, which a Pod cannot change.
 func regroup(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
-		if g.Available || !g.IsKept() || g.Target() == nil || len(o.Schedulers.Others) == 0 {
+		mayBeMisplaced := !g.Available && len(o.Schedulers.Others) > 0 || !g.Remembered && g.HasPod(facts.AwaitsQuota)
+		if !mayBeMisplaced || !g.IsKept() || g.Target() == nil {
 			continue
 		}
 		for r := range g.WantedReplicas() {

@@ -1,11 +1,13 @@
 package target
 
 import (
+	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -29,22 +31,40 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 		g.layout.Waits = true // A gang without Pods would reserve capacity in its queue for the whole download.
 		return g.layout
 	}
-	for _, s := range m.Schedulers.All() {
+	for s := range m.Schedulers.All {
 		if desired := m.gang(g, s); desired != nil {
 			g.addLayout(desired.Arrange(m.seenBy(g, s, true)))
-		} else if slices.ContainsFunc(g.Gangs, func(o gang.Object) bool { return s.IsGang(o) }) {
+		} else if g.hasLeftovers(s) {
 			g.addLayout(s.Dissolve(m.ModelServing, m.seenBy(g, s, false)))
 		}
 	}
 	return g.layout
 }
 
+// hasLeftovers reports whether a group has gangs of a scheduler. A scheduler that grants quota creates its gangs from the Pods, so
+// its members count too.
+func (g *Group) hasLeftovers(s gang.Scheduler) bool {
+	isGang := func(o gang.Object) bool { return s.IsGang(o) }
+	if _, grantsQuota := s.(gang.QuotaScheduler); grantsQuota {
+		return slices.ContainsFunc(g.QuotaGangs, isGang) || g.HasPod(facts.AwaitsQuota)
+	}
+	return slices.ContainsFunc(g.Gangs, isGang)
+}
+
+// addLayout merges the layouts of two schedulers, one of which the group is leaving.
 func (g *Group) addLayout(l gang.Layout) {
 	all := g.layout
 	all.Create, all.Update, all.Delete = append(all.Create, l.Create...), append(all.Update, l.Update...), append(all.Delete, l.Delete...)
-	all.Waits = all.Waits || l.Waits
-	if l.Places != nil {
+	all.UpdatePods, all.Waits = append(all.UpdatePods, l.UpdatePods...), all.Waits || l.Waits
+	if all.Places == nil {
 		all.Places = l.Places
+		return
+	}
+	for id, place := range l.Places {
+		merged := all.Places[id]
+		merged.Gang, merged.Membership = cmp.Or(merged.Gang, place.Gang), cmp.Or(merged.Membership, place.Membership)
+		merged.Waits, merged.Misplaced = merged.Waits || place.Waits, merged.Misplaced || place.Misplaced
+		all.Places[id] = merged
 	}
 }
 
@@ -55,18 +75,38 @@ func (m *Model) WaitsForGang(g *Group, r *Replica) bool {
 
 // Join adds a role replica's new Pod to the gang that the layout assigns to it.
 func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
-	if name := m.Layout(g).Places[r.ID].Gang; name != "" {
-		m.Schedulers.Named(pod.Spec.SchedulerName).Join(pod, name)
+	place, scheduler := m.Layout(g).Places[r.ID], m.Schedulers.For(m.ModelServing, pod.Spec.SchedulerName)
+	_, grantsQuota := scheduler.(gang.QuotaScheduler)
+	switch {
+	case place.Membership != nil:
+		place.Membership.Apply(pod, pod.Labels[names.LabelEntry] != "")
+	case place.Gang != "" && !grantsQuota:
+		scheduler.Join(pod, place.Gang)
 	}
 }
 
-// seenBy describes a group to a scheduler. If getsPods is true, new Pods with that scheduler's name join its gangs.
+// usesGangsOf reports whether the Pods of a revision join the gangs of a scheduler.
+func (m *Model) usesGangsOf(s gang.Scheduler, rev *state.Revision) bool {
+	name := rev.Template.SchedulerName
+	return s.FormsGangs(m.ModelServing, name) && m.Schedulers.For(m.ModelServing, name).GangKind() == s.GangKind()
+}
+
+// samplePods builds the entry Pod and the first worker of a role replica, without the preferences that single Pods get.
+func (m *Model) samplePods(g *Group, r *Replica) (pods []*corev1.Pod) {
+	for index := range 1 + min(1, r.target.Workers(r.Role)) {
+		id := children.PodID{Group: g.Ordinal, Role: r.Role, Index: index}
+		pods = append(pods, children.Pod(m.ModelServing, r.target.Template, r.target.Hash, id))
+	}
+	return pods
+}
+
+// seenBy describes a group to a scheduler. If getsPods is true, new Pods that use the scheduler join its gangs.
 func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	describe := func(r *Replica, wanted bool) gang.Replica {
-		out := gang.Replica{ID: r.ID, Required: r.Priority == Required}
-		if wanted && getsPods && hasRole(r.target, r.Role) && r.target.Template.SchedulerName == s.SchedulerName() {
+		out := gang.Replica{ID: r.ID, Required: r.Priority == Required, Needed: r.Priority == Needed}
+		if wanted && getsPods && hasRole(r.target, r.Role) && m.usesGangsOf(s, r.target) {
 			role, _ := r.target.Template.Role(r.Role)
-			out.Template = &role
+			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
 		}
 		for _, p := range r.Pods {
 			if p.IsTerminating() {
@@ -79,7 +119,7 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	}
 	return gang.Group{
 		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0,
-		Objects: slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !s.IsGang(o) }),
+		Objects: slices.DeleteFunc(slices.Concat(g.Gangs, g.QuotaGangs), func(o gang.Object) bool { return !s.IsGang(o) }),
 		Replicas: func() (all []gang.Replica) {
 			// Stuck Pods remain members, because the scheduler counts them and nothing must wait for their gangs to be deleted.
 			for _, pod := range m.Stuck.Pods {
@@ -100,10 +140,10 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 
 // gang returns the gang that a group should have with a scheduler, or nil. Groups with the same revision use the same value.
 func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
-	mixed, used := false, s.FormsGangs(m.ModelServing, g.target.Template.SchedulerName)
+	mixed, used := false, m.usesGangsOf(s, g.target)
 	for r := range g.WantedReplicas() {
 		if r.target != nil && r.target != g.target {
-			mixed, used = true, used || !r.Surge && s.FormsGangs(m.ModelServing, r.target.Template.SchedulerName)
+			mixed, used = true, used || !r.Surge && m.usesGangsOf(s, r.target)
 		}
 	}
 	if !used {

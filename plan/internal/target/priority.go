@@ -63,7 +63,7 @@ func prioritize(m *Model, g *Group) {
 // Pods are created first, so it has no meaning afterward.
 func hasRunWithoutGang(m *Model, g *Group) bool {
 	name := g.target.Template.SchedulerName
-	hasGang := m.Schedulers.Named(name).FormsGangs(m.ModelServing, name)
+	hasGang := m.Schedulers.For(m.ModelServing, name).FormsGangs(m.ModelServing, name)
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 

@@ -6,7 +6,11 @@ import (
 	"cmp"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -118,6 +122,8 @@ type writer struct {
 	prefillLabels, labels, deletes, gang, services, last []action.Action
 	// pods are indexed by their priority.
 	pods [target.Optional + 1][]action.Action
+	// members are Pods with corrected gang metadata.
+	members []*corev1.Pod
 }
 
 // stages puts labels and deletions first, then the PodGroup, the headless Services and the Pods by priority. The PodGroup
@@ -139,6 +145,7 @@ func (w *writer) stages() [][]action.Action {
 		w.canceled = w.cancelableRemovals()
 	}
 	w.updateLabels()
+	w.updateGangMembers()
 	return action.Stages(next.conditional, w.prefillLabels, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
 }
 
@@ -167,7 +174,7 @@ func (w *writer) isDeleting(o action.Object) bool {
 	return slices.ContainsFunc(w.deletes, func(a action.Action) bool { return a.Object == o })
 }
 
-// deleteRest deletes what a group has besides Pods. One that is recreated keeps its Services.
+// deleteRest deletes what a group has besides Pods. A group that is recreated keeps its Services and its quota.
 func (w *writer) deleteRest() {
 	g := w.g
 	for _, r := range g.Replicas {
@@ -181,6 +188,18 @@ func (w *writer) deleteRest() {
 			w.last = append(w.last, action.Action{Verb: action.Delete, Object: pg, Reason: reason})
 		}
 	}
+	if !g.Wanted {
+		w.releaseQuota(cmp.Or(g.Reason(nil), reasonFinishRemoval))
+	}
+}
+
+// releaseQuota waits until the group has no Pods. They still use their resources, and the scheduler would stop them without a drain.
+func (w *writer) releaseQuota(reason string) {
+	if !w.g.HasPods() {
+		for _, o := range w.g.QuotaGangs {
+			w.delete(o, reason)
+		}
+	}
 }
 
 // completeGroup deletes the surplus objects of a group and creates the missing ones.
@@ -192,6 +211,7 @@ func (w *writer) completeGroup() {
 	}
 	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
 	if w.g.Target() == nil || w.g.WaitsForTurn() {
+		w.releaseQuota(arbiter.ReasonWithheld)
 		return
 	}
 	w.reconcileGang()
@@ -214,7 +234,28 @@ func (w *writer) reconcileGang() {
 		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: pg, Reason: reasonCreate})
 	}
 	for _, pg := range layout.Update {
-		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift})
+		// New Pods do not depend on the update of a gang that holds quota, so a rejected update must not block a recovery.
+		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift, Optional: schedulers.HoldsQuota(pg)})
+	}
+	w.members = layout.UpdatePods
+}
+
+// updateGangMembers skips the Pods that this plan already changes, because a second write would conflict. The next plan updates them.
+func (w *writer) updateGangMembers() {
+	if len(w.members) == 0 {
+		return
+	}
+	written := map[types.UID]bool{}
+	for _, a := range slices.Concat(w.prefillLabels, w.labels, w.pods[target.Required]) {
+		written[a.Object.GetUID()] = true
+	}
+	for r, p := range w.g.AllPods() {
+		written[p.UID] = written[p.UID] || !w.stays(r, p) || w.isDeleting(p.Pod)
+	}
+	for _, pod := range w.members {
+		if !written[pod.UID] {
+			w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pod, Reason: reasonDrift})
+		}
 	}
 }
 

@@ -224,6 +224,16 @@ rules:
   - update
   - watch
 - apiGroups:
+  - kueue.x-k8s.io
+  resources:
+  - workloads
+  verbs:
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
   - monitoring.coreos.com
   resources:
   - servicemonitors

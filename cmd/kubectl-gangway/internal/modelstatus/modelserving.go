@@ -68,7 +68,7 @@ func leftObjects(s state.Snapshot) []Part {
 		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision])))
 	}
 	for _, pg := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
-		parts = append(parts, object("PodGroup", pg, Exists, true))
+		parts = append(parts, object(action.KindOf(pg), pg, Exists, true))
 	}
 	for _, service := range s.Services {
 		parts = append(parts, object("Service", service, Exists, true))
@@ -120,9 +120,9 @@ func podGroup(pg gang.Object, g *state.Group) Part {
 	})
 	s := api.State(pg)
 	if !s.Running && g.HasPods() && !hasMember {
-		return object("PodGroup", pg, Exists, true)
+		return object(api.GangKind().Kind, pg, Exists, true)
 	}
-	return object("PodGroup", pg, State(s.Phase), s.Running)
+	return object(api.GangKind().Kind, pg, State(s.Phase), s.Running)
 }
 
 func (t tree) group(g *plan.GroupState) Part {

@@ -1,0 +1,110 @@
+package kueue
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/gangway-serving/gangway/internal/gang"
+)
+
+// API uses Kueue's Workloads as gangs.
+var API gang.QuotaAPI = workloadAPI{}
+
+type workloadAPI struct{}
+
+// SchedulerName is empty, because a label selects Kueue, and any scheduler can place the Pods that it has admitted.
+func (workloadAPI) SchedulerName() string { return "" }
+
+func (workloadAPI) GangKind() schema.GroupVersionKind { return GroupVersion.WithKind("Workload") }
+func (workloadAPI) NewGang() gang.Object              { return &Workload{} }
+func (workloadAPI) NewGangList() gang.List            { return &WorkloadList{} }
+
+func (workloadAPI) AddToScheme(s *runtime.Scheme) error {
+	s.AddKnownTypes(GroupVersion, &Workload{}, &WorkloadList{})
+	metav1.AddToGroupVersion(s, GroupVersion)
+	return nil
+}
+
+func (workloadAPI) IsGang(o runtime.Object) bool {
+	_, is := o.(*Workload)
+	return is
+}
+
+func (workloadAPI) Join(pod *corev1.Pod, name string) {
+	metav1.SetMetaDataLabel(&pod.ObjectMeta, LabelGroup, name)
+}
+
+// GangOf ignores Pod groups that users have set up in their templates.
+func (workloadAPI) GangOf(pod *corev1.Pod) string {
+	if !IsSubmitted(pod) {
+		return ""
+	}
+	return pod.Labels[LabelGroup]
+}
+
+func (workloadAPI) Changed(before, after gang.Object) bool {
+	a, b := before.(*Workload), after.(*Workload)
+	return !equality.Semantic.DeepEqual(a.Spec, b.Spec) || !equality.Semantic.DeepEqual(a.Status, b.Status)
+}
+
+// State has no minimum, because the scheduler places the Pods of an admitted Workload individually.
+func (workloadAPI) State(o gang.Object) gang.State {
+	w := o.(*Workload)
+	s := gang.State{Queue: w.Spec.QueueName, Phase: "Pending", Running: w.isAdmitted()}
+	switch {
+	case s.Running:
+		s.Phase = conditionAdmitted
+	case w.has(conditionEvicted):
+		s.Phase = conditionEvicted
+	}
+	return s
+}
+
+func (workloadAPI) MinReplicas(o gang.Object, role string, _ int) (replicas int) {
+	for _, set := range o.(*Workload).Spec.PodSets {
+		if s := shapeOfPodSet(set.Name); s.role == role && set.Name == s.podSet(true) {
+			replicas += set.Count
+		}
+	}
+	return replicas
+}
+
+// AwaitsQuota also looks at the node, because a forecast starts Pods without removing their gates.
+func (workloadAPI) AwaitsQuota(pod *corev1.Pod) bool {
+	return pod.Spec.NodeName == "" && slices.Contains(pod.Spec.SchedulingGates, admissionGate) && IsSubmitted(pod)
+}
+
+func (workloadAPI) IsEvicted(pod *corev1.Pod) bool {
+	isTarget := func(c corev1.PodCondition) bool {
+		return c.Type == podConditionStopped && c.Status == corev1.ConditionTrue
+	}
+	return pod.DeletionTimestamp != nil && IsSubmitted(pod) && slices.ContainsFunc(pod.Status.Conditions, isTarget)
+}
+
+func (workloadAPI) IsEvicting(o gang.Object) bool { return o.(*Workload).has(conditionEvicted) }
+
+// JSONPatch includes the resourceVersion, so the patch fails with a conflict if the Workload has changed, as an update would.
+func (workloadAPI) JSONPatch(o gang.Object) ([]byte, error) {
+	type operation struct {
+		Op    string `json:"op"`
+		Path  string `json:"path"`
+		Value any    `json:"value"`
+	}
+	w := o.(*Workload)
+	patch := []operation{
+		{"add", "/metadata/resourceVersion", w.ResourceVersion},
+		{"add", "/metadata/labels", w.Labels},
+		{"add", "/metadata/ownerReferences", w.OwnerReferences},
+	}
+	for i, set := range w.Spec.PodSets {
+		patch = append(patch, operation{"add", fmt.Sprintf("/spec/podSets/%d/count", i), set.Count})
+	}
+	return json.Marshal(patch)
+}

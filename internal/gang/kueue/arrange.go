@@ -1,0 +1,223 @@
+package kueue
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// A Pod cannot change its Workload, and a Workload can shrink but not grow. A ServingGroup is therefore arranged in one of two ways.
+//
+// A group that has quota keeps it (keepQuota). Its replicas stay in their Workloads. A replica without Pods takes a vacant place in
+// its own Workload or in the main one. If there is none, the replica queues alone, in a new Workload.
+//
+// A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
+// must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
+
+// arranger implements gang.Gang. Its queue is empty for a group that is leaving Kueue.
+type arranger struct {
+	ms                   *workloadv1alpha1.ModelServing
+	queue, priorityClass string
+}
+
+// replica is a role replica with its place.
+type replica struct {
+	*gang.Replica
+	// current is the membership of its existing Pods, or nil if they are in no Workload.
+	current *membership
+	// assigned is the membership that the replica keeps or gets, or nil. shape caches the result of arranger.shapeOf.
+	assigned *membership
+	shape    shape
+
+	isRequired, waits, isMisplaced bool
+}
+
+// isQueued reports whether the replica has Pods and Kueue has admitted none of them, so that it can be recreated at no cost.
+func (r *replica) isQueued() bool {
+	return len(r.Active) > 0 && !slices.ContainsFunc(r.Active, func(pod *corev1.Pod) bool { return !API.AwaitsQuota(pod) })
+}
+
+// isStarted reports whether the replica has a Pod that runs or is about to, in a Workload or outside Kueue. A Pod that is stuck in
+// Terminating counts too, because it keeps the main Workload from being replaced.
+func (r *replica) isStarted() bool {
+	return slices.ContainsFunc(r.Active, func(pod *corev1.Pod) bool { return !API.AwaitsQuota(pod) })
+}
+
+func (r *replica) workers() int { return int(r.Template.WorkerReplicas) }
+
+func (a arranger) Arrange(g gang.Group) gang.Layout {
+	described := g.Replicas()
+	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
+	a.keepQuota(g.Name, replicas, workloads)
+	if !slices.ContainsFunc(replicas, (*replica).isStarted) && !a.hasRequiredQuota(replicas, workloads) {
+		replicas, workloads = readReplicas(described), readWorkloads(g.Objects)
+		a.queueTogether(g.Name, replicas, workloads)
+	}
+
+	layout := gang.Layout{Places: make(map[string]gang.Place, len(replicas))}
+	for _, r := range replicas {
+		place := gang.Place{Waits: r.waits || r.isMisplaced, Misplaced: r.isMisplaced}
+		if r.assigned != nil {
+			r.assigned.total = workloads.get(r.assigned.workload).total()
+			layout.UpdatePods = append(layout.UpdatePods, withTotal(r.Active, r.assigned)...)
+		}
+		if r.assigned != nil && r.Template != nil {
+			place.Gang, place.Membership = r.assigned.workload, r.assigned
+		}
+		layout.Places[r.ID] = place
+	}
+	for _, name := range slices.Sorted(maps.Keys(workloads)) {
+		workloads[name].addWrite(&layout, a.ms, g.Name)
+	}
+	return layout
+}
+
+// readReplicas also requires one replica of each role that the group needs in order to serve. Without it, the group could hold
+// quota that it cannot use.
+func readReplicas(described []gang.Replica) []*replica {
+	replicas, hasRequired := make([]*replica, len(described)), map[string]bool{}
+	for i := range described {
+		r := &replica{Replica: &described[i]}
+		pods := r.Active
+		if len(pods) == 0 {
+			pods = r.Terminating
+		}
+		if first := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return API.GangOf(pod) != "" }); first >= 0 {
+			r.current = membershipOf(pods[first])
+		}
+		if r.Template != nil && r.Required {
+			r.isRequired, hasRequired[r.Template.Name] = true, true
+		}
+		replicas[i] = r
+	}
+	for _, r := range replicas {
+		if r.Template != nil && r.Needed && !hasRequired[r.Template.Name] {
+			r.isRequired, hasRequired[r.Template.Name] = true, true
+		}
+	}
+	return replicas
+}
+
+// shapeOf returns the shape of a replica's new Pods. It is computed on demand, because a running replica does not need it.
+func (a arranger) shapeOf(r *replica) shape {
+	if r.shape == (shape{}) {
+		r.shape = newShape(r.Template.Name, r.workers(), a.queue, a.priorityClass, r.NewPods())
+	}
+	return r.shape
+}
+
+// matchesCurrent reports whether new Pods of a replica could take the place of its existing ones.
+func (a arranger) matchesCurrent(r *replica) bool {
+	return r.Template != nil && r.current != nil && r.current.shape == a.shapeOf(r)
+}
+
+func (a arranger) assign(r *replica, workload string) {
+	r.assigned = &membership{workload: workload, queue: a.queue, priorityClass: a.priorityClass, shape: a.shapeOf(r)}
+}
+
+// keepQuota places the replicas of a group without disturbing those that are admitted.
+func (a arranger) keepQuota(group string, replicas []*replica, workloads workloads) {
+	var unplaced []*replica
+	for _, r := range replicas {
+		switch {
+		case r.isQueued() && (a.queue == "" || r.Template != nil && !a.matchesCurrent(r)):
+			r.isMisplaced = true // The model's queue or priority class has changed.
+		case len(r.Active) > 0:
+			r.assigned = r.current // It is nil for a replica that was created outside Kueue, and stays there.
+		case a.matchesCurrent(r):
+			a.assign(r, r.current.workload)
+		case r.current != nil:
+			r.waits = true // Its old Pods still hold their places.
+		case r.Template != nil:
+			unplaced = append(unplaced, r)
+		}
+		workloads.count(r)
+	}
+	workloads.closeAbandoned()
+	for _, r := range unplaced {
+		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), naming.ReplicaGang(group, r.ID), group); name != "" {
+			a.assign(r, name)
+			workloads.count(r)
+		}
+	}
+	// An optional replica must not take the quota that a required one is waiting for.
+	lacksQuota := slices.ContainsFunc(replicas, func(r *replica) bool {
+		return r.isRequired && !r.isStarted() && !workloads.admits(r)
+	})
+	for _, r := range unplaced {
+		if r.assigned != nil {
+			continue
+		}
+		own := naming.ReplicaGang(group, r.ID)
+		r.waits = workloads.isInUse(own) || lacksQuota && !r.isRequired
+		if !r.waits {
+			a.assign(r, own)
+			workloads.count(r)
+		}
+	}
+	for _, r := range replicas {
+		r.waits = r.waits || r.assigned != nil && workloads.get(r.assigned.workload).isClosed
+	}
+}
+
+// hasRequiredQuota reports whether keepQuota has found admitted places for as many replicas of each role as the group requires.
+func (arranger) hasRequiredQuota(replicas []*replica, workloads workloads) bool {
+	missing := map[string]int{}
+	for _, r := range replicas {
+		if r.isRequired {
+			missing[r.Template.Name]++
+		}
+		if r.Template != nil && workloads.admits(r) {
+			missing[r.Template.Name]--
+		}
+	}
+	return !slices.ContainsFunc(slices.Collect(maps.Values(missing)), func(n int) bool { return n > 0 })
+}
+
+// queueTogether places the required replicas in the main Workload, and lets all others wait.
+func (a arranger) queueTogether(group string, replicas []*replica, workloads workloads) {
+	required := podCounts{}
+	for _, r := range replicas {
+		if r.isRequired {
+			required.add(a.shapeOf(r).pods(r.workers()))
+		}
+	}
+	for name, w := range workloads {
+		w.isClosed = w.isClosed || name != group || !maps.Equal(w.observed.counts(), required)
+	}
+	main := workloads.get(group)
+	for _, r := range replicas {
+		isInPlace := r.current == nil || r.current.workload == group && a.matchesCurrent(r)
+		if r.isRequired && isInPlace && !main.isClosed {
+			a.assign(r, group)
+		}
+		r.isMisplaced = r.assigned == nil && r.isQueued()
+		workloads.count(r)
+	}
+	workloads.closeAbandoned()
+	// Kueue creates the Workload as soon as it sees as many Pods as their total, so no Pod joins until the total is known.
+	isReady := !main.isClosed && main.leaving.total() == 0 && maps.Equal(main.staying, required)
+	for _, r := range replicas {
+		r.waits = r.assigned == nil || !isReady
+	}
+	main.expected = required.total()
+}
+
+// withTotal returns corrected copies of the Pods that disagree with a membership about the size of their Workload.
+func withTotal(pods []*corev1.Pod, m *membership) (updated []*corev1.Pod) {
+	total := strconv.Itoa(m.total)
+	for _, pod := range pods {
+		if pod.DeletionTimestamp == nil && API.GangOf(pod) == m.workload && pod.Annotations[annotationTotal] != total {
+			pod = pod.DeepCopy()
+			pod.Annotations[annotationTotal] = total
+			updated = append(updated, pod)
+		}
+	}
+	return updated
+}

@@ -1,0 +1,103 @@
+package kueue
+
+import (
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/json"
+	"maps"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// A Workload has one PodSet for the entry Pods of each role, and one for its workers. A new Pod can take the place of an old one,
+// and so keep its quota, only if it has the same PodSet name.
+//
+// By default, Kueue derives that name from a hash of the Pod, which includes the node affinity. Gangway changes the affinity of
+// single Pods, for example to avoid a node with a broken GPU, and Kueue would not accept such a Pod as a replacement. So Gangway
+// names the PodSets itself. The name changes only with what Kueue's admission depends on, so a new image or flag keeps the quota.
+
+// MaxPodSets is the most PodSets that Kueue accepts in one Workload.
+const MaxPodSets = 18
+
+const (
+	hashLength = 6
+	// entrySuffix and workerSuffix stand between the role and the hash. They are short because a name has at most 63 characters.
+	entrySuffix  = "-e"
+	workerSuffix = "-w"
+)
+
+// shape identifies the role replicas that can use each other's quota.
+type shape struct{ role, hash string }
+
+// newShape takes the entry Pod of a role replica and, if it has workers, one of them.
+func newShape(role string, workers int, queue, priorityClass string, pods []*corev1.Pod) shape {
+	parts := []any{workers, queue, priorityClass}
+	for _, pod := range pods {
+		s := &pod.Spec
+		parts = append(parts,
+			resourcesOf(s.InitContainers), resourcesOf(s.Containers), s.Resources, s.ResourceClaims, s.RuntimeClassName,
+			s.NodeSelector, s.Affinity, s.Tolerations, s.PriorityClassName, onlyKueueKeys(pod.Labels), onlyKueueKeys(pod.Annotations))
+	}
+	encoded, _ := json.Marshal(parts) // API types can always be encoded.
+	sum := sha256.Sum256(encoded)
+	return shape{role, strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:hashLength])}
+}
+
+// resourcesOf leaves out containers without resources, so that adding a helper container keeps the quota.
+func resourcesOf(containers []corev1.Container) (all []any) {
+	for i := range containers {
+		if c := &containers[i]; len(c.Resources.Requests)+len(c.Resources.Limits) > 0 {
+			all = append(all, c.Resources.Requests, c.Resources.Limits, c.RestartPolicy)
+		}
+	}
+	return all
+}
+
+func onlyKueueKeys(metadata map[string]string) map[string]string {
+	kept := map[string]string{}
+	maps.Copy(kept, metadata)
+	maps.DeleteFunc(kept, func(key, _ string) bool { return !strings.HasPrefix(key, Prefix) })
+	return kept
+}
+
+// shapeOfPodSet is the inverse of podSet. It returns the zero value for a name that is too short.
+func shapeOfPodSet(name string) shape {
+	end := len(name) - hashLength - len(entrySuffix)
+	if end < 0 {
+		return shape{}
+	}
+	return shape{name[:end], name[len(name)-hashLength:]}
+}
+
+func (s shape) podSet(isEntry bool) string {
+	if isEntry {
+		return s.role + entrySuffix + s.hash
+	}
+	return s.role + workerSuffix + s.hash
+}
+
+// pods returns the Pods of one role replica.
+func (s shape) pods(workers int) podCounts {
+	counts := podCounts{s.podSet(true): 1}
+	if workers > 0 {
+		counts[s.podSet(false)] = workers
+	}
+	return counts
+}
+
+// podCounts maps the names of PodSets to numbers of Pods.
+type podCounts map[string]int
+
+func (c podCounts) add(other podCounts) {
+	for name, n := range other {
+		c[name] += n
+	}
+}
+
+func (c podCounts) total() (total int) {
+	for _, n := range c {
+		total += n
+	}
+	return total
+}

@@ -1,0 +1,127 @@
+package kueue
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// GroupVersion is the version of Kueue's API that Gangway uses.
+var GroupVersion = schema.GroupVersion{Group: "kueue.x-k8s.io", Version: "v1beta2"}
+
+// Workload has the fields of Kueue's Workload that Gangway reads. The manager has to cache the Workloads of all jobs, because a new
+// one has no label to select it by. Leaving out the Pod templates keeps that cache small.
+type Workload struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec   WorkloadSpec   `json:"spec"`
+	Status WorkloadStatus `json:"status"`
+}
+
+// WorkloadSpec is the quota that a Workload requests.
+type WorkloadSpec struct {
+	QueueName string   `json:"queueName,omitempty"`
+	PodSets   []PodSet `json:"podSets"`
+	// Active is false if Kueue or an administrator has deactivated the Workload.
+	Active *bool `json:"active,omitempty"`
+}
+
+// PodSet is a number of Pods that request the same resources.
+type PodSet struct {
+	Name  string `json:"name"`
+	Count int    `json:"count"`
+}
+
+// WorkloadStatus is the result of Kueue's admission.
+type WorkloadStatus struct {
+	Conditions      []metav1.Condition `json:"conditions,omitempty"`
+	AdmissionChecks []AdmissionCheck   `json:"admissionChecks,omitempty"`
+	SchedulingStats SchedulingStats    `json:"schedulingStats,omitzero"`
+}
+
+// AdmissionCheck is a check that a Workload must pass after its quota is reserved, such as the provisioning of nodes.
+type AdmissionCheck struct {
+	Name    string `json:"name"`
+	State   string `json:"state"`
+	Message string `json:"message"`
+}
+
+// SchedulingStats is the history of a Workload.
+type SchedulingStats struct {
+	Evictions []Evictions `json:"evictions,omitempty"`
+}
+
+// Evictions counts how often Kueue has evicted a Workload for one reason.
+type Evictions struct {
+	Reason string `json:"reason"`
+	Count  int    `json:"count"`
+}
+
+// WorkloadList is a list of Workloads.
+type WorkloadList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+
+	Items []Workload `json:"items"`
+}
+
+// These are the types of a Workload's conditions.
+const (
+	conditionQuotaReserved = "QuotaReserved"
+	conditionAdmitted      = "Admitted"
+	conditionEvicted       = "Evicted"
+	conditionFinished      = "Finished"
+	// conditionLacksPods is true once Kueue has noticed that the Workload has fewer Pods than its PodSets count.
+	conditionLacksPods = "WaitingForReplacementPods"
+)
+
+// DeepCopy returns a copy that shares no memory with w.
+func (w *Workload) DeepCopy() *Workload {
+	out := *w
+	w.DeepCopyInto(&out.ObjectMeta)
+	out.Spec.PodSets = slices.Clone(w.Spec.PodSets)
+	if w.Spec.Active != nil {
+		out.Spec.Active = new(*w.Spec.Active)
+	}
+	out.Status.Conditions = slices.Clone(w.Status.Conditions)
+	out.Status.AdmissionChecks = slices.Clone(w.Status.AdmissionChecks)
+	out.Status.SchedulingStats.Evictions = slices.Clone(w.Status.SchedulingStats.Evictions)
+	return &out
+}
+
+// DeepCopyObject implements runtime.Object.
+func (w *Workload) DeepCopyObject() runtime.Object { return w.DeepCopy() }
+
+// DeepCopyObject implements runtime.Object.
+func (l *WorkloadList) DeepCopyObject() runtime.Object {
+	out := &WorkloadList{TypeMeta: l.TypeMeta, ListMeta: *l.DeepCopy(), Items: make([]Workload, len(l.Items))}
+	for i := range l.Items {
+		out.Items[i] = *l.Items[i].DeepCopy()
+	}
+	return out
+}
+
+func (w *Workload) has(conditionType string) bool {
+	return meta.IsStatusConditionTrue(w.Status.Conditions, conditionType)
+}
+
+// isAdmitted reports whether Kueue would start a new Pod of the Workload at once. An evicted Workload keeps its Admitted condition
+// until its Pods have stopped.
+func (w *Workload) isAdmitted() bool {
+	return w.has(conditionAdmitted) && !w.has(conditionEvicted) && !w.has(conditionFinished) && w.DeletionTimestamp == nil
+}
+
+// counts returns the number of Pods in each PodSet that is not empty.
+func (w *Workload) counts() podCounts {
+	counts := podCounts{}
+	for _, set := range w.Spec.PodSets {
+		if set.Count > 0 {
+			counts[set.Name] = set.Count
+		}
+	}
+	return counts
+}

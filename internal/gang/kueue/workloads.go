@@ -1,0 +1,175 @@
+package kueue
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// workloads are the Workloads that a ServingGroup has or will have, by name.
+type workloads map[string]*occupancy
+
+// occupancy records who uses the places of one Workload.
+type occupancy struct {
+	// observed is nil until Kueue has created the Workload.
+	observed *Workload
+	// staying counts all Pods of the assigned replicas, including missing Pods. leaving counts the existing Pods of other replicas.
+	staying, leaving podCounts
+	// expected is the number of Pods that a new main Workload must have, even if some of their replicas cannot be assigned yet.
+	expected int
+	hasPods  bool
+	// isClosed is true if the Workload must be deleted before its name can be used for new Pods.
+	isClosed bool
+}
+
+func readWorkloads(objects []gang.Object) workloads {
+	all := workloads{}
+	for _, o := range objects {
+		w := all.get(o.GetName())
+		w.observed, w.isClosed = o.(*Workload), o.GetDeletionTimestamp() != nil
+	}
+	return all
+}
+
+func (all workloads) get(name string) *occupancy {
+	if all[name] == nil {
+		all[name] = &occupancy{staying: podCounts{}, leaving: podCounts{}}
+	}
+	return all[name]
+}
+
+// count records the places of a replica's Pods. Kueue counts a terminating Pod too, and deletes the newest Pods if there are too many.
+func (all workloads) count(r *replica) {
+	own := podCounts{}
+	if r.assigned != nil && r.Template != nil {
+		own = r.assigned.shape.pods(r.workers())
+		all.get(r.assigned.workload).staying.add(own)
+	}
+	for i, pod := range slices.Concat(r.Active, r.Terminating) {
+		name, podSet := API.GangOf(pod), pod.Annotations[annotationPodSet]
+		if name == "" {
+			continue
+		}
+		w, isAssigned := all.get(name), r.assigned != nil && r.assigned.workload == name
+		w.hasPods = true
+		switch {
+		case isAssigned && own[podSet] > 0:
+			own[podSet]--
+		case isAssigned && i < len(r.Active):
+			w.staying[podSet]++
+		default:
+			w.leaving[podSet]++
+		}
+	}
+}
+
+// closeAbandoned closes the Workloads whose Pods were deleted while they were waiting. Those Pods may not come back soon, and Kueue
+// would reserve quota for them. An evicted Workload stays open, because it records Kueue's back-off.
+func (all workloads) closeAbandoned() {
+	for _, w := range all {
+		if w.observed != nil && !w.hasPods && !w.observed.isAdmitted() && !w.observed.has(conditionEvicted) {
+			w.isClosed = true
+		}
+	}
+}
+
+// findVacancy returns the first of the named Workloads that has places for more Pods, or "". It prefers an admitted Workload.
+func (all workloads) findVacancy(pods podCounts, names ...string) (found string) {
+	for _, name := range names {
+		switch w := all[name]; {
+		case w == nil || !w.hasVacancy(pods):
+		case w.observed.isAdmitted():
+			return name
+		case found == "":
+			found = name
+		}
+	}
+	return found
+}
+
+func (w *occupancy) hasVacancy(pods podCounts) bool {
+	if w.observed == nil || w.isClosed {
+		return false
+	}
+	counts := w.observed.counts()
+	for name, n := range pods {
+		if w.staying[name]+w.leaving[name]+n > counts[name] {
+			return false
+		}
+	}
+	return true
+}
+
+// isInUse reports whether a Workload or some Pods have a name.
+func (all workloads) isInUse(name string) bool {
+	w := all[name]
+	return w != nil && (w.observed != nil || w.hasPods)
+}
+
+// admits reports whether a replica is assigned to an admitted Workload.
+func (all workloads) admits(r *replica) bool {
+	if r.assigned == nil {
+		return false
+	}
+	w := all.get(r.assigned.workload).observed
+	return w != nil && w.isAdmitted()
+}
+
+// total returns the value of annotationTotal. While Kueue has no Workload, it includes the leaving Pods, so that they cannot stand in
+// for missing ones.
+func (w *occupancy) total() int {
+	total := max(w.staying.total(), w.expected)
+	if w.observed == nil {
+		total += w.leaving.total()
+	}
+	return total
+}
+
+// addWrite deletes a Workload that no replica needs, or else makes the model an owner and releases the quota of unused places.
+func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServing, group string) {
+	switch {
+	case w.observed == nil || w.observed.DeletionTimestamp != nil:
+	case !w.hasPods && (w.isClosed || len(w.staying) == 0):
+		layout.Delete = append(layout.Delete, w.observed)
+	case !isAdopted(w.observed, ms, group) || w.canShrink():
+		updated := w.observed.DeepCopy()
+		adopt(updated, ms, group)
+		if w.canShrink() {
+			for i, set := range updated.Spec.PodSets {
+				updated.Spec.PodSets[i].Count = min(set.Count, w.used(set.Name))
+			}
+		}
+		layout.Update = append(layout.Update, updated)
+	}
+}
+
+func (w *occupancy) used(podSet string) int { return w.staying[podSet] + w.leaving[podSet] }
+
+// canShrink waits until Kueue has noticed the missing Pods. If Kueue saw the lower count first, it would delete a running Pod as one
+// too many. A main Workload that is queued as a whole never shrinks, because it is replaced if the required replicas change.
+func (w *occupancy) canShrink() bool {
+	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return set.Count > w.used(set.Name) })
+	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected == 0 && w.observed.has(conditionLacksPods)
+}
+
+func isOwnedBy(w *Workload, ms *workloadv1alpha1.ModelServing) bool {
+	return slices.ContainsFunc(w.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.UID == ms.UID })
+}
+
+func isAdopted(w *Workload, ms *workloadv1alpha1.ModelServing, group string) bool {
+	return isOwnedBy(w, ms) && w.Labels[naming.LabelModelServing] == ms.Name && w.Labels[naming.LabelGroup] == group
+}
+
+func adopt(w *Workload, ms *workloadv1alpha1.ModelServing, group string) {
+	metav1.SetMetaDataLabel(&w.ObjectMeta, naming.LabelModelServing, ms.Name)
+	metav1.SetMetaDataLabel(&w.ObjectMeta, naming.LabelGroup, group)
+	if !isOwnedBy(w, ms) {
+		owner := naming.OwnerReference(ms)
+		owner.Controller, owner.BlockOwnerDeletion = nil, nil
+		w.OwnerReferences = append(w.OwnerReferences, owner)
+	}
+}

@@ -1,0 +1,69 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const kueueQuotaAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
+	"with the label " + kueue.LabelPriorityClass + "; to see who holds the quota, run kubectl get workloads -A"
+
+// addKueue adds to the finding about a ServingGroup what its problem does not say: that a rollout's extra replica is the one without
+// quota, and that waitForPodsReady has evicted the group before.
+func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
+	set := schedulers.Of(gang.Support(x.snapshot.Gang))
+	pods, gangs := podsOf(g.Replicas...), set.OfGroup(g.Name, nil)
+	first := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return kueue.API.AwaitsQuota(pod) })
+	if first < 0 {
+		if g.Problem != nil {
+			addTimeouts(gangs, f)
+		}
+		return
+	}
+	if g.Problem == nil { // The group is available without the extra replica of a role.
+		for scheduler := range set.Quota {
+			if why, _ := scheduler.WhyWaiting(gangs, pods, x.Now); why != nil {
+				f.Why, f.Advice = append(f.Why, why.Message), advice(why.Reason, why.Message)
+			}
+		}
+	} else if g.Problem.Reason != workloadv1alpha1.ReasonWaitingForQuota {
+		return
+	}
+	role := pods[first].Labels[names.LabelRole]
+	if x.replacedBy(g, role) != nil && !x.isShort(role) && f.Advice != "" {
+		f.Why = append(f.Why, "the rollout adds a replica before it removes one (maxSurge), so it needs quota for both; the old replicas keep serving")
+		f.Advice = "set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first; or " + f.Advice
+	}
+}
+
+func addTimeouts(gangs []gang.Object, f *Finding) {
+	for _, o := range gangs {
+		w, isWorkload := o.(*kueue.Workload)
+		if !isWorkload || !kueue.API.State(w).Running {
+			continue
+		}
+		if timeouts := kueue.Timeouts(w); timeouts != "" {
+			f.Why, f.Advice = append(f.Why, timeouts), cmp.Or(f.Advice, kueue.Advice(timeouts))
+			return
+		}
+	}
+}
+
+// outsideQueue explains Pods that do not count against the quota of the model's queue.
+func (x *explanation) outsideQueue() []Finding {
+	c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
+	if c == nil || c.Reason != workloadv1alpha1.ReasonOutsideQueue {
+		return nil
+	}
+	return []Finding{{Subject: "ModelServing", Names: []string{x.ms.Name}, State: "running outside its queue", Why: []string{c.Message}}}
+}

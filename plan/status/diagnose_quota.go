@@ -1,0 +1,98 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// pods yields the Pods of a group, except those that Gangway is deleting.
+func (g *Group) pods(yield func(*corev1.Pod) bool) {
+	for _, r := range g.Replicas {
+		for _, p := range r.Pods {
+			if !p.Removing && !yield(p.Pod) {
+				return
+			}
+		}
+	}
+}
+
+// awaitsQuota reports Pods that a scheduler has evicted or not admitted yet, with the scheduler's reason.
+func (d *diagnoser) awaitsQuota(g *Group) *problem {
+	if !facts.HasPod(g.Replicas, func(p *state.Pod) bool { return facts.AwaitsQuota(p) || facts.HasLostQuota(p) }) {
+		return nil
+	}
+	for scheduler := range d.schedulers().Quota {
+		why, recheck := scheduler.WhyWaiting(d.schedulers().OfGroup(g.Name, nil), slices.Collect(g.pods), d.Now)
+		if why != nil {
+			return &problem{reason: why.Reason, message: why.Message}
+		}
+		if !recheck.IsZero() {
+			d.requeueAt(recheck)
+		}
+	}
+	return nil
+}
+
+// gated reports a Pod that is waiting for quota, for callers that do not have its gang.
+func gated(p *state.Pod) *problem {
+	if !facts.AwaitsQuota(p) {
+		return nil
+	}
+	return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: fmt.Sprintf("Pod %q: its queue has not admitted it yet", p.Name)}
+}
+
+// whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil.
+func (d *diagnoser) whyOutsideQuota() *gang.Refusal {
+	kept := func(yield func(*corev1.Pod) bool) {
+		for i := range d.Groups {
+			for pod := range d.Groups[i].pods {
+				if d.Groups[i].Kept && !yield(pod) {
+					return
+				}
+			}
+		}
+	}
+	for scheduler := range d.schedulers().Quota {
+		if why := scheduler.WhyOutside(d.ModelServing, kept); why != nil {
+			return why
+		}
+	}
+	return nil
+}
+
+// admission is the GangSchedulingReady condition of a model whose scheduler grants quota. It is true once all Pods are admitted,
+// whether or not they have nodes.
+func (r *report) admission() metav1.Condition {
+	const t = workloadv1alpha1.ConditionGangSchedulingReady
+	if refusal := r.scheduler().Refusal(); refusal != nil {
+		return condition(t, false, refusal.Reason, refusal.Message)
+	}
+	waiting := ""
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if !g.Kept && !g.Recreating || g.Available && !g.AwaitsUpdate {
+			continue
+		}
+		if p := r.awaitsQuota(g); p != nil {
+			return condition(t, false, p.reason, p.message)
+		}
+		if lacksPods := g.DesiredReplicas > 0 && g.ActivePods == 0; waiting == "" && (lacksPods || facts.HasPod(g.Replicas, facts.AwaitsQuota)) {
+			waiting = g.Name
+		}
+	}
+	if why := r.whyOutsideQuota(); why != nil {
+		return condition(t, false, why.Reason, why.Message)
+	}
+	if waiting != "" {
+		return condition(t, false, workloadv1alpha1.ReasonGroupsCreating, fmt.Sprintf("ServingGroup %q is not admitted yet", waiting))
+	}
+	return condition(t, true, workloadv1alpha1.ReasonGangScheduled, "the queue has admitted all ServingGroups")
+}
