@@ -109,6 +109,9 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err := setupRoleScaling(mgr, opts, capabilities); err != nil {
 		return fmt.Errorf("set up the controller of RoleScalingAdapters: %w", err)
 	}
+	if err := setupClaimTemplates(mgr, opts); err != nil {
+		return fmt.Errorf("set up the ResourceClaimTemplate controller: %w", err)
+	}
 	if err := setupSchemaChanges(mgr, opts, capabilities, policies); err != nil {
 		return err
 	}
