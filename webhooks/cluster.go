@@ -39,6 +39,7 @@ type clusterReader struct {
 	permissions    *permissions
 	requireGateway bool
 	podGroups      atomic.Pointer[podGroupCRD]
+	draResources   atomic.Pointer[draResources]
 	memoryLimit    int64
 }
 

@@ -59,11 +59,14 @@ func (v *modelServingValidator) ValidateDelete(context.Context, *workloadv1alpha
 func (v *modelServingValidator) state(ctx context.Context, ms *workloadv1alpha1.ModelServing, old []podTemplate) validating.ClusterState {
 	observed := v.cluster.observeGangs(ctx, ms)
 	claim := v.cluster.observeWeightsClaim(ctx, ms)
+	templates := modelServingTemplates(ms)
+	devices := v.cluster.observeDevices(ctx, ms.Namespace, templates)
 	state := v.cluster.state(ctx, route.ForModelServing(ms))
-	state.PodTemplates, state.OldPodTemplates = v.pods.validate(ctx, ms.Namespace, modelServingTemplates(ms), old)
+	state.PodTemplates, state.OldPodTemplates = v.pods.validate(ctx, ms.Namespace, templates, old)
 	if s := <-observed; s != nil {
 		state.QueueRefusal, state.SchedulerIgnores = s.Refusal(), s.Ignored(ms)
 	}
 	state.WeightsClaim = (<-claim).warnings()
+	(<-devices).addTo(&state)
 	return state
 }

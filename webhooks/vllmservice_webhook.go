@@ -51,11 +51,13 @@ func (v *vllmServiceValidator) state(ctx context.Context, service *aiinfrav1alph
 	// Volcano creates the PodGroups of a Deployment itself, by default without the queue of the namespace.
 	observed := v.cluster.observeScheduler(ctx, pod.Spec.SchedulerName, "", pod.Annotations)
 	claim := v.cluster.observeWeightsClaim(ctx, service)
+	devices := v.cluster.observeDevices(ctx, service.Namespace, templates)
 	state := v.cluster.state(ctx, route.ForVLLMService(service))
 	state.PodTemplates, state.OldPodTemplates = v.pods.validate(ctx, service.Namespace, templates, old)
 	if s := <-observed; s != nil {
 		state.QueueRefusal, state.SchedulerIgnores = s.Refusal(), s.IgnoredInPod(&pod.Spec)
 	}
 	state.WeightsClaim = (<-claim).warnings()
+	(<-devices).addTo(&state)
 	return state
 }

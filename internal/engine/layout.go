@@ -102,7 +102,12 @@ func (s *Server) GPUs() (resource corev1.ResourceName, gpus int) {
 
 // HasUncountedDevices reports whether the server can have more devices than the limits of its container show.
 func (s *Server) HasUncountedDevices() bool {
+	return len(s.Container().Resources.Claims) > 0 || s.ReachesOtherDevices()
+}
+
+// ReachesOtherDevices reports whether the server can use devices that its container neither requests nor claims.
+func (s *Server) ReachesOtherDevices() bool {
 	c := s.Container()
-	return len(c.Resources.Claims) > 0 || c.SecurityContext != nil && ptr.Deref(c.SecurityContext.Privileged, false) ||
+	return c.SecurityContext != nil && ptr.Deref(c.SecurityContext.Privileged, false) ||
 		slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "NVIDIA_VISIBLE_DEVICES" || e.Name == "RAY_ADDRESS" })
 }

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -32,6 +33,9 @@ type ClusterState struct {
 	SchedulerIgnores []gang.Finding
 	// WeightsClaim is the result of the function WeightsClaim; nil if the claim was not read.
 	WeightsClaim []Warning
+	// ResourceClaimTemplates and ResourceClaims hold, by name, the device requests that the object's Pods refer to.
+	// The value is nil for an object that does not exist or could not be read.
+	ResourceClaimTemplates, ResourceClaims map[string]*resourcev1.ResourceClaimSpec
 
 	// PodTemplates are the results for the Pod templates that the request adds or changes.
 	PodTemplates []PodTemplateResult

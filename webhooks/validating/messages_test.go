@@ -33,6 +33,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, editMessages()...)
 	cases = append(cases, engineMessages()...)
 	cases = append(cases, serverMessages()...)
+	cases = append(cases, claimMessages()...)
 	cases = append(cases, vllmServiceMessages()...)
 	cases = append(cases, weightsMessages()...)
 	cases = append(cases, spellingMessages()...)

@@ -47,7 +47,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 	warnings = append(warnings, modelServingEditWarnings(ms, old, s)...)
 	warnings = append(warnings, modelServingWarnings(ms, s)...)
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inPodTemplate, errs)...)
-	return modelServingEdit(ms, old, errs, withoutPluginRepeats(ms, append(warnings, refWarnings...)))
+	return modelServingEdit(ms, old, s, errs, withoutPluginRepeats(ms, append(warnings, refWarnings...)))
 }
 
 // modelServingSpec validates the object and its Pod templates, as the plugins complete them.

@@ -67,7 +67,8 @@ func modelServingWarnings(written *workloadv1alpha1.ModelServing, s ClusterState
 	warnings = append(warnings, pluginWarnings(written, spec.Child("plugins"))...)
 	warnings = append(warnings, engineWarnings(written)...)
 	warnings = append(warnings, idleRoleWarnings(ms, written, s)...)
-	warnings = append(warnings, serverWarnings(modelServingServers(written)...)...)
+	servers := modelServingServers(written)
+	warnings = slices.Concat(warnings, serverWarnings(servers...), claimedGPUWarnings(s, servers...))
 	warnings = append(warnings, rolloutWarnings(ms, spec)...)
 	for i := range ms.Spec.Template.Roles {
 		role, at := &ms.Spec.Template.Roles[i], spec.Child("template", "roles").Index(i)

@@ -1,6 +1,8 @@
 package validating
 
 import (
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
@@ -48,6 +50,16 @@ func neededGPUs(s server, layout engine.Layout) int {
 	return 1
 }
 
+// idleGPUWarnings reports, at the field that requests them, the GPUs of a Pod that the engine does not use.
+func idleGPUWarnings(s server, gpus int, path *field.Path) []Warning {
+	layout := s.Layout()
+	pods, needed := podsOfRanks(s, layout), neededGPUs(s, layout)
+	if needed >= gpus || pods == 0 || layout.WorldSize != needed*pods {
+		return nil
+	}
+	return []Warning{warnIdleGPUs.warn(path, "raise the product from %d to %d, or request %d in each Pod", layout.WorldSize, gpus*pods, needed)}
+}
+
 // deviceWarnings compares the parallel sizes with the devices of a Pod.
 func deviceWarnings(s server) []Warning {
 	if s.HasUncountedDevices() {
@@ -55,7 +67,10 @@ func deviceWarnings(s server) []Warning {
 	}
 	layout, limits := s.Layout(), s.containerPath.Child("resources", "limits")
 	resource, gpus := s.GPUs()
-	pods, needed, devices := podsOfRanks(s, layout), neededGPUs(s, layout), gpus
+	if idle := idleGPUWarnings(s, gpus, limits.Key(string(resource))); idle != nil {
+		return idle
+	}
+	needed, devices := neededGPUs(s, layout), gpus
 	if gpus == 0 {
 		for _, name := range engine.Devices(s.Container()) {
 			limit := s.Container().Resources.Limits[name]
@@ -64,8 +79,6 @@ func deviceWarnings(s server) []Warning {
 	}
 	isRefused := gpus > 0 && (s.hasPlugin && layout.WorldSize > 0 || s.service != nil && len(validateGPUs(s.service, s.podPath)) > 0)
 	switch {
-	case needed < gpus && pods > 0 && layout.WorldSize == needed*pods:
-		return []Warning{warnIdleGPUs.warn(limits.Key(string(resource)), "raise the product from %d to %d, or request %d in each Pod", layout.WorldSize, gpus*pods, needed)}
 	case needed <= max(devices, 1), isRefused:
 		return nil
 	case devices == 0:

@@ -88,7 +88,7 @@ func refuse(faults []startFault, cause string, errs field.ErrorList, warnings []
 //
 // Releases before 0.4.0 accepted the plugins vllm and sglang as unknown ones. Such a model runs as it is written, until an edit
 // gives it a new revision. What is wrong with the command that the plugin makes is then new, although the old object has it too.
-func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	running := old
 	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
 		faults := pluginFaults(ms, warnings)
@@ -105,7 +105,8 @@ func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, errs field.ErrorLi
 		// The entrypoint of an unknown image may have coped with arguments that the plugin now gives to the engine.
 		servers = slices.DeleteFunc(servers, func(s server) bool { return !s.IsCertain() })
 	}
-	return refuse(addedFaults(modelServingServers(ms), servers), "", errs, warnings)
+	edited := modelServingServers(ms)
+	return refuse(append(addedFaults(edited, servers), addedClaimFaults(state, edited, servers)...), "", errs, warnings)
 }
 
 // changesRevision reports whether the plugins complete the templates anew. They do not for an edit of the replicas, for example.

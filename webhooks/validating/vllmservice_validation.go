@@ -69,7 +69,8 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
 	warnings = append(warnings, smallDefaultWarnings(v, old)...)
 	warnings = append(warnings, vllmServiceEditWarnings(v, old, s)...)
-	return refuse(addedFaults([]server{vllmServer(&v.Spec)}, []server{vllmServer(&old.Spec)}), "", errs, append(warnings, refWarnings...))
+	edited, running := []server{vllmServer(&v.Spec)}, []server{vllmServer(&old.Spec)}
+	return refuse(append(addedFaults(edited, running), addedClaimFaults(s, edited, running)...), "", errs, append(warnings, refWarnings...))
 }
 
 func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResult) field.ErrorList {
@@ -95,10 +96,10 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 }
 
 func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService, state ClusterState) []Warning {
-	spec, s := field.NewPath("spec"), &v.Spec
+	spec, s, engine := field.NewPath("spec"), &v.Spec, vllmServer(&v.Spec)
 	return slices.Concat(
 		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), claimUseWarnings(s, spec),
-		serverWarnings(vllmServer(s)),
+		serverWarnings(engine), claimedGPUWarnings(state, engine),
 		vllmServiceWeightsWarnings(s, state, spec), vllmDowntimeWarnings(v, spec),
 		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
 }

@@ -163,6 +163,14 @@ func (r *review) pod(field string, spec *corev1.PodSpec) {
 	}
 }
 
+// DRAResourceFinding reports a request for an extended resource that only a DeviceClass provides. Volcano compares a
+// Pod's requests with each node's allocatable resources before it runs its plugin for DRA, so no node is a candidate.
+// The finding is not certain, because the version of Volcano is unknown and a node with a device plugin can be added.
+func DRAResourceFinding(field, class string) gang.Finding {
+	return gang.Finding{Field: field, Message: fmt.Sprintf("no node lists this resource, and Volcano 1.14 and earlier cannot allocate it "+
+		"from DeviceClass %.253q; request the devices with a ResourceClaimTemplate, or set schedulerName: default-scheduler", class)}
+}
+
 // requests reports whether a container requests a resource whose name has a prefix. A limit without a request is also
 // the request.
 func requests(spec *corev1.PodSpec, prefix string) bool {

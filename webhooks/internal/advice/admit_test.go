@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -19,11 +20,13 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/devices"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -133,6 +136,10 @@ func (w *world) clusterState(model client.Object) validating.ClusterState {
 	s := validating.ClusterState{
 		Volcano: presence(settings.NoVolcano), GatewayAPI: presence(settings.NoGatewayAPI), RequireGateway: settings.RequireGateway,
 		Gateway: in.Gateway, ControllerName: in.ControllerName, Claims: in.Claims,
+		ResourceClaimTemplates: map[string]*resourcev1.ResourceClaimSpec{},
+	}
+	for name, gpus := range claimTemplates {
+		s.ResourceClaimTemplates[name] = new(nvidia.ClaimSpec(devices.ClassGPU, int64(gpus)))
 	}
 	if name, hasWeights := w.value("spec.weights.claimName").(string); hasWeights {
 		s.WeightsClaim = validating.WeightsClaim(model, name, w.claim(name), "")

@@ -252,14 +252,22 @@ func (p *process) checkPort() error {
 	return nil
 }
 
-// devices returns how many GPUs or other devices the engine sees. The template of a claim has two.
+// claimTemplates maps the ResourceClaimTemplates of the cluster to their numbers of GPUs.
+var claimTemplates = map[string]int{"two-gpus": 2, "four-gpus": 4}
+
+// devices returns how many GPUs or other devices the engine sees.
 func (p *process) devices() (n int) {
 	for name, limit := range p.container.Resources.Limits {
 		if strings.Contains(string(name), "gpu") || strings.Contains(string(name), "gaudi") {
 			n += int(limit.Value())
 		}
 	}
-	return n + 2*len(p.container.Resources.Claims)
+	for _, claim := range p.pod.Spec.ResourceClaims {
+		if slices.Contains(p.container.Resources.Claims, corev1.ResourceClaim{Name: claim.Name}) {
+			n += claimTemplates[*claim.ResourceClaimTemplateName]
+		}
+	}
+	return n
 }
 
 // ranks is the number of workers of the whole server.

@@ -82,6 +82,14 @@ var vllmServiceEntries = []entry{
 		advice: ways{`add {name: "gpu"} to resources.claims`: `spec.resources.claims: [{name: gpu}]`},
 	},
 	{
+		rule: "claim-gpu-count", given: given(vllmService, fourRanks, `spec.resourceClaims: [{name: gpu, resourceClaimTemplateName: two-gpus}], spec.resources.claims: [{name: gpu}]`),
+		harm: doesNotRun, because: "need more than the 2 devices",
+		advice: ways{
+			`claim 4 GPUs`:    `spec.resourceClaims: [{name: gpu, resourceClaimTemplateName: four-gpus}]`,
+			`lower the sizes`: `spec.engineArgs.tensorParallelSize: 2`,
+		},
+	},
+	{
 		rule: "gpu-memory", given: given(vllmService, `spec.engineArgs.gpuMemoryUtilization: 90%`), harm: doesNotRun, because: "argument --gpu-memory-utilization",
 		advice: ways{`use a value such as "0.9"`: `spec.engineArgs.gpuMemoryUtilization: "0.9"`},
 	},
