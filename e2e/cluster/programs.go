@@ -151,8 +151,6 @@ func command(name, dir string, ports map[string]int, stageFiles []string) (args 
 			"--healthz-address=" + address(port),
 			"--plugins-dir=",
 			"--cache-dumper=false",
-			// The nodes have no such devices, and before Kubernetes 1.34 the scheduler would wait for this API forever.
-			"--feature-gates=DynamicResourceAllocation=false",
 			"--kube-api-qps=500", "--kube-api-burst=1000",
 			"--logtostderr=true",
 		}, port

@@ -122,9 +122,9 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 }
 
 // run starts a program of the cluster, and waits until it is ready. Only kwok reads the stageFiles.
-func (c *Cluster) run(ctx context.Context, o Options, name string, stageFiles []string, ready func(context.Context) error) error {
+func (c *Cluster) run(ctx context.Context, o Options, name string, stageFiles []string, ready func(context.Context) error, extraArgs ...string) error {
 	args, port := command(name, c.dir, c.state.Ports, stageFiles)
-	program, err := c.launch(name, filepath.Join(o.BinDir, name), args, nil, address(port))
+	program, err := c.launch(name, filepath.Join(o.BinDir, name), append(args, extraArgs...), nil, address(port))
 	if err != nil {
 		return err
 	}

@@ -4,8 +4,11 @@ import (
 	"context"
 	"fmt"
 
+	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
 // ensureVolcano starts Volcano's programs, unless they run or the options leave them out.
@@ -30,10 +33,17 @@ func (c *Cluster) ensureVolcano(ctx context.Context, o Options, p *Progress) err
 		if err := c.run(ctx, o, vcWebhookName, nil, func(ctx context.Context) error { return volcanoWebhookReady(ctx, cl) }); err != nil {
 			return err
 		}
-		for _, name := range []string{volcanoCMName, vcSchedulerName} {
-			if err := c.run(ctx, o, name, nil, c.probe(name, "http", "/healthz")); err != nil {
-				return err
-			}
+		if err := c.run(ctx, o, volcanoCMName, nil, c.probe(volcanoCMName, "http", "/healthz")); err != nil {
+			return err
+		}
+		// Before Kubernetes 1.34, the scheduler would wait for the DRA API forever.
+		hasDRA, err := cluster.CanList(ctx, cl, &resourcev1.DeviceClassList{}, "")
+		if err != nil {
+			return err
+		}
+		gate := fmt.Sprint("--feature-gates=DynamicResourceAllocation=", hasDRA)
+		if err := c.run(ctx, o, vcSchedulerName, nil, c.probe(vcSchedulerName, "http", "/healthz"), gate); err != nil {
+			return err
 		}
 		return c.pollWhileRunning(ctx, func(ctx context.Context) error { return queueOpen(ctx, cl) })
 	})
