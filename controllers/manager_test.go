@@ -40,6 +40,7 @@ type managerEnv struct {
 	resync     *time.Duration
 	qps        float32
 	hashes     bool
+	kueue      bool
 	// config is the client configuration of the manager; nil for that of an administrator.
 	config *rest.Config
 
@@ -81,7 +82,7 @@ func (env *managerEnv) start() {
 		env.manager.live = sharedCRDReader{mgr.GetAPIReader()}
 	}
 	env.must(controllers.SetupWithManager(env.manager, controllers.Options{
-		Clock: env.clock, SkipNameValidation: true, MaxBackoff: time.Second, Namespaces: env.namespaces, RevisionHashes: env.hashes,
+		Clock: env.clock, SkipNameValidation: true, MaxBackoff: time.Second, Namespaces: env.namespaces, RevisionHashes: env.hashes, Kueue: env.kueue,
 	}))
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)

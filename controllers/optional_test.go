@@ -25,6 +25,8 @@ func TestOptionalAPIsInstalledLater(t *testing.T) {
 	t.Run("Volcano", func(t *testing.T) { testVolcanoInstalledLater(t, server) })
 	t.Run("a newer CRD", func(t *testing.T) { testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t, server) })
 	t.Run("Gateway API", func(t *testing.T) { testGatewayAPIInstalledLater(t, server) })
+	t.Run("Kueue", func(t *testing.T) { testKueueInstalledLater(t, server) })
+	t.Run("Kueue is ignored by default", func(t *testing.T) { testKueueIsIgnoredByDefault(t, server) })
 }
 
 func testVolcanoInstalledLater(t *testing.T, server *kubetest.APIServer) {

@@ -37,6 +37,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/port"
 )
@@ -49,10 +50,12 @@ const (
 	Volcano Optional = "volcano"
 	// GatewayAPI provides Gateway and HTTPRoute.
 	GatewayAPI Optional = "gateway-api"
+	// Kueue provides Workload and LocalQueue. It is present only after InstallCRDs.
+	Kueue Optional = "kueue"
 )
 
 func (o Optional) pattern() string {
-	prefix := map[Optional]string{Volcano: "scheduling.", GatewayAPI: "gateway."}[o]
+	prefix := map[Optional]string{Volcano: "scheduling.", GatewayAPI: "gateway.", Kueue: "kueue."}[o]
 	return filepath.Join("bin", "manifests", string(o), prefix+"*s.yaml")
 }
 
@@ -95,6 +98,7 @@ func Scheme() *runtime.Scheme {
 		aiinfrav1alpha1.AddToScheme,
 		gangwayv1alpha1.AddToScheme,
 		schedulingv1beta1.AddToScheme,
+		kueue.API.AddToScheme,
 		gatewayv1.Install,
 		inferencev1.Install,
 		mcsv1alpha1.Install,

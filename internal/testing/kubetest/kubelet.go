@@ -86,7 +86,7 @@ func (k *Kubelet) sync(ctx context.Context, pod *corev1.Pod) error {
 			return nil
 		}
 		return k.client.Delete(ctx, pod, client.GracePeriodSeconds(0), client.Preconditions{UID: &pod.UID})
-	case pod.Spec.NodeName == "" && k.isFull():
+	case pod.Spec.NodeName == "" && (k.isFull() || len(pod.Spec.SchedulingGates) > 0):
 		return nil
 	case pod.Spec.NodeName == "":
 		return k.client.SubResource("binding").Create(ctx, pod, &corev1.Binding{
