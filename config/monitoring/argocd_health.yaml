@@ -21,7 +21,7 @@ data:
       InvalidSpec = true, NameConflict = true, CreateFailed = true, ImagePullFailed = true,
       ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, NoPair = true, RolloutStalled = true,
       QueueNotFound = true, QueueNotOpen = true, Overwritten = true, WeightsFailed = true, NewRevisionFails = true,
-      NewPodFails = true,
+      NewPodFails = true, KueueUnavailable = true,
     }
     local conditions = {}
     for _, condition in ipairs(obj.status.conditions or {}) do

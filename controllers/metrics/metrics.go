@@ -3,6 +3,7 @@
 package metrics
 
 import (
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -169,7 +170,7 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 	revisionFails.WithLabelValues(values...).Set(fails)
 
 	gang := meta.FindStatusCondition(status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
-	if gang != nil && (gang.Reason == workloadv1alpha1.ReasonGangPending || waitsForQueue(status)) {
+	if gang != nil && (isPending(gang.Reason) || waitsForQueue(status)) {
 		gangPendingSince.WithLabelValues(values...).Set(float64(gang.LastTransitionTime.Unix()))
 	} else {
 		gangPendingSince.DeleteLabelValues(values...)
@@ -201,8 +202,13 @@ func DeleteModelServing(name types.NamespacedName) {
 	drainTimeouts.DeleteLabelValues(name.Namespace, name.Name)
 }
 
+func isPending(gangReason string) bool {
+	return gangReason == workloadv1alpha1.ReasonGangPending || gangReason == workloadv1alpha1.ReasonWaitingForQuota
+}
+
 // waitsForQueue reports whether Pods or a rollout wait for a queue. A closed queue alone leaves a model Ready.
 func waitsForQueue(status *workloadv1alpha1.ModelServingStatus) bool {
 	ready := meta.FindStatusCondition(status.Conditions, workloadv1alpha1.ConditionReady)
-	return ready != nil && (ready.Reason == workloadv1alpha1.ReasonQueueNotFound || ready.Reason == workloadv1alpha1.ReasonQueueNotOpen)
+	reasons := []string{workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, workloadv1alpha1.ReasonKueueUnavailable}
+	return ready != nil && slices.Contains(reasons, ready.Reason)
 }

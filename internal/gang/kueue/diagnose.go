@@ -22,6 +22,10 @@ import (
 // responseTime is how long Kueue may take to create a Workload or to remove a gate before it is reported as unavailable.
 const responseTime = 30 * time.Second
 
+// decisionTime is how long a new Workload can lack a status before it is reported as waiting. Without it, every start would cause a
+// warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
+const decisionTime = 5 * time.Second
+
 // reasonPodsReadyTimeout is the reason for an eviction by waitForPodsReady.
 const reasonPodsReadyTimeout = "PodsReadyTimeout"
 
@@ -59,6 +63,9 @@ func (s Scheduler) WhyWaiting(gangs []gang.Object, pods []*corev1.Pod, now time.
 func Explain(w *Workload, pods []*corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
 	queue := QueueOf(pods[0])
 	if w != nil && w.DeletionTimestamp == nil && !w.isAdmitted() {
+		if at := w.CreationTimestamp.Add(decisionTime); len(w.Status.Conditions) == 0 && now.Before(at) {
+			return nil, at
+		}
 		return &gang.Refusal{Queue: queue, Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: fmt.Sprintf(
 			"Workload %q is waiting in Kueue's queue %q: %s", w.Name, queue, strings.Join(causes(w), "; "))}, time.Time{}
 	}
@@ -147,7 +154,7 @@ func causes(w *Workload) (all []string) {
 		all = append(all, timeouts)
 	}
 	if len(all) == 0 {
-		return []string{"Kueue has not decided on it yet"}
+		return []string{"Kueue has not evaluated it yet; earlier Workloads may be blocking the queue"}
 	}
 	return all
 }
