@@ -117,6 +117,16 @@ def build_draft(config: Any) -> None:  # noqa: ANN401
         layer.is_draft_layer = name not in own_layers
 
 
+def keep_checkpoints(config: Any) -> None:  # noqa: ANN401
+    """Restores the checkpoint state of Gated DeltaNet layers, which only the CPU kernel loses with speculation."""
+    from vllm.model_executor.layers.mamba.gdn import qwen_gdn_linear_attn as gdn
+
+    if config.speculative_config and config.cache_config.enable_prefix_caching:
+        for layer in config.compilation_config.static_forward_context.values():
+            if type(layer).__module__ == gdn.__name__:
+                layer._checkpoint_alignment = gdn.FLA_CHUNK_SIZE
+
+
 def plan(directory: str, args: list[str]) -> Plan:
     from vllm.config import get_layers_from_vllm_config, set_current_vllm_config
     from vllm.distributed import get_tp_group
@@ -138,6 +148,7 @@ def plan(directory: str, args: list[str]) -> Plan:
         with torch.device("meta"):
             initialize_model(config)
             build_draft(config)
+        keep_checkpoints(config)
         current_platform.update_block_size_for_backend(config)
         layers = get_kv_cache_layer_configs(config)
         result = sizes_of(list(layers.values()))
@@ -171,7 +182,7 @@ def sizes_of(layers: list[Any]) -> Plan:
         kind, page = layer.manager_cls.__name__, layer.spec.unpadded_page_size_bytes
         if kind == "FullAttentionManager":
             sizes["token"] += page / layer.spec.block_size
-        elif kind in ["SlidingWindowManager", "ChunkedLocalAttentionManager"]:
+        elif kind in ["SlidingWindowManager", "DFlashSlidingWindowManager", "ChunkedLocalAttentionManager"]:
             sizes["windowToken"] += page / layer.spec.block_size
         elif kind == "MambaManager":
             sizes["state"] += page

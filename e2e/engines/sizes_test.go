@@ -104,6 +104,7 @@ func TestServeAgreesWithVLLM(t *testing.T) {
 				{qwen, "--spec-tokens=3 --spec-model=" + llama, llama, "same vocabulary size"},
 				{qwen, "--spec-tokens=3 --spec-method=eagle3 --spec-model=" + dflash, dflash, "is a 'dflash' checkpoint"},
 				{qwen, "--spec-model=" + dflash, dflash, "`num_speculative_tokens` was not provided"},
+				{"Qwen/Qwen3.8-27B", "--spec-method=mtp", "", "num_speculative_tokens"},
 				{qwen, "--spec-tokens=3 --spec-method=medusa", "", "medusa"},
 				{qwen, "--spec-tokens=3 --spec-method=eagle3", "", "without speculative model"},
 				{qwen, "--spec-tokens=8 --spec-method=ngram --enable-lora --max-num-seqs=256 --max-num-batched-tokens=2048", "", "increasing max_num_batched_tokens"},

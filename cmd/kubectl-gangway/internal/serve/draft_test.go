@@ -44,7 +44,7 @@ func TestSpeculativeTokensTakeStates(t *testing.T) {
 		hybridModel + ` -- -sc {"model":"$(MODEL_PATH)","num-speculative-tokens":"3"}`: {mtp, "estimate excludes"},
 		hybridModel + " -- -sc.method=mtp -sc.num_speculative_tokens 3":                {mtp, notStarting},
 		hybridModel + " -- --spec_model=$(MODEL_PATH) --spec_tokens 3":                 {mtp, "estimate excludes"},
-		hybridModel + " -- --spec-method=mtp":                                          {"- --max-num-seqs=48\n", notStarting},
+		hybridModel + " -- --spec-method=mtp --spec-tokens=1":                          {"- --max-num-seqs=48\n", notStarting},
 		hybridModel + " -- --spec-method=ngram --spec-tokens=5":                        {"- --max-num-seqs=16\n", notStarting},
 		hybridModel + " -- --spec-method=mtp --spec-tokens=3 --use-replayssm":          {"the state of 8 sequences +", notStarting},
 		hybridModel + with15:               {"nvidia.com/gpu: 2", "can run only"},
@@ -133,6 +133,8 @@ func TestADraftIsComparedWithItsModel(t *testing.T) {
 		"org/Qwen3-8B-FP8-dynamic" + with + eagle: {"additional:", "trained for"},
 		"org/shallow" + with + eagle:              {"was trained for Qwen/Qwen3-8B", notStarting},
 		qwen + with + "org/head":                  {"vLLM infers the method draft_model from the name org/head", "trained for"},
+		hybridModel + with + "Qwen/Qwen3.5-0.8B":  {"loads only the MTP layers of the draft model", "infers"},
+		hybridModel + " -- --spec-method=mtp":     {"add --spec-tokens=3", "lists no layers"},
 		qwen + with + "org/short":                 {"reduces the context window to the 8192 tokens", notStarting},
 
 		qwen + with + "yuhuili/EAGLE-LLaMA3.1-Instruct-8B":  {"has a vocabulary of 128256 tokens", "infers"},

@@ -56,14 +56,14 @@ var speculativeFlags = map[string][]string{
 		"--spec-model=yuhuili/EAGLE-LLaMA3.1-Instruct-8B --spec-tokens=3", "--spec-model=meta-llama/Llama-3.2-1B-Instruct --spec-tokens=3",
 	},
 	"Qwen/Qwen3.8-27B": {
-		"--spec-method=mtp", "--spec-method=mtp --spec-tokens=3", "--spec-method=ngram --spec-tokens=5",
+		"--spec-method=mtp --spec-tokens=3", "--spec-method=ngram --spec-tokens=5",
 		"--spec-model=org/qwen-27b-dflash --spec-tokens=15", "--spec-model=org/qwen-27b-sliding-dflash --spec-tokens=7",
-		"--spec-model=Qwen/Qwen3.5-0.8B --spec-tokens=3",
 	},
 	"Qwen/Qwen3.5-35B-A3B":                       {"--spec-model=org/qwen-35b-dflash --spec-tokens=15"},
 	"Qwen/Qwen3-Next-80B-A3B-Instruct":           {"--spec-method=qwen3_next_mtp --spec-tokens=2"},
 	"nvidia/NVIDIA-Nemotron-3-Nano-30B-A3B-BF16": {"--spec-method=ngram --spec-tokens=5"},
 	"zai-org/GLM-4.5-Air-FP8":                    {"--spec-method=mtp --spec-tokens=1"},
+	"LiquidAI/LFM2.5-1.2B-Thinking":              {"--spec-model=org/lfm-350m --spec-tokens=3"},
 	"openai/gpt-oss-20b":                         {"--spec-model=org/gpt-oss-20b-eagle3 --spec-tokens=3"},
 	"google/gemma-3-27b-it":                      {"--spec-model=org/gemma-3-27b-eagle3 --spec-tokens=3"},
 }

@@ -15,6 +15,11 @@ func (c *Choices) compareDraft(flags engine.Draft) error {
 	if flags.Method == engine.MethodLookup || flags.Method == engine.MethodOther {
 		return nil
 	}
+	if difference, differs := m.Shape.DifferenceTo(d.Shape); differs && d.Method == engine.MethodMTP && d.Shape.MTPLayers > 0 {
+		c.doubt(fmt.Sprintf("the engine loads only the MTP layers of the draft model %s, whose %s differs from that of %s", d.Model, difference.Name, m.Model),
+			"remove the draft model, and set "+c.written.Engine.DraftMethodArgument(engine.MethodMTP))
+		return nil
+	}
 	if err := c.compareDraftMethod(flags); err != nil {
 		return err
 	}
@@ -53,7 +58,7 @@ func (c *Choices) compareDraftMethod(flags engine.Draft) error {
 	}
 	problem := fmt.Sprintf("%s is a draft model for the method %s, and not for %s", d.Model, d.Method, flags.MethodName)
 	// vLLM checks the method only for some architectures. An EAGLE-3 head fails at the size of its input instead.
-	if c.isVLLM() && d.Method != engine.MethodDraftModel && d.Method != engine.MethodEAGLE {
+	if c.isVLLM() && (d.Method == engine.MethodEAGLE3 || d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark) {
 		return c.refuse(problem, fix)
 	}
 	c.doubt(problem, fix)

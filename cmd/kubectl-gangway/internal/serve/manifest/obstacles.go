@@ -141,7 +141,8 @@ func (c *Choices) unreachableMPS(s site) string {
 
 func (c *Choices) missingRuntime(s site) string {
 	system := platform.Of(s.Node)
-	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || sizing.VendorOf(s.resource) != sizing.NVIDIA {
+	// A DRA driver injects the devices through CDI, which needs no RuntimeClass.
+	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || c.Layout.Pool.UsesDRA() || sizing.VendorOf(s.resource) != sizing.NVIDIA {
 		return ""
 	}
 	return fmt.Sprintf("on %s, Pods need a RuntimeClass to access GPUs unless the NVIDIA runtime is the default; add --runtime-class=nvidia", system.Name)

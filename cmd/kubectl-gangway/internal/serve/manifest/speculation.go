@@ -69,7 +69,7 @@ func (c *Choices) chooseSpeculation(settings sizing.Settings) error {
 	m := *c.Model
 	m.Speculation = model.Speculation{
 		Tokens:        cmp.Or(flags.Tokens, c.defaultDraftTokens(flags)),
-		UsesOwnLayers: flags.Method == engine.MethodMTP && m.Draft == nil,
+		UsesOwnLayers: flags.Method == engine.MethodMTP && (m.Draft == nil || m.Draft.Shape.MTPLayers > 0),
 	}
 	if !flags.ReusesState {
 		m.Speculation.ExtraStates = m.Speculation.Tokens
@@ -87,8 +87,6 @@ func (c *Choices) defaultDraftTokens(flags engine.Draft) int {
 	switch d := c.Model.Draft; {
 	case d != nil && d.Tokens > 0:
 		return d.Tokens
-	case c.isVLLM() && flags.Method == engine.MethodMTP && !flags.HasTokens:
-		return max(c.Model.Shape.MTPLayers, 1)
 	case c.isVLLM():
 		return usualDraftTokens
 	}
@@ -116,7 +114,7 @@ func (c *Choices) doubt(problem, fix string) {
 // noteMissingDraftFlags returns no error, because a configuration file or the model's own directory can supply what is missing.
 func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 	m := c.Model
-	hasDefaultTokens := flags.Method == engine.MethodMTP || flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
+	hasDefaultTokens := flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
 	if c.isVLLM() && !flags.HasTokens && !hasDefaultTokens {
 		c.doubt("vLLM requires a number of speculative tokens", fmt.Sprintf("add %s=%d after --", engine.VLLMDraftTokensFlag, usualDraftTokens))
 	}

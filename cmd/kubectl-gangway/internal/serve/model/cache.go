@@ -23,6 +23,8 @@ type Cache struct {
 	DraftFull, DraftSliding, DraftState Layers
 
 	window, draftWindow int
+	// keepsTails reports whether the sliding layers of the draft model keep only the end of each step, as those of DFlash do.
+	keepsTails bool
 	// extraStates is the number of states that a request keeps for speculative tokens.
 	extraStates              int
 	readsEncoder, compresses bool
@@ -83,7 +85,7 @@ func (m *Model) Cache(tensorSize int, p Precision) Cache {
 // DraftCache returns the part of the draft model alone. It is empty if the draft model's layers are unknown.
 func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	d := m.Draft
-	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // Gemma's assistants read the model's cache.
+	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // MTP layers count as the model's own, or read its cache.
 		return Cache{}
 	}
 	if d.IsUndivided {
@@ -91,7 +93,9 @@ func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	}
 	s := d.Shape
 	s.state.steps += float64(m.Speculation.Tokens)
-	return s.Cache(tensorSize, p)
+	c := s.Cache(tensorSize, p)
+	c.keepsTails = d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark
+	return c
 }
 
 // addDraft merges layers of the same kind and size, and keeps the others apart.
@@ -110,7 +114,8 @@ func (c *Cache) addDraft(d Cache) {
 		return Layers{}
 	}
 	c.DraftFull, c.DraftState = merge(&c.Full, d.Full, true), merge(&c.State, d.State, true)
-	c.DraftSliding, c.draftWindow = merge(&c.Sliding, d.Sliding, c.Sliding.Count > 0 && c.window == d.window), d.window
+	c.DraftSliding = merge(&c.Sliding, d.Sliding, c.Sliding.Count > 0 && c.window == d.window && !d.keepsTails)
+	c.draftWindow, c.keepsTails = d.window, d.keepsTails
 }
 
 func (l Layers) total() float64 { return float64(l.Count) * l.Bytes }
@@ -169,8 +174,13 @@ func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
 		tokens += tokensInFlight / 2 // The encoder may fill a whole step, and two steps are in flight.
 	}
 	full := c.blocks(c.Full, tokens) + c.blocks(c.DraftFull, tokens)
-	sliding := c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight)) + c.blocks(c.DraftSliding, min(tokens, c.draftWindow+tokensInFlight))
-	return c.BlockBytes() * (full + sliding + c.stateBlocks(3))
+	sliding := c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight))
+	draftSliding := c.blocks(c.DraftSliding, min(tokens, c.draftWindow+tokensInFlight))
+	if c.keepsTails {
+		const tails = 3 // One window is for the processed tokens, and one for each of the two steps in flight.
+		draftSliding = min(draftSliding, tails*(c.blocks(c.DraftSliding, c.draftWindow)+c.groups(c.DraftSliding)))
+	}
+	return c.BlockBytes() * (full + sliding + draftSliding + c.stateBlocks(3))
 }
 
 // SequenceBytes returns the least that a running request takes: its states, and a block for its first tokens.

@@ -96,10 +96,12 @@ func methodOf(config gjson.Result, d *Draft) engine.DraftMethod {
 		return engine.MethodEAGLE
 	case strings.HasPrefix(declared, "gemma4") && strings.Contains(declared, "assistant"):
 		return engine.MethodMTP
-	case d.Shape.Support.IsListed && d.Shape.Layers > deepestHead:
-		return engine.MethodDraftModel
+	case !d.Shape.Support.IsListed || d.Shape.Layers <= deepestHead:
+		return ""
+	case d.Shape.MTPLayers > 0: // The engines load only the MTP layers of such a model if it is used as a draft model.
+		return engine.MethodMTP
 	}
-	return ""
+	return engine.MethodDraftModel
 }
 
 func targetOf(config gjson.Result, s Shape) Target {

@@ -1,7 +1,7 @@
 # Draft models, in the format of models.yaml. Their dimensions are from memory, and can differ from those of the real models.
 - name: RedHatAI/Qwen3-8B-speculator.eagle3
   files: {model.safetensors: 2.04}
-  config: {architectures: [Eagle3Speculator], speculators_model_type: eagle3, draft_vocab_size: 32000, speculators_config: {algorithm: eagle3, proposal_methods: [{speculative_tokens: 3}], verifier: {name_or_path: Qwen/Qwen3-8B}}, transformer_layer_config: {model_type: llama, num_hidden_layers: 1, num_attention_heads: 32, num_key_value_heads: 8, head_dim: 128, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 40960, vocab_size: 151936}}
+  config: {architectures: [Eagle3Speculator], speculators_model_type: eagle3, draft_vocab_size: 32000, speculators_config: {algorithm: eagle3, proposal_methods: [{speculative_tokens: 3}], verifier: {name_or_path: Qwen/Qwen3-8B}}, transformer_layer_config: {model_type: llama, hidden_act: silu, rms_norm_eps: 0.000001, rope_theta: 1000000, num_hidden_layers: 1, num_attention_heads: 32, num_key_value_heads: 8, head_dim: 128, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 40960, vocab_size: 151936}}
 - name: org/qwen3-8b-eagle3-for-sglang
   files: {model.safetensors: 0.8}
   config: {model_type: llama, architectures: [LlamaForCausalLMEagle3], num_hidden_layers: 1, num_attention_heads: 32, num_key_value_heads: 8, head_dim: 128, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 2048, vocab_size: 151936, draft_vocab_size: 32000}
@@ -28,10 +28,13 @@
   config: {model_type: qwen3, architectures: [DFlashDraftModel], num_hidden_layers: 8, num_attention_heads: 32, num_key_value_heads: 8, head_dim: 128, hidden_size: 2048, intermediate_size: 6144, max_position_embeddings: 262144, vocab_size: 248320, block_size: 16, dflash_config: {mask_token_id: 248070, target_layer_ids: [1, 10, 19, 28, 37]}}
 - name: Qwen/Qwen3.5-0.8B
   files: {model.safetensors: 1.75}
-  config: {model_type: qwen3_5, architectures: [Qwen3_5ForConditionalGeneration], vision_config: {num_heads: 16}, text_config: {model_type: qwen3_5_text, num_hidden_layers: 24, num_attention_heads: 8, num_key_value_heads: 2, hidden_size: 1024, intermediate_size: 3584, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 16, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32}}
+  config: {model_type: qwen3_5, architectures: [Qwen3_5ForConditionalGeneration], vision_config: {num_heads: 16}, text_config: {model_type: qwen3_5_text, num_hidden_layers: 24, mtp_num_hidden_layers: 1, num_attention_heads: 8, num_key_value_heads: 2, hidden_size: 1024, intermediate_size: 3584, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 16, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32}}
 - name: org/gpt-oss-20b-eagle3
   files: {model.safetensors: 1.7}
   config: {model_type: llama, architectures: [LlamaForCausalLMEagle3], num_hidden_layers: 1, num_attention_heads: 64, num_key_value_heads: 8, head_dim: 64, hidden_size: 2880, intermediate_size: 2880, max_position_embeddings: 131072, vocab_size: 201088, draft_vocab_size: 64000}
 - name: org/gemma-3-27b-eagle3
   files: {model.safetensors: 1.7}
   config: {model_type: llama, architectures: [LlamaForCausalLMEagle3], num_hidden_layers: 1, num_attention_heads: 32, num_key_value_heads: 8, head_dim: 128, hidden_size: 5376, intermediate_size: 21504, max_position_embeddings: 131072, vocab_size: 262208, draft_vocab_size: 32000}
+- name: org/lfm-350m
+  files: {model.safetensors: 0.7}
+  config: {model_type: lfm2, architectures: [Lfm2ForCausalLM], block_dim: 1024, num_hidden_layers: 16, num_attention_heads: 16, num_key_value_heads: 8, hidden_size: 1024, intermediate_size: 6656, max_position_embeddings: 128000, conv_L_cache: 3, conv_dim: 1024, layer_types: [conv, conv, full_attention, conv, conv, full_attention, conv, conv, full_attention, conv, full_attention, conv, full_attention, conv, full_attention, conv]}
