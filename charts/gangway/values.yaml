@@ -78,6 +78,7 @@ requireGateway: false
 # Always create Pods with their scheduler and gang annotations, which is faster than having the Pod webhook inject them.
 completePods: false
 
+# The integration with Kueue.
 kueue:
   # Let Kueue admit the Pods of models that have the label kueue.x-k8s.io/queue-name. Running Pods are not restarted. Install Kueue separately.
   enabled: false
