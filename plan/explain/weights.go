@@ -22,6 +22,9 @@ func (x *explanation) missingWeights(kind, name string, conditions []metav1.Cond
 	if c.Reason == weights.ReasonDownloading {
 		f.State = "its weights are being downloaded"
 		f.Next = []Step{{WaitsFor: "the download to finish"}}
+	} else if c.Reason == workloadv1alpha1.ReasonWaitingForQuota {
+		f.State = "the download of its weights is waiting for Kueue"
+		f.Next = []Step{{WaitsFor: "Kueue to admit the Job"}}
 	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs()) == 0 && weights.IsFailureOfJob(c.Reason) {
 		f.Advice = fmt.Sprintf("check the download log: kubectl logs -n %s %s", pod.Namespace, pod.Name)
 	}

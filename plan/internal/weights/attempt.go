@@ -22,6 +22,9 @@ const (
 	starting phase = iota
 	// blocked: the Job cannot start now, and Kubernetes keeps trying.
 	blocked
+	// queued means that the Job is waiting for Kueue, and evicted that Kueue has deleted its Pod without suspending it.
+	queued
+	evicted
 	running
 	succeeded
 	failed
@@ -45,6 +48,12 @@ func (a *attempt) isFetching() bool {
 
 // readAttempt trusts the container more than the Job, whose status follows a second later, or never if a sidecar was injected.
 func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
+	if !hasCompleted(o.JobPod) {
+		if inQueue, found := readQueue(o); found {
+			return inQueue
+		}
+		o = withoutSuspendedPod(o)
+	}
 	end, state := endOf(o.Job), containerState(o.JobPod)
 	hasPod := o.JobPod != nil && o.JobPod.DeletionTimestamp == nil
 	initFailure, hasInitFailed := readInitFailure(o)
@@ -66,6 +75,12 @@ func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 		return attempt{phase: running, report: report}
 	}
 	return readStart(o, now)
+}
+
+// hasCompleted reports whether the script in a Pod, which can be nil, has finished the download.
+func hasCompleted(pod *corev1.Pod) bool {
+	exit := containerState(pod).Terminated
+	return exit != nil && readExit(pod, exit).phase == succeeded
 }
 
 func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
@@ -99,7 +114,7 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 		return attempt{phase: blocked, detail: detail}
 	}
 	switch {
-	case now.Before(o.Job.CreationTimestamp.Add(weightsjob.StartGrace)):
+	case now.Before(startTime(o.Job, now).Add(weightsjob.StartGrace)):
 		return attempt{phase: starting}
 	case o.JobPod == nil && o.Warning != "":
 		// Each try of the Job controller has another name for the Pod, and each would be a write of the status.

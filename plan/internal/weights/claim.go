@@ -16,7 +16,7 @@ import (
 // has found a node, so another obstacle of the Pod comes first.
 func waitsForClaim(in *Input, a *attempt) bool {
 	isWaiting := in.JobPod != nil && (a.phase == starting || a.phase == blocked)
-	if !weightsjob.IsUnbound(in.Claim) || !isWaiting || in.Now.Before(in.Job.CreationTimestamp.Add(weightsjob.StartGrace)) {
+	if !weightsjob.IsUnbound(in.Claim) || !isWaiting || in.Now.Before(startTime(in.Job, in.Now).Add(weightsjob.StartGrace)) {
 		return false
 	}
 	return schedulingProblem(in.JobPod) == "" || isAboutVolume(in.JobPod) || in.ClaimWarning != ""

@@ -33,7 +33,9 @@ const maxMessageBytes = 1024
 
 func isReady(reason string) bool { return reason == ReasonDownloaded || reason == ReasonResolved }
 
-func isProblem(reason string) bool { return !isReady(reason) && reason != ReasonDownloading }
+func isProblem(reason string) bool {
+	return !isReady(reason) && reason != ReasonDownloading && reason != workloadv1alpha1.ReasonWaitingForQuota
+}
 
 // describe returns the reason and the message of WeightsReady.
 func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
@@ -86,6 +88,8 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot be created: %s", job, refusal)
 	case a.phase == failed:
 		return reasonJobFailed, withRetry(in, fmt.Sprintf("Job %q failed: %s", job, a.detail))
+	case a.phase == queued, a.phase == evicted:
+		return workloadv1alpha1.ReasonWaitingForQuota, fmt.Sprintf("Job %q is waiting: %s", job, a.detail)
 	case a.phase == blocked:
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot start: %s", job, a.detail)
 	case a.phase == running && strings.HasPrefix(last.Message, downloads+": "):

@@ -210,13 +210,15 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 	switch {
 	case a.phase == succeeded:
 		return followFinishedJob(in, record), time.Time{}
-	case a.phase != failed && hasOutlivedBinding(in):
+	case a.phase == evicted, a.phase != failed && hasOutlivedBinding(in):
 		return deleteJob(in.Job), time.Time{}
 	case a.phase == running:
 		return nil, in.Now.Add(weightsjob.ProgressInterval)
 	case in.Job.Annotations[annotationSettings] != settingsHash(in):
 		// The user may have corrected the image, the Secret or the nodes, and no download is lost.
 		return deleteJob(in.Job), time.Time{}
+	case a.phase == queued:
+		return nil, time.Time{} // Another Job would lose this one's place in the queue.
 	case a.phase == failed:
 		retryAfter := time.Duration(min(a.report.RetryAfterSeconds, maxRetryAfterSeconds)) * time.Second
 		retryAt := a.endedAt.Add(max(backoff.Delay(record.Failures), retryAfter))
@@ -231,7 +233,7 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 // followStart looks at a Job that has not started a few more times, because Events about it start no pass.
 func followStart(in *Input) (actions []action.Action, requeueAt time.Time) {
 	for _, age := range []time.Duration{weightsjob.StartGrace, 55 * time.Second, maxStartDelay} {
-		if at := in.Job.CreationTimestamp.Add(age); in.Now.Before(at) {
+		if at := startTime(in.Job, in.Now).Add(age); in.Now.Before(at) {
 			return nil, at
 		}
 	}

@@ -153,14 +153,14 @@ func leaveGPUNodes(pod *corev1.PodSpec, server *corev1.Container) {
 // takeMetadata leaves out what Gangway and the gang scheduler select by, and annotations about the engine's containers and devices.
 func takeMetadata(job, from *corev1.PodTemplateSpec) {
 	for key, value := range from.Labels {
-		if _, isSet := job.Labels[key]; !isSet && key != names.LabelVLLMService && !slices.Contains(names.ReservedLabels(), key) {
+		if _, isSet := job.Labels[key]; !isSet && key != names.LabelVLLMService && !isForKueue(key) && !slices.Contains(names.ReservedLabels(), key) {
 			job.Labels[key] = value
 			job.Spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: gateNeverReady}}
 		}
 	}
 	for key, value := range from.Annotations {
 		isOfEngine := strings.HasPrefix(key, "container.apparmor.") || strings.HasPrefix(key, "k8s.v1.cni.cncf.io/")
-		if _, isSet := job.Annotations[key]; !isSet && !isOfEngine && !slices.Contains(names.ReservedAnnotations(), key) {
+		if _, isSet := job.Annotations[key]; !isSet && !isOfEngine && !isForKueue(key) && !slices.Contains(names.ReservedAnnotations(), key) {
 			job.Annotations[key] = value
 		}
 	}

@@ -75,7 +75,7 @@ func describeNode(on *Input, record *workloadv1alpha1.WeightsStatus, a *attempt)
 	}
 	state := nodeState{reason: reason, message: message, rank: 1}
 	switch {
-	case a.phase == failed, a.phase == blocked:
+	case a.phase == failed, a.phase == blocked, a.phase == queued:
 		state.rank = 3
 	case a.isFetching():
 		state.rank = 2

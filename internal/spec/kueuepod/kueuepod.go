@@ -1,0 +1,50 @@
+// Package kueuepod reads what Kueue records on Pods and Jobs. It is separate from package kueue, which depends on the planner of
+// downloads through package gang.
+package kueuepod
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Prefix starts the names of Kueue's labels and annotations.
+const Prefix = "kueue.x-k8s.io/"
+
+// LabelQueue names a LocalQueue.
+const LabelQueue = Prefix + "queue-name"
+
+// LabelPriorityClass names a WorkloadPriorityClass.
+const LabelPriorityClass = Prefix + "priority-class"
+
+// LabelManaged makes Kueue's controller process a Pod.
+const LabelManaged = Prefix + "managed"
+
+// LabelOwnerUID is the label in which a Workload has the UID of its Job or its single Pod.
+const LabelOwnerUID = Prefix + "job-uid"
+
+// ConditionStopped is set by Kueue just before it deletes a Pod.
+const ConditionStopped corev1.PodConditionType = "TerminationTarget"
+
+// ReasonPodsReadyTimeout is the reason for an eviction by waitForPodsReady.
+const ReasonPodsReadyTimeout = "PodsReadyTimeout"
+
+// IsManaged reports whether Kueue's controller processes a Pod, or the Pods of a template.
+func IsManaged(pod metav1.Object) bool { return pod.GetLabels()[LabelManaged] != "" }
+
+// Eviction returns why Kueue has deleted a Pod, whoever submitted it. It returns "" for any other Pod.
+func Eviction(pod *corev1.Pod) string {
+	for _, c := range pod.Status.Conditions {
+		switch {
+		case pod.DeletionTimestamp == nil || c.Type != ConditionStopped || c.Status != corev1.ConditionTrue:
+		case strings.Contains(c.Reason, ReasonPodsReadyTimeout):
+			return fmt.Sprintf("Kueue's waitForPodsReady evicted Pod %q because it was not Ready in time", pod.Name)
+		default:
+			return fmt.Sprintf("Kueue evicted Pod %q: %s", pod.Name, cmp.Or(c.Message, c.Reason))
+		}
+	}
+	return ""
+}
