@@ -38,6 +38,7 @@ func podPredicate() predicate.Predicate { return onUpdate(podChanged) }
 func podChanged(before, after *corev1.Pod) bool {
 	return metaChanged(before, after) ||
 		before.Spec.NodeName != after.Spec.NodeName ||
+		len(before.Spec.SchedulingGates) != len(after.Spec.SchedulingGates) ||
 		before.Status.Phase != after.Status.Phase ||
 		before.Status.Reason != after.Status.Reason ||
 		before.Status.Message != after.Status.Message ||

@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/internal/vllmmetrics"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -50,6 +51,8 @@ type VLLMServiceReconciler struct {
 	admitted *admitted.Memory
 	clock    clock.PassiveClock
 	failures workqueue.TypedRateLimiter[reconcile.Request]
+
+	capabilities *Capabilities
 }
 
 // Reconcile does one pass: gather, plan, apply, update the status and emit Events. Failed writes are
@@ -77,6 +80,9 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 
 	snapshot, err := r.gather.Snapshot(ctx, v)
 	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if err := r.addKueue(ctx, &snapshot); err != nil {
 		return ctrl.Result{}, err
 	}
 	recheck, err := r.volcano.explainPods(ctx, &snapshot)
@@ -143,6 +149,8 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		},
 		clock:    opts.Clock,
 		failures: opts.backoff(),
+
+		capabilities: caps,
 	}
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named(vllmServiceController).
@@ -152,7 +160,8 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		Owns(&corev1.Service{}).
 		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(forPVC(routes, routedVLLMServices))).
 		WatchesRawSource(source.Kind[client.Object](pods, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(namedByLabel(names.LabelVLLMService)), podPredicate())).
-		WatchesRawSource(caps.Changes(enqueueMonitored(routes), ServiceMonitors)).
+		WatchesRawSource(caps.Changes(enqueueVLLMServices(routes, isMonitored), ServiceMonitors)).
+		WatchesRawSource(caps.Changes(enqueueVLLMServices(routes, usesQueue), kueueWorkloads)).
 		WithOptions(opts.controller())
 	downloads.watch(b)
 	c, err := routes.watch(b, routedVLLMServices).Build(r)
@@ -166,6 +175,9 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		owner := handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &aiinfrav1alpha1.VLLMService{}, handler.OnlyControllerOwner())
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), monitor, owner))
 	})
+	caps.OnServed(kueueWorkloads, func(context.Context) error {
+		return c.Watch(source.Kind[client.Object](mgr.GetCache(), kueue.API.NewGang(), handler.EnqueueRequestsFromMapFunc(forWorkload(pods)), podGroupPredicate()))
+	})
 	return nil
 }
 
@@ -177,15 +189,16 @@ func forPVC(routes *routes, kind routed) handler.MapFunc {
 	}
 }
 
-// enqueueMonitored enqueues all VLLMServices that have a ServiceMonitor.
-func enqueueMonitored(routes *routes) handler.EventHandler {
-	monitored := func(obj client.Object) bool {
-		v, ok := obj.(*aiinfrav1alpha1.VLLMService)
-		return ok && v.Spec.Monitoring != nil && v.Spec.Monitoring.Enabled
-	}
+func isMonitored(obj client.Object) bool {
+	v, ok := obj.(*aiinfrav1alpha1.VLLMService)
+	return ok && v.Spec.Monitoring != nil && v.Spec.Monitoring.Enabled
+}
+
+// enqueueVLLMServices enqueues all VLLMServices that use an optional API.
+func enqueueVLLMServices(routes *routes, usesAPI func(client.Object) bool) handler.EventHandler {
 	return handler.Funcs{
 		GenericFunc: func(ctx context.Context, _ event.GenericEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-			for _, req := range requests(routes.find(ctx, routedVLLMServices, monitored)) {
+			for _, req := range requests(routes.find(ctx, routedVLLMServices, usesAPI)) {
 				q.Add(req)
 			}
 		},

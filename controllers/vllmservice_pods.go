@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -36,6 +39,14 @@ func keepSpecAndStatus(obj any) (any, error) {
 	kept.Labels, kept.OwnerReferences = map[string]string{}, pod.OwnerReferences
 	for _, key := range []string{names.LabelVLLMService, appsv1.DefaultDeploymentUniqueLabelKey} {
 		kept.Labels[key] = pod.Labels[key]
+	}
+	for key, value := range pod.Labels {
+		if strings.HasPrefix(key, kueue.Prefix) {
+			kept.Labels[key] = value
+		}
+	}
+	if at, isSet := pod.Annotations[naming.AnnotationRestartedAt]; isSet { // A restart lets the Deployment change its queue.
+		kept.Annotations = map[string]string{naming.AnnotationRestartedAt: at}
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds = pod.DeletionGracePeriodSeconds

@@ -15,6 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
+const stateOutsideQueue = "running outside its queue"
+
 const kueueQuotaAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
 	"with the label " + kueue.LabelPriorityClass + "; to see who holds the quota, run kubectl get workloads -A"
 
@@ -41,9 +43,14 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	}
 	role := pods[first].Labels[names.LabelRole]
 	if x.replacedBy(g, role) != nil && !x.isShort(role) && f.Advice != "" {
-		f.Why = append(f.Why, "the rollout adds a replica before it removes one (maxSurge), so it needs quota for both; the old replicas keep serving")
-		f.Advice = "set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first; or " + f.Advice
+		addSurgeQuota(f)
 	}
+}
+
+// addSurgeQuota completes a finding about a replica that a rollout has added, and that has no quota.
+func addSurgeQuota(f *Finding) {
+	f.Why = append(f.Why, "the rollout adds a replica before it removes one (maxSurge), so it needs quota for both; the old replicas keep serving")
+	f.Advice = "set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first; or " + f.Advice
 }
 
 func addTimeouts(gangs []gang.Object, f *Finding) {
@@ -65,5 +72,5 @@ func (x *explanation) outsideQueue() []Finding {
 	if c == nil || c.Reason != workloadv1alpha1.ReasonOutsideQueue {
 		return nil
 	}
-	return []Finding{{Subject: "ModelServing", Names: []string{x.ms.Name}, State: "running outside its queue", Why: []string{c.Message}}}
+	return []Finding{{Subject: "ModelServing", Names: []string{x.ms.Name}, State: stateOutsideQueue, Why: []string{c.Message}}}
 }

@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -59,6 +60,10 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		if c.Type == workloadv1alpha1.ConditionAsleep || c.Type == workloadv1alpha1.ConditionWeightsReady || c.Type == conditions.ModelFallbackResolved {
 			continue
 		}
+		if c.Type == workloadv1alpha1.ConditionGangSchedulingReady {
+			a.Findings = append(a.Findings, queueOfVLLMService(s, c)...)
+			continue
+		}
 		// Ready and Available repeat the others or the problems of the Pods.
 		isSummary := c.Type == aiinfrav1alpha1.ConditionReady || c.Type == aiinfrav1alpha1.ConditionAvailable
 		if c.Status == metav1.ConditionTrue || isSummary || seen[c.Message] {
@@ -88,9 +93,9 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	for _, pod := range sorted(s.Pods) {
 		f, isReady := x.podFinding(pod)
 		switch w, waits := podWaiter(s, pod, f); {
-		case (&state.Pod{Pod: pod}).IsFinished():
+		case (&state.Pod{Pod: pod}).IsFinished() && kueuepod.Eviction(pod) == "":
 			finished = append(finished, pod)
-		case isReady:
+		case isReady, isInQueue(s, pod):
 		case waits:
 			waiters = append(waiters, w)
 		default:
@@ -100,7 +105,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	if len(finished) > 0 {
 		findings = append(findings, finishedPodsFinding(finished, cleanup))
 	}
-	return append(x.explainWaiters(waiters, x.fewerPods(s)), findings...)
+	return slices.Concat(x.gatedPods(s, s.Pods), x.explainWaiters(waiters, x.fewerPods(s)), findings)
 }
 
 // finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
@@ -129,7 +134,9 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 		if pod.Name != name || answer.Healthy {
 			continue
 		}
-		if w, waits := podWaiter(s, pod, answer.Findings[0]); waits {
+		if isInQueue(s, pod) {
+			answer.Findings = x.gatedPods(s, []*corev1.Pod{pod})
+		} else if w, waits := podWaiter(s, pod, answer.Findings[0]); waits {
 			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
 		}
 	}
@@ -163,6 +170,7 @@ func (x *explanation) podFinding(pod *corev1.Pod) (f Finding, ready bool) {
 	if pod.DeletionTimestamp != nil {
 		f.State = "terminating"
 		f.Why = []string{fmt.Sprintf("it was deleted %s ago", duration.HumanDuration(x.Now.Sub(deletedAt(pod))))}
+		addEviction(&f, pod)
 		return f, false
 	}
 	reason, message, _ := status.DiagnosePods([]*corev1.Pod{pod})

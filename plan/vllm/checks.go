@@ -118,7 +118,7 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 	needsUpdate := changed && !isOverwritten(faults, "Deployment")
 	r := pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Deployment %q is being updated", name))
 	if !needsUpdate && !isStatusStale(d) {
-		r = checkRollout(d, s.replicas())
+		r = excuseQueueTime(s, checkRollout(d, s.replicas()))
 	}
 	if s.withheld > 0 && r.reason == v1alpha1.ReasonDeploymentProgressing {
 		return pending(workloadv1alpha1.ReasonWithheld, "Pods for additional replicas will be created once the model that is being swapped in is scheduled")

@@ -29,7 +29,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 		p.addSequence("adopt", adoptions)
 		return p
 	}
-	s = withLineup(withTurn(withSleep(withWeights(s, nil, now))))
+	s = decide(s, nil, now)
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
 	if down := findScaleDown(s, now); down.survey.Wait > 0 {
@@ -50,6 +50,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 	p.requeueWithin(recheck)
 	_, nextVerdict := judgeStart(s, nil, now)
 	p.requeueWithin(nextVerdict)
+	p.requeueWithin(s.admission.recheck.Sub(now))
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)
 	if slices.ContainsFunc(p.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonNameConflict }) {
@@ -57,6 +58,11 @@ func Compute(s Snapshot, now time.Time) Plan {
 		p.requeueWithin(conflictRetry)
 	}
 	return p
+}
+
+// decide adds to a snapshot the decisions that both the writes and the status depend on.
+func decide(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
+	return withAdmission(withLineup(withTurn(withSleep(withWeights(withoutQueue(s), faults, now)))), now)
 }
 
 // adopt returns the writes for the objects that have the labels of the VLLMService and no controller.
@@ -80,7 +86,7 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	if len(faults) == 0 || s.VLLMService.DeletionTimestamp != nil {
 		return p.Status, p.Events
 	}
-	s = withLineup(withTurn(withSleep(withWeights(s, faults, now))))
+	s = decide(s, faults, now)
 	st := newStatus(s, route.Decide(s.Route).WithFaults(faults), faults, now)
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }
@@ -108,6 +114,7 @@ func deploymentActions(s Snapshot) []action.Action {
 		d := newDeployment(s.VLLMService, newestDefaults(s))
 		*d.Spec.Replicas -= s.withheld
 		recordWeights(d, s)
+		submit(d, s)
 		return []action.Action{{Verb: action.Create, Object: d, Reason: reasonCreate}}
 	case !s.Route.Owner.Owns(current) || current.DeletionTimestamp != nil:
 		return nil

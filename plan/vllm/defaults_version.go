@@ -164,8 +164,8 @@ func podDefaultsStatus(s Snapshot) v1alpha1.PodDefaultsStatus {
 		return s.VLLMService.Status.PodDefaults // The template is still that of an earlier spec.
 	}
 	version := defaultsFor(s)
-	status := v1alpha1.PodDefaultsStatus{Version: int32(version)}
-	if version < newestDefaults(s) {
+	status := v1alpha1.PodDefaultsStatus{Version: int32(version), TemplateHash: templateHashForQueue(s, version)}
+	if version < newestDefaults(s) && status.TemplateHash == "" {
 		status.TemplateHash = templateHash(s.VLLMService, version)
 	}
 	return status

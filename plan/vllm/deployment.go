@@ -64,7 +64,8 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	}
 	*updated.Spec.Replicas -= s.withheld
 	protectReadyPods(updated, s.Deployment)
-	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
+	setQueue(updated, s)
+	return updated, !equality.Semantic.DeepEqual(s.storedDeployment(), updated)
 }
 
 // setDeployment sets every field but those of other clients: the status, spec.paused and their annotations of

@@ -46,6 +46,9 @@ func isRoutine(c metav1.Condition) bool {
 	if c.Type == servers.ConditionScaleDownPending {
 		return true
 	}
+	if c.Type == workloadv1alpha1.ConditionGangSchedulingReady {
+		return c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonDeploymentProgressing
+	}
 	return c.Type == v1alpha1.ConditionAvailable && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonReplicasNotReady)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/recovery"
@@ -70,7 +71,14 @@ const contextTooLong = "is greater than the derived max_model_len"
 // diagnoseCurrentPods names the field behind an error of vLLM that users do not expect, because a default causes it. Most
 // models for embeddings have a shorter context. The advice comes first, because that of vLLM gives wrong answers.
 func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
-	reason, message, transient = status.DiagnosePods(currentPods(s))
+	pods := currentPods(s)
+	if why := s.admission.why; why != nil {
+		return why.Reason, why.Message, false
+	}
+	if s.admission.hasGated {
+		pods = slices.DeleteFunc(pods, kueue.IsGated) // Kueue is about to admit them, or to give a reason.
+	}
+	reason, message, transient = status.DiagnosePods(pods)
 	args := &s.VLLMService.Spec.EngineArgs
 	isOmitted := args.Omit != nil && slices.Contains(*args.Omit, v1alpha1.EngineArgMaxModelLen)
 	if strings.Contains(message, contextTooLong) && !isOmitted {

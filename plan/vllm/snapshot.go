@@ -21,6 +21,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -56,6 +57,13 @@ type Snapshot struct {
 	// Weights is what was observed for spec.weights.
 	Weights weightsjob.Observed
 
+	// Kueue is what was observed of Kueue.
+	// Since: Gangway 0.8.0.
+	Kueue kueue.ForDeployment
+
+	// submitted is the stored Deployment if withoutQueue has replaced it, and admission is what withAdmission has found.
+	submitted *appsv1.Deployment
+	admission admission
 	// download is what withWeights has decided.
 	download weights.Output
 	// turn and withheld are what withTurn has decided. The Deployment lacks the withheld replicas.

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/routestatus"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -94,6 +95,9 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	if monitored(v) {
 		c.set(v1alpha1.ConditionMonitoringReady, monitor)
+	}
+	if s.admission.queue != "" {
+		c.set(workloadv1alpha1.ConditionGangSchedulingReady, checkQueue(s))
 	}
 	findHangs(s, now).describe(&c)
 	if down := findScaleDown(s, now); down.excess > 0 {

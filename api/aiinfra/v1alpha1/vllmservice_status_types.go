@@ -126,7 +126,7 @@ type PodDefaultsStatus struct {
 
 	// The newer defaults take effect when the hash changes.
 
-	// TemplateHash is the hash of the Pod template. This field is set only while newer defaults are pending.
+	// TemplateHash is the hash of the Pod template. This field is set only while newer defaults are pending, or Kueue is in use.
 	// Since: Gangway 0.2.0.
 	// +optional
 	TemplateHash string `json:"templateHash,omitempty"`

@@ -121,6 +121,9 @@ func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelS
 // VLLMService returns the input of the planner for a VLLMService.
 func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error) {
 	s, err := o.vllmServices.Snapshot(ctx, v)
+	if err == nil {
+		err = o.addKueue(ctx, &s)
+	}
 	if err != nil {
 		return s, fmt.Errorf("read the objects of VLLMService %q: %w", v.Name, err)
 	}

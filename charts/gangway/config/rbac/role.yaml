@@ -226,6 +226,13 @@ rules:
 - apiGroups:
   - kueue.x-k8s.io
   resources:
+  - localqueues
+  - workloadpriorityclasses
+  verbs:
+  - get
+- apiGroups:
+  - kueue.x-k8s.io
+  resources:
   - workloads
   verbs:
   - delete

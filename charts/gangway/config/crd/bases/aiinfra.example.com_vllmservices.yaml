@@ -5718,8 +5718,8 @@ spec:
                 properties:
                   templateHash:
                     description: 'TemplateHash is the hash of the Pod template. This
-                      field is set only while newer defaults are pending. Since: Gangway
-                      0.2.0.'
+                      field is set only while newer defaults are pending, or Kueue
+                      is in use. Since: Gangway 0.2.0.'
                     type: string
                   version:
                     description: 'Version identifies the set of Pod defaults. Gangway

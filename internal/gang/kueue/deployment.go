@@ -1,0 +1,92 @@
+package kueue
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+)
+
+// The Pods of a Deployment form no group, so Kueue creates one Workload for each of them.
+//
+// Kueue has its own webhook for Deployments. It acts on those that have the queue label themselves, and adds that label in a
+// namespace with a default LocalQueue. It then overwrites the queue and the parent annotation in the Pod template on every write.
+
+// DefaultQueue is the name of the LocalQueue that Kueue assigns to jobs without a queue label.
+const DefaultQueue = "default"
+
+// parentDeployment is the value of annotationParent that Kueue's Deployment webhook sets.
+const parentDeployment = "deployment"
+
+var submissionLabels = []string{LabelQueue, LabelPriorityClass, labelManaged}
+
+// HasGate reports whether a Pod or a template has Kueue's scheduling gate.
+func HasGate(spec *corev1.PodSpec) bool { return slices.Contains(spec.SchedulingGates, admissionGate) }
+
+// IsRewritten reports whether Kueue's Deployment webhook maintains a template.
+func IsRewritten(t *corev1.PodTemplateSpec) bool {
+	return t.Annotations[annotationParent] == parentDeployment
+}
+
+// IsSubmittedTo reports whether Kueue admits the Pods of a template through a queue, with a priority class that can be empty.
+func IsSubmittedTo(t *corev1.PodTemplateSpec, queue, priorityClass string) bool {
+	return kueuepod.IsManaged(t) && QueueOf(t) == queue && t.Labels[LabelPriorityClass] == priorityClass
+}
+
+// Withdraw removes from a template what Submit and Kueue's Deployment webhook add, except for the user's own metadata.
+func Withdraw(t *corev1.PodTemplateSpec, own *metav1.ObjectMeta) {
+	for _, key := range submissionLabels {
+		if !metav1.HasLabel(*own, key) {
+			delete(t.Labels, key)
+		}
+	}
+	delete(t.Annotations, annotationParent)
+	if parent, isSet := own.Annotations[annotationParent]; isSet {
+		metav1.SetMetaDataAnnotation(&t.ObjectMeta, annotationParent, parent)
+	}
+	t.Spec.SchedulingGates = slices.DeleteFunc(t.Spec.SchedulingGates, func(g corev1.PodSchedulingGate) bool { return g == admissionGate })
+}
+
+// Restore gives a template what Withdraw has removed from an earlier version of it.
+func Restore(t, earlier *corev1.PodTemplateSpec) {
+	for _, key := range submissionLabels {
+		if value, isSet := earlier.Labels[key]; isSet && !metav1.HasLabel(t.ObjectMeta, key) {
+			metav1.SetMetaDataLabel(&t.ObjectMeta, key, value)
+		}
+	}
+	if parent, isSet := earlier.Annotations[annotationParent]; isSet {
+		metav1.SetMetaDataAnnotation(&t.ObjectMeta, annotationParent, parent)
+	}
+	if HasGate(&earlier.Spec) && !HasGate(&t.Spec) {
+		t.Spec.SchedulingGates = append(t.Spec.SchedulingGates, admissionGate)
+	}
+}
+
+// IsGated reports whether a Pod is waiting for Kueue's admission, whoever submitted it.
+func IsGated(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && HasGate(&pod.Spec) }
+
+// ForDeployment is what was observed of Kueue for one Deployment. The zero value means that Kueue is not enabled.
+type ForDeployment struct {
+	Scheduler
+	// Workloads are those of the gated Pods, by the UID of the Pod.
+	Workloads map[types.UID]*Workload
+	// HasDefaultQueue is true if the namespace has the DefaultQueue. It is read only while the Deployment could still get a queue label.
+	HasDefaultQueue bool
+}
+
+// WhyGated is Explain for one gated Pod.
+func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
+	if why = cmp.Or(o.Recalled, o.Refusal()); why != nil {
+		return why, time.Time{}
+	}
+	// Explain considers only Gangway's Pods, and Kueue's Deployment webhook may have replaced the annotation that marks them.
+	marked := *pod
+	marked.Annotations = map[string]string{annotationParent: parentName}
+	return Explain(o.Workloads[pod.UID], []*corev1.Pod{&marked}, now)
+}

@@ -1,0 +1,78 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// isInQueue reports whether gatedPods explains a Pod.
+func isInQueue(s vllm.Snapshot, pod *corev1.Pod) bool { return s.Kueue.Enabled && kueue.IsGated(pod) }
+
+// gatedPods explains the Pods of a VLLMService that Kueue has not admitted. They are alike, so the first reason stands for all.
+func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
+	gated := slices.DeleteFunc(sorted(pods), func(pod *corev1.Pod) bool { return !isInQueue(s, pod) })
+	if len(gated) == 0 {
+		return nil
+	}
+	f := Finding{Subject: "Pod", State: "waiting for Kueue"}
+	reason := workloadv1alpha1.ReasonWaitingForQuota
+	for _, pod := range gated {
+		f.Names = append(f.Names, pod.Name)
+		if why, _ := s.Kueue.WhyGated(pod, x.Now); why != nil && f.Why == nil {
+			reason, f.Why, f.Advice = why.Reason, []string{why.Message}, advice(why.Reason, why.Message)
+		}
+	}
+	f.Next = []Step{{WaitsFor: problems[reason].waitsFor}}
+	if f.Why != nil && reason == workloadv1alpha1.ReasonWaitingForQuota && isSurge(s, gated[0]) {
+		addSurgeQuota(&f)
+	}
+	if f.Why == nil {
+		f.Why = []string{"Kueue has not processed the Pods yet"}
+	}
+	return []Finding{f}
+}
+
+// isSurge reports whether a Pod waits only because the rollout keeps an old Pod, and its quota, until the new one is Ready.
+func isSurge(s vllm.Snapshot, pod *corev1.Pod) bool {
+	d := s.Deployment
+	if d == nil || d.Spec.Strategy.RollingUpdate == nil || !isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge) {
+		return false
+	}
+	const hash = appsv1.DefaultDeploymentUniqueLabelKey
+	placed := placedPods(s)
+	return len(placed) >= int(ptr.Deref(d.Spec.Replicas, 1)) && slices.ContainsFunc(placed, func(old *corev1.Pod) bool {
+		return old.Labels[hash] != pod.Labels[hash] && kueue.QueueOf(old) == kueue.QueueOf(pod) && state.IsReady(old)
+	})
+}
+
+// queueOfVLLMService explains the condition GangSchedulingReady, unless the findings about the Pods cover it.
+func queueOfVLLMService(s vllm.Snapshot, c *metav1.Condition) []Finding {
+	f := Finding{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, Why: []string{c.Message}}
+	switch {
+	case c.Reason == workloadv1alpha1.ReasonOutsideQueue:
+		f.State = stateOutsideQueue
+	case c.Reason == workloadv1alpha1.ReasonKueueUnavailable && !slices.ContainsFunc(s.Pods, kueue.IsGated):
+		f.State = "its queue is unavailable"
+	default:
+		return nil
+	}
+	return []Finding{f}
+}
+
+// addEviction says in the finding about a terminating Pod that Kueue has deleted it.
+func addEviction(f *Finding, pod *corev1.Pod) {
+	if eviction := kueuepod.Eviction(pod); eviction != "" {
+		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), cmp.Or(f.Advice, kueue.Advice(eviction))
+	}
+}

@@ -1,0 +1,131 @@
+package vllm
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// A model's Kueue queue is part of its Pod template, so joining, changing or leaving a queue would replace all Pods. The template
+// therefore keeps its queue until the Pods are replaced anyway: by an edit, a restart, or a scale-up from zero.
+//
+// The rest of the planner sees the Deployment without Kueue's metadata (withoutQueue), and setQueue adds it to the result.
+
+// withoutQueue moves a Deployment that has Kueue's metadata to s.submitted, and leaves a copy without it.
+func withoutQueue(s Snapshot) Snapshot {
+	if !s.ownsDeployment() {
+		return s
+	}
+	// A gated template keeps its gate after Kueue is disabled, because that must not restart Pods either.
+	if t := &s.Deployment.Spec.Template; kueue.HasGate(&t.Spec) || s.Kueue.Enabled && kueue.IsRewritten(t) {
+		s.submitted, s.Deployment = s.Deployment, s.Deployment.DeepCopy()
+		kueue.Withdraw(&s.Deployment.Spec.Template, &metav1.ObjectMeta{Labels: s.VLLMService.Spec.Labels, Annotations: s.VLLMService.Spec.PodAnnotations})
+	}
+	return s
+}
+
+// storedDeployment returns the Deployment as the cluster has it.
+func (s Snapshot) storedDeployment() *appsv1.Deployment { return cmp.Or(s.submitted, s.Deployment) }
+
+// wantedQueue returns the queue to which Gangway submits new templates, or "". Admission rejects a queue label beside Volcano or
+// beside another queue in spec.labels, but a model can be older than that rule.
+func (s Snapshot) wantedQueue() string {
+	v := s.VLLMService
+	queue := kueue.QueueOf(v)
+	if !s.Kueue.Enabled || v.Spec.SchedulerName == naming.SchedulerVolcano || cmp.Or(v.Spec.Labels[kueue.LabelQueue], queue) != queue {
+		return ""
+	}
+	return queue
+}
+
+func (s Snapshot) wantedPriorityClass() string {
+	return cmp.Or(s.VLLMService.Spec.Labels[kueue.LabelPriorityClass], s.VLLMService.Labels[kueue.LabelPriorityClass])
+}
+
+// submit adds the wanted queue to a Deployment that has none of Kueue's metadata in its template.
+func submit(d *appsv1.Deployment, s Snapshot) {
+	queue := s.wantedQueue()
+	if queue == "" {
+		return
+	}
+	kueue.Submit(&d.Spec.Template.ObjectMeta, &d.Spec.Template.Spec, queue, s.wantedPriorityClass())
+	// Without a label of its own, Kueue would move the Deployment to the default queue. Elsewhere Gangway avoids that label,
+	// because Kueue never allows it to be removed.
+	if s.Kueue.HasDefaultQueue || kueue.QueueOf(d) != "" {
+		metav1.SetMetaDataLabel(&d.ObjectMeta, kueue.LabelQueue, queue)
+	}
+}
+
+// setQueue completes the update of a Deployment with either its present queue or the wanted one.
+func setQueue(updated *appsv1.Deployment, s Snapshot) {
+	if own := kueue.QueueOf(s.Deployment); own != "" && s.wantedQueue() != "" {
+		// The label may have come from spec.labels, and Kueue would reject its removal.
+		metav1.SetMetaDataLabel(&updated.ObjectMeta, kueue.LabelQueue, own)
+	}
+	switch {
+	case isQueueOutdated(s) && !isQueuePinned(s) && replacesPods(updated, s):
+		submit(updated, s)
+	case s.submitted != nil:
+		kueue.Restore(&updated.Spec.Template, &s.submitted.Spec.Template)
+	}
+}
+
+// isQueueOutdated reports whether a new Deployment would be submitted differently from the existing one.
+func isQueueOutdated(s Snapshot) bool {
+	template := &s.storedDeployment().Spec.Template
+	if s.wantedQueue() == "" {
+		return kueue.HasGate(&template.Spec)
+	}
+	return !kueue.IsSubmittedTo(template, s.wantedQueue(), s.wantedPriorityClass()) || s.Kueue.HasDefaultQueue
+}
+
+// isQueuePinned reports whether Kueue's webhook would reject the wanted queue. It allows the Deployment's own label to change only
+// while no Pod is Ready, and never allows its removal.
+func isQueuePinned(s Snapshot) bool {
+	d := s.storedDeployment()
+	own, wanted := kueue.QueueOf(d), s.wantedQueue()
+	return kueue.IsRewritten(&d.Spec.Template) && own != "" && own != wanted && (wanted == "" || d.Status.ReadyReplicas > 0)
+}
+
+// replacesPods reports whether all Pods of the updated Deployment will be new, regardless of their queue.
+func replacesPods(updated *appsv1.Deployment, s Snapshot) bool {
+	scalesFromZero := ptr.Deref(s.Deployment.Spec.Replicas, 1) == 0 && *updated.Spec.Replicas > 0
+	restart := updated.Spec.Template.Annotations[naming.AnnotationRestartedAt]
+	isRestarting := slices.ContainsFunc(currentPods(s), func(pod *corev1.Pod) bool {
+		return restart != "" && s.ownsPod(pod) && pod.Annotations[naming.AnnotationRestartedAt] != restart
+	})
+	return scalesFromZero || isRestarting || hasUnappliedEdit(s)
+}
+
+// hasUnappliedEdit reports whether the user has changed the Pod template, and the Deployment does not have that change yet. It
+// needs the recorded hash, because an admission policy can make the two templates differ permanently.
+func hasUnappliedEdit(s Snapshot) bool {
+	v, recorded := s.VLLMService, s.VLLMService.Status.PodDefaults
+	if s.awaitsWeights() || recorded.TemplateHash == "" || recorded.TemplateHash == templateHash(v, defaultsVersion(recorded.Version)) {
+		return false
+	}
+	edited := s.Deployment.DeepCopy()
+	setDeployment(edited, v, defaultsFor(s))
+	return !equality.Semantic.DeepEqual(edited.Spec.Template, s.Deployment.Spec.Template)
+}
+
+// templateHashForQueue returns the hash that hasUnappliedEdit needs in the next pass, or "" if Kueue is not in use. It keeps the old
+// hash while an edit is being written with a new queue, because that write can fail.
+func templateHashForQueue(s Snapshot, version defaultsVersion) string {
+	switch {
+	case !s.Kueue.Enabled && s.submitted == nil:
+		return ""
+	case isQueueOutdated(s) && !isQueuePinned(s) && hasUnappliedEdit(s):
+		return s.VLLMService.Status.PodDefaults.TemplateHash
+	default:
+		return templateHash(s.VLLMService, version)
+	}
+}
