@@ -41,6 +41,7 @@ type clusterReader struct {
 	podGroups      atomic.Pointer[podGroupCRD]
 	draResources   atomic.Pointer[draResources]
 	memoryLimit    int64
+	usesKueue      bool
 }
 
 // state returns the cluster state that an object with that route is validated against.

@@ -10,6 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -33,10 +34,10 @@ func (v *modelServingValidator) ValidateCreate(ctx context.Context, ms *workload
 }
 
 func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *workloadv1alpha1.ModelServing) (admission.Warnings, error) {
-	var state validating.ClusterState
+	state := validating.ClusterState{Kueue: v.cluster.assumeKueue()}
 	switch {
 	case ms.DeletionTimestamp != nil:
-	case !reflect.DeepEqual(ms.Spec, old.Spec):
+	case !reflect.DeepEqual(ms.Spec, old.Spec), kueue.ChangedLabel(ms, old) != "":
 		state = v.state(ctx, ms, modelServingTemplates(old))
 	case ms.Annotations[names.AnnotationQueue] != old.Annotations[names.AnnotationQueue]:
 		if s := <-v.cluster.observeGangs(ctx, ms); s != nil {
@@ -58,14 +59,16 @@ func (v *modelServingValidator) ValidateDelete(context.Context, *workloadv1alpha
 
 func (v *modelServingValidator) state(ctx context.Context, ms *workloadv1alpha1.ModelServing, old []podTemplate) validating.ClusterState {
 	observed := v.cluster.observeGangs(ctx, ms)
+	queue := v.cluster.observeKueue(ctx, ms, ms.Spec.SchedulerName)
 	claim := v.cluster.observeWeightsClaim(ctx, ms)
-	templates := modelServingTemplates(ms)
+	templates := v.cluster.inQueue(modelServingTemplates(ms), ms, ms.Spec.SchedulerName)
 	devices := v.cluster.observeDevices(ctx, ms.Namespace, templates)
 	state := v.cluster.state(ctx, route.ForModelServing(ms))
 	state.PodTemplates, state.OldPodTemplates = v.pods.validate(ctx, ms.Namespace, templates, old)
 	if s := <-observed; s != nil {
 		state.QueueRefusal, state.SchedulerIgnores = s.Refusal(), s.Ignored(ms)
 	}
+	state.Kueue = <-queue
 	state.WeightsClaim = (<-claim).warnings()
 	(<-devices).addTo(&state)
 	return state

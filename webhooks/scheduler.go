@@ -10,13 +10,20 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// observeGangs is observeScheduler for a ModelServing, which can also have the gangs of the default scheduler.
+// observeGangs is observeScheduler for a ModelServing, which can also have the gangs of Kueue or of the default scheduler.
 func (c *clusterReader) observeGangs(ctx context.Context, ms *workloadv1alpha1.ModelServing) <-chan gang.Scheduler {
+	if c.submits(ms, ms.Spec.SchedulerName) {
+		// observeKueue reports a missing Kueue, so this scheduler provides only the fields that it ignores.
+		return inBackground(ctx, func(context.Context) (gang.Scheduler, error) {
+			return kueue.Scheduler{Enabled: true, Served: true}, nil
+		})
+	}
 	if !kubernetes.IsAskedFor(ms) {
 		return c.observeScheduler(ctx, ms.Spec.SchedulerName, ms.Namespace, ms.Annotations)
 	}

@@ -31,6 +31,9 @@ type Options struct {
 	RequireGateway bool
 	// MemoryLimit is the memory of the manager in bytes. A ModelServing that needs more is rejected. 0: no limit.
 	MemoryLimit int64
+	// Kueue is controllers.Options.Kueue.
+	// Since: Gangway 0.8.0.
+	Kueue bool
 }
 
 // SetupWithManager registers the webhooks with the manager's webhook server. The informers start with the
@@ -74,6 +77,7 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 		permissions:    permissions,
 		requireGateway: opts.RequireGateway,
 		memoryLimit:    opts.MemoryLimit,
+		usesKueue:      opts.Kueue,
 	}
 	scheme := mgr.GetScheme()
 	modelServing := admission.WithValidator[*workloadv1alpha1.ModelServing](scheme, &modelServingValidator{cluster, pods})

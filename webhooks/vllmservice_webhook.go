@@ -7,6 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -29,8 +30,8 @@ func (v *vllmServiceValidator) ValidateCreate(ctx context.Context, s *aiinfrav1a
 }
 
 func (v *vllmServiceValidator) ValidateUpdate(ctx context.Context, old, s *aiinfrav1alpha1.VLLMService) (admission.Warnings, error) {
-	var state validating.ClusterState
-	if s.DeletionTimestamp == nil && !reflect.DeepEqual(s.Spec, old.Spec) {
+	state := validating.ClusterState{Kueue: v.cluster.assumeKueue()}
+	if s.DeletionTimestamp == nil && (!reflect.DeepEqual(s.Spec, old.Spec) || kueue.ChangedLabel(s, old) != "") {
 		state = v.state(ctx, s, vllmServiceTemplates(old))
 	}
 	errs, warnings := validating.VLLMServiceUpdate(s, old, state)
@@ -46,10 +47,11 @@ func (v *vllmServiceValidator) ValidateDelete(context.Context, *aiinfrav1alpha1.
 }
 
 func (v *vllmServiceValidator) state(ctx context.Context, service *aiinfrav1alpha1.VLLMService, old []podTemplate) validating.ClusterState {
-	templates := vllmServiceTemplates(service)
+	templates := v.cluster.inQueue(vllmServiceTemplates(service), service, service.Spec.SchedulerName)
 	pod := templates[0].spec()
 	// Volcano creates the PodGroups of a Deployment itself, by default without the queue of the namespace.
 	observed := v.cluster.observeScheduler(ctx, pod.Spec.SchedulerName, "", pod.Annotations)
+	queue := v.cluster.observeKueue(ctx, service, service.Spec.SchedulerName)
 	claim := v.cluster.observeWeightsClaim(ctx, service)
 	devices := v.cluster.observeDevices(ctx, service.Namespace, templates)
 	state := v.cluster.state(ctx, route.ForVLLMService(service))
@@ -57,6 +59,7 @@ func (v *vllmServiceValidator) state(ctx context.Context, service *aiinfrav1alph
 	if s := <-observed; s != nil {
 		state.QueueRefusal, state.SchedulerIgnores = s.Refusal(), s.IgnoredInPod(&pod.Spec)
 	}
+	state.Kueue = <-queue
 	state.WeightsClaim = (<-claim).warnings()
 	(<-devices).addTo(&state)
 	return state

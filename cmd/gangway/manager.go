@@ -143,7 +143,7 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 	if err := certificates.SetupWithManager(mgr); err != nil {
 		return nil, fmt.Errorf("set up certificates: %w", err)
 	}
-	if err := webhooks.SetupWithManager(mgr, webhooks.Options{RequireGateway: o.requireGateway, MemoryLimit: memory}); err != nil {
+	if err := webhooks.SetupWithManager(mgr, webhooks.Options{RequireGateway: o.requireGateway, MemoryLimit: memory, Kueue: o.kueue}); err != nil {
 		return nil, fmt.Errorf("set up webhooks: %w", err)
 	}
 	if err := controllers.SetupWithManager(mgr, controllers.Options{

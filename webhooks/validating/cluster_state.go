@@ -6,6 +6,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -27,6 +28,9 @@ const (
 type ClusterState struct {
 	// Volcano is whether PodGroups are served.
 	Volcano Presence
+	// Kueue is nil if it is not known whether Kueue is enabled.
+	// Since: Gangway 0.8.0.
+	Kueue *kueue.ForAdmission
 	// QueueRefusal is why the queue of the object takes no Pods; nil if it does, or if that is not known.
 	QueueRefusal *gang.Refusal
 	// SchedulerIgnores are the parts of a ModelServing, or of the Pod of a VLLMService, that the gang scheduler ignores.

@@ -39,6 +39,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, spellingMessages()...)
 	cases = append(cases, policyMessages()...)
 	cases = append(cases, sizeMessages())
+	cases = append(cases, kueueMessages()...)
 
 	var b strings.Builder
 	seen := sets.New[string]()

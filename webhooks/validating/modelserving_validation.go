@@ -15,9 +15,11 @@ import (
 // ModelServing validates a new ModelServing. If it returns no errors, all objects that Gangway creates for
 // the ModelServing have valid names, and the API server accepts the Pod templates.
 func ModelServing(ms *workloadv1alpha1.ModelServing, s ClusterState) (field.ErrorList, []Warning) {
-	errs := modelServingSpec(ms, s.PodTemplates)
+	queued := queuedModelServing(ms)
+	errs, _ := validateKueue(queued, nil, s)
+	errs = append(errs, modelServingSpec(ms, s.PodTemplates)...)
 	refErrs, refWarnings := modelServingGateway(engineplugin.Expand(ms), s)
-	warnings := append(modelServingWarnings(ms, s), podTemplateWarnings(s.PodTemplates, inPodTemplate, errs)...)
+	warnings := slices.Concat(kueueWarnings(queued, nil, s), modelServingWarnings(ms, s), podTemplateWarnings(s.PodTemplates, inPodTemplate, errs))
 	return append(errs, refErrs...), withoutPluginRepeats(ms, append(warnings, refWarnings...))
 }
 
@@ -32,7 +34,10 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 		modelServingSpec(ms, s.PodTemplates), modelServingSpec(old, s.OldPodTemplates),
 		modelServingPath(ms), modelServingPath(old),
 	)
-	if reflect.DeepEqual(ms.Spec, old.Spec) {
+	isSameSpec := reflect.DeepEqual(ms.Spec, old.Spec)
+	queueErrs, queueWarnings := kueueUpdate(queuedModelServing(ms), queuedModelServing(old), isSameSpec, s)
+	errs, warnings = append(queueErrs, errs...), append(queueWarnings, warnings...)
+	if isSameSpec {
 		return errs, append(warnings, modelServingSchedulerWarnings(s)...) // An annotation selects the queue.
 	}
 

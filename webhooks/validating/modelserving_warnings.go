@@ -53,13 +53,15 @@ func modelServingWarnings(written *workloadv1alpha1.ModelServing, s ClusterState
 		warnings = append(warnings, warnVolcano.warn(spec.Child("schedulerName"),
 			"install Volcano, or specify another scheduler"))
 	}
-	if ms.Spec.SchedulerName == "" {
+	if ms.Spec.SchedulerName == "" && !usesKueue(ms, s) {
 		warnings = append(warnings, warnSchedulerEmpty.warn(spec.Child("schedulerName"),
 			"remove the field to schedule each ServingGroup as a gang with Volcano"))
 	}
 	warnings = append(warnings, schedulerNameWarnings(ms.Spec.SchedulerName, spec)...)
 	warnings = append(warnings, modelServingSchedulerWarnings(s)...)
-	warnings = append(warnings, gangWarnings(ms, spec.Child("template", "gangPolicy", "minRoleReplicas"))...)
+	if !usesKueue(ms, s) { // Kueue admits one replica of each role with the group, unless the role is explicitly optional.
+		warnings = append(warnings, gangWarnings(ms, spec.Child("template", "gangPolicy", "minRoleReplicas"))...)
+	}
 	warnings = append(warnings, modelServingWeightsWarnings(ms, s)...)
 	warnings = append(warnings, serviceLinkWarnings(ms)...)
 	warnings = append(warnings, downtimeWarnings(ms, spec)...)

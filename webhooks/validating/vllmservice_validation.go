@@ -37,9 +37,11 @@ var (
 // VLLMService validates a new VLLMService. If it returns no errors, the API server accepts the objects that
 // Gangway creates for it.
 func VLLMService(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {
-	errs := vllmServiceSpec(v, s.PodTemplates)
+	queued := queuedVLLMService(v)
+	errs, _ := validateKueue(queued, nil, s)
+	errs = append(errs, vllmServiceSpec(v, s.PodTemplates)...)
 	refErrs, refWarnings := vllmServiceGateway(v, s)
-	warnings := append(vllmServiceWarnings(v, s), podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs)...)
+	warnings := slices.Concat(kueueWarnings(queued, nil, s), vllmServiceWarnings(v, s), podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs))
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
 	warnings = append(warnings, smallDefaultWarnings(v, nil)...)
 	return append(errs, refErrs...), append(warnings, refWarnings...)
@@ -54,7 +56,10 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 		vllmServiceSpec(v, s.PodTemplates), vllmServiceSpec(old, s.OldPodTemplates),
 		samePath, samePath,
 	)
-	if reflect.DeepEqual(v.Spec, old.Spec) {
+	isSameSpec := reflect.DeepEqual(v.Spec, old.Spec)
+	queueErrs, queueWarnings := kueueUpdate(queuedVLLMService(v), queuedVLLMService(old), isSameSpec, s)
+	errs, warnings = append(queueErrs, errs...), append(queueWarnings, warnings...)
+	if isSameSpec {
 		return errs, warnings
 	}
 

@@ -1,0 +1,64 @@
+package kueue
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+)
+
+// WarningDisabled starts the admission warning about a queue label that Gangway ignores.
+const WarningDisabled = "Gangway's Kueue integration is disabled, so the model runs outside its quota"
+
+// WarningNotInstalled starts the admission warning about a queue label in a cluster without Kueue.
+const WarningNotInstalled = "Kueue is not installed, so new Pods cannot start"
+
+// CannotAdmit reports whether an admission warning says that no queue can admit the model. Clients receive only a warning's text.
+func CannotAdmit(warning string) bool {
+	return strings.Contains(warning, WarningDisabled) || strings.Contains(warning, WarningNotInstalled)
+}
+
+// ForAdmission is what the validating webhook has found out about Kueue. What could not be read is assumed to exist.
+type ForAdmission struct {
+	// Enabled is the chart value kueue.enabled.
+	Enabled bool
+	// IsMissing is true if the cluster does not serve Kueue's API.
+	IsMissing bool
+	// LacksQueue and LacksPriorityClass are true if the object that the model's label names does not exist.
+	LacksQueue, LacksPriorityClass bool
+}
+
+// ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.
+var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, labelManaged, prebuiltWorkload}
+
+// ReservedAnnotations are the same for Pod annotations. Those for topology-aware scheduling are not among them.
+var ReservedAnnotations = []string{
+	LabelGroup, annotationTotal, annotationServing, annotationPodSet, annotationParent, prebuiltWorkload,
+	Prefix + "pod-group-fast-admission", Prefix + "retriable-in-group",
+}
+
+const prebuiltWorkload = Prefix + "prebuilt-workload-name"
+
+// ChangedLabel returns the first of a model's labels for Kueue that an update changes, or "".
+func ChangedLabel(model, old metav1.Object) string {
+	for _, key := range []string{LabelQueue, LabelPriorityClass} {
+		if model.GetLabels()[key] != old.GetLabels()[key] {
+			return key
+		}
+	}
+	return ""
+}
+
+// CountPodSets returns the number of PodSets in the main Workload of a ServingGroup.
+func CountPodSets(ms *workloadv1alpha1.ModelServing) (count int) {
+	for i := range ms.Spec.Template.Roles {
+		role := &ms.Spec.Template.Roles[i]
+		if gang.Needed(ms, role.Name, int(ptr.Deref(role.Replicas, 1))) > 0 {
+			count += len(shape{}.pods(int(role.WorkerReplicas)))
+		}
+	}
+	return count
+}

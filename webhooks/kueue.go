@@ -1,0 +1,84 @@
+package webhooks
+
+import (
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/kube/kueueobjects"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+// +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;workloadpriorityclasses,verbs=get
+
+// submits reports whether Gangway submits the Pods of a model to Kueue.
+func (c *clusterReader) submits(model metav1.Object, schedulerName string) bool {
+	return c.usesKueue && kueue.QueueOf(model) != "" && schedulerName != names.SchedulerVolcano
+}
+
+// assumeKueue returns the state for an update that changes neither the spec nor the queue, which needs no reads.
+func (c *clusterReader) assumeKueue() *kueue.ForAdmission {
+	return &kueue.ForAdmission{Enabled: c.usesKueue}
+}
+
+// observeKueue reads the objects that a model's labels name while the caller does its dry runs.
+func (c *clusterReader) observeKueue(ctx context.Context, model metav1.Object, schedulerName string) <-chan *kueue.ForAdmission {
+	result := make(chan *kueue.ForAdmission, 1)
+	if !c.submits(model, schedulerName) {
+		result <- c.assumeKueue()
+		return result
+	}
+	go func() {
+		ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+		defer cancel()
+		result <- c.readKueue(ctx, model)
+	}()
+	return result
+}
+
+func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kueue.ForAdmission {
+	found := c.assumeKueue()
+	if c.presence(ctx, kueue.WorkloadCRD) == validating.Absent {
+		found.IsMissing = true
+		return found
+	}
+	lacks := func(exists bool, err error) bool {
+		switch {
+		case meta.IsNoMatchError(err):
+			found.IsMissing = true // The installed Kueue is too old to serve this API version.
+		case err != nil:
+			ctrl.LoggerFrom(ctx).Error(err, "Kueue queue or priority class not validated")
+		}
+		return err == nil && !exists
+	}
+	// An invalid name gets an error of its own.
+	if queue := kueue.QueueOf(model); len(validation.IsDNS1123Subdomain(queue)) == 0 {
+		found.LacksQueue = lacks(kueueobjects.HasQueue(ctx, c.live, model.GetNamespace(), queue))
+	}
+	if class := model.GetLabels()[kueue.LabelPriorityClass]; len(validation.IsDNS1123Subdomain(class)) == 0 {
+		found.LacksPriorityClass = lacks(kueueobjects.HasPriorityClass(ctx, c.live, class))
+	}
+	return found
+}
+
+// inQueue gives the Pods for dry runs the model's queue, because a cluster with Kueue often has a policy that requires one.
+func (c *clusterReader) inQueue(templates []podTemplate, model metav1.Object, schedulerName string) []podTemplate {
+	if !c.submits(model, schedulerName) {
+		return templates
+	}
+	for i := range templates {
+		build := templates[i].pod
+		templates[i].pod = func() *corev1.Pod {
+			pod := build().DeepCopy() // It can share its metadata with the template.
+			kueue.Submit(&pod.ObjectMeta, &pod.Spec, kueue.QueueOf(model), model.GetLabels()[kueue.LabelPriorityClass])
+			return pod
+		}
+	}
+	return templates
+}

@@ -1,0 +1,103 @@
+package validating
+
+import (
+	"slices"
+	"strings"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+)
+
+const fieldQueueLabel = "metadata.labels[" + kueue.LabelQueue + "]"
+
+var (
+	warnKueueDisabled = newRule(Rule{
+		ID: "kueue-disabled", Effect: Warns, Field: fieldQueueLabel,
+		Requirement: kueue.WarningDisabled,
+		Example:     "the label without the chart value kueue.enabled",
+		Fix:         "set the chart value kueue.enabled to true, or remove the label",
+	})
+	warnKueueNotInstalled = newRule(Rule{
+		ID: "kueue-not-installed", Effect: Warns, Field: fieldQueueLabel,
+		Requirement: kueue.WarningNotInstalled,
+		Example:     "the label on a cluster without Kueue",
+		Fix:         "install Kueue 0.18 or later, or remove the label",
+	})
+	warnKueueDown = newRule(Rule{
+		ID: "kueue-down", Effect: Warns, Field: fieldQueueLabel,
+		Requirement: "Kueue's Pod webhook is not responding, so new Pods cannot be created",
+		Example:     "Kueue's controller manager is not running",
+		Fix:         "check that Kueue is running; Gangway retries until the Pods are created",
+	})
+	warnKueueQueue = newRule(Rule{
+		ID: "kueue-queue-not-found", Effect: Warns, Field: fieldQueueLabel,
+		Requirement: "the LocalQueue does not exist, so Kueue does not admit new Pods",
+		Example:     kueue.LabelQueue + ": team-a before that LocalQueue is created",
+		Fix:         "create the LocalQueue, or specify another one",
+	})
+	warnKueuePriorityClass = newRule(Rule{
+		ID: "kueue-priority-class-not-found", Effect: Warns, Field: "metadata.labels[" + kueue.LabelPriorityClass + "]",
+		Requirement: "the WorkloadPriorityClass does not exist, so Kueue does not admit new Pods",
+		Example:     kueue.LabelPriorityClass + ": high before that class is created",
+		Fix:         "create the WorkloadPriorityClass, or specify another one",
+	})
+	warnKueueVolcano = newRule(Rule{
+		ID: "kueue-ignored", Effect: Warns, Field: fieldQueueLabel,
+		Requirement: "Kueue does not admit a model that Volcano schedules, so the model runs outside its quota",
+		Example:     "a model that had the label and schedulerName: volcano before Kueue was enabled",
+		Fix:         "set schedulerName to default-scheduler, or remove the label",
+	})
+	warnKueueRunning = newRule(Rule{
+		ID: "kueue-running-replicas", Effect: Warns, Field: "metadata.labels[" + kueue.Prefix + "{queue-name,priority-class}]",
+		Requirement: "running replicas keep their present queue and priority until they are replaced",
+		Example:     "adding, changing or removing the label on an existing model",
+		Fix:         "to replace them now, run kubectl gangway restart",
+	})
+)
+
+// usesKueue reports whether Kueue admits the Pods of a ModelServing. A caller that cannot know assumes that the label takes effect.
+func usesKueue(ms *workloadv1alpha1.ModelServing, s ClusterState) bool {
+	return kueue.Scheduler{Enabled: s.Kueue == nil || s.Kueue.Enabled}.FormsGangs(ms, ms.Spec.SchedulerName)
+}
+
+// kueueWarnings is for a new model, or an update that changes the spec or Kueue's labels. old is nil for a new model.
+func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
+	queue, path := kueue.QueueOf(m), labelPath(kueue.LabelQueue)
+	switch k := s.Kueue; {
+	case k == nil:
+		return nil
+	case queue == "":
+	case !k.Enabled && m.podQueue != queue:
+		warnings = append(warnings, warnKueueDisabled.warn(path, "%s", warnKueueDisabled.Fix))
+	case !k.Enabled:
+	case m.isBesideVolcano() && old != nil && old.isBesideVolcano():
+		warnings = append(warnings, warnKueueVolcano.warn(path, "%s", leaveVolcano(m)))
+	case k.IsMissing:
+		warnings = append(warnings, warnKueueNotInstalled.warn(path, "%s", warnKueueNotInstalled.Fix))
+	default:
+		warnings = missingKueueObjects(m, s)
+	}
+	if s.Kueue.Enabled && old != nil && !m.isBesideVolcano() && (queue != "" || kueue.QueueOf(old) != "" && !old.isBesideVolcano()) {
+		if key := kueue.ChangedLabel(m, old); key != "" {
+			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "%s %s", warnKueueRunning.Fix, m.GetName()))
+		}
+	}
+	return warnings
+}
+
+func missingKueueObjects(m *queuedModel, s ClusterState) (warnings []Warning) {
+	path := labelPath(kueue.LabelQueue)
+	if s.Kueue.LacksQueue {
+		warnings = append(warnings, warnKueueQueue.warn(path, "create LocalQueue %q in namespace %q, or choose one from kubectl get localqueues -n %[2]s",
+			kueue.QueueOf(m), m.GetNamespace()))
+	}
+	if s.Kueue.LacksPriorityClass {
+		warnings = append(warnings, warnKueuePriorityClass.warn(labelPath(kueue.LabelPriorityClass),
+			"create WorkloadPriorityClass %q, or choose one from kubectl get workloadpriorityclasses", m.GetLabels()[kueue.LabelPriorityClass]))
+	}
+	// Kueue's Pod webhooks are named mpod.kb.io and vpod.kb.io. A Pod that one of them denies has a Rejection instead.
+	if slices.ContainsFunc(s.PodTemplates, func(r PodTemplateResult) bool { return strings.Contains(r.NotChecked, `pod.kb.io": failed to call`) }) {
+		warnings = append(warnings, warnKueueDown.warn(path, "%s", warnKueueDown.Fix))
+	}
+	return warnings
+}
