@@ -112,6 +112,7 @@ func (c *Choices) doubt(problem, fix string) {
 }
 
 // noteMissingDraftFlags returns no error, because a configuration file or the model's own directory can supply what is missing.
+// Earlier releases also accepted such commands, and running one again must still find its model unchanged.
 func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 	m := c.Model
 	hasDefaultTokens := flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
