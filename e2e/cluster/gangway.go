@@ -160,7 +160,8 @@ func (c *Cluster) applyGangway(ctx context.Context, o GangwayOptions, objs []*un
 	if err := c.applyChanged(ctx, cl, objs); err != nil {
 		return err
 	}
-	if err := c.writeManagerKubeconfig(ctx, cl, d); err != nil {
+	account := client.ObjectKey{Namespace: d.Namespace, Name: d.Spec.Template.Spec.ServiceAccountName}
+	if err := c.writeAccountKubeconfig(ctx, cl, account, managerKubeconfigFile); err != nil {
 		return err
 	}
 	m := c.state.Manager
@@ -234,10 +235,9 @@ func (c *Cluster) managerArgs(d *appsv1.Deployment) []string {
 // tokenExpiration is longer than the lifetime of a local cluster.
 const tokenExpiration = 365 * 24 * time.Hour
 
-func (c *Cluster) writeManagerKubeconfig(ctx context.Context, cl client.Client, d *appsv1.Deployment) error {
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{
-		Namespace: d.Namespace, Name: d.Spec.Template.Spec.ServiceAccountName,
-	}}
+// writeAccountKubeconfig writes a kubeconfig with the permissions of a ServiceAccount to a file in the state directory.
+func (c *Cluster) writeAccountKubeconfig(ctx context.Context, cl client.Client, key client.ObjectKey, file string) error {
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	token := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{
 		ExpirationSeconds: ptr.To(int64(tokenExpiration.Seconds())),
 	}}
@@ -248,6 +248,6 @@ func (c *Cluster) writeManagerKubeconfig(ctx context.Context, cl client.Client, 
 	if err != nil {
 		return fmt.Errorf("read the CA of the cluster: %w", err)
 	}
-	return writeKubeconfig(filepath.Join(c.dir, managerKubeconfigFile), c.state.Ports[apiServerName], ca,
+	return writeKubeconfig(filepath.Join(c.dir, file), c.state.Ports[apiServerName], ca,
 		&clientcmdapi.AuthInfo{Token: token.Status.Token})
 }

@@ -3,6 +3,10 @@
 cluster-up: programs build ## Start the local cluster
 	@bin/cluster up
 
+kueue-up: cluster-up need-kueue ## Start Kueue on the local cluster, and run Gangway's manager with --kueue
+	@bin/cluster kueue start
+	@bin/cluster install -- --kueue
+
 cluster-down: ## Stop the local cluster
 	@if [[ -x bin/cluster ]]; then bin/cluster down; \
 	elif [[ -e .cluster/state.json ]]; then go run ./e2e/cluster/cmd/cluster down; \

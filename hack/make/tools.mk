@@ -107,6 +107,9 @@ need-phoenix: vllm
 need-collector:
 	@$(PROVIDE) otelcol
 
+need-kueue:
+	@$(PROVIDE) kueue crds
+
 need-flite:
 	@hack/need.sh flite flite
 

@@ -67,6 +67,45 @@ spec:
         {{ end }}
         {{ end }}
 ---
+# A kubelet reports the end of a terminating Pod before it deletes the Pod. Only a finalizer makes that visible, and
+# Kueue's decisions depend on it. The containers exit with code 0, as an engine does at SIGTERM.
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: pod-stop
+spec:
+  resourceRef: {apiGroup: v1, kind: Pod}
+  selector:
+    matchExpressions:
+    - {key: .metadata.deletionTimestamp, operator: Exists}
+    - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: NotIn, values: [external]}
+    - {key: '.status.phase == "Running" and any(.metadata.finalizers[]?; . == "kueue.x-k8s.io/managed")', operator: In, values: ["true"]}
+  delay:
+    durationMilliseconds: 0
+    durationFrom:
+      expressionFrom: '.metadata.annotations["test.gangway.dev/stop-delay"]'
+  next:
+    patches:
+    - subresource: status
+      root: status
+      type: strategic
+      template: |
+        {{ $now := Now }}
+        phase: Succeeded
+        conditions:
+        - {type: ContainersReady, status: "False", reason: PodCompleted, lastTransitionTime: {{ $now | Quote }}}
+        - {type: Ready, status: "False", reason: PodCompleted, lastTransitionTime: {{ $now | Quote }}}
+        containerStatuses:
+        {{ range .status.containerStatuses }}
+        - name: {{ .name | Quote }}
+          image: {{ .image | Quote }}
+          imageID: {{ .image | Quote }}
+          ready: false
+          started: false
+          restartCount: {{ .restartCount }}
+          state: {terminated: {exitCode: 0, reason: Completed, startedAt: {{ $now | Quote }}, finishedAt: {{ $now | Quote }}}}
+        {{ end }}
+---
 # Deletes a terminating Pod after test.gangway.dev/stop-delay.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
@@ -78,6 +117,7 @@ spec:
     matchExpressions:
     - {key: .metadata.deletionTimestamp, operator: Exists}
     - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: NotIn, values: [external]}
+    - {key: '.status.phase == "Running" and any(.metadata.finalizers[]?; . == "kueue.x-k8s.io/managed")', operator: In, values: ["false"]}
   delay:
     durationMilliseconds: 0
     durationFrom:

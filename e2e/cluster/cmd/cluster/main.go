@@ -41,7 +41,7 @@ kwok simulates the nodes. "make tools" provides the programs in bin/assets.`,
 	// By default, cobra prints to stderr.
 	root.SetOut(os.Stdout)
 	root.PersistentFlags().StringVar(&o.StateDir, "state-dir", "", "directory for all files of the cluster (default .cluster in the repository)")
-	root.AddCommand(upCommand(&o), downCommand(&o), statusCommand(&o), installCommand(&o), managerCommand(&o), forwardCommand(&o), mountCommand(&o))
+	root.AddCommand(upCommand(&o), downCommand(&o), statusCommand(&o), installCommand(&o), managerCommand(&o), kueueCommand(&o), forwardCommand(&o), mountCommand(&o))
 	return root
 }
 
@@ -187,6 +187,43 @@ func managerCommand(o *cluster.Options) *cobra.Command {
 		func(_ context.Context, c *cluster.Cluster, i int) error { return c.KillReplica(i, syscall.SIGKILL) })
 	run("restart", "Replace the replicas one at a time, as an update of the Deployment does",
 		func(ctx context.Context, c *cluster.Cluster) error { return c.RestartManager(ctx) }, nil)
+	return cmd
+}
+
+func kueueCommand(o *cluster.Options) *cobra.Command {
+	var in cluster.KueueOptions
+	start := &cobra.Command{
+		Use:   "start",
+		Short: "Install and start Kueue, or restart it with another configuration",
+		Args:  cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			begin := time.Now()
+			c, err := cluster.Attach(cmd.Context(), o.StateDir)
+			if err != nil {
+				return fmt.Errorf("%w; start one with `bin/cluster up`", err)
+			}
+			if err := c.StartKueue(cmd.Context(), in); err != nil {
+				return err
+			}
+			cmd.Printf("Kueue is ready after %.1fs; its log is in %s\n", time.Since(begin).Seconds(), relative(filepath.Join(c.Dir(), "logs")))
+			return nil
+		},
+	}
+	start.Flags().StringVar(&in.Configuration, "configuration", "", "fields of Kueue's configuration file as YAML, such as 'waitForPodsReady: {timeout: 1m}'")
+	stop := &cobra.Command{
+		Use:   "stop",
+		Short: "Stop Kueue; its webhooks then reject new Pods, as during an outage",
+		Args:  cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c, err := cluster.Attach(cmd.Context(), o.StateDir)
+			if err != nil {
+				return err
+			}
+			return c.StopKueue()
+		},
+	}
+	cmd := &cobra.Command{Use: "kueue", Short: "Start or stop Kueue"}
+	cmd.AddCommand(start, stop)
 	return cmd
 }
 
