@@ -26,7 +26,7 @@ done | tar -c --null --files-from=- | tar -x -C "$shared/source"
 cd "$shared/source"
 
 # With --build-tags, each run would analyze all dependencies again.
-GOFLAGS="${GOFLAGS-} -tags=inference,browser,rust,keycloak,installed" "$linter" run "$@"
+GOFLAGS="${GOFLAGS-} -tags=inference,browser,rust,keycloak,kueue,installed" "$linter" run "$@"
 (($# == 0)) || exit 0
 GOFLAGS="${GOFLAGS-} -tags=kind" "$linter" run ./e2e/...
 # The linter keeps a cache for each go.mod that it starts beside. From here, the other modules reuse what it knows of dependencies.

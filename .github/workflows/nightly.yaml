@@ -35,6 +35,7 @@ jobs:
         - e2e-audit
         - e2e-sglang
         - e2e-sglang-ranks
+        - e2e-kueue
         - e2e-routers
         - e2e-keycloak
         - e2e-envoy

@@ -100,6 +100,9 @@ e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite need-phoenix llama-server
 	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v -run=^TestVLLM $(call part_of,./e2e/gateway ./e2e/audit)
 
+e2e-kueue: need-root programs need-kueue build need-iproute need-python ## End-to-end tests with the real Kueue, which has to be built; requires root
+	$(GOTEST) -tags=kueue -count=1 -parallel=8 -v -run=^TestKueue ./e2e/gateway
+
 e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short replay through the data plane; requires root
 	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m unittest replay.test_replay
 

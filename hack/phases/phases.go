@@ -94,7 +94,11 @@ var tests = []phase{
 	{name: "docs-test", suite: allSuite, after: []string{"envtest-race"}, programs: []string{"npm", "chromium"}},
 	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-audit"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
-	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-sglang"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
+	{
+		name: "e2e-kueue", suite: allSuite, after: []string{"e2e-sglang"},
+		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "python3"},
+	},
+	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-kueue"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
 	{
 		name: "e2e-traefik-gateway", suite: allSuite, after: []string{"e2e-demo"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"},
