@@ -104,7 +104,7 @@ func TestVLLMServiceJoinsAKueueQueue(t *testing.T) {
 	workload.SetLabels(map[string]string{kueuepod.LabelOwnerUID: string(pod.UID)})
 	workload.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(pod, corev1.SchemeGroupVersion.WithKind("Pod"))})
 	r.create(workload)
-	r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, "has not decided")
+	r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `Workload "pod-new"`)
 	r.must(r.client.Status().Patch(background, workload, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": [{"type": "QuotaReserved",
 		"status": "False", "reason": "Pending", "message": "insufficient unused quota", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`))))
 	r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `queue "serving"`, "insufficient unused quota")
