@@ -20,8 +20,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
@@ -52,10 +52,16 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if len(changes) > 0 && !r.overwrite {
 		return fmt.Errorf("%s already exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
 	}
+	ofQueue, err := r.checkKueue(ctx, d)
+	if err != nil {
+		return err
+	}
 	if before == nil || len(changes) > 0 {
 		if err := r.checkPods(ctx, &d, before, after); err != nil {
 			return err
 		}
+	} else {
+		d.Notes = append(d.Notes, ofQueue...) // For a change, the API server's warnings have already said this.
 	}
 
 	r.printChoices(d.Choices)
@@ -142,9 +148,9 @@ func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alph
 		result.Spec.Replicas = ms.Spec.Replicas // An autoscaler or the user has set them.
 	}
 	if d.QueueName != "" {
-		metav1.SetMetaDataLabel(&result.ObjectMeta, manifest.QueueLabel, d.QueueName)
+		metav1.SetMetaDataLabel(&result.ObjectMeta, kueue.LabelQueue, d.QueueName)
 	} else if d.Queue != nil {
-		delete(result.Labels, manifest.QueueLabel)
+		delete(result.Labels, kueue.LabelQueue)
 	}
 	record, _ := yaml.YAMLToJSON(d.manifest) // The object was read from it.
 	metav1.SetMetaDataAnnotation(&result.ObjectMeta, corev1.LastAppliedConfigAnnotation, string(record)+"\n")

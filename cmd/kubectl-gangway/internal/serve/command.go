@@ -121,6 +121,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	}
 	if r.dryRun {
 		r.printNotes(d.Notes)
+		r.noteKueue(ctx, d)
 		r.notePods(ctx, d)
 		_, err := r.Out.Write(d.documents())
 		return err

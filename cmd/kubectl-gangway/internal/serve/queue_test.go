@@ -1,19 +1,21 @@
 package serve
 
 import (
+	"context"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
 func TestQueueInTheManifest(t *testing.T) {
 	w := newWorld(t)
 	ms := w.serve(qwen, "--dry-run", "--queue=123", "--nodes=2").succeeds("grants quota and not nodes").lacks("individually", "gangPolicy").admitted()
-	w.must(gangwaytesting.Equal(map[string]string{manifest.QueueLabel: "123"}, ms.Labels))
+	w.must(gangwaytesting.Equal(map[string]string{kueue.LabelQueue: "123"}, ms.Labels))
 	w.must(gangwaytesting.Equal(corev1.DefaultSchedulerName, ms.Spec.SchedulerName))
 
 	for _, name := range []string{"Team_A", "team/a", strings.Repeat("a", 64)} {
@@ -22,15 +24,26 @@ func TestQueueInTheManifest(t *testing.T) {
 	w.serve(qwen, "--queue=team", "--scheduler=volcano").fails("remove --scheduler")
 }
 
-func TestAModelLeavesItsQueueOnlyOnRequest(t *testing.T) {
+func TestAModelEntersAndLeavesAQueue(t *testing.T) {
 	w := newWorld(t)
 	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false")...) }
 	wantQueue := func(name string) {
 		t.Helper()
-		w.must(gangwaytesting.Equal(name, w.model().Labels[manifest.QueueLabel]))
+		w.must(gangwaytesting.Equal(name, w.model().Labels[kueue.LabelQueue]))
 	}
-	serve("--queue=team").succeeds("Queue:    team", "created")
-	serve().succeeds("Queue:    team", "unchanged")
+	serve("--queue=team").fails("--queue=team cannot be used", kueue.WarningNotInstalled)
+	serve("--queue=team", "--dry-run").succeeds("note: --queue=team cannot be used")
+	w.wantNoModel()
+
+	server.InstallCRDs(t, kubetest.Kueue)
+	t.Cleanup(func() { server.DeleteCRD(t, kueue.WorkloadCRD) })
+	gangwaytesting.Eventually(t, "admission finds Kueue", func(context.Context) error {
+		return gangwaytesting.Equal(false, strings.Contains(serve("--queue=team", "--dry-run").stderr.String(), kueue.WarningNotInstalled))
+	})
+	serve("--queue=team").succeeds("Queue:    team", "Warning: metadata.labels["+kueue.LabelQueue+"]", "created")
+	if notes := serve().succeeds("Queue:    team", "unchanged").stderr.String(); !strings.Contains(notes, "LocalQueue") {
+		t.Errorf("no note says that the LocalQueue is missing:\n%s", notes)
+	}
 	serve("--dry-run").succeeds("queue-name: team")
 	serve("--context-length=8192", "--overwrite").succeeds("configured")
 	wantQueue("team")

@@ -90,7 +90,7 @@ func startWebhooks(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := webhooks.SetupWithManager(mgr, webhooks.Options{}); err != nil {
+	if err := webhooks.SetupWithManager(mgr, webhooks.Options{Kueue: true}); err != nil {
 		return err
 	}
 	go func() { _ = mgr.Start(ctx) }() // If it fails, so does the probe.

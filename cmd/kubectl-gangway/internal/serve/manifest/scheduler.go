@@ -6,11 +6,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
-
-// QueueLabel names the LocalQueue through which Kueue admits a model.
-const QueueLabel = "kueue.x-k8s.io/queue-name"
 
 // chooseQueue keeps an existing model in its queue unless --queue is set, because it would otherwise leave its quota unnoticed.
 func (c *Choices) chooseQueue() error {
@@ -22,7 +20,7 @@ func (c *Choices) chooseQueue() error {
 	if c.existing == nil || c.existing.Spec.SchedulerName == naming.SchedulerVolcano {
 		return nil
 	}
-	c.QueueName = c.existing.Labels[QueueLabel]
+	c.QueueName = kueue.QueueOf(c.existing)
 	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
 		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
 	}
