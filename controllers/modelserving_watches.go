@@ -37,6 +37,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
+// +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
+
 // newMoveGate returns a gate that logs failed capacity checks. The gate caches a failure, so it is logged once for all models.
 func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
 	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -15,13 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
 // BenchmarkGPUs runs the whole commands gpus and why. The API server is another process, so the CPU time is that of the command,
 // which includes receiving and decoding the lists.
 func BenchmarkGPUs(b *testing.B) {
-	for _, nodes := range []int{100, 1000} {
-		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
+	for _, size := range []struct {
+		nodes int
+		isDRA bool
+	}{{100, false}, {1000, false}, {100, true}, {1000, true}} {
+		nodes := size.nodes
+		b.Run(fmt.Sprintf("dra=%t/nodes=%d", size.isDRA, nodes), func(b *testing.B) {
 			small := server
 			var err error
 			server, err = kubetest.StartAPIServer(kubetest.APIServerOptions{})
@@ -35,7 +41,16 @@ func BenchmarkGPUs(b *testing.B) {
 				server = small
 			})
 			c := gpustest.Large(nodes)
+			if size.isDRA {
+				for i := range c.Nodes {
+					status := &c.Nodes[i].Status
+					status.Capacity[gpustest.NVIDIA], status.Allocatable[gpustest.NVIDIA] = resource.MustParse("8"), resource.MustParse("8")
+				}
+			}
 			addWaitingModel(c)
+			if size.isDRA {
+				c.WithDRA()
+			}
 			for i := range c.Pods {
 				inflate(&c.Pods[i])
 			}
@@ -71,6 +86,7 @@ func addWaitingModel(c *gpustest.Cluster) {
 		}
 	}
 	pod := c.Pod("team-0/vllm/large", "", gpustest.NVIDIA, 8)
+	pod.Spec.NodeSelector = map[string]string{nvidia.LabelProduct: "NVIDIA-H100-80GB-HBM3"}
 	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable}}
 }
 

@@ -231,6 +231,14 @@ rules:
   verbs:
   - update
 - apiGroups:
+  - kueue.x-k8s.io
+  resources:
+  - clusterqueues
+  - localqueues
+  - workloads
+  verbs:
+  - list
+- apiGroups:
   - multicluster.x-k8s.io
   resources:
   - serviceimports
@@ -255,6 +263,16 @@ rules:
   - list
   - patch
   - watch
+- apiGroups:
+  - resource.k8s.io
+  resources:
+  - deviceclasses
+  - devicetaintrules
+  - resourceclaims
+  - resourceclaimtemplates
+  - resourceslices
+  verbs:
+  - list
 - apiGroups:
   - scheduling.k8s.io
   resources:

@@ -35,7 +35,7 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 bench-console: need-assets ## The first view, changes and the memory of the console, with 500 models and 10,000 Pods
 	go test -vet=off -run='^$$' -bench=Console -benchtime=1x -timeout=30m ./cmd/kubectl-gangway/internal/console
 
-bench-gpus: need-assets ## kubectl gangway gpus and why with 1,000 nodes and 30,000 Pods, and with a tenth of that
+bench-gpus: need-assets ## kubectl gangway gpus and why with 1,000 nodes and 30,000 Pods, and with a tenth of that, with the device plugin and with DRA
 	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m -p=1 ./cmd/kubectl-gangway/internal/gpus ./cmd/kubectl-gangway
 
 bench-weights: need-root vllm programs build need-iproute ## The time from a download to the first Pod, and vLLM's start with its compile cache on the volume; requires root

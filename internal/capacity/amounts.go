@@ -11,6 +11,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // Amounts are quantities of resources: thousandths of a CPU, and whole units of all others.
@@ -87,10 +89,13 @@ var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron
 
 // IsGPU reports whether a resource counts GPUs, or parts of them that one Pod gets.
 func IsGPU(name corev1.ResourceName) bool {
+	if class, isDRA := strings.CutPrefix(string(name), classPrefix); isDRA {
+		return devices.IsGPUClass(class)
+	}
 	return isDevice(name) && gpuResource.MatchString(string(name))
 }
 
-// isDevice reports whether a resource is an extended one, which a device plugin offers.
+// isDevice reports whether a resource is an extended resource, or stands for DRA devices.
 func isDevice(name corev1.ResourceName) bool { return strings.Contains(string(name), "/") }
 
 // Format returns an amount of a resource as a manifest would have it, such as 8, 500m or 64Gi.

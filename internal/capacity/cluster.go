@@ -1,7 +1,7 @@
 // Package capacity estimates whether a set of Pods has room on the nodes of a cluster, in their ResourceQuotas and in
-// their queues of Volcano. If not, it says what is lacking, and who holds it.
+// their Volcano or Kueue queues. If not, it says what is lacking, and who holds it.
 //
-// It counts the requests of every resource, node selectors, required node affinity, taints, and nodes that are cordoned
+// It counts the requests of every resource, DRA devices, node selectors, required node affinity, taints, and nodes that are cordoned
 // or not Ready. It is no scheduler, and errs in one direction only: whatever it leaves out can take room away, but adds
 // none. So "does not fit" is reliable, and "fits" holds unless something in Estimate.NotCounted stands in the way.
 package capacity
@@ -11,16 +11,28 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // Cluster is the nodes, with the Pods that run on them.
 type Cluster struct {
 	Nodes  []Node
 	Limits Limits
+	DRA    *DRA `json:"-"`
 	// IsPartial is set if the nodes can have further Pods, which the reader may not see. Less may be free than is known.
 	IsPartial bool
 	// fromClaims are the extended resources that some Pod gets from a DRA driver, whose devices no node lists.
 	fromClaims map[corev1.ResourceName]bool
+
+	// released are the holders of DRA devices that Without has removed.
+	released sets.Set[*corev1.Pod]
+	// promised are the free DRA devices of each node that waiting Pods are assumed to take.
+	promised map[string][]*devices.Device
+	// Only the copy that ask returns has pools. hasUnreadClaims means that their devices may have unknown holders.
+	pools           map[corev1.ResourceName]pool
+	hasUnreadClaims bool
 }
 
 // Node is a node with the Pods that hold its resources. A terminating Pod still holds them.
@@ -66,7 +78,8 @@ func isTerminating(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil }
 
 // Without returns the cluster as it would be if some Pods had gone.
 func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
-	after := &Cluster{Nodes: slices.Clone(c.Nodes), Limits: c.Limits.Without(gone), IsPartial: c.IsPartial, fromClaims: c.fromClaims}
+	after := new(*c)
+	after.Nodes, after.Limits = slices.Clone(c.Nodes), c.Limits.Without(gone)
 	for i := range after.Nodes {
 		node := &after.Nodes[i]
 		if !slices.ContainsFunc(node.Pods, gone) {
@@ -82,8 +95,19 @@ func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
 			}
 		}
 	}
+	after.release(gone)
 	return after
 }
+
+// OnNodes returns the cluster with only some of its nodes, and without its limits.
+func (c *Cluster) OnNodes(keep func(name string) bool) *Cluster {
+	part := new(*c)
+	part.Nodes, part.Limits = slices.DeleteFunc(slices.Clone(c.Nodes), func(n Node) bool { return !keep(n.Name) }), Limits{}
+	return part
+}
+
+// isPartial reports whether less may be free than is known.
+func (c *Cluster) isPartial() bool { return c.IsPartial || c.hasUnreadClaims }
 
 // IsUsable reports whether a node takes new Pods: it is Ready, and not cordoned.
 func (n *Node) IsUsable() bool { return !n.Spec.Unschedulable && n.isReady() }

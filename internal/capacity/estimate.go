@@ -7,6 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	corehelper "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/utils/ptr"
 )
@@ -33,6 +35,8 @@ type Estimate struct {
 	Exceeded []Excess
 	// NotCounted names what the scheduler also considers for these Pods, such as "affinity between Pods".
 	NotCounted []string
+
+	hasUnreadClaims bool
 }
 
 // Estimate says whether Pods, which are not on the cluster's nodes yet, have room together.
@@ -46,10 +50,16 @@ func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 }
 
 func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
-	q := c.question(pods)
-	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods)}
+	c, q := c.ask(pods)
+	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods, q), hasUnreadClaims: c.hasUnreadClaims}
 	if e.Verdict != DoesNotFit {
 		return e
+	}
+	for _, sh := range q.shapes {
+		if sh.devices.problem != nil {
+			e.Shortages = []Shortage{{Cause: NoResource, problem: sh.devices.problem}}
+			return e
+		}
 	}
 	short := slices.DeleteFunc(q.byPool(), func(pool question) bool { return pool.answer() != DoesNotFit })
 	if len(short) == 0 {
@@ -75,45 +85,57 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 
 // HasRoom reports whether the verdict is Fits. It costs less than Estimate, because it explains nothing.
 func (c *Cluster) HasRoom(pods []*corev1.Pod) bool {
-	return c.WithinLimits(pods) && c.verdict(c.question(pods)) == Fits
+	return c.WithinLimits(pods) && c.verdictFor(pods) == Fits
 }
 
 // MayHaveRoom is HasRoom, but also true if the estimate cannot tell.
 func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
-	return c.WithinLimits(pods) && c.verdict(c.question(pods)) != DoesNotFit
+	return c.WithinLimits(pods) && c.verdictFor(pods) != DoesNotFit
 }
 
 // WithinLimits reports whether the quotas and queues have room for the Pods, whatever the nodes have.
 func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return c.Limits.FirstExceeded(pods) == nil }
+
+func (c *Cluster) verdictFor(pods []*corev1.Pod) Verdict {
+	c, q := c.ask(pods)
+	return c.verdict(q)
+}
 
 func (c *Cluster) verdict(q question) Verdict {
 	if len(q.shapes) == 0 {
 		return Fits
 	}
 	verdict := q.answer()
-	if verdict == Fits && c.IsPartial {
+	if verdict == Fits && c.isPartial() {
 		return Unknown
 	}
 	return verdict
 }
 
-func (c *Cluster) question(pods []*corev1.Pod) question {
+// ask returns the question whether some Pods fit, and the cluster to ask it of. That cluster also counts the Pods' DRA devices.
+func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, question) {
 	var q question
+	sharedClaims := sets.New[types.NamespacedName]()
 	for _, pod := range pods {
 		requests := Requests(pod)
 		maps.DeleteFunc(requests, func(name corev1.ResourceName, _ int64) bool { return c.isLeftToScheduler(name) })
+		needs := c.devicesFor(pod, requests, sharedClaims)
 		i := slices.IndexFunc(q.shapes, func(sh shape) bool {
-			return maps.Equal(sh.requests, requests) && asksForSameNodes(&sh.example.Spec, &pod.Spec)
+			return maps.Equal(sh.requests, requests) && sh.devices.equal(needs) && asksForSameNodes(&sh.example.Spec, &pod.Spec)
 		})
 		if i < 0 {
 			i = len(q.shapes)
-			q.shapes = append(q.shapes, shape{example: pod, requests: requests, barriers: barriers(pod, requests, c.Nodes, Barrier{})})
+			q.shapes = append(q.shapes, shape{example: pod, requests: requests, devices: needs})
+			q.shapes[i].barriers = q.shapes[i].barriersOn(c.Nodes, Barrier{})
+		} else {
+			q.shapes[i].devices.notCounted = append(q.shapes[i].devices.notCounted, needs.notCounted...)
 		}
 		q.shapes[i].count++
 	}
 	// The search is shortest if the Pods that are hardest to place come first.
 	slices.SortStableFunc(q.shapes, mostGPUsFirst)
-	return q.on(c)
+	c = c.withPools(q.shapes)
+	return c, q.on(c)
 }
 
 func mostGPUsFirst(a, b shape) int { return cmp.Compare(b.requests.GPUs(), a.requests.GPUs()) }
@@ -143,7 +165,8 @@ func (q question) byPool() []question {
 	var pools []question
 	for _, sh := range q.shapes {
 		i := slices.IndexFunc(pools, func(pool question) bool {
-			return slices.Equal(pool.shapes[0].barriers, sh.barriers) && slices.Equal(gpuKinds(pool.shapes[0]), gpuKinds(sh))
+			first := pool.shapes[0]
+			return slices.Equal(first.barriers, sh.barriers) && slices.Equal(gpuKinds(first), gpuKinds(sh)) && maps.EqualFunc(first.surplus, sh.surplus, maps.Equal)
 		})
 		if i < 0 {
 			i, pools = len(pools), append(pools, question{free: q.free})

@@ -6,6 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // Footprint is a set of existing Pods with their requests, which are expensive to compute.
@@ -23,11 +25,15 @@ type nodeRequests struct {
 }
 
 // Add adds a Pod. Quotas and queues recognize it by its pointer, so it must be one of the Pods that NewLimits received.
-func (f *Footprint) Add(pod *corev1.Pod) {
+func (f *Footprint) Add(pod *corev1.Pod, dra *DRA) {
 	f.pods = append(f.pods, pod)
 	if IsHolding(pod) {
 		requests := Requests(pod)
-		f.byNode, f.GPUs = append(f.byNode, nodeRequests{pod.Spec.NodeName, requests}), f.GPUs+requests.GPUs()
+		f.byNode = append(f.byNode, nodeRequests{pod.Spec.NodeName, requests})
+		if len(pod.Spec.ResourceClaims) > 0 {
+			requests = dra.Requests(pod)
+		}
+		f.GPUs += requests.GPUs()
 	}
 }
 
@@ -45,6 +51,9 @@ func (f *Footprint) Nodes() sets.Set[string] {
 type Fit struct {
 	shapes    []shape
 	isPartial bool
+	// cluster has the pools of DRA devices, and released are the holders that are currently removed.
+	cluster  *Cluster
+	released sets.Set[*corev1.Pod]
 	// resources are those that the Pods request. The Fit stores amounts as slices in this order, which is much faster than maps.
 	resources []corev1.ResourceName
 	// requests contains the amounts that each shape requests. free contains the amounts that are free on each node.
@@ -65,7 +74,8 @@ type trackedLimit struct {
 
 // NewFit returns a Fit for Pods that are not on the cluster's nodes yet.
 func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
-	f := &Fit{shapes: c.question(pods).shapes, isPartial: c.IsPartial, indexOf: make(map[string]int, len(c.Nodes))}
+	c, q := c.ask(pods)
+	f := &Fit{shapes: q.shapes, isPartial: c.isPartial(), cluster: c, released: c.released.Clone(), indexOf: make(map[string]int, len(c.Nodes))}
 	requested := Amounts{}
 	for _, sh := range f.shapes {
 		requested.add(sh.requests, 1)
@@ -114,11 +124,39 @@ func (f *Fit) release(p *Footprint, sign int) {
 		}
 		f.countSlots(node, 1)
 	}
+	if len(f.cluster.pools) > 0 {
+		f.releaseDevices(p, sign)
+	}
 	for i := range f.limits {
 		l := &f.limits[i]
 		for _, pod := range p.pods {
 			s := l.shares[pod]
 			l.Used, l.Needed = l.Used-int64(sign)*s.used, l.Needed+int64(sign)*s.alreadyHeld
+		}
+	}
+}
+
+// releaseDevices counts the nodes' DRA devices again. They cannot simply be added, because Pods can share them.
+func (f *Fit) releaseDevices(p *Footprint, sign int) {
+	c := f.cluster
+	for _, pod := range p.pods {
+		if sign > 0 {
+			f.released.Insert(pod)
+		} else if !c.released.Has(pod) {
+			f.released.Delete(pod)
+		}
+		for _, name := range distinct(c.DRA.held[pod], func(d *devices.Device) string { return d.Node }) {
+			node, exists := f.indexOf[name]
+			if !exists {
+				continue
+			}
+			counted := Amounts{}
+			c.countDevices(name, c.heldOn(name, f.released), counted)
+			f.countSlots(node, -1)
+			for resource, amount := range counted {
+				f.free[node][slices.Index(f.resources, resource)] = amount
+			}
+			f.countSlots(node, 1)
 		}
 	}
 }
@@ -137,7 +175,11 @@ func (f *Fit) slotsOn(node, shape int) int {
 		return 0
 	}
 	slots := int64(f.shapes[shape].count)
+	surplus := f.shapes[shape].surplus[node]
 	for i, request := range f.requests[shape] {
+		if surplus != nil {
+			request += surplus[f.resources[i]]
+		}
 		if request > 0 {
 			slots = min(slots, max(0, f.free[node][i])/request)
 		}
@@ -186,11 +228,10 @@ func (f *Fit) Fits() bool {
 // NodesFor returns the names of the nodes on which at least one of the Pods fits, regardless of quotas and queues.
 func (c *Cluster) NodesFor(pods []*corev1.Pod) sets.Set[string] {
 	nodes := sets.New[string]()
-	for _, sh := range c.question(pods).shapes {
-		for i := range c.Nodes {
-			if sh.slotsOn(i, c.Nodes[i].Free) > 0 {
-				nodes.Insert(c.Nodes[i].Name)
-			}
+	_, q := c.ask(pods)
+	for i := range c.Nodes {
+		if q.hasSlotOn(i) {
+			nodes.Insert(c.Nodes[i].Name)
 		}
 	}
 	return nodes

@@ -51,7 +51,7 @@ func TestFitAgreesWithAFreshEstimate(t *testing.T) {
 		for step := range 20 {
 			var footprint capacity.Footprint
 			pod := &pods[random.IntN(len(pods))]
-			footprint.Add(pod)
+			footprint.Add(pod, nil)
 			if isGone[pod] {
 				fit.Restore(&footprint)
 			} else {

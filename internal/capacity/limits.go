@@ -18,6 +18,9 @@ type Rules struct {
 	Quotas []corev1.ResourceQuota
 	Queues []Queue
 	Gangs  []Gang
+	Kueue  Kueue
+	// DRA has the claims, which count against quotas too.
+	DRA *DRA
 
 	// LimitRanges, DefaultPriorityClass and QueueOfNamespace say what admission will add to a Pod that is not created yet.
 	LimitRanges          []corev1.LimitRange
@@ -96,11 +99,23 @@ func withUnknownPods(uses []use, reported int64) []use {
 
 // NewLimits keeps pointers into pods.
 func NewLimits(rules Rules, pods []corev1.Pod) Limits {
-	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods))}
+	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods), rules.kueueLimits(pods))}
 	if len(l.all) > 0 {
 		l.pods = pods
 	}
 	return l
+}
+
+// with returns the limits with other templates and claims.
+func (l Limits) with(d *DRA) Limits {
+	if len(l.all) == 0 {
+		return l
+	}
+	rules := *l.rules
+	rules.DRA = d
+	changed := NewLimits(rules, l.pods)
+	changed.gone = l.gone
+	return changed
 }
 
 // Without returns the limits as they would be if some Pods had gone.
@@ -214,7 +229,7 @@ func identityOf(pod *corev1.Pod) identity {
 // AreKnown reports whether all quotas and queues could be read.
 func (l Limits) AreKnown() bool {
 	rules := cmp.Or(l.rules, &Rules{})
-	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any
+	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any && !rules.Kueue.IsUnread
 }
 
 // notCounted names the limits that could concern some Pods, and could not be read.
@@ -222,6 +237,9 @@ func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	rules := cmp.Or(l.rules, &Rules{})
 	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !isCreated(pod) && rules.UnreadQuotas.has(pod.Namespace) }) {
 		names = append(names, "ResourceQuotas (cannot be read)")
+	}
+	if caveat := l.KueueCaveat(pods); caveat != "" {
+		names = append(names, caveat)
 	}
 	switch {
 	case !slices.ContainsFunc(pods, usesVolcano):

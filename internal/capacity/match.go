@@ -27,7 +27,20 @@ const (
 	NotReady
 	Cordoned
 	Tainted
+	// ClaimedElsewhere means that one of the Pod's ResourceClaims is already allocated on another node.
+	ClaimedElsewhere
 )
+
+// barriersOn is barriers for the Pods of a shape, including their allocated claims.
+func (sh shape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
+	found := barriers(sh.example, sh.requests, nodes, lifted)
+	for i := range nodes {
+		if sh.devices.pinnedTo != "" && sh.devices.pinnedTo != nodes[i].Name {
+			found[i] = Barrier{Kind: ClaimedElsewhere}
+		}
+	}
+	return found
+}
 
 // barriers returns what keeps a Pod off each of the nodes, apart from a barrier that is taken as lifted.
 func barriers(pod *corev1.Pod, requests Amounts, nodes []Node, lifted Barrier) []Barrier {

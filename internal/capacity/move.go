@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // Move describes the deletion of some Pods in order to recreate them on other nodes.
@@ -31,15 +33,15 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	}
 	after := c.Without(isDeleted)
 	for i := range all {
-		if pod := &all[i]; IsWaiting(pod) && !isDeleted(pod) && competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
+		if pod := &all[i]; IsWaiting(pod) && !isDeleted(pod) && c.competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
 			rivals = append(rivals, pod)
 		}
 	}
 	// A volume or an affinity may allow only the current nodes, so these must stay free if the estimate is incomplete.
-	if len(c.notCounted(recreated)) > 0 && after.couldTakeNodesOf(m.Pods, rivals) {
+	if counted, q := after.ask(recreated); len(counted.notCounted(recreated, q)) > 0 && after.couldTakeNodesOf(m.Pods, rivals) {
 		return false
 	}
-	rivals = slices.DeleteFunc(rivals, func(pod *corev1.Pod) bool { return after.question([]*corev1.Pod{pod}).answer() == DoesNotFit })
+	rivals = slices.DeleteFunc(rivals, func(pod *corev1.Pod) bool { return after.verdictFor([]*corev1.Pod{pod}) == DoesNotFit })
 	after.Nodes = slices.DeleteFunc(after.Nodes, func(n Node) bool { return n.Name == m.From || !n.IsUsable() })
 	after.placeInTheWay(rivals, recreated)
 	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
@@ -51,40 +53,42 @@ func IsWaiting(pod *corev1.Pod) bool {
 }
 
 // competes reports whether a Pod needs the same kind of device as some other Pods. If those need no device, every Pod competes.
-func competes(pod *corev1.Pod, others []*corev1.Pod) bool {
-	hasClaims := func(p *corev1.Pod) bool { return len(p.Spec.ResourceClaims) > 0 }
-	devices := slices.DeleteFunc(sumOfRequests(others).names(), func(name corev1.ResourceName) bool { return !isDevice(name) })
+func (c *Cluster) competes(pod *corev1.Pod, others []*corev1.Pod) bool {
+	hasClaims := func(p *corev1.Pod) bool {
+		isFromDRA := func(name corev1.ResourceName) bool { return c.DRA.Devices().ClassFor(name) != nil }
+		return len(p.Spec.ResourceClaims) > 0 || slices.ContainsFunc(Requests(p).names(), isFromDRA)
+	}
+	names := slices.DeleteFunc(c.DRA.sumOfRequests(others).names(), func(name corev1.ResourceName) bool { return !isDevice(name) })
 	if slices.ContainsFunc(others, hasClaims) {
 		if hasClaims(pod) {
 			return true
 		}
-	} else if len(devices) == 0 {
+	} else if len(names) == 0 {
 		return true
 	}
 	requests := Requests(pod)
-	return slices.ContainsFunc(devices, func(name corev1.ResourceName) bool { return requests[name] > 0 })
+	return slices.ContainsFunc(names, func(name corev1.ResourceName) bool { return requests[name] > 0 })
 }
 
 // couldTakeNodesOf reports whether any rival fits on a node of some Pods.
 func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
-	own := *c
-	own.Nodes = slices.DeleteFunc(slices.Clone(c.Nodes), func(n Node) bool {
-		return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == n.Name })
+	own := c.OnNodes(func(name string) bool {
+		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == name })
 	})
-	return slices.ContainsFunc(rivals, func(pod *corev1.Pod) bool { return own.question([]*corev1.Pod{pod}).answer() != DoesNotFit })
+	return slices.ContainsFunc(rivals, func(pod *corev1.Pod) bool { return own.verdictFor([]*corev1.Pod{pod}) != DoesNotFit })
 }
 
 // placeInTheWay assumes the worst of the scheduler: each rival goes to a node that one of the Pods could use, if it fits there.
 func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
-	shapes := c.question(pods).shapes
+	c.promised = map[string][]*devices.Device{}
 	for _, pod := range rivals {
-		rival := c.question([]*corev1.Pod{pod}).shapes[0]
+		contested, q := c.ask(pods)
+		_, rival := c.ask([]*corev1.Pod{pod})
 		for i := range c.Nodes {
-			node := &c.Nodes[i]
-			hasSlot := func(sh shape) bool { return sh.slotsOn(i, node.Free) > 0 }
-			if hasSlot(rival) && slices.ContainsFunc(shapes, hasSlot) {
+			if node := &c.Nodes[i]; rival.hasSlotOn(i) && q.hasSlotOn(i) {
 				node.Free = maps.Clone(node.Free) // Other readers share the original.
-				node.Free.add(rival.requests, -1)
+				node.Free.add(rival.shapes[0].requests, -1)
+				c.promise(&rival.shapes[0], node, contested)
 				break
 			}
 		}

@@ -85,7 +85,7 @@ func TestRoomToMove(t *testing.T) {
 				for i := range pods {
 					summary.Add(&pods[i])
 				}
-				view := summary.View(all, tc.rules)
+				view := summary.View(&corev1.NodeList{Items: all}, tc.rules)
 				if got := view.Cluster.HasRoomToMove(capacity.Move{Pods: []*corev1.Pod{&pods[0]}, From: "node-0"}, view.Pods); got != tc.want {
 					t.Errorf("got %v from a summary, want %v", got, tc.want)
 				}

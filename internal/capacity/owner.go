@@ -47,9 +47,13 @@ type Holder struct {
 
 // Holders returns who holds a resource with some Pods, the largest holder first.
 func Holders(pods []*corev1.Pod, resource corev1.ResourceName) []Holder {
+	return (*DRA)(nil).holders(pods, resource)
+}
+
+func (d *DRA) holders(pods []*corev1.Pod, resource corev1.ResourceName) []Holder {
 	amounts := map[modelinfo.ID]int64{}
 	for _, pod := range pods {
-		if amount := Requests(pod)[resource]; amount > 0 && IsHolding(pod) {
+		if amount := d.Requests(pod)[resource]; amount > 0 && IsHolding(pod) {
 			amounts[OwnerOf(pod)] += amount
 		}
 	}

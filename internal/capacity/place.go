@@ -15,6 +15,23 @@ type shape struct {
 	requests Amounts
 	// barriers has an entry for each node of the cluster.
 	barriers []Barrier
+
+	devices podDevices
+	// surplus is what a Pod needs on some nodes beyond its requests, by the node's index. For example, a claim for all of a
+	// node's GPUs needs more on a larger node.
+	surplus map[int]Amounts
+	// isApproximate means that enough free DRA devices may still not be a combination that satisfies all requests.
+	isApproximate bool
+}
+
+// requestsOn returns what one of the Pods takes from a node. The caller must not change it.
+func (sh shape) requestsOn(node int) Amounts {
+	if len(sh.surplus[node]) == 0 {
+		return sh.requests
+	}
+	requests := maps.Clone(sh.requests)
+	requests.add(sh.surplus[node], 1)
+	return requests
 }
 
 // question is whether some Pods have room. The causes of a shortage are found by asking it again with one thing changed.
@@ -40,7 +57,7 @@ func (q question) answer() Verdict {
 			slots[i] = sh.slotsOn(node, free)
 		}
 		if slices.Max(slots) > 0 {
-			s.nodes = append(s.nodes, candidate{free: maps.Clone(free), slots: slots})
+			s.nodes = append(s.nodes, candidate{index: node, free: maps.Clone(free), slots: slots})
 		}
 	}
 	for _, sh := range q.shapes {
@@ -73,7 +90,12 @@ func (sh shape) slotsOn(node int, free Amounts) int {
 	if sh.barriers[node] != (Barrier{}) {
 		return 0
 	}
-	return min(sh.count, free.holds(sh.requests))
+	return min(sh.count, free.holds(sh.requestsOn(node)))
+}
+
+// hasSlotOn reports whether a node could take at least one of the Pods.
+func (q question) hasSlotOn(node int) bool {
+	return slices.ContainsFunc(q.shapes, func(sh shape) bool { return sh.slotsOn(node, q.free[node]) > 0 })
 }
 
 // search fills one node after the other, and takes Pods back when the rest do not fit.
@@ -89,7 +111,8 @@ type search struct {
 
 // candidate is a node that could take a Pod.
 type candidate struct {
-	free Amounts
+	index int
+	free  Amounts
 	// slots is slotsOn for each shape.
 	slots []int
 	// slotsFromHere and freeFromHere are sums over this node and all later ones.
@@ -152,7 +175,7 @@ func (s *search) fill(node, shape int) bool {
 		s.steps++
 		return s.placeFrom(node + 1)
 	}
-	free, requests := s.nodes[node].free, s.shapes[shape].requests
+	free, requests := s.nodes[node].free, s.shapes[shape].requestsOn(s.nodes[node].index)
 	most := min(s.left[shape], s.nodes[node].slots[shape], free.holds(requests))
 	fewest := 0
 	if shape == len(s.shapes)-1 {

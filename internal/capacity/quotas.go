@@ -30,37 +30,53 @@ func (r *Rules) quotaLimits(pods []corev1.Pod) (limits []limit) {
 		}
 		for _, key := range slices.Sorted(maps.Keys(hard)) {
 			resource, measure := parseQuotaKey(key)
-			if measure == nil {
-				continue
+			claimed, measureClaim := r.DRA.parseClaimKey(&quota.Spec, key)
+			if resource = cmp.Or(resource, claimed); resource != "" {
+				l := Limit{KindQuota, quota.Namespace, quota.Name, key, resource, amountOf(resource, hard[key])}
+				limits = append(limits, r.quotaLimit(l, quota, pods, measure, measureClaim))
 			}
-			l := limit{Limit: Limit{KindQuota, quota.Namespace, quota.Name, key, resource, amountOf(resource, hard[key])}}
-			l.takes = func(pod *corev1.Pod) int64 {
-				if pod.Namespace != quota.Namespace {
-					return 0
-				}
-				pod = r.afterAdmission(pod)
-				if !isInScopes(pod, &quota.Spec) {
-					return 0
-				}
-				return measure(pod)[resource]
-			}
-			l.uses = sync.OnceValue(func() []use { return r.usesOfQuota(l, quota, pods) })
-			limits = append(limits, l)
 		}
 	}
 	return limits
 }
 
+// quotaLimit counts Pods, their claims, or both. The other measure is nil.
+func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.Pod, measure func(*corev1.Pod) Amounts, measureClaim claimMeasure) limit {
+	takenByPod := func(pod *corev1.Pod) int64 {
+		if pod.Namespace != quota.Namespace || measure == nil {
+			return 0
+		}
+		pod = r.afterAdmission(pod)
+		if !isInScopes(pod, &quota.Spec) {
+			return 0
+		}
+		return measure(pod)[l.Resource]
+	}
+	takes := func(pod *corev1.Pod) int64 {
+		if pod.Namespace != quota.Namespace || measureClaim == nil {
+			return takenByPod(pod)
+		}
+		return takenByPod(pod) + r.DRA.takenByClaims(pod, measureClaim)
+	}
+	return limit{Limit: l, takes: takes, uses: sync.OnceValue(func() []use {
+		uses, isComplete := r.usesOfQuota(quota.Namespace, pods, takenByPod), !r.UnreadPods.has(quota.Namespace) && l.Key != keyOfAllPods
+		if measureClaim != nil {
+			uses, isComplete = r.DRA.withClaimUses(uses, quota.Namespace, measureClaim, measure != nil), isComplete && !r.DRA.UnreadClaims.has(quota.Namespace)
+		}
+		if !isComplete {
+			return withUnknownPods(uses, amountOf(l.Resource, quota.Status.Used[l.Key]))
+		}
+		return uses
+	})}
+}
+
 // usesOfQuota adds up the Pods if they are all known. The quota's status still counts a Pod for a moment after the Pod has
 // gone, and in that moment a second model would give way in vain.
-func (r *Rules) usesOfQuota(l limit, quota *corev1.ResourceQuota, pods []corev1.Pod) (uses []use) {
+func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*corev1.Pod) int64) (uses []use) {
 	for i := range pods {
-		if pod := &pods[i]; pod.Namespace == quota.Namespace && !isFinished(pod) && !r.isStuck(pod) {
-			uses = append(uses, use{pod: pod, amount: l.takes(pod)})
+		if pod := &pods[i]; pod.Namespace == namespace && !isFinished(pod) && !r.isStuck(pod) {
+			uses = append(uses, use{pod: pod, amount: takes(pod)})
 		}
-	}
-	if r.UnreadPods.has(quota.Namespace) || l.Key == keyOfAllPods {
-		return withUnknownPods(uses, amountOf(l.Resource, quota.Status.Used[l.Key]))
 	}
 	return uses
 }

@@ -73,7 +73,7 @@ func sortedBarriers(barriers map[Barrier]int) []Barrier {
 func (c *Cluster) lifting(q question, lifted Barrier) question {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
-		q.shapes[i].barriers = barriers(q.shapes[i].example, q.shapes[i].requests, c.Nodes, lifted)
+		q.shapes[i].barriers = q.shapes[i].barriersOn(c.Nodes, lifted)
 	}
 	return q
 }
@@ -96,8 +96,8 @@ func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example str
 	for _, sh := range q.shapes {
 		pods += sh.count
 	}
-	fresh := c.Nodes[best].newCopy()
-	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(fresh, n).answer() == Fits })
+	fresh := c.newCopy(best)
+	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(fresh, best, n).answer() == Fits })
 	if count > pods {
 		return 0, ""
 	}
@@ -105,20 +105,28 @@ func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example str
 }
 
 // newCopy returns a further node of the same pool. It has another name, and only the Pods that each such node has.
-func (n *Node) newCopy() Node {
-	fresh := (&Cluster{Nodes: []Node{*n}}).Without(func(pod *corev1.Pod) bool { return !belongsToNode(pod) }).Nodes[0]
-	fresh.Node = n.DeepCopy()
+func (c *Cluster) newCopy(original int) Node {
+	alone := *c
+	alone.Nodes, alone.Limits = c.Nodes[original:original+1], Limits{}
+	fresh := alone.Without(func(pod *corev1.Pod) bool { return !belongsToNode(pod) }).Nodes[0]
+	fresh.Node = fresh.DeepCopy()
 	fresh.Name += "-copy"
 	metav1.SetMetaDataLabel(&fresh.ObjectMeta, corev1.LabelHostname, fresh.Name)
 	return fresh
 }
 
-func (q question) withCopies(node Node, n int) question {
+func (q question) withCopies(node Node, original, n int) question {
 	q.free = slices.Concat(q.free, slices.Repeat([]Amounts{node.Free}, n))
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
 		sh := &q.shapes[i]
-		sh.barriers = slices.Concat(sh.barriers, slices.Repeat(barriers(sh.example, sh.requests, []Node{node}, Barrier{}), n))
+		sh.barriers = slices.Concat(sh.barriers, slices.Repeat(sh.barriersOn([]Node{node}, Barrier{}), n))
+		if surplus := sh.surplus[original]; surplus != nil {
+			sh.surplus = maps.Clone(sh.surplus)
+			for added := range n {
+				sh.surplus[len(q.free)-1-added] = surplus
+			}
+		}
 	}
 	return q
 }
@@ -139,7 +147,9 @@ func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, match
 	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
 	var holders []Holder
 	for _, node := range matching {
-		holders = append(holders, Holders(slices.DeleteFunc(slices.Clone(c.Nodes[node].Pods), belongsToNode), resource)...)
+		held := map[modelinfo.ID]int64{}
+		c.holdersOn(&c.Nodes[node], resource, belongsToNode, held)
+		holders = append(holders, largestFirst(held)...)
 	}
 	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).answer() == Fits })
 }

@@ -15,10 +15,10 @@ func Requests(pod *corev1.Pod) Amounts {
 	return requests
 }
 
-func sumOfRequests(pods []*corev1.Pod) Amounts {
+func (d *DRA) sumOfRequests(pods []*corev1.Pod) Amounts {
 	sum := Amounts{}
 	for _, pod := range pods {
-		sum.add(Requests(pod), 1)
+		sum.add(d.Requests(pod), 1)
 	}
 	return sum
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
 // Cause is the kind of a shortage.
@@ -54,11 +56,14 @@ type Shortage struct {
 	IsPartial bool
 
 	Remedies
+
+	// If problem is set, it replaces all figures.
+	problem *claimProblem
 }
 
 // shortage explains a question whose answer is DoesNotFit.
 func (c *Cluster) shortage(q question) Shortage {
-	s := Shortage{IsPartial: c.IsPartial}
+	s := Shortage{IsPartial: c.isPartial()}
 	s.Cause, s.Resource = c.cause(q)
 	for _, sh := range q.shapes {
 		s.Needed += sh.requests[s.Resource] * int64(sh.count)
@@ -74,14 +79,14 @@ func (c *Cluster) shortage(q question) Shortage {
 	}
 	matching, barriers := c.matching(q, s.Resource)
 	s.matching, s.Barriers = matching, barriers
-	var pods []*corev1.Pod
+	held := map[modelinfo.ID]int64{}
 	for _, i := range matching {
 		node := &c.Nodes[i]
 		free := max(0, node.Free[s.Resource])
 		s.Offered, s.Free, s.MostFree = s.Offered+node.Allocatable[s.Resource], s.Free+free, max(s.MostFree, free)
-		pods = append(pods, node.Pods...)
+		c.holdersOn(node, s.Resource, isFinished, held)
 	}
-	s.Holders = Holders(pods, s.Resource)
+	s.Holders = largestFirst(held)
 	if s.Cause == Held && s.Free >= s.Needed {
 		s.Cause = Scattered
 	}
@@ -153,7 +158,7 @@ func (c *Cluster) matching(q question, resource corev1.ResourceName) (nodes []in
 		var barrier Barrier
 		matches := false
 		for _, sh := range q.shapes {
-			if sh.requests[resource] > 0 && c.Nodes[i].Allocatable.holds(sh.requests) > 0 {
+			if sh.requests[resource] > 0 && c.Nodes[i].Allocatable.holds(sh.requestsOn(i)) > 0 {
 				barrier, matches = cmp.Or(barrier, sh.barriers[i]), matches || sh.barriers[i] == Barrier{}
 			}
 		}
@@ -188,10 +193,17 @@ func (q question) onEmpty(c *Cluster) question {
 // countingOnly asks the question for some of the resources.
 func (q question) countingOnly(names []corev1.ResourceName) question {
 	q.shapes = slices.Clone(q.shapes)
+	only := func(all Amounts) Amounts {
+		all = maps.Clone(all)
+		maps.DeleteFunc(all, func(name corev1.ResourceName, _ int64) bool { return !slices.Contains(names, name) })
+		return all
+	}
 	for i := range q.shapes {
-		requests := maps.Clone(q.shapes[i].requests)
-		maps.DeleteFunc(requests, func(name corev1.ResourceName, _ int64) bool { return !slices.Contains(names, name) })
-		q.shapes[i].requests = requests
+		sh := &q.shapes[i]
+		sh.requests, sh.surplus = only(sh.requests), maps.Clone(sh.surplus)
+		for node, surplus := range sh.surplus {
+			sh.surplus[node] = only(surplus)
+		}
 	}
 	return q
 }

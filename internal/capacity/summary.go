@@ -16,7 +16,7 @@ type Summary struct {
 
 // Add counts an existing Pod. It keeps the Pod only if the Pod may take a node, may move, or affects a queue or a DRA resource.
 func (s *Summary) Add(pod *corev1.Pod) {
-	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || pod.Status.ExtendedResourceClaimStatus != nil
+	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || UsesClaims(pod)
 	switch {
 	case isNeeded || IsWaiting(pod):
 		s.pods = append(s.pods, schedulingFields(pod))
@@ -31,15 +31,17 @@ func (s *Summary) Add(pod *corev1.Pod) {
 	}
 }
 
+// Pods returns the Pods that the Summary has kept. They include all that use DRA.
+func (s *Summary) Pods() []corev1.Pod { return s.pods }
+
 // View returns the cluster. Quotas count the Pods that were not kept through the usage in their status.
-func (s *Summary) View(nodes []corev1.Node, rules Rules) View {
+func (s *Summary) View(nodes *corev1.NodeList, rules Rules) View {
 	rules.UnreadPods = Unread{Any: true}
-	c := New(nodes, s.pods)
-	c.Limits = NewLimits(rules, s.pods)
-	for i := range c.Nodes {
-		c.Nodes[i].Free.add(s.used[c.Nodes[i].Name], -1)
+	v := NewView(nodes, s.pods, rules)
+	for _, node := range v.Cluster.Nodes {
+		node.Free.add(s.used[node.Name], -1)
 	}
-	return View{Cluster: c, Limits: c.Limits, Pods: s.pods}
+	return v
 }
 
 // schedulingFields returns a Pod with one container for all of its resources, and with the fields that nodes, quotas and queues read.
@@ -47,15 +49,18 @@ func schedulingFields(pod *corev1.Pod) corev1.Pod {
 	resources := corev1.ResourceRequirements{Requests: RequestList(pod), Limits: limitList(pod)}
 	small := corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: pod.Namespace, Name: pod.Name, ResourceVersion: pod.ResourceVersion,
+			Namespace: pod.Namespace, Name: pod.Name, UID: pod.UID, ResourceVersion: pod.ResourceVersion,
 			DeletionTimestamp: pod.DeletionTimestamp, DeletionGracePeriodSeconds: pod.DeletionGracePeriodSeconds,
 		},
 		Spec: corev1.PodSpec{
 			NodeName: pod.Spec.NodeName, SchedulerName: pod.Spec.SchedulerName, SchedulingGates: pod.Spec.SchedulingGates,
 			PriorityClassName: pod.Spec.PriorityClassName, ActiveDeadlineSeconds: pod.Spec.ActiveDeadlineSeconds,
-			Containers: []corev1.Container{{Resources: resources}},
+			Containers: []corev1.Container{{Resources: resources}}, ResourceClaims: pod.Spec.ResourceClaims,
 		},
-		Status: corev1.PodStatus{Phase: pod.Status.Phase, QOSClass: pod.Status.QOSClass, ExtendedResourceClaimStatus: pod.Status.ExtendedResourceClaimStatus},
+		Status: corev1.PodStatus{
+			Phase: pod.Status.Phase, QOSClass: pod.Status.QOSClass,
+			ResourceClaimStatuses: pod.Status.ResourceClaimStatuses, ExtendedResourceClaimStatus: pod.Status.ExtendedResourceClaimStatus,
+		},
 	}
 	if usesVolcano(pod) {
 		small.Annotations = map[string]string{
@@ -64,7 +69,6 @@ func schedulingFields(pod *corev1.Pod) corev1.Pod {
 	}
 	if IsWaiting(pod) || hasAffinityToOtherNamespaces(pod) {
 		small.Spec.Affinity, small.Spec.NodeSelector, small.Spec.Tolerations = pod.Spec.Affinity, pod.Spec.NodeSelector, pod.Spec.Tolerations
-		small.Spec.ResourceClaims = pod.Spec.ResourceClaims
 	}
 	return small
 }

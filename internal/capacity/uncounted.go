@@ -32,19 +32,18 @@ var uncounted = []struct {
 			return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.HostPort != 0 || pod.Spec.HostNetwork })
 		})
 	}},
-	{"devices from resourceClaims (DRA)", func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }},
 	{"schedulingGates", func(pod *corev1.Pod) bool { return len(pod.Spec.SchedulingGates) > 0 }},
 	{"RuntimeClass overhead and constraints", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
 }
 
-func (c *Cluster) notCounted(pods []*corev1.Pod) []string {
-	var names []string
+func (c *Cluster) notCounted(pods []*corev1.Pod, q question) []string {
+	names := c.devicesNotCounted(q)
 	for _, u := range uncounted {
 		if slices.ContainsFunc(pods, u.concerns) {
 			names = append(names, u.name)
 		}
 	}
-	for _, name := range sumOfRequests(pods).names() {
+	for _, name := range c.DRA.sumOfRequests(pods).names() {
 		if c.isLeftToScheduler(name) {
 			names = append(names, string(name))
 		}
@@ -57,6 +56,9 @@ var partOfGPU = regexp.MustCompile(`^volcano\.sh/vgpu-(memory|memory-percentage|
 
 // isLeftToScheduler reports whether a Pod can get a resource although no node offers it.
 func (c *Cluster) isLeftToScheduler(name corev1.ResourceName) bool {
+	if class := c.DRA.Devices().ClassFor(name); class != nil {
+		return c.DRA.offers.of(&resourcev1.DeviceSubRequest{DeviceClassName: class.Name}).uncounted != ""
+	}
 	if c.fromClaims[name] || strings.HasPrefix(string(name), resourcev1.ResourceDeviceClassPrefix) {
 		return true
 	}

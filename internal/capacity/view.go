@@ -14,6 +14,8 @@ type View struct {
 	Cluster *Cluster
 	// Limits are also in the Cluster. A user who may not list nodes can often read the quotas.
 	Limits Limits
+	// DRA is also in the Cluster and the Limits.
+	DRA *DRA `json:"-"`
 	// Pods are the Pods of all namespaces, or of the user's namespace.
 	Pods []corev1.Pod
 	// Scalers overrule the spec of the model that the user asks about: by role, and under "" for the whole model.
@@ -21,6 +23,19 @@ type View struct {
 	// HolderScalers is asked only about the owners that the user is advised to scale down, since a cluster has many.
 	HolderScalers ScalerLookup `json:"-"`
 }
+
+// NewView relates the objects that were read to each other. nodes is nil if they could not be read.
+func NewView(nodes *corev1.NodeList, pods []corev1.Pod, rules Rules) View {
+	v := View{Limits: NewLimits(rules, pods), DRA: rules.DRA, Pods: pods}
+	if nodes != nil {
+		v.Cluster = New(nodes.Items, pods)
+		v.Cluster.Limits, v.Cluster.DRA = v.Limits, v.DRA
+	}
+	return v
+}
+
+// Need says what Pods request, including their DRA devices.
+func (v View) Need(pods []*corev1.Pod) string { return v.DRA.Need(pods) }
 
 // Without returns the view with the room that there would be if some Pods had gone.
 func (v View) Without(gone func(*corev1.Pod) bool) View {
@@ -83,6 +98,9 @@ func waysPastBoth(nodes, limits []string) (both []string) {
 
 func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
+		if problem := v.DRA.problemOf(pods); problem != nil {
+			return Account{Lack: problem.lack, LacksNodes: true, Why: []string{problem.why}, Ways: problem.ways}
+		}
 		why := append(v.holders(pods), "you do not have permission to list nodes, so the free capacity is unknown")
 		return Account{Why: append(why, describeUncounted(v.Limits.notCounted(pods))...)}
 	}
@@ -106,6 +124,8 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	switch {
 	case v.Cluster.IsPartial:
 		a.Why = append(a.Why, "you do not have permission to list Pods in other namespaces, so their usage is not counted")
+	case e.hasUnreadClaims:
+		a.Why = append(a.Why, "you do not have permission to list ResourceClaims in all namespaces, so their devices are not counted")
 	case e.Verdict == Fits:
 		a.Why = append(a.Why, "the nodes have enough capacity, based on requests, selectors and taints")
 	case len(e.Shortages) == 0:
@@ -126,12 +146,12 @@ func describeUncounted(names []string) []string {
 
 // holders says who holds the scarcest resource that the Pods need, as far as the user can see.
 func (v View) holders(pods []*corev1.Pod) []string {
-	resource := sumOfRequests(pods).names()[0]
+	resource := v.DRA.sumOfRequests(pods).names()[0]
 	var visible []*corev1.Pod
 	for i := range v.Pods {
 		visible = append(visible, &v.Pods[i])
 	}
-	holders := Holders(visible, resource)
+	holders := v.DRA.holders(visible, resource)
 	if len(holders) == 0 || resource == corev1.ResourcePods {
 		return nil
 	}

@@ -18,10 +18,14 @@ import (
 const maxListed = 3
 
 // Need says what Pods request, as in "3 Pods with 8 nvidia.com/gpu and 16 cpu each".
-func Need(pods []*corev1.Pod) string {
+func Need(pods []*corev1.Pod) string { return (*DRA)(nil).Need(pods) }
+
+// Need is like the function Need, but includes the devices of the Pods' claims.
+func (d *DRA) Need(pods []*corev1.Pod) string {
 	var shapes []shape
 	for _, pod := range pods {
-		requests := amountsOf(RequestList(pod))
+		requests := d.Requests(pod)
+		delete(requests, corev1.ResourcePods)
 		i := slices.IndexFunc(shapes, func(sh shape) bool { return maps.Equal(sh.requests, requests) })
 		if i < 0 {
 			i, shapes = len(shapes), append(shapes, shape{requests: requests})
@@ -65,6 +69,8 @@ func (a Amounts) String() string {
 func (s Shortage) Lack() string {
 	nouns := map[corev1.ResourceName]string{corev1.ResourceCPU: "CPU", corev1.ResourceEphemeralStorage: "disk", corev1.ResourcePods: "nodes"}
 	switch {
+	case s.problem != nil:
+		return s.problem.lack
 	case IsGPU(s.Resource):
 		return "GPUs"
 	case s.Cause == NoNodes, s.Cause == Excluded:
@@ -99,6 +105,8 @@ func (s Shortage) cause() string {
 	}
 	needed := areNeeded(amount(s.Needed))
 	switch {
+	case s.problem != nil:
+		return s.problem.why
 	case s.Cause == NoNodes:
 		return "the cluster has no nodes"
 	case s.Cause == NoResource:
@@ -152,10 +160,11 @@ func (s Shortage) barriers() string {
 	for _, b := range all[:min(len(all), maxListed+1)] {
 		nodes := words.Count(s.Barriers[b], "node")
 		parts = append(parts, map[BarrierKind]string{
-			Unselected: "the nodeSelector or node affinity excludes " + nodes,
-			NotReady:   "the NotReady state excludes " + nodes,
-			Cordoned:   "cordoning excludes " + nodes,
-			Tainted:    "the taint " + b.Taint + " excludes " + nodes,
+			Unselected:       "the nodeSelector or node affinity excludes " + nodes,
+			NotReady:         "the NotReady state excludes " + nodes,
+			Cordoned:         "cordoning excludes " + nodes,
+			Tainted:          "the taint " + b.Taint + " excludes " + nodes,
+			ClaimedElsewhere: "a ResourceClaim that is already allocated on another node excludes " + nodes,
 		}[b.Kind])
 	}
 	return words.Join(parts) + " that would be large enough"
@@ -172,6 +181,9 @@ func IsPassingTaint(taint string) bool { return passingTaint.MatchString(taint) 
 func (s Shortage) Ways(namespace string) []string { return s.ways(namespace, nil) }
 
 func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
+	if s.problem != nil {
+		return s.problem.ways
+	}
 	var ways []string
 	for _, b := range s.Lift {
 		if IsPassingTaint(b.Taint) {
@@ -217,6 +229,9 @@ func removal(owners []modelinfo.ID, namespace string, scalers ScalerLookup) stri
 			verb = "stop"
 		}
 		names = append(names, o.SeenFrom(namespace)+scalers.remark(o))
+	}
+	if slices.ContainsFunc(owners, func(o modelinfo.ID) bool { return o.Kind == kindClaim }) {
+		verb = "remove"
 	}
 	return verb + " " + words.Join(names)
 }

@@ -48,7 +48,7 @@ type waiter struct {
 // groupWaiter returns false for a group with another problem than a lack of nodes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
 	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || unscheduled.IsIgnored(g.Problem.Message))
-	if !g.Wanted || hasOtherProblem {
+	if !g.Wanted {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
@@ -64,8 +64,12 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 		}
 	}
 	reason, message, _ := status.DiagnosePods(w.pods)
+	// No scheduler looks at a Pod until its claims exist, so the status can only report that the Pod is not scheduled or is ignored.
+	isUnexplained := g.Problem == nil || hasOtherProblem && (g.Problem.Reason == reason || unscheduled.IsIgnored(g.Problem.Message))
 	switch {
-	case len(w.pods) == 0, g.Problem == nil && reason != workloadv1alpha1.ReasonUnschedulable:
+	case isUnexplained && x.blocksClaims(w.pods):
+		w.finding.Why, w.finding.Next = []string{claimsAreBlocked}, nil
+	case len(w.pods) == 0, hasOtherProblem, g.Problem == nil && reason != workloadv1alpha1.ReasonUnschedulable:
 		return waiter{}, false
 	case g.Problem == nil: // The group is available without the further replica of a role.
 		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
@@ -76,6 +80,13 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 		w.replaced, w.isModelShort = x.replacedBy(g, role), x.isShort(role)
 	}
 	return w, true
+}
+
+// claimsAreBlocked takes the place of the scheduler's reason, until the estimate replaces it with the details.
+const claimsAreBlocked = "its ResourceClaims cannot be created or allocated"
+
+func (x *explanation) blocksClaims(pods []*corev1.Pod) bool {
+	return x.Capacity != nil && slices.ContainsFunc(pods, capacity.UsesClaims) && x.Capacity.BlocksClaims(pods)
 }
 
 // isShort reports whether fewer ServingGroups, or fewer replicas of a role, have nodes than the spec wants.
@@ -133,8 +144,12 @@ func isPositive(n *intstr.IntOrString) bool {
 }
 
 // podWaiter returns false for a Pod of a VLLMService with another problem than a lack of nodes.
-func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
-	if reason, _, _ := status.DiagnosePods([]*corev1.Pod{pod}); reason != workloadv1alpha1.ReasonUnschedulable {
+func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
+	switch reason, _, _ := status.DiagnosePods([]*corev1.Pod{pod}); {
+	case reason == workloadv1alpha1.ReasonUnschedulable:
+	case capacity.IsWaiting(pod) && x.blocksClaims([]*corev1.Pod{pod}):
+		f.Why, f.Next = []string{claimsAreBlocked}, nil
+	default:
 		return waiter{}, false
 	}
 	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
@@ -161,7 +176,7 @@ func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings
 			continue
 		}
 		labels := w.pods[0].Labels
-		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.standIn)
+		key := fmt.Sprint(x.Capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.standIn)
 		if _, exists := index[key]; !exists {
 			index[key], sets = len(sets), append(sets, nil)
 		}
@@ -190,7 +205,7 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 		account = x.Capacity.Explain(pods)
 	}
 	f.State = "waiting for " + cmp.Or(account.Lack, "nodes")
-	need := subject + " " + capacity.Need(pods)
+	need := subject + " " + x.Capacity.Need(pods)
 	switch {
 	case w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture:
 		need = "it is a replacement replica because " + w.standIn.Cause + ", and " + need

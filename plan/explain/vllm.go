@@ -92,7 +92,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	var waiters []waiter
 	for _, pod := range sorted(s.Pods) {
 		f, isReady := x.podFinding(pod)
-		switch w, waits := podWaiter(s, pod, f); {
+		switch w, waits := x.podWaiter(s, pod, f); {
 		case (&state.Pod{Pod: pod}).IsFinished() && kueuepod.Eviction(pod) == "":
 			finished = append(finished, pod)
 		case isReady, isInQueue(s, pod):
@@ -136,7 +136,7 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 		}
 		if isInQueue(s, pod) {
 			answer.Findings = x.gatedPods(s, []*corev1.Pod{pod})
-		} else if w, waits := podWaiter(s, pod, answer.Findings[0]); waits {
+		} else if w, waits := x.podWaiter(s, pod, answer.Findings[0]); waits {
 			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
 		}
 	}

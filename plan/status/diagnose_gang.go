@@ -87,7 +87,7 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 		message = withNeed(withObstacles(volcano.Reason(message), obstacles), waiting)
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
-		message = fmt.Sprintf("scheduler %q"+unscheduled.Ignored+"them; check that it is running", p.Spec.SchedulerName)
+		message = fmt.Sprintf("scheduler %q"+unscheduled.Ignored+"them; check that %sit is running", p.Spec.SchedulerName, claimsExist(p))
 		if queue := scheduler.State(main).Queue; queue != "" {
 			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
 		}
@@ -97,6 +97,14 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 	}
 	return &problem{reason: workloadv1alpha1.ReasonGangPending, message: fmt.Sprintf(
 		"ServingGroup %q: %d of the %d Pods that its gang requires are scheduled: %s", g.Name, scheduled, required, message)}
+}
+
+// claimsExist returns the first thing to check for a Pod with resourceClaims, because a scheduler ignores it until they exist.
+func claimsExist(p *state.Pod) string {
+	if len(p.Spec.ResourceClaims) == 0 {
+		return ""
+	}
+	return "the ResourceClaims were created, and that "
 }
 
 // withNeed puts what Pods request before the scheduler's reason, which often names no resource.
@@ -144,7 +152,7 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 	found := eachPod(unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
 		found = &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf(
-			"Pod %q: scheduler %q"+unscheduled.Ignored+"it; check that the scheduler is running", p.Name, p.Spec.SchedulerName)}
+			"Pod %q: scheduler %q"+unscheduled.Ignored+"it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, claimsExist(p))}
 	}
 	main, scheduler := d.gangOf(g)
 	if found == nil || main == nil {

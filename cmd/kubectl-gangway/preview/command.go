@@ -46,6 +46,7 @@ const examples = `  # Preview an update
 
 // options are the flags of the command.
 type options struct {
+	claims inputClaims
 	*cli.Options
 	files          genericclioptions.FileNameFlags
 	fromDir        string
@@ -126,6 +127,10 @@ func (o *options) run(ctx context.Context) error {
 		if err := setNamespace(obj, namespace, enforced); err != nil {
 			return err
 		}
+	}
+	o.claims, err = readClaims(input, namespace)
+	if err != nil {
+		return err
 	}
 	planner, err := o.planner(ctx, namespace, input)
 	if err != nil {

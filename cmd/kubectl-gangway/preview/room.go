@@ -55,11 +55,12 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 	case found.Cluster == nil:
 		o.note("you do not have permission to list nodes, so the plan does not show whether the new Pods fit")
 	}
+	view := found.WithClaims(o.claims.templates, o.claims.claims)
 	var earlier room.Demand
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
 			var fits bool
-			objects[i].Room, fits = describeRoom(found.View, d, earlier)
+			objects[i].Room, fits = describeRoom(view, d, earlier)
 			if fits {
 				earlier = earlier.Plus(d.AtEnd)
 			} else if objects[i].takesTurns {
@@ -92,7 +93,7 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 	}
 	alone := d.AtEnd.Explain(view)
 	if alone.Lack != "" {
-		return noRoom("currently insufficient for "+capacity.Need(d.AtEnd.Pods), alone), false
+		return noRoom("currently insufficient for "+view.Need(d.AtEnd.Pods), alone), false
 	}
 	if len(earlier.Pods) > 0 {
 		together := d.AtEnd.Plus(earlier).Explain(view)
@@ -106,7 +107,7 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 			if other := d.WithoutSurge(); len(other.Pods) > 0 && other.Explain(view).Lack == "" {
 				first.Ways = slices.Insert(first.Ways, 0, "set maxSurge to 0 and maxUnavailable to 1")
 			}
-			return noRoom("currently insufficient for the first step of the rollout: "+capacity.Need(d.AtFirst.Pods), first), true
+			return noRoom("currently insufficient for the first step of the rollout: "+view.Need(d.AtFirst.Pods), first), true
 		}
 	}
 	if !room.KnowsNodes(view) {

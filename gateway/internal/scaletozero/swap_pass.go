@@ -30,6 +30,8 @@ import (
 // +kubebuilder:rbac:groups="",resources=nodes;pods;namespaces;resourcequotas;limitranges,verbs=list
 // +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues;podgroups,verbs=list
 // +kubebuilder:rbac:groups=scheduling.k8s.io,resources=priorityclasses,verbs=list
+// +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;clusterqueues;workloads,verbs=list
+// +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
 
 // SwappableModel is a model with yieldSeconds, as the control plane's caches describe it.
 type SwappableModel struct {
@@ -114,6 +116,9 @@ func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, 
 	}
 	if !found.Limits.AreKnown() {
 		ctrl.LoggerFrom(ctx).Info("Model swapping ignores quotas or queues, because they cannot be listed; check the ClusterRole gangway-gateway")
+	}
+	if dra := found.DRA; dra != nil && (dra.Catalog.IsDenied || dra.HasUnreadClaims()) {
+		ctrl.LoggerFrom(ctx).Info("Model swapping ignores DRA devices, because they cannot be listed; check the ClusterRole gangway-gateway")
 	}
 	// The models are read last, so that their status includes any recovery or rollout for which a Pod was deleted.
 	objects, err := listModels(ctx, live, all)

@@ -90,7 +90,7 @@ func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
 		}
 		name := cmp.Or(pod.Labels[names.LabelGroup], pod.Name)
 		p.owners[pod], replicas[m][name] = m, append(replicas[m][name], pod)
-		m.footprint.Add(pod)
+		m.footprint.Add(pod, cluster.DRA)
 	}
 	for m, byName := range replicas {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {

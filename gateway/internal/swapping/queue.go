@@ -79,7 +79,8 @@ func (p *pass) unusedPlace(since time.Time) time.Time {
 func (p *pass) serve(queue []*member) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
-		return m != nil && m.isQueued && !m.IsAtZero
+		// The scheduler waits for a claim that has outlived its Pod. Nothing would trigger a pass when it is released.
+		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
 	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)
 	queue = p.removeTooLarge(queue)
@@ -109,7 +110,8 @@ func (p *pass) removeTooLarge(queue []*member) []*member {
 		if withoutPool[m.Pool] == nil {
 			withoutPool[m.Pool] = p.withoutPool(m.Pool)
 		}
-		m.nodes, m.isTooLarge = withoutPool[m.Pool].NodesFor(m.FirstReplica), !withoutPool[m.Pool].HasRoom(m.FirstReplica)
+		m.nodes = withoutPool[m.Pool].NodesFor(m.FirstReplica)
+		m.isTooLarge = !withoutPool[m.Pool].HasRoom(m.FirstReplica) || p.cluster.Limits.LacksKueueQueue(m.FirstReplica)
 		if m.isTooLarge {
 			m.isQueued = false
 			p.leaveToScheduler(m)

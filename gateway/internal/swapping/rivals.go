@@ -49,7 +49,7 @@ func (p *pass) withUnrelatedPods(rivals []rival) []rival {
 	if p.unrelated == nil {
 		p.unrelated = map[string][]*corev1.Pod{}
 		for i := range p.cluster.Pods {
-			if pod := &p.cluster.Pods[i]; p.owners[pod] == nil && waitsForGPUs(pod) {
+			if pod := &p.cluster.Pods[i]; p.owners[pod] == nil && p.waitsForGPUs(pod) {
 				gang := pod.Namespace + "/" + cmp.Or(pod.Annotations[names.AnnotationGroupName], pod.Name)
 				p.unrelated[gang] = append(p.unrelated[gang], pod)
 			}
@@ -66,11 +66,12 @@ func (p *pass) withUnrelatedPods(rivals []rival) []rival {
 
 // waitsForGPUs reports whether a Pod may be scheduled as soon as GPUs are free. A Pod that kube-scheduler rejects only for other
 // reasons, such as a missing volume, can stay Pending for weeks. Other schedulers do not reliably name the reason.
-func waitsForGPUs(pod *corev1.Pod) bool {
+func (p *pass) waitsForGPUs(pod *corev1.Pod) bool {
 	hasOtherReason := func(c corev1.PodCondition) bool {
-		return models.SaysUnschedulable(c) && pod.Spec.SchedulerName == corev1.DefaultSchedulerName && !strings.Contains(c.Message, "Insufficient")
+		lacksCapacity := strings.Contains(c.Message, "Insufficient") || strings.Contains(c.Message, "cannot allocate all claims")
+		return models.SaysUnschedulable(c) && pod.Spec.SchedulerName == corev1.DefaultSchedulerName && !lacksCapacity
 	}
-	return capacity.IsWaiting(pod) && !slices.ContainsFunc(pod.Status.Conditions, hasOtherReason) && capacity.Requests(pod).GPUs() > 0
+	return capacity.IsWaiting(pod) && !slices.ContainsFunc(pod.Status.Conditions, hasOtherReason) && p.cluster.DRA.Requests(pod).GPUs() > 0
 }
 
 // isRecovering reports whether a model has no scheduled Pod, although the manager does not report a lack of capacity yet.

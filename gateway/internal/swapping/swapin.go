@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -15,7 +14,7 @@ import (
 // put a Pod with one GPU on the node that is being emptied for a Pod with eight, so the largest Pods are created first.
 func (p *pass) swapIn() {
 	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
-	slices.SortStableFunc(largestFirst, func(a, b *member) int { return cmp.Compare(b.largestPodGPUs(), a.largestPodGPUs()) })
+	slices.SortStableFunc(largestFirst, func(a, b *member) int { return cmp.Compare(p.largestPodGPUs(b), p.largestPodGPUs(a)) })
 	var starting []*corev1.Pod
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.FirstReplica)
@@ -45,7 +44,7 @@ func (p *pass) wouldTakeEarlierClaim(m *member) bool {
 func (p *pass) couldDisplace(m *member, others []*member) bool {
 	var claims []*corev1.Pod
 	for _, other := range others {
-		if !areInterchangeable(m, other) {
+		if !p.areInterchangeable(m, other) {
 			claims = append(claims, other.FirstReplica...)
 		}
 	}
@@ -54,21 +53,21 @@ func (p *pass) couldDisplace(m *member, others []*member) bool {
 	}
 	expected := p.expected(m, nil)
 	nodes := expected.NodesFor(m.FirstReplica)
-	otherNodes := capacity.Cluster{Nodes: slices.DeleteFunc(expected.Nodes, func(node capacity.Node) bool { return nodes.Has(node.Name) })}
-	return !otherNodes.HasRoom(claims)
+	return !expected.OnNodes(func(name string) bool { return !nodes.Has(name) }).HasRoom(claims)
 }
 
-func (m *member) largestPodGPUs() (gpus int64) {
+func (p *pass) largestPodGPUs(m *member) (gpus int64) {
 	for _, pod := range m.FirstReplica {
-		gpus = max(gpus, capacity.Requests(pod).GPUs())
+		gpus = max(gpus, p.cluster.DRA.Requests(pod).GPUs())
 	}
 	return gpus
 }
 
 // areInterchangeable reports whether the Pods of two models can take each other's places.
-func areInterchangeable(a, b *member) bool {
-	pods := slices.Concat(a.FirstReplica, b.FirstReplica)
+func (p *pass) areInterchangeable(a, b *member) bool {
+	pods, dra := slices.Concat(a.FirstReplica, b.FirstReplica), p.cluster.DRA
 	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-		return capacity.Requests(pod).GPUs() != capacity.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector)
+		return dra.Requests(pod).GPUs() != dra.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector) ||
+			!slices.Equal(dra.Products(pod), dra.Products(pods[0]))
 	})
 }

@@ -23,7 +23,7 @@ func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
 	hasNotConfirmed := func(v *member) bool { return !v.next.Swap.Pause.IsConfirmed }
 	// The victims that are needed depend on where the scheduler puts a model that has just been swapped in.
 	isBeingScheduled := func(other *member) bool {
-		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !areInterchangeable(other, m)
+		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
 	}
 	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) || p.awaitsWithheldPods(m, lastPaused) {
 		return false

@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -151,6 +152,7 @@ func (m modelServing) newPod(id children.PodID) *corev1.Pod {
 	if queue := m.Annotations[names.AnnotationQueue]; queue != "" && pod.Spec.SchedulerName == names.SchedulerVolcano {
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationQueue, queue)
 	}
+	pod.Labels = capacity.WithKueueLabels(pod.Labels, m.ModelServing)
 	return pod
 }
 

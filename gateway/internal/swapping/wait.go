@@ -26,7 +26,11 @@ func (p *pass) claimOrWait(m *member) {
 	default:
 		p.enter(m, turn.Waiting)
 		p.recordLostCapacity(m)
-		m.next.Swap.Cause = p.swapOrExplain(m, rivals)
+		cause := p.swapOrExplain(m, rivals)
+		if caveat := p.cluster.Limits.KueueCaveat(m.FirstReplica); caveat != "" && cause.Text != "" {
+			cause.Text += "; it may still have to wait for Kueue, because model swapping does not consider " + caveat
+		}
+		m.next.Swap.Cause = cause
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -79,7 +78,7 @@ func (p *pass) withholdAdditionalReplicas(m *member) {
 	}
 	expected := p.expected(m, m.victims)
 	nodes, exceedsLimit := expected.NodesFor(m.FirstReplica), !expected.WithinLimits(wanted)
-	contested := &capacity.Cluster{Nodes: slices.DeleteFunc(expected.Nodes, func(node capacity.Node) bool { return !nodes.Has(node.Name) })}
+	contested := expected.OnNodes(nodes.Has)
 	for _, other := range others {
 		other.withholds = other.withholds || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
 	}

@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -69,7 +70,9 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) Workload {
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
-	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}} }
+	metadata := template.ObjectMeta
+	metadata.Labels = capacity.WithKueueLabels(metadata.Labels, v)
+	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: metadata, Spec: template.Spec}} }
 	w := newWorkload(newReplica(), v.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0
 	hashed := []any{template, v.Spec.Weights}

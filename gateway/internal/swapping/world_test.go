@@ -74,6 +74,8 @@ type world struct {
 	refuses *simulated
 	// unrelated are the Pending Pods of other workloads.
 	unrelated []corev1.Pod
+	// describe can express the same cluster in another way. It can be nil.
+	describe func(nodes []corev1.Node, pods []corev1.Pod) *capacity.Cluster
 	// judge is called with each set of decisions before they are stored.
 	judge func([]Decision)
 	log   []string
@@ -292,6 +294,9 @@ func (w *world) cluster() *Cluster {
 		}
 	}
 	pods = append(pods, w.unrelated...)
+	if w.describe != nil {
+		return &Cluster{Cluster: w.describe(nodes, pods), Pods: pods}
+	}
 	return &Cluster{Cluster: capacity.New(nodes, pods), Pods: pods}
 }
 

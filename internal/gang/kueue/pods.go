@@ -6,19 +6,21 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // Prefix starts the names of Kueue's labels and annotations.
 const Prefix = "kueue.x-k8s.io/"
 
 // LabelQueue names the LocalQueue of a model or a Pod.
-const LabelQueue = Prefix + "queue-name"
+const LabelQueue = naming.LabelKueueQueue
 
 // LabelPriorityClass names the WorkloadPriorityClass of a model or a Pod.
-const LabelPriorityClass = Prefix + "priority-class"
+const LabelPriorityClass = naming.LabelKueuePriorityClass
 
 // LabelGroup names a Pod's group, and the Workload that Kueue creates for the group.
-const LabelGroup = Prefix + "pod-group-name"
+const LabelGroup = naming.LabelKueueGroup
 
 const (
 	// labelManaged makes Kueue's controller process a Pod.
@@ -39,7 +41,7 @@ const (
 	podConditionStopped corev1.PodConditionType = "TerminationTarget"
 )
 
-var admissionGate = corev1.PodSchedulingGate{Name: Prefix + "admission"}
+var admissionGate = corev1.PodSchedulingGate{Name: naming.GateKueue}
 
 // QueueOf returns the LocalQueue that the label of a model or a Pod names, or "".
 func QueueOf(o metav1.Object) string { return o.GetLabels()[LabelQueue] }

@@ -1,4 +1,4 @@
-// Package inventory reads the nodes, Pods, quotas and queues of a cluster, for the estimate of package capacity.
+// Package inventory reads the nodes, Pods, DRA devices, quotas and queues of a cluster, for the estimate of package capacity.
 package inventory
 
 import (
@@ -60,14 +60,19 @@ func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Tim
 		return in, fmt.Errorf("list Pods: %w", err)
 	}
 	rules := readRules(ctx, c, namespace)
-	rules.Now = now
+	rules.Now, rules.Kueue = now, readKueue(ctx, c, namespace)
 	rules.UnreadPods = capacity.Unread{Any: !in.AllPods, Except: in.Namespace}
-	in.Limits = capacity.NewLimits(rules, in.Pods)
-	if hasNodes {
-		slimNodes(nodes.Items)
-		in.Cluster = capacity.New(nodes.Items, in.Pods)
-		in.Cluster.IsPartial, in.Cluster.Limits = !in.AllPods, in.Limits
+	rules.DRA, err = readDRA(ctx, c, namespace, in.Pods, capacity.DRAObjects{UnreadPods: rules.UnreadPods, Now: now})
+	if err != nil {
+		return in, err
 	}
+	if !hasNodes {
+		in.View = capacity.NewView(nil, in.Pods, rules)
+		return in, nil
+	}
+	slimNodes(nodes.Items)
+	in.View = capacity.NewView(&nodes, in.Pods, rules)
+	in.Cluster.IsPartial = !in.AllPods
 	return in, nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -25,11 +26,12 @@ func readRules(ctx context.Context, c client.Reader, namespace string) capacity.
 	rules.UnreadQuotas = listWidest(ctx, c, &quotas, namespace)
 	rules.Quotas = quotas.Items
 
-	queues, unread := listOfVolcano[volcano.QueueObject](ctx, c, "QueueList", "")
+	volcanoVersion := volcano.API.GangKind().GroupVersion()
+	queues, unread := listUnstructured[volcano.QueueObject](ctx, c, volcanoVersion.WithKind("QueueList"), "")
 	rules.Queues, rules.HasUnreadQueues = volcano.LimitedQueues(queues), unread.Any
 	if len(rules.Queues) > 0 {
 		var groups []volcano.PodGroup
-		groups, rules.UnreadGangs = listOfVolcano[volcano.PodGroup](ctx, c, "PodGroupList", namespace)
+		groups, rules.UnreadGangs = listUnstructured[volcano.PodGroup](ctx, c, volcanoVersion.WithKind("PodGroupList"), namespace)
 		for i := range groups {
 			rules.Gangs = append(rules.Gangs, volcano.QueuedGang(&groups[i]))
 		}
@@ -62,10 +64,10 @@ func listWidest(ctx context.Context, c client.Reader, list client.ObjectList, na
 	return capacity.Unread{Any: true, Except: namespace}
 }
 
-// listOfVolcano reads unstructured objects, so that the reader's scheme need not have Volcano's types.
-func listOfVolcano[T any](ctx context.Context, c client.Reader, kind, namespace string) ([]T, capacity.Unread) {
+// listUnstructured decodes the objects itself, so that the reader's scheme need not have the types of Volcano and Kueue.
+func listUnstructured[T any](ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace string) ([]T, capacity.Unread) {
 	var list unstructured.UnstructuredList
-	list.SetGroupVersionKind(volcano.API.GangKind().GroupVersion().WithKind(kind))
+	list.SetGroupVersionKind(kind)
 	unread := listWidest(ctx, c, &list, namespace)
 	items := make([]T, len(list.Items))
 	for i := range items {

@@ -31,7 +31,12 @@ func ReadSummary(ctx context.Context, c client.Reader) (capacity.View, error) {
 		return capacity.View{}, fmt.Errorf("list quotas and queues: %w", reader.err)
 	}
 	rules.Now = time.Now()
-	return summary.View(nodes.Items, rules), nil
+	var err error
+	rules.DRA, err = readDRA(ctx, c, "", summary.Pods(), capacity.DRAObjects{Now: rules.Now})
+	if err != nil {
+		return capacity.View{}, err
+	}
+	return summary.View(&nodes, rules), nil
 }
 
 // rulesReader records a temporary error, which readRules would ignore. It skips the kinds that only set defaults on new Pods,

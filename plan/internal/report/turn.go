@@ -21,7 +21,7 @@ import (
 // refusalsOfRoom are the problems of a group whose Pods the scheduler does not place.
 var refusalsOfRoom = []string{
 	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable,
-	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen,
+	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, workloadv1alpha1.ReasonWaitingForQuota,
 }
 
 // isRefusal is false for Pods that the scheduler has not looked at, because room would not help them.

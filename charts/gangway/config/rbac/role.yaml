@@ -255,6 +255,8 @@ rules:
   - resource.k8s.io
   resources:
   - deviceclasses
+  - devicetaintrules
+  - resourceslices
   verbs:
   - list
 - apiGroups:
@@ -263,6 +265,7 @@ rules:
   - resourceclaims
   verbs:
   - get
+  - list
 - apiGroups:
   - resource.k8s.io
   resources:

@@ -61,7 +61,7 @@ func TestAClusterWithoutGPUs(t *testing.T) {
 	c.Node("plain", gpustest.NVIDIA, 0)
 	c.Pod("chat/ms/llama", "", gpustest.NVIDIA, 1)
 	got := output(t, c, "")
-	for _, want := range []string{"No nodes report GPUs. GPU nodes need the vendor's device plugin, such as the one that the NVIDIA GPU Operator installs. To run a small model without a GPU", "device plugin", "--cpu", "ms/llama", "1 Pod with 1 nvidia.com/gpu"} {
+	for _, want := range []string{"No nodes report GPUs. GPU nodes need the vendor's device plugin, such as the one that the NVIDIA GPU Operator installs, or its DRA driver with Kubernetes 1.34 or later. To run a small model without a GPU", "device plugin", "--cpu", "ms/llama", "1 Pod with 1 nvidia.com/gpu"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in:\n%s", want, got)
 		}

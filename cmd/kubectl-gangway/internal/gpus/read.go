@@ -1,7 +1,6 @@
 package gpus
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -12,7 +11,6 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/dra"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -43,11 +41,7 @@ func Read(ctx context.Context, from client.Reader, namespace string) (census.Cen
 		in.MissingOfModels = append(in.MissingOfModels, refusals...)
 	}
 	in.ModelServings, in.VLLMServices, in.Routes = modelServings.Items, vllmServices.Items, routes.Items
-	counted := census.Of(in)
-	if len(counted.Pools) == 0 && found.Cluster != nil {
-		counted.WithoutGPUs = cmp.Or(dra.Explain(ctx, from), counted.WithoutGPUs)
-	}
-	return counted, nil
+	return census.Of(in), nil
 }
 
 // listWidest lists the first of some namespaces that the user may read, and returns the last refusal if there is one. A

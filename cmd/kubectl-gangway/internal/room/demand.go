@@ -57,7 +57,7 @@ func NewPod(namespace string, labels map[string]string, spec corev1.PodSpec) *co
 
 // NewPodOf is NewPod with the scheduler and the queue of a ModelServing.
 func NewPodOf(ms *workloadv1alpha1.ModelServing, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
-	pod := NewPod(ms.Namespace, labels, spec)
+	pod := NewPod(ms.Namespace, capacity.WithKueueLabels(labels, ms), spec)
 	pod.Spec.SchedulerName = cmp.Or(ms.Spec.SchedulerName, spec.SchedulerName)
 	pod.Annotations = map[string]string{names.AnnotationQueue: ms.Annotations[names.AnnotationQueue]}
 	return pod

@@ -13,6 +13,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -38,10 +40,12 @@ type Model struct {
 }
 
 // NewModel takes a ModelServing or VLLMService.
-func NewModel(obj client.Object) Model {
+func NewModel(obj client.Object) Model { return newModel(obj, nil) }
+
+func newModel(obj client.Object, dra *capacity.DRA) Model {
 	m := Model{
 		Model: modelstatus.Reported(obj), Object: obj, Meter: obj.GetNamespace() + "/" + obj.GetName(),
-		GPUsOfReplica: census.GPUsOfReplica(obj), ExtraGPUs: census.ExtraGPUs(obj),
+		GPUsOfReplica: census.GPUsOfReplica(dra, obj), ExtraGPUs: census.ExtraGPUs(dra, obj),
 	}
 	view := modelinfo.Of(obj)
 	m.ID, m.Address, m.Phase = view.ID, view.Address, phaseOf(m.Model, view.Conditions)
@@ -95,8 +99,12 @@ func (l Lister) List(ctx context.Context) (Listing, error) {
 		return out, err
 	}
 	out.Missing = missing
+	var dra *capacity.DRA
+	if slices.ContainsFunc(objects, census.UsesClaims) {
+		dra = inventory.ClaimSpecs(ctx, l.Reader, cmp.Or(out.Namespace, l.Fallback))
+	}
 	for _, obj := range objects {
-		out.Models = append(out.Models, NewModel(obj))
+		out.Models = append(out.Models, newModel(obj, dra))
 	}
 	separateNamesakes(out.Models)
 	slices.SortFunc(out.Models, func(a, b Model) int {

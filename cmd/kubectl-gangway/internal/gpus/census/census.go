@@ -35,7 +35,7 @@ type Census struct {
 	Pools []Pool `json:"types"`
 	// Waiting has the longest wait first.
 	Waiting []Waiter `json:"waiting"`
-	// IsPartial says that the user may not read all Pods, so more GPUs may be held.
+	// IsPartial says that the user may not read all Pods or claims, so more GPUs may be held.
 	IsPartial bool `json:"partial,omitempty"`
 	// Missing is what the user may not read, in the words of the API server.
 	Missing []string `json:"missing,omitempty"`
@@ -98,7 +98,7 @@ type Node struct {
 	Holders []Holder `json:"holders"`
 }
 
-// Holder is a model, or an object of another tool, whose Pods have GPUs.
+// Holder is a model, or an object of another tool, whose Pods have GPUs. It can also be a ResourceClaim without Pods.
 type Holder struct {
 	modelinfo.ID
 	GPUs int64 `json:"gpus"`
@@ -152,6 +152,8 @@ func Of(in Input) Census {
 	for _, t := range slices.SortedFunc(maps.Keys(byType), Type.compare) {
 		c.Pools = append(c.Pools, newPool(t, byType[t]))
 	}
+	c.Gaps = append(c.Gaps, deviceGaps(in, len(c.Pools) > 0)...)
+	c.IsPartial = c.IsPartial || in.DRA.HasUnreadClaims() && len(in.DRA.Catalog.Devices) > 0
 	if len(c.Pools) == 0 {
 		c.WithoutGPUs = withoutGPUs(in)
 	}

@@ -127,7 +127,7 @@ func TestWorkersWithoutATemplateCount(t *testing.T) {
 	role.WorkerTemplate, role.EntryTemplate.Spec.Containers[0].Args = nil, []string{"org/model", "--tensor-parallel-size=24"}
 	ms := gangwaytesting.MakeModelServing("large").Role(role).Obj()
 	ms.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: "vllm"}}
-	if got := census.GPUsOfReplica(ms); got != 24 {
+	if got := census.GPUsOfReplica(nil, ms); got != 24 {
 		t.Errorf("got %d GPUs, want 24", got)
 	}
 }

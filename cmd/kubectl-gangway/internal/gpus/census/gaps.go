@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
 )
 
-// gaps returns a sentence for each thing that the user's permissions hide.
+// gaps returns a sentence for each thing that the user's permissions hide, or that the figures leave out.
 func gaps(in Input) (gaps []string) {
 	switch {
 	case in.Cluster == nil:
@@ -21,6 +21,9 @@ func gaps(in Input) (gaps []string) {
 	case !in.AllPods:
 		return append(gaps, "Pods are not counted because you do not have permission to list them; use --namespace to select another namespace")
 	}
+	if in.Limits.UsesKueue() {
+		gaps = append(gaps, "the numbers of free GPUs do not take Kueue's quotas into account; to see those, run kubectl describe clusterqueues")
+	}
 	if len(in.MissingOfModels) > 0 {
 		gaps = append(gaps, "more models may be idle or waiting to be swapped in, because you do not have permission to list "+strings.Join(unreadable.Kinds(in.MissingOfModels), ", "))
 	}
@@ -31,8 +34,8 @@ func gaps(in Input) (gaps []string) {
 func withoutGPUs(in Input) string {
 	switch {
 	case in.Cluster != nil:
-		return "No nodes report GPUs. GPU nodes need the vendor's device plugin, such as the one that the NVIDIA GPU Operator installs. " +
-			"To run a small model without a GPU, use kubectl gangway serve MODEL --cpu"
+		return "No nodes report GPUs. GPU nodes need the vendor's device plugin, such as the one that the NVIDIA GPU Operator installs, " +
+			"or its DRA driver with Kubernetes 1.34 or later. To run a small model without a GPU, use kubectl gangway serve MODEL --cpu"
 	case in.AllPods:
 		return "No Pods are using GPUs."
 	case in.Namespace != "":

@@ -56,14 +56,14 @@ func waitersWithoutPods(in Input) []Waiter {
 		if !awaitsTurn && refusal < 0 {
 			return
 		}
-		switch pods := podsWithGPUs(object); {
+		switch pods := podsWithGPUs(in.DRA, object); {
 		case len(pods) == 0:
 		case awaitsTurn:
-			waiters = append(waiters, newWaiter(owner, WaitingForTurn, pods, turn.Read(reported[owner]).WaitsSince))
+			waiters = append(waiters, newWaiter(in.DRA, owner, WaitingForTurn, pods, turn.Read(reported[owner]).WaitsSince))
 		default:
 			// A model with all its replicas lacks the further replica of a rollout or a drain.
-			missing := max(1, int(model.Replicas)-countPodsWithGPUs(in.Pods, owner)/len(pods))
-			waiters = append(waiters, refusedWaiter(owner, pods, missing, conditions[refusal].LastTransitionTime.Time))
+			missing := max(1, int(model.Replicas)-countPodsWithGPUs(in.DRA, in.Pods, owner)/len(pods))
+			waiters = append(waiters, refusedWaiter(in.DRA, owner, pods, missing, conditions[refusal].LastTransitionTime.Time))
 		}
 	}
 	for i := range in.ModelServings {
@@ -76,11 +76,11 @@ func waitersWithoutPods(in Input) []Waiter {
 }
 
 // refusedWaiter takes the Pods of one replica, and the number of replicas that a quota refuses.
-func refusedWaiter(owner modelinfo.ID, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
+func refusedWaiter(dra *capacity.DRA, owner modelinfo.ID, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
 	if owner.Kind == modelinfo.VLLMService {
-		return newWaiter(owner, QuotaExceeded, slices.Repeat(pods, min(replicas, names.MaxPods)), since)
+		return newWaiter(dra, owner, QuotaExceeded, slices.Repeat(pods, min(replicas, names.MaxPods)), since)
 	}
-	w := newWaiter(owner, QuotaExceeded, pods, since)
+	w := newWaiter(dra, owner, QuotaExceeded, pods, since)
 	w.Gangs = replicas
 	for resource := range w.GPUs {
 		w.GPUs[resource] *= int64(replicas)
@@ -88,9 +88,9 @@ func refusedWaiter(owner modelinfo.ID, pods []*corev1.Pod, replicas int, since t
 	return w
 }
 
-func countPodsWithGPUs(pods []corev1.Pod, owner modelinfo.ID) (count int) {
+func countPodsWithGPUs(dra *capacity.DRA, pods []corev1.Pod, owner modelinfo.ID) (count int) {
 	for i := range pods {
-		if pod := &pods[i]; pod.DeletionTimestamp == nil && capacity.OwnerOf(pod) == owner && capacity.Requests(pod).GPUs() > 0 {
+		if pod := &pods[i]; pod.DeletionTimestamp == nil && capacity.OwnerOf(pod) == owner && dra.Requests(pod).GPUs() > 0 {
 			count++
 		}
 	}
@@ -98,9 +98,9 @@ func countPodsWithGPUs(pods []corev1.Pod, owner modelinfo.ID) (count int) {
 }
 
 // podsWithGPUs returns the Pods of one replica that request GPUs.
-func podsWithGPUs(model client.Object) (pods []*corev1.Pod) {
+func podsWithGPUs(dra *capacity.DRA, model client.Object) (pods []*corev1.Pod) {
 	for _, t := range templates(model) {
-		if capacity.Requests(t.pod).GPUs() > 0 {
+		if dra.Requests(t.pod).GPUs() > 0 {
 			pods = append(pods, slices.Repeat([]*corev1.Pod{t.pod}, int(max(t.count, 0)))...)
 		}
 	}
@@ -108,19 +108,24 @@ func podsWithGPUs(model client.Object) (pods []*corev1.Pod) {
 }
 
 // GPUsOfReplica returns how many GPUs a ModelServing requests for one ServingGroup, or a VLLMService for one Pod.
-func GPUsOfReplica(model client.Object) (sum int64) {
+func GPUsOfReplica(dra *capacity.DRA, model client.Object) (sum int64) {
 	for _, t := range templates(model) {
-		sum += t.count * capacity.Requests(t.pod).GPUs()
+		sum += t.count * dra.Requests(t.pod).GPUs()
 	}
 	return sum
 }
 
 // ExtraGPUs returns the GPUs of the Pods that a model has beyond its spec, such as the surge of a rollout.
-func ExtraGPUs(model client.Object) (sum int64) {
+func ExtraGPUs(dra *capacity.DRA, model client.Object) (sum int64) {
 	for _, t := range templates(model) {
-		sum += t.extra * capacity.Requests(t.pod).GPUs()
+		sum += t.extra * dra.Requests(t.pod).GPUs()
 	}
 	return sum
+}
+
+// UsesClaims reports whether a model's Pods have resourceClaims.
+func UsesClaims(model client.Object) bool {
+	return slices.ContainsFunc(templates(model), func(t template) bool { return capacity.UsesClaims(t.pod) })
 }
 
 // template is a kind of Pod.
@@ -131,6 +136,9 @@ type template struct {
 }
 
 func templates(model client.Object) (all []template) {
+	podOf := func(spec corev1.PodSpec) *corev1.Pod {
+		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: model.GetNamespace()}, Spec: spec}
+	}
 	switch m := model.(type) {
 	case *workloadv1alpha1.ModelServing:
 		existing := map[string]int64{}
@@ -140,15 +148,15 @@ func templates(model client.Object) (all []template) {
 		for _, role := range engineplugin.Expand(m).Spec.Template.Roles { // The plugin of an engine writes the template of workers.
 			replicas, workers := int64(ptr.Deref(role.Replicas, 1)), int64(role.WorkerReplicas)
 			extra := max(0, existing[role.Name]-replicas*int64(ptr.Deref(m.Spec.Replicas, 1)))
-			all = append(all, template{&corev1.Pod{Spec: role.EntryTemplate.Spec}, replicas, extra})
+			all = append(all, template{podOf(role.EntryTemplate.Spec), replicas, extra})
 			if role.WorkerTemplate != nil {
-				all = append(all, template{&corev1.Pod{Spec: role.WorkerTemplate.Spec}, replicas * workers, extra * workers})
+				all = append(all, template{podOf(role.WorkerTemplate.Spec), replicas * workers, extra * workers})
 			}
 		}
 	case *aiinfrav1alpha1.VLLMService:
-		spec := corev1.PodSpec{NodeSelector: m.Spec.NodeSelector, Containers: []corev1.Container{{Resources: m.Spec.Resources}}}
+		spec := corev1.PodSpec{NodeSelector: m.Spec.NodeSelector, ResourceClaims: m.Spec.ResourceClaims, Containers: []corev1.Container{{Resources: m.Spec.Resources}}}
 		extra := max(0, m.Status.Replicas-ptr.Deref(m.Spec.Replicas, 1))
-		all = append(all, template{&corev1.Pod{Spec: spec}, 1, int64(extra)})
+		all = append(all, template{podOf(spec), 1, int64(extra)})
 	}
 	return all
 }

@@ -14,7 +14,8 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	byType := map[Type][]Node{}
 	for i := range in.Cluster.Nodes {
 		node := &in.Cluster.Nodes[i]
-		holders := holdersOf(node.Pods, idle)
+		addDevices(byType, in, node.Name, node, idle)
+		holders := holdersOf(in.DRA, node.Pods, idle)
 		for resource := range node.Status.Capacity {
 			if _, isHeld := holders[resource]; !isHeld && capacity.IsGPU(resource) {
 				holders[resource] = nil
@@ -22,7 +23,12 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 		}
 		for resource, list := range holders {
 			n := newNode(node.Name, list)
-			n.count(node, resource, in.AllPods)
+			installed, healthy := node.Status.Capacity[resource], node.Status.Allocatable[resource]
+			if healthy.Value() < installed.Value() {
+				n.Obstacle = "unhealthy"
+			}
+			// Pods keep their GPUs while a device plugin restarts, and the node then reports none.
+			n.count(node, max(installed.Value(), healthy.Value(), n.Held), max(node.Free[resource], 0), in.AllPods)
 			// A kubelet keeps the name of a resource that its device plugin no longer offers.
 			if *n.Total > 0 {
 				t := typeOf(resource, node.Labels)
@@ -43,7 +49,8 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	}
 	byType := map[Type][]Node{}
 	for name, pods := range podsByNode {
-		for resource, list := range holdersOf(pods, idle) {
+		addDevices(byType, in, name, nil, idle)
+		for resource, list := range holdersOf(in.DRA, pods, idle) {
 			t := typeOf(resource, nil)
 			byType[t] = append(byType[t], newNode(name, list))
 		}
@@ -51,26 +58,32 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	return byType
 }
 
-// holdersOf returns a Holder for each Pod and each of its resources that is a GPU.
-func holdersOf(pods []*corev1.Pod, idle map[modelinfo.ID]bool) map[corev1.ResourceName][]Holder {
+// holdersOf returns a Holder for each Pod and each of its resources that is a GPU from a device plugin.
+func holdersOf(dra *capacity.DRA, pods []*corev1.Pod, idle map[modelinfo.ID]bool) map[corev1.ResourceName][]Holder {
 	holders := map[corev1.ResourceName][]Holder{}
 	for _, pod := range pods {
 		if !namesGPU(pod) {
 			continue
 		}
 		for resource, gpus := range capacity.Requests(pod) {
-			if gpus <= 0 || !capacity.IsGPU(resource) {
-				continue
+			if gpus > 0 && capacity.IsGPU(resource) && !dra.Provides(pod, resource) {
+				holders[resource] = append(holders[resource], newHolder(pod, gpus, idle))
 			}
-			h := Holder{ID: capacity.OwnerOf(pod), GPUs: gpus, Pods: 1}
-			h.IsIdle = idle[h.ID]
-			if pod.DeletionTimestamp != nil {
-				h.Stopping = gpus
-			}
-			holders[resource] = append(holders[resource], h)
 		}
 	}
 	return holders
+}
+
+func newHolder(pod *corev1.Pod, gpus int64, idle map[modelinfo.ID]bool) Holder {
+	h := Holder{ID: capacity.OwnerOf(pod), GPUs: gpus}
+	h.IsIdle = idle[h.ID]
+	if !capacity.IsPlaceholder(pod) {
+		h.Pods = 1
+	}
+	if pod.DeletionTimestamp != nil {
+		h.Stopping = gpus
+	}
+	return h
 }
 
 // namesGPU spares most Pods of a cluster the costly sum of their requests. A container cannot request a GPU without a limit.
@@ -95,12 +108,9 @@ func newNode(name string, holders []Holder) Node {
 	return n
 }
 
-// count adds what the node's own object says. What is free is known only with all Pods.
-func (n *Node) count(node *capacity.Node, resource corev1.ResourceName, hasAllPods bool) {
-	installed, healthy := node.Status.Capacity[resource], node.Status.Allocatable[resource]
-	// Pods keep their GPUs while a device plugin restarts, and the node then reports none.
-	n.Total = new(max(installed.Value(), healthy.Value(), n.Held))
-	free := max(node.Free[resource], 0)
+// count adds what the node's own object says. What is free is known only if all holders are.
+func (n *Node) count(node *capacity.Node, total, free int64, hasAllHolders bool) {
+	n.Total = &total
 	switch {
 	case node.Spec.Unschedulable:
 		n.Obstacle, free = "cordoned", 0
@@ -108,10 +118,8 @@ func (n *Node) count(node *capacity.Node, resource corev1.ResourceName, hasAllPo
 		n.Obstacle, free = "not Ready", 0
 	case node.Free[corev1.ResourcePods] <= 0 && free > 0:
 		n.Obstacle, free = "too many Pods", 0
-	case healthy.Value() < installed.Value():
-		n.Obstacle = "unhealthy"
 	}
-	if hasAllPods {
+	if hasAllHolders {
 		n.Free, n.Unavailable = new(free), new(*n.Total-n.Held-free)
 	}
 	for _, taint := range node.Spec.Taints {

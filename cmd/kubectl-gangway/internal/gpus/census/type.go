@@ -13,7 +13,7 @@ import (
 // Type tells GPUs apart that cannot stand in for each other.
 type Type struct {
 	Resource corev1.ResourceName `json:"resource"`
-	// Product is from a label of the node. It is empty if the node has none, or cannot be read.
+	// Product is from a label of the node, or from a DRA device. It is empty if there is none, or if it cannot be read.
 	Product string `json:"product,omitempty"`
 	// Part says what one unit of the resource is, such as "MIG slice 1g.10gb". It is empty for a whole GPU.
 	Part string `json:"part,omitempty"`

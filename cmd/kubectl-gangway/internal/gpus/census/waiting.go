@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -24,7 +25,7 @@ const (
 	NotScheduled = "NotScheduled"
 	// WaitingForTurn: the model stays asleep, with its requests held, until it has room.
 	WaitingForTurn = "WaitingForTurn"
-	// QuotaExceeded: a ResourceQuota refuses Pods of the model, so they do not exist.
+	// QuotaExceeded: a ResourceQuota refuses Pods of the model, or their ResourceClaims, so they do not exist.
 	QuotaExceeded = "QuotaExceeded"
 )
 
@@ -32,7 +33,7 @@ const (
 type Waiter struct {
 	modelinfo.ID
 	Reason string `json:"reason"`
-	// FullQueue is the queue of Volcano that has no room for Pods that are NotScheduled, or is empty.
+	// FullQueue is the Volcano or Kueue queue that Pods which are NotScheduled are waiting for, or is empty.
 	FullQueue string `json:"fullQueue,omitempty"`
 	// Gangs is the number of ServingGroups that each have the Need. It is 1 for other kinds.
 	Gangs int `json:"gangs"`
@@ -40,7 +41,7 @@ type Waiter struct {
 	Need string `json:"need"`
 	// GPUs is the sum for all Gangs, by resource.
 	GPUs map[corev1.ResourceName]int64 `json:"gpus"`
-	// Products are the GPU products that the nodeSelectors of the Pods ask for.
+	// Products are the GPU products that the nodeSelectors or the claims of the Pods ask for.
 	Products []string `json:"products,omitempty"`
 	// Since is zero for a model that waits for its turn, if the user may not read its route.
 	Since metav1.Time `json:"since"`
@@ -87,13 +88,19 @@ func waiters(in Input) []Waiter {
 		text  string
 	}
 	byNeed := map[need]Waiter{}
-	for _, pods := range pendingGangs(in.Pods) {
+	for _, pods := range pendingGangs(in.DRA, in.Pods) {
 		oldest := slices.MinFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-		w := newWaiter(capacity.OwnerOf(oldest), NotScheduled, pods, oldest.CreationTimestamp.Time)
-		if exceeded := in.Limits.Exceeded(pods); len(exceeded) > 0 { // The quotas have admitted Pods that exist.
-			w.FullQueue = exceeded[0].Name
+		w := newWaiter(in.DRA, capacity.OwnerOf(oldest), NotScheduled, pods, oldest.CreationTimestamp.Time)
+		switch limit := in.Limits.FirstExceeded(pods); {
+		case capacity.AwaitsKueue(oldest):
+			w.FullQueue = oldest.Labels[naming.LabelKueueQueue]
+		case limit == nil:
+		case limit.Kind == capacity.KindQuota: // The quota has admitted the Pods, but not their claims.
+			w.Reason = QuotaExceeded
+		default:
+			w.FullQueue = limit.Name
 		}
-		key := need{w.ID, w.Needs() + w.FullQueue}
+		key := need{w.ID, w.Needs() + w.State()}
 		byNeed[key] = w.plus(byNeed[key])
 	}
 	all := slices.AppendSeq(waitersWithoutPods(in), maps.Values(byNeed))
@@ -110,10 +117,10 @@ type gang struct {
 }
 
 // pendingGangs returns the Pods that ask for GPUs and have no node.
-func pendingGangs(pods []corev1.Pod) map[gang][]*corev1.Pod {
+func pendingGangs(dra *capacity.DRA, pods []corev1.Pod) map[gang][]*corev1.Pod {
 	gangs := map[gang][]*corev1.Pod{}
 	for i := range pods {
-		if pod := &pods[i]; pod.Spec.NodeName == "" && pod.DeletionTimestamp == nil && capacity.Requests(pod).GPUs() > 0 {
+		if pod := &pods[i]; pod.Spec.NodeName == "" && pod.DeletionTimestamp == nil && dra.Requests(pod).GPUs() > 0 {
 			key := gang{capacity.OwnerOf(pod), pod.Labels[names.LabelGroup]}
 			gangs[key] = append(gangs[key], pod)
 		}
@@ -122,11 +129,14 @@ func pendingGangs(pods []corev1.Pod) map[gang][]*corev1.Pod {
 }
 
 // newWaiter takes the Pods of one gang that ask for GPUs.
-func newWaiter(owner modelinfo.ID, reason string, pods []*corev1.Pod, since time.Time) Waiter {
-	w := Waiter{ID: owner, Reason: reason, Gangs: 1, Need: capacity.Need(pods), GPUs: map[corev1.ResourceName]int64{}, Since: metav1.NewTime(since)}
+func newWaiter(dra *capacity.DRA, owner modelinfo.ID, reason string, pods []*corev1.Pod, since time.Time) Waiter {
+	w := Waiter{ID: owner, Reason: reason, Gangs: 1, Need: dra.Need(pods), GPUs: map[corev1.ResourceName]int64{}, Since: metav1.NewTime(since)}
 	products := map[string]bool{}
 	for _, pod := range pods {
-		requests := capacity.Requests(pod)
+		for _, product := range dra.Products(pod) {
+			products[productName(product)] = true
+		}
+		requests := dra.Requests(pod)
 		w.GPUsOfPods = append(w.GPUsOfPods, requests.GPUs())
 		for resource, gpus := range requests {
 			if gpus > 0 && capacity.IsGPU(resource) {

@@ -4,6 +4,7 @@ package gpustest
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -35,6 +37,8 @@ type Cluster struct {
 	Pods   []corev1.Pod
 	Models []workloadv1alpha1.ModelServing
 	Routes []gatewayv1.HTTPRoute
+	// DRA is nil for a cluster with device plugins only.
+	DRA *nvidia.Objects
 }
 
 // Node adds one that is Ready. labels are as in key=value.
@@ -107,8 +111,12 @@ func (c *Cluster) Sleeper(namespace, name, gpusOfPod string) {
 
 // Input returns what an administrator reads.
 func (c *Cluster) Input() census.Input {
+	var rules capacity.Rules
+	if c.DRA != nil {
+		rules.DRA = capacity.NewDRA(c.DRA.Read(), c.Pods)
+	}
 	return census.Input{
-		Inventory:     inventory.Inventory{View: capacity.View{Cluster: capacity.New(c.Nodes, c.Pods), Pods: c.Pods}, AllPods: true},
+		Inventory:     inventory.Inventory{View: capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, rules), AllPods: true},
 		ModelServings: c.Models, Routes: c.Routes,
 	}
 }
@@ -127,7 +135,32 @@ func (c *Cluster) Objects() (all []client.Object) {
 	for i := range c.Routes {
 		all = append(all, &c.Routes[i])
 	}
+	if c.DRA != nil {
+		all = slices.Concat(all, pointers(c.DRA.Slices), pointers(c.DRA.Classes), pointers(c.DRA.Claims), pointers(c.DRA.Templates))
+	}
 	return all
+}
+
+func pointers[T any](items []T) (all []client.Object) {
+	for i := range items {
+		all = append(all, any(&items[i]).(client.Object))
+	}
+	return all
+}
+
+// WithDRA replaces NVIDIA's device plugin with its DRA driver.
+func (c *Cluster) WithDRA() *Cluster {
+	c.DRA = nvidia.Migrate(c.Nodes, c.Pods)
+	for i := range c.Models {
+		for j := range c.Models[i].Spec.Template.Roles {
+			role := &c.Models[i].Spec.Template.Roles[j]
+			c.DRA.Request(c.Models[i].Namespace, &role.EntryTemplate.Spec)
+			if role.WorkerTemplate != nil {
+				c.DRA.Request(c.Models[i].Namespace, &role.WorkerTemplate.Spec)
+			}
+		}
+	}
+	return c
 }
 
 // Small has four nodes with GPUs, and the namespaces chat and research.

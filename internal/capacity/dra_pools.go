@@ -1,0 +1,267 @@
+package capacity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+)
+
+// Selectors decide how many devices a node has for a Pod, so a node has no fixed amount of them. Instead, each question is asked of
+// a copy of the cluster whose nodes offer the devices that the question's Pods can get. For example, if the Pods select H100s, a
+// node with eight H100s offers 8 deviceclass/gpu.nvidia.com, and a node with L4s offers none.
+
+// pool has the devices that count as one resource in a question, by node.
+type pool map[string][]*devices.Device
+
+// unobtainable is a resource that no node offers. A Pod requests it if its claims have a problem.
+const unobtainable corev1.ResourceName = classPrefix
+
+// podDevices is what one Pod of a question needs from DRA.
+type podDevices struct {
+	deviceNeeds
+	// extended are the extended resources that come from DRA on nodes without a device plugin for them.
+	extended []deviceRequest
+	// pinnedTo is the node of a claim that is already allocated.
+	pinnedTo string
+}
+
+func (p podDevices) equal(other podDevices) bool {
+	return p.pinnedTo == other.pinnedTo && slices.EqualFunc(p.counted, other.counted, func(a, b deviceRequest) bool { return slices.Equal(a.options, b.options) })
+}
+
+// devicesFor adds a Pod's devices to its requests. seen has the shared claims of the question's earlier Pods, which count only once.
+func (c *Cluster) devicesFor(pod *corev1.Pod, requests Amounts, seen sets.Set[types.NamespacedName]) (p podDevices) {
+	if c.DRA == nil {
+		return p
+	}
+	var notCounted []string
+	var unallocated []podClaim
+	for _, claim := range c.DRA.claimsOf(pod) {
+		switch node, isAllocated := c.allocationOf(claim); {
+		case isAllocated:
+			p.pinnedTo = cmp.Or(p.pinnedTo, node)
+		case claim.isShared && seen.Has(claim.source):
+			notCounted = append(notCounted, "that Pods with the same ResourceClaim need the same node")
+		default:
+			unallocated = append(unallocated, claim)
+		}
+		if claim.isShared {
+			seen.Insert(claim.source)
+		}
+	}
+	p.deviceNeeds = c.DRA.needsOf(unallocated)
+	p.notCounted = append(p.notCounted, notCounted...)
+	for _, name := range requests.names() {
+		if class := c.DRA.Catalog.ClassFor(name); class != nil {
+			p.extended = append(p.extended, deviceRequest{name, []option{{c.DRA.offers.of(&resourcev1.DeviceSubRequest{DeviceClassName: class.Name}), requests[name]}}})
+		}
+	}
+	for _, r := range p.counted {
+		requests[r.resource] += r.least()
+	}
+	if p.problem != nil {
+		requests[unobtainable] = 1
+	}
+	return p
+}
+
+// allocationOf reports whether a Pod can use a claim's current devices. A running Pod's own claim does not count, because a question
+// about such a Pod is about its replacement, which gets a new claim.
+func (c *Cluster) allocationOf(claim podClaim) (node string, isAllocated bool) {
+	for _, holder := range c.DRA.holdersOf[claim.object] {
+		if !c.released.Has(holder) && (claim.isShared || holder.Spec.NodeName == "") {
+			for _, device := range c.DRA.allocated(claim.object, holder.Spec.NodeName) {
+				node = device.Node
+			}
+			return node, true
+		}
+	}
+	return "", false
+}
+
+// candidatesOn returns the devices of a node that each request of a shape can get.
+func (sh *shape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*devices.Device, count int64)) {
+	for i, r := range slices.Concat(sh.devices.counted, sh.devices.extended) {
+		pluginAmount := node.Status.Allocatable[r.resource]
+		if isExtended := i >= len(sh.devices.counted); isExtended && pluginAmount.Sign() > 0 {
+			continue
+		}
+		candidates, count := r.on(node.Name)
+		visit(r, candidates, count)
+	}
+}
+
+// withPools returns a copy of the cluster whose nodes offer the devices that some shapes can get, and completes the shapes.
+func (c *Cluster) withPools(shapes []shape) *Cluster {
+	if !slices.ContainsFunc(shapes, func(sh shape) bool { return len(sh.devices.counted)+len(sh.devices.extended) > 0 }) {
+		return c
+	}
+	counted := *c
+	counted.Nodes, counted.pools = slices.Clone(c.Nodes), map[corev1.ResourceName]pool{}
+	for i := range counted.Nodes {
+		node := &counted.Nodes[i]
+		hasDevices := false
+		for s := range shapes {
+			shapes[s].candidatesOn(node, func(r deviceRequest, candidates []*devices.Device, _ int64) {
+				if len(candidates) == 0 {
+					return
+				}
+				if counted.pools[r.resource] == nil {
+					counted.pools[r.resource] = pool{}
+				}
+				counted.pools[r.resource][node.Name], hasDevices = union(counted.pools[r.resource][node.Name], candidates), true
+			})
+		}
+		if !hasDevices {
+			continue
+		}
+		node.Allocatable, node.Free = maps.Clone(node.Allocatable), maps.Clone(node.Free)
+		counted.countDevices(node.Name, nil, node.Allocatable)
+		counted.countDevices(node.Name, counted.heldOn(node.Name, c.released), node.Free)
+		for s := range shapes {
+			counted.addSurplus(&shapes[s], i)
+		}
+	}
+	counted.hasUnreadClaims = c.DRA.HasUnreadClaims() && len(counted.pools) > 0
+	return &counted
+}
+
+// addSurplus records what a shape needs on one node beyond its requests.
+func (c *Cluster) addSurplus(sh *shape, index int) {
+	node, surplus := &c.Nodes[index], Amounts{}
+	sh.candidatesOn(node, func(r deviceRequest, candidates []*devices.Device, count int64) {
+		pooled := c.pools[r.resource][node.Name]
+		switch {
+		case count > 0:
+			surplus[r.resource] += count - r.least()
+		case int64(len(pooled)) >= r.least():
+			// The node has enough devices of this resource, but they match the selectors of other requests.
+			surplus[r.resource] = maxAmount
+			return
+		default:
+			return
+		}
+		isExact := len(candidates) == len(pooled) && len(r.options) == 1 && (!r.options[0].hasPartitions || sh.count*int(count) == 1 && len(c.pools) == 1)
+		for name, other := range c.pools {
+			shared := len(candidates) + len(other[node.Name]) - len(union(candidates, other[node.Name]))
+			switch {
+			case name == r.resource, shared == 0:
+			case shared == len(candidates): // Whichever devices the request gets, the other pool loses them too.
+				surplus[name] += count
+			default:
+				isExact = false
+			}
+		}
+		sh.isApproximate = sh.isApproximate || !isExact
+	})
+	maps.DeleteFunc(surplus, func(_ corev1.ResourceName, amount int64) bool { return amount <= 0 })
+	if len(surplus) > 0 {
+		if sh.surplus == nil {
+			sh.surplus = map[int]Amounts{}
+		}
+		sh.surplus[index] = surplus
+	}
+}
+
+// heldOn returns the devices of a node that are not free after some holders are released.
+func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*devices.Device {
+	held := c.promised[node]
+	for _, holder := range c.DRA.holdersOn[node] {
+		if !released.Has(holder) {
+			held = union(held, c.DRA.held[holder])
+		}
+	}
+	return held
+}
+
+// countDevices sets the amount of each pool that a node has, beside the devices that are held.
+func (c *Cluster) countDevices(node string, held []*devices.Device, into Amounts) {
+	for name, p := range c.pools {
+		if len(p[node]) > 0 {
+			into[name] = c.DRA.Catalog.Available(p[node], held)
+		}
+	}
+}
+
+// release frees the devices of the holders that are gone. The cluster must own its slice of nodes.
+func (c *Cluster) release(gone func(*corev1.Pod) bool) {
+	if c.DRA == nil || len(c.DRA.held) == 0 {
+		return
+	}
+	c.released = c.released.Clone()
+	for holder := range c.DRA.held {
+		if gone(holder) {
+			c.released.Insert(holder)
+		}
+	}
+	for i := range c.Nodes {
+		if node := &c.Nodes[i]; len(c.pools) > 0 && slices.ContainsFunc(c.DRA.holdersOn[node.Name], c.released.Has) {
+			node.Free = maps.Clone(node.Free)
+			c.countDevices(node.Name, c.heldOn(node.Name, c.released), node.Free)
+		}
+	}
+}
+
+// holdersOn adds who holds a resource on a node to amounts. It leaves out the Pods for which skip is true.
+func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(*corev1.Pod) bool, amounts map[modelinfo.ID]int64) {
+	pooled := c.pools[resource][node.Name]
+	if len(pooled) == 0 {
+		for _, h := range Holders(slices.DeleteFunc(slices.Clone(node.Pods), skip), resource) {
+			amounts[h.Owner] += h.Amount
+		}
+		return
+	}
+	held := map[modelinfo.ID][]*devices.Device{}
+	for _, holder := range c.DRA.holdersOn[node.Name] {
+		if !c.released.Has(holder) && !skip(holder) {
+			held[OwnerOf(holder)] = union(held[OwnerOf(holder)], c.DRA.held[holder])
+		}
+	}
+	for owner, all := range held {
+		// A partition also blocks the partitions that overlap it.
+		if blocked := node.Allocatable[resource] - c.DRA.Catalog.Available(pooled, all); blocked > 0 {
+			amounts[owner] += blocked
+		}
+	}
+}
+
+// promise takes free devices of a node for one Pod of a shape. It prefers the devices in the pools of contested.
+func (c *Cluster) promise(sh *shape, node *Node, contested *Cluster) {
+	sh.candidatesOn(node, func(_ deviceRequest, candidates []*devices.Device, count int64) {
+		var preferred []*devices.Device
+		for _, name := range slices.Sorted(maps.Keys(contested.pools)) {
+			preferred = union(preferred, contested.pools[name][node.Name])
+		}
+		for _, d := range union(preferred, candidates) {
+			if count > 0 && slices.Contains(candidates, d) && c.DRA.Catalog.Available([]*devices.Device{d}, c.heldOn(node.Name, c.released)) > 0 {
+				c.promised[node.Name], count = append(slices.Clip(c.promised[node.Name]), d), count-1
+			}
+		}
+	})
+}
+
+// devicesNotCounted names what the estimate leaves out about the devices of a question.
+func (c *Cluster) devicesNotCounted(q question) []string {
+	names := sets.New[string]()
+	for _, sh := range q.shapes {
+		names.Insert(sh.devices.notCounted...)
+		if sh.isApproximate {
+			names.Insert("which of a node's DRA devices each request gets")
+		}
+		if c.DRA == nil && len(sh.example.Spec.ResourceClaims) > 0 {
+			names.Insert("devices from resourceClaims (DRA)")
+		}
+		if usesVolcano(sh.example) && slices.ContainsFunc(sh.devices.extended, func(r deviceRequest) bool { return c.pools[r.resource] != nil }) {
+			names.Insert("whether Volcano can provide an extended resource through DRA (1.14 cannot)")
+		}
+	}
+	return sets.List(names)
+}

@@ -1,0 +1,330 @@
+package capacity
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// claimProblem is a reason why a Pod cannot get its devices, however many are free.
+type claimProblem struct {
+	// lack completes the phrase "waiting for".
+	lack, why string
+	ways      []string
+}
+
+const installDriver = "install the vendor's DRA driver on nodes that have the hardware"
+
+// offer is the devices that a class, some selectors and some tolerations allow.
+type offer struct {
+	resource corev1.ResourceName
+	byNode   map[string][]*devices.Device
+	// withTaints are the nodes with further matching devices, whose taints are not tolerated.
+	withTaints sets.Set[string]
+	// products is empty unless the request has selectors of its own.
+	products      []string
+	hasPartitions bool
+	// An offer without devices has either a problem, or a reason why the estimate leaves the request to the scheduler.
+	problem   *claimProblem
+	uncounted string
+}
+
+// offers caches each offer, because many Pods make the same request and evaluating selectors is expensive.
+type offers struct {
+	catalog *devices.Catalog
+	mutex   sync.Mutex
+	byKey   map[string]*offer
+}
+
+func (o *offers) of(r *resourcev1.DeviceSubRequest) *offer {
+	key := (&resourcev1.DeviceSubRequest{DeviceClassName: r.DeviceClassName, Selectors: r.Selectors, Tolerations: r.Tolerations}).String()
+	o.mutex.Lock()
+	defer o.mutex.Unlock()
+	if o.byKey[key] == nil {
+		o.byKey[key] = newOffer(o.catalog, r)
+	}
+	return o.byKey[key]
+}
+
+func newOffer(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest) *offer {
+	matches, err := catalog.Select(r.DeviceClassName, r.Selectors)
+	o := &offer{resource: commonResource(matches, r.DeviceClassName), byNode: map[string][]*devices.Device{}, withTaints: sets.New[string]()}
+	isShared := func(d *devices.Device) bool { return d.Node == "" || ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
+	switch {
+	case catalog.IsDenied:
+		o.uncounted = "DRA devices (you do not have permission to list ResourceSlices and DeviceClasses)"
+	case errors.Is(err, devices.ErrInvalidSelector):
+		// The API server has accepted the selector, so it uses a feature of a newer Kubernetes release.
+		o.uncounted = "DRA devices with selectors that this release cannot compile"
+	case slices.ContainsFunc(matches, isShared):
+		o.uncounted = "DRA devices that several nodes or claims can share"
+	default:
+		for _, d := range matches {
+			if d.IsTolerated(r.Tolerations) {
+				o.byNode[d.Node], o.hasPartitions = append(o.byNode[d.Node], d), o.hasPartitions || d.IsPartition()
+			} else {
+				o.withTaints.Insert(d.Node)
+			}
+		}
+		if len(o.byNode) == 0 {
+			o.problem = explainNoDevices(catalog, r, matches, err)
+		}
+	}
+	if len(r.Selectors) > 0 {
+		o.products = distinct(matches, (*devices.Device).Product)
+	}
+	return o
+}
+
+// commonResource returns the most specific name that covers all of some devices.
+func commonResource(all []*devices.Device, class string) corev1.ResourceName {
+	if resources := distinct(all, ResourceOf); len(resources) == 1 {
+		return resources[0]
+	}
+	if classes := distinct(all, (*devices.Device).UsualClass); len(classes) == 1 {
+		class = classes[0]
+	}
+	return corev1.ResourceName(classPrefix + class)
+}
+
+// distinct returns the sorted values of a property, except the empty one.
+func distinct[T ~string](all []*devices.Device, property func(*devices.Device) T) []T {
+	values := sets.New[T]()
+	for _, d := range all {
+		values.Insert(property(d))
+	}
+	return sets.List(values.Delete(""))
+}
+
+// explainNoDevices takes the result of Select for a request that can get no device.
+func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, matches []*devices.Device, err error) *claimProblem {
+	const lack, changeSelectors = "matching devices", "use a claim with other selectors"
+	inClass, _ := catalog.Select(r.DeviceClassName, nil) // err already covers a failure of the class's selectors.
+	switch {
+	case errors.Is(err, devices.ErrNoClass):
+		p := &claimProblem{"a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), []string{"install the DRA driver that provides this class"}}
+		if others := catalog.ClassNames(); len(others) > 0 {
+			p.ways = append(p.ways, "use a claim for an existing class ("+listed(others)+")")
+		}
+		return p
+	case err != nil:
+		return &claimProblem{lack, err.Error(), []string{"correct the selector"}}
+	case len(matches) > 0:
+		taint := matches[0].Untolerated(r.Tolerations)
+		return &claimProblem{
+			lack, fmt.Sprintf("all matching devices of DeviceClass %s have taints, such as %s", r.DeviceClassName, taint),
+			[]string{"repair the devices and remove the taint", "use a claim that tolerates it"},
+		}
+	case len(inClass) == 0:
+		return &claimProblem{lack, "no node offers devices of DeviceClass " + r.DeviceClassName, []string{installDriver}}
+	}
+	why := fmt.Sprintf("none of the %s of DeviceClass %s matches the claim's selectors", words.Count(len(inClass), "device"), r.DeviceClassName)
+	if len(inClass) == 1 {
+		why = fmt.Sprintf("the only device of DeviceClass %s does not match the claim's selectors", r.DeviceClassName)
+	}
+	if kinds := distinct(inClass, func(d *devices.Device) string { return cmp.Or(d.Profile(), d.Product()) }); len(kinds) > 0 {
+		why += "; the cluster has " + listed(kinds)
+	}
+	return &claimProblem{lack, why, []string{"add nodes with matching devices", changeSelectors}}
+}
+
+func listed(names []string) string { return words.Join(words.Limit(names, maxListed+1, "%d more")) }
+
+// deviceRequest is a request of a claim. It has several options if it uses firstAvailable.
+type deviceRequest struct {
+	resource corev1.ResourceName
+	options  []option
+}
+
+// option is an offer and a number of its devices. The number is 0 for all of them on the Pod's node.
+type option struct {
+	*offer
+	count int64
+}
+
+// on returns the devices of a node that the request can get, and how many it needs at least. It needs 0 if the node has too few.
+func (r deviceRequest) on(node string) (candidates []*devices.Device, count int64) {
+	for _, o := range r.options {
+		offered := int64(len(o.byNode[node]))
+		includesTainted := o.count == 0 && o.withTaints.Has(node)
+		if needed := cmp.Or(o.count, offered); offered > 0 && needed <= offered && !includesTainted {
+			count = min(cmp.Or(count, needed), needed)
+		}
+		candidates = union(candidates, o.byNode[node])
+	}
+	return candidates, count
+}
+
+// least returns how many devices the request needs on the most favorable node.
+func (r deviceRequest) least() (count int64) {
+	for _, o := range r.options {
+		needed := o.count
+		if needed == 0 {
+			for _, offered := range o.byNode {
+				needed = min(cmp.Or(needed, maxAmount), int64(len(offered)))
+			}
+		}
+		count = min(cmp.Or(count, maxAmount), max(1, needed))
+	}
+	return count
+}
+
+// union can return one of its arguments.
+func union(a, b []*devices.Device) []*devices.Device {
+	if len(a) == 0 {
+		return b
+	}
+	a = slices.Clip(a)
+	for _, d := range b {
+		if !slices.Contains(a, d) {
+			a = append(a, d)
+		}
+	}
+	return a
+}
+
+// podClaim is an entry of a Pod's resourceClaims.
+type podClaim struct {
+	// spec is nil if the claim or its template was not found.
+	spec *resourcev1.ResourceClaimSpec
+	// object is nil until Kubernetes has created the claim from its template.
+	object *resourcev1.ResourceClaim
+	// source is the name of the template or, for a shared claim, of the claim. A shared claim does not belong to one Pod.
+	source   types.NamespacedName
+	isShared bool
+}
+
+func (d *DRA) claimsOf(pod *corev1.Pod) (all []podClaim) {
+	if d == nil {
+		return nil
+	}
+	for _, entry := range pod.Spec.ResourceClaims {
+		c := podClaim{isShared: entry.ResourceClaimName != nil}
+		c.source = types.NamespacedName{Namespace: pod.Namespace, Name: ptr.Deref(cmp.Or(entry.ResourceClaimName, entry.ResourceClaimTemplateName), "")}
+		if c.isShared {
+			c.object = d.claims[c.source]
+		} else {
+			c.spec = d.templates[c.source]
+		}
+		for _, status := range pod.Status.ResourceClaimStatuses {
+			if status.Name == entry.Name && status.ResourceClaimName != nil {
+				c.object = d.claims[types.NamespacedName{Namespace: pod.Namespace, Name: *status.ResourceClaimName}]
+			}
+		}
+		if c.object != nil {
+			c.spec = &c.object.Spec
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// deviceNeeds is what some claims ask for.
+type deviceNeeds struct {
+	// counted are the requests that the estimate counts, and uncounted are those that it leaves to the scheduler.
+	counted, uncounted []deviceRequest
+	problem            *claimProblem
+	notCounted         []string
+}
+
+func (d *DRA) needsOf(claims []podClaim) (n deviceNeeds) {
+	for _, c := range claims {
+		kind, unread := "ResourceClaimTemplate", d.UnreadTemplates
+		if c.isShared {
+			kind, unread = "ResourceClaim", d.UnreadClaims
+		}
+		switch {
+		case d.IsUnused:
+			n.problem = &claimProblem{"a DRA driver", "the Pods have resourceClaims, but no node offers DRA devices", []string{installDriver}}
+		case c.spec == nil && unread.has(c.source.Namespace):
+			n.notCounted = append(n.notCounted, fmt.Sprintf("DRA devices (you do not have permission to list %ss)", kind))
+		case c.spec == nil:
+			n.problem = cmp.Or(n.problem, &claimProblem{
+				"a " + kind, fmt.Sprintf("%s %s does not exist in namespace %s", kind, c.source.Name, c.source.Namespace),
+				[]string{"create it", "correct its name in the Pod template's resourceClaims"},
+			})
+		default:
+			for i := range c.spec.Devices.Requests {
+				n.add(d.offers, &c.spec.Devices.Requests[i])
+			}
+			if len(c.spec.Devices.Constraints) > 0 {
+				n.notCounted = append(n.notCounted, "constraints between DRA devices")
+			}
+		}
+	}
+	return n
+}
+
+func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
+	var r deviceRequest
+	var uncounted string
+	for _, alternative := range devices.Alternatives(request) {
+		o := option{offers.of(&alternative), alternative.Count}
+		if alternative.AllocationMode == resourcev1.DeviceAllocationModeAll {
+			o.count = 0
+		}
+		if alternative.Capacity != nil {
+			n.notCounted = append(n.notCounted, "capacity requests for DRA devices")
+		}
+		r.options, uncounted = append(r.options, o), cmp.Or(uncounted, o.uncounted)
+	}
+	if len(r.options) == 0 {
+		return // A newer Kubernetes release has another kind of request.
+	}
+	first := r.options[0]
+	if possible := slices.DeleteFunc(slices.Clone(r.options), func(o option) bool { return o.problem != nil }); len(possible) > 0 {
+		r.options = possible
+	} else {
+		n.problem = cmp.Or(n.problem, first.problem)
+	}
+	r.resource = r.options[0].resource
+	switch {
+	case request.Exactly != nil && ptr.Deref(request.Exactly.AdminAccess, false): // It can get devices that are in use.
+	case uncounted != "":
+		n.uncounted, n.notCounted = append(n.uncounted, r), append(n.notCounted, uncounted)
+	default:
+		n.counted = append(n.counted, r)
+	}
+}
+
+// Requests is like the function Requests, but includes the devices of the Pod's claims.
+func (d *DRA) Requests(pod *corev1.Pod) Amounts {
+	requests, needs := Requests(pod), d.needsOf(d.claimsOf(pod))
+	for _, r := range slices.Concat(needs.counted, needs.uncounted) {
+		requests[r.resource] += r.least()
+	}
+	return requests
+}
+
+// Products returns the GPU products that the selectors of a Pod's claims allow. It is empty for claims without selectors.
+func (d *DRA) Products(pod *corev1.Pod) []string {
+	products := sets.New[string]()
+	for _, r := range d.needsOf(d.claimsOf(pod)).counted {
+		for _, o := range r.options {
+			products.Insert(o.products...)
+		}
+	}
+	return sets.List(products)
+}
+
+// problemOf returns why one of some Pods cannot get its devices, or nil.
+func (d *DRA) problemOf(pods []*corev1.Pod) *claimProblem {
+	for _, pod := range pods {
+		unallocated := slices.DeleteFunc(d.claimsOf(pod), func(c podClaim) bool { return c.object != nil && c.object.Status.Allocation != nil })
+		if problem := d.needsOf(unallocated).problem; problem != nil {
+			return problem
+		}
+	}
+	return nil
+}

@@ -1,0 +1,58 @@
+package explain_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/devices"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+// A scheduler sets no condition on a Pod whose claim does not exist. That must not be reported as a scheduler that is down.
+func TestAPodWithoutItsClaim(t *testing.T) {
+	const key, name = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices", "ms-0-a-0-0"
+	for template, want := range map[string][]string{
+		"missing": {"waiting for a ResourceClaimTemplate", "ResourceClaimTemplate missing does not exist", "advice: create it"},
+		"gpus":    {"waiting for its quota", "it needs 1 Pod with 2 deviceclass/gpu.nvidia.com", "has 1 of " + key + " left, but 2 are needed", "advice: raise the quota"},
+	} {
+		for _, scheduler := range []string{corev1.DefaultSchedulerName, "volcano"} {
+			for _, age := range []time.Duration{0, time.Minute} {
+				role := gangwaytesting.MakeRole("a").Obj()
+				role.EntryTemplate.Spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: &template}}
+				f := fixture.New(t, gangwaytesting.MakeModelServing("ms").SchedulerName(scheduler).Role(role)).Converge()
+				pod := f.Pod(name)
+				pod.Spec.NodeName, pod.Status, pod.CreationTimestamp.Time = "", corev1.PodStatus{Phase: corev1.PodPending}, f.Now.Add(-age)
+				objects := nvidia.Objects{Classes: nvidia.Classes()}
+				objects.Slices = append(objects.Slices, *nvidia.Slice("node", nvidia.L4, 2))
+				objects.Templates = append(objects.Templates, *nvidia.Template(pod.Namespace, "gpus", nvidia.ClaimSpec(devices.ClassGPU, 2)))
+				node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
+				node.Status.Allocatable = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")}
+				quota := corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: "team"}}
+				quota.Spec.Hard = corev1.ResourceList{key: resource.MustParse("1")}
+				pods := []corev1.Pod{*pod.Obj()}
+				rules := capacity.Rules{Quotas: []corev1.ResourceQuota{quota}, DRA: capacity.NewDRA(objects.Read(), pods)}
+				f.Capacity = new(capacity.NewView(&corev1.NodeList{Items: []corev1.Node{node}}, pods, rules))
+
+				ofPod, _ := explain.Pod(f.Snapshot, f.Observed, name)
+				for _, answer := range []explain.Answer{explain.ModelServing(f.Snapshot, f.Observed), ofPod} {
+					for _, text := range want {
+						got := format(answer)
+						blamesScheduler := strings.Count(got, "is running") > strings.Count(got, "check that the ResourceClaims were created")
+						if !strings.Contains(got, text) || blamesScheduler {
+							t.Fatalf("with %s after %s, %q is missing, or the scheduler is blamed:\n%s", scheduler, age, text, got)
+						}
+					}
+				}
+			}
+		}
+	}
+}
