@@ -392,3 +392,25 @@ func TestDRAForUsersWithFewPermissions(t *testing.T) {
 		w.wantNoModel()
 	})
 }
+
+func TestQuotaOnTheDeviceClass(t *testing.T) {
+	const key = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices"
+	w := newDRAWorld(t)
+	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 8))
+	w.setQuota("{"+key+": 1}", "{"+key+": 0}")
+	w.onOwnNodes(qwenNow+"--gpus=2").fails(key, "ask for a higher quota", "--gpus")
+	w.must(gangwaytesting.Equal(0, len(w.templates())))
+	w.onOwnNodes(qwenNow).succeeds("created")
+}
+
+func TestDRAInAFullCluster(t *testing.T) {
+	w := newDRAWorld(t)
+	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 1))
+	manifest := w.onOwnNodes(quickStart).succeeds().lacks("must wait").stdout.String()
+	claim := nvidia.Allocated(w.namespace, "training", "h100", []string{"gpu-0"})
+	status := claim.Status
+	w.addForTest(claim)
+	claim.Status = status
+	w.must(server.Client.Status().Update(t.Context(), claim))
+	w.must(gangwaytesting.Equal(manifest, w.onOwnNodes(quickStart).succeeds("the model must wait for GPUs", "training").stdout.String()))
+}

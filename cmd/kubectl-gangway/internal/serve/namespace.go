@@ -21,6 +21,9 @@ func (r *runner) readRoom(ctx context.Context, d *decision) error {
 	if err != nil {
 		return err
 	}
+	if d.template != nil {
+		d.inventory.View = d.inventory.WithTemplates(*d.template)
+	}
 	d.quotas, err = tenancy.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
 	return err
 }
