@@ -104,10 +104,11 @@ func TestVLLMServiceJoinsAKueueQueue(t *testing.T) {
 	workload.SetLabels(map[string]string{kueuepod.LabelOwnerUID: string(pod.UID)})
 	workload.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(pod, corev1.SchemeGroupVersion.WithKind("Pod"))})
 	r.create(workload)
-	r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `Workload "pod-new"`)
-	r.must(r.client.Status().Patch(background, workload, client.RawPatch(types.MergePatchType, []byte(`{"status": {"conditions": [{"type": "QuotaReserved",
-		"status": "False", "reason": "Pending", "message": "insufficient unused quota", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`))))
-	r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `queue "serving"`, "insufficient unused quota")
+	for _, message := range []string{"the ClusterQueue is inactive", "insufficient unused quota"} {
+		r.must(r.client.Status().Patch(background, workload, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"status": {"conditions": [{
+			"type": "QuotaReserved", "status": "False", "reason": "Pending", "message": %q, "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}`, message))))
+		r.waitForCondition(v, "Ready", metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `queue "serving"`, message)
+	}
 	r.expectNoWrites(v)
 
 	change(r, pod, func(pod *corev1.Pod) { pod.Spec.SchedulingGates = nil })

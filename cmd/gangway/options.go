@@ -103,7 +103,8 @@ func (o *options) flags() cliflag.NamedFlagSets {
 		"The `directory` that contains tls.crt, tls.key and ca.crt. Used only with --cert-mode=cert-manager. Renewed files are reloaded within seconds.")
 	fs.BoolVar(&o.requireGateway, "require-gateway", o.requireGateway,
 		"Reject a gatewayRef to a Gateway or listener that does not exist. By default, the webhook returns a warning.")
-	fs.BoolVar(&o.kueue, "kueue", false, "Let Kueue admit the Pods of models that have the label kueue.x-k8s.io/queue-name.")
+	fs.BoolVar(&o.kueue, "kueue", o.kueue,
+		"Let Kueue admit the Pods of models that have the label kueue.x-k8s.io/queue-name.")
 	fs.StringVar(&o.statusRevision, "status-revision", o.statusRevision,
 		"The value reported in a ModelServing's status.currentRevision and updateRevision: the name of the ControllerRevision, or the hash from the Pod labels.")
 	fs.BoolVar(&o.completePods, "complete-pods", o.completePods,

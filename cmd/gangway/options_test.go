@@ -133,7 +133,7 @@ func TestFlagsSetOptions(t *testing.T) {
 	args := []string{
 		"--kubeconfig=/k", "--namespace=n", "--watch-namespaces=a,b", "--kube-api-qps=50", "--kube-api-burst=60",
 		"--webhook-bind-address=127.0.0.1:1", "--webhook-service-name=s", "--webhook-host=::1", "--webhook-host=example.com",
-		"--cert-mode=self-managed", "--cert-dir=/d", "--require-gateway", "--complete-pods", "--status-revision=hash", "--max-concurrent-reconciles=7", "--leader-elect=false",
+		"--cert-mode=self-managed", "--cert-dir=/d", "--require-gateway", "--complete-pods", "--kueue", "--status-revision=hash", "--max-concurrent-reconciles=7", "--leader-elect=false",
 		"--leader-election-namespace=l", "--leader-election-lease-duration=9s", "--leader-election-renew-deadline=8s",
 		"--leader-election-retry-period=1s", "--shutdown-timeout=5s", "--metrics-bind-address=0", "--metrics-secure=false", "--health-probe-bind-address=:2",
 		"--pprof-bind-address=[::1]:3", "--log-level=4", "--log-format=console",
@@ -145,7 +145,7 @@ func TestFlagsSetOptions(t *testing.T) {
 	want := options{
 		kubeconfig: "/k", namespace: "n", watchNamespaces: []string{"a", "b"}, kubeAPIQPS: 50, kubeAPIBurst: 60,
 		webhookBindAddress: "127.0.0.1:1", webhookServiceName: "s", webhookHosts: []string{"::1", "example.com"},
-		certMode: "self-managed", certDir: "/d", requireGateway: true, completePods: true, statusRevision: "hash", maxConcurrentReconciles: 7, leaderElect: false,
+		certMode: "self-managed", certDir: "/d", requireGateway: true, completePods: true, kueue: true, statusRevision: "hash", maxConcurrentReconciles: 7, leaderElect: false,
 		leaderElectionNamespace: "l", leaseDuration: 9 * time.Second, renewDeadline: 8 * time.Second, retryPeriod: time.Second,
 		shutdownTimeout: 5 * time.Second, metricsBindAddress: "0", healthProbeBindAddress: ":2", pprofBindAddress: "[::1]:3",
 		logging: command.Logging{Level: "4", Format: "console"},

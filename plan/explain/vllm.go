@@ -81,6 +81,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		a.Findings = append(a.Findings, f)
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
+	a.Findings = append(a.Findings, x.pastTimeout(s)...)
 	x.nameFaults(a.Findings, s.Pods)
 	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a

@@ -1,17 +1,20 @@
 package explain
 
 import (
-	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -70,9 +73,30 @@ func queueOfVLLMService(s vllm.Snapshot, c *metav1.Condition) []Finding {
 	return []Finding{f}
 }
 
+// pastTimeout reports that waitForPodsReady has evicted an earlier Pod, because the Pod that is loading now will probably be
+// evicted too. Only an Event shows this, since the Workload of a single Pod is deleted with that Pod.
+func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
+	isLoading := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) && !state.IsReady(pod) }
+	if !slices.ContainsFunc(activePods(s), isLoading) {
+		return nil
+	}
+	// A Pod's name is that of its Deployment, followed by the hash of the template and a random suffix.
+	ofDeployment := regexp.MustCompile(`^` + regexp.QuoteMeta(names.Deployment(s.VLLMService.Name)) + `-\w+-\w{5}$`)
+	events := selectEvents(x.Events, func(e *corev1.Event) bool {
+		name := e.InvolvedObject.Name
+		return kueuepod.IsTimeout(e) && ofDeployment.MatchString(name) && !slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.Name == name })
+	})
+	if len(events) == 0 {
+		return nil
+	}
+	last := events[len(events)-1]
+	why := fmt.Sprintf("%s (%s ago)", kueuepod.Timeout(last.InvolvedObject.Name), duration.HumanDuration(x.Now.Sub(lastTime(last))))
+	return []Finding{{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, State: "evicted while loading", Why: []string{why}, Advice: kueue.Advice(why)}}
+}
+
 // addEviction says in the finding about a terminating Pod that Kueue has deleted it.
 func addEviction(f *Finding, pod *corev1.Pod) {
 	if eviction := kueuepod.Eviction(pod); eviction != "" {
-		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), cmp.Or(f.Advice, kueue.Advice(eviction))
+		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), kueue.Advice(eviction)
 	}
 }

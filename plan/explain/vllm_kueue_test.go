@@ -38,6 +38,10 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		p.Spec.SchedulingGates, p.Spec.NodeName, p.Status.Phase = nil, "node", corev1.PodRunning
 		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
 	}
+	loading := func(p *corev1.Pod) {
+		ready(p)
+		p.Status.Conditions = nil
+	}
 	timedOut := func(p *corev1.Pod) {
 		ready(p)
 		p.DeletionTimestamp, p.Status.Phase = new(metav1.NewTime(now)), corev1.PodFailed
@@ -51,6 +55,14 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		Conditions: []metav1.Condition{{Type: "QuotaReserved", Status: metav1.ConditionFalse, Message: "insufficient unused quota for nvidia.com/gpu"}},
 	}}
 
+	const afterTimeout = "loading again after an eviction"
+	stopped := func(pod string) corev1.Event {
+		return corev1.Event{
+			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod}, LastTimestamp: metav1.NewTime(now.Add(-time.Minute)),
+			Reason: "Stopped", Message: "Exceeded the PodsReady timeout team/pod-" + pod,
+		}
+	}
+
 	var out strings.Builder
 	for _, c := range []struct {
 		name  string
@@ -60,6 +72,7 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		{"no quota", 0, []*corev1.Pod{pod("waits", "new", gated)}},
 		{"no quota for the surge", 1, []*corev1.Pod{pod("serves", "old", ready), pod("waits", "new", gated)}},
 		{"evicted while loading", 0, []*corev1.Pod{pod("loads", "new", timedOut), pod("waits", "new", gated)}},
+		{afterTimeout, 0, []*corev1.Pod{pod("loads", "new", loading)}},
 		{"Kueue is down", 0, []*corev1.Pod{pod("unseen", "new", gated)}},
 		{"created before the label", 1, []*corev1.Pod{pod("serves", "old", outside)}},
 	} {
@@ -70,7 +83,11 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		s.Deployment.Status = appsv1.DeploymentStatus{Replicas: int32(len(c.pods)), UpdatedReplicas: 1, ReadyReplicas: c.ready, AvailableReplicas: c.ready}
 		s.Kueue = kueue.ForDeployment{Scheduler: kueue.Scheduler{Enabled: true, Served: true}, Workloads: map[types.UID]*kueue.Workload{"waits": waiting}}
 
-		answer := explain.VLLMService(s, explain.Observed{Now: now})
+		observed := explain.Observed{Now: now}
+		if c.name == afterTimeout {
+			observed.Events = []corev1.Event{stopped("qwen-new-abcde"), stopped("qwen-large-new-abcde")}
+		}
+		answer := explain.VLLMService(s, observed)
 		fmt.Fprintf(&out, "# %s\n%s\n", c.name, answer.Summary)
 		for _, f := range answer.Findings {
 			fmt.Fprintf(&out, "%s %s: %s\n  why: %s\n  advice: %q\n", f.Subject, f.Names, f.State, strings.Join(f.Why, "\n  why: "), f.Advice)

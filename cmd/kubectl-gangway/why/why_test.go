@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
@@ -20,6 +21,9 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
@@ -133,6 +137,58 @@ func TestWhyOfVLLMService(t *testing.T) {
 	} {
 		if !strings.Contains(out, part) || errOut != "" || code != 0 {
 			t.Errorf("the answer does not contain %q; exit code %d, stderr %q, stdout:\n%s", part, code, errOut, out)
+		}
+	}
+}
+
+func TestWhyOfVLLMServiceThatWaitsForKueue(t *testing.T) {
+	server.InstallCRDs(t, kubetest.Kueue)
+	namespace := server.Namespace(t, nil)
+	v := &aiinfrav1alpha1.VLLMService{
+		ObjectMeta: metav1.ObjectMeta{Name: "qwen", Labels: map[string]string{kueue.LabelQueue: "serving"}},
+		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-8B", ModelName: "qwen"},
+	}
+	pod := &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Name: "qwen-abc-defgh", Labels: map[string]string{naming.LabelVLLMService: "qwen"}},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
+	}
+	kueue.Submit(&pod.ObjectMeta, &pod.Spec, "serving", "")
+	create(t, namespace, v, pod,
+		&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: "engineer"}, Rules: []rbacv1.PolicyRule{{
+			APIGroups: []string{"", "apps", "aiinfra.example.com", "gateway.networking.k8s.io"}, Resources: []string{"*"}, Verbs: []string{"get", "list"},
+		}}},
+		&rbacv1.RoleBinding{
+			ObjectMeta: metav1.ObjectMeta{Name: "engineer"},
+			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "engineer"},
+			Subjects:   []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "engineer"}},
+		})
+	workload := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"podSets": []any{map[string]any{
+		"count": int64(1), "template": map[string]any{"spec": map[string]any{"containers": []any{map[string]any{"name": "vllm"}}}},
+	}}}}}
+	workload.SetGroupVersionKind(kueue.API.GangKind())
+	workload.SetName("of-the-pod")
+	workload.SetLabels(map[string]string{kueuepod.LabelOwnerUID: string(pod.UID)})
+	create(t, namespace, workload)
+	workload.Object["status"] = map[string]any{"conditions": []any{map[string]any{
+		"type": "QuotaReserved", "status": "False", "reason": "Pending", "message": "insufficient unused quota", "lastTransitionTime": "2026-01-01T00:00:00Z",
+	}}}
+	v.Status.Conditions = []metav1.Condition{{
+		Type: "GangSchedulingReady", Status: metav1.ConditionFalse, Reason: "WaitingForQuota", Message: "what the manager has seen", LastTransitionTime: metav1.Now(),
+	}}
+	for _, object := range []client.Object{workload, v} {
+		if err := server.Client.Status().Update(t.Context(), object); err != nil {
+			t.Fatal(err)
+		}
+	}
+	server.AwaitPermission(t, "engineer", namespace, "vllmservices.aiinfra.example.com")
+
+	for kubeconfig, want := range map[string]string{
+		server.KubeConfig(t, "admin", "system:masters"): "insufficient unused quota",
+		server.KubeConfig(t, "engineer"):                "what the manager has seen", // This user may not read Workloads.
+	} {
+		out, errOut, _ := shell{t, kubeconfig, namespace}.run("vllm/qwen")
+		if text := strings.Join(strings.Fields(out), " "); !strings.Contains(text, want) || !strings.Contains(text, "waiting for Kueue") {
+			t.Errorf("the answer does not contain %q; stderr %q, stdout:\n%s", want, errOut, out)
 		}
 	}
 }

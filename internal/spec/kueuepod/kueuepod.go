@@ -41,10 +41,20 @@ func Eviction(pod *corev1.Pod) string {
 		switch {
 		case pod.DeletionTimestamp == nil || c.Type != ConditionStopped || c.Status != corev1.ConditionTrue:
 		case strings.Contains(c.Reason, ReasonPodsReadyTimeout):
-			return fmt.Sprintf("Kueue's waitForPodsReady evicted Pod %q because it was not Ready in time", pod.Name)
+			return Timeout(pod.Name)
 		default:
 			return fmt.Sprintf("Kueue evicted Pod %q: %s", pod.Name, cmp.Or(c.Message, c.Reason))
 		}
 	}
 	return ""
+}
+
+// Timeout describes the eviction of a Pod by waitForPodsReady.
+func Timeout(pod string) string {
+	return fmt.Sprintf("Kueue's waitForPodsReady evicted Pod %q because it was not Ready in time", pod)
+}
+
+// IsTimeout reports whether an Event records the eviction of a Pod by waitForPodsReady.
+func IsTimeout(e *corev1.Event) bool {
+	return e.InvolvedObject.Kind == "Pod" && e.Reason == "Stopped" && strings.Contains(e.Message, "PodsReady timeout")
 }
