@@ -83,7 +83,7 @@ func TestVLLMServiceJoinsAKueueQueue(t *testing.T) {
 	server.InstallCRDs(t, kubetest.Kueue)
 	r.waitForCondition(v, admitted, metav1.ConditionFalse, workloadv1alpha1.ReasonOutsideQueue, `"old"`)
 	change(r, v, func(v *aiinfrav1alpha1.VLLMService) { v.Labels[kueue.LabelQueue] = "serving" })
-	r.waitForCondition(v, admitted, metav1.ConditionFalse, workloadv1alpha1.ReasonOutsideQueue, `"serving"`, "kubectl gangway restart qwen")
+	r.waitForCondition(v, admitted, metav1.ConditionFalse, workloadv1alpha1.ReasonOutsideQueue, `"serving"`, "kubectl gangway restart vllm/qwen")
 	r.expectNoWrites(v)
 	if r.waitForObject(d); d.Generation != 1 {
 		t.Fatalf("enabling Kueue has changed the Deployment: %+v", d.Spec.Template)

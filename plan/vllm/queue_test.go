@@ -235,7 +235,7 @@ func TestQueueChangesOnlyWhenPodsAreReplacedAnyway(t *testing.T) {
 					c.scale(3)
 					c.expectTemplate(old, 0)
 					if change.want != "" {
-						c.expectQueue(workloadv1alpha1.ReasonOutsideQueue, "3 Pods", "kubectl gangway restart qwen")
+						c.expectQueue(workloadv1alpha1.ReasonOutsideQueue, "3 Pods", "kubectl gangway restart vllm/qwen")
 						c.expectCondition(v1alpha1.ConditionReady, v1alpha1.ReasonReady)
 					}
 

@@ -79,7 +79,7 @@ func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	}
 	if s.Kueue.Enabled && old != nil && !m.isBesideVolcano() && (queue != "" || kueue.QueueOf(old) != "" && !old.isBesideVolcano()) {
 		if key := kueue.ChangedLabel(m, old); key != "" {
-			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "%s %s", warnKueueRunning.Fix, m.GetName()))
+			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "to replace them now, run %s", kueue.RestartCommand(m.Object)))
 		}
 	}
 	return warnings

@@ -6,6 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 )
@@ -50,6 +51,14 @@ func ChangedLabel(model, old metav1.Object) string {
 		}
 	}
 	return ""
+}
+
+// RestartCommand returns the command that replaces a model's Pods, and so moves them to its current queue.
+func RestartCommand(model metav1.Object) string {
+	if _, isVLLMService := model.(*aiinfrav1alpha1.VLLMService); isVLLMService {
+		return "kubectl gangway restart vllm/" + model.GetName()
+	}
+	return "kubectl gangway restart " + model.GetName()
 }
 
 // CountPodSets returns the number of PodSets in the main Workload of a ServingGroup.

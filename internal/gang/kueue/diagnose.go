@@ -120,8 +120,8 @@ func Outside(model metav1.Object, pods iter.Seq[*corev1.Pod]) *gang.Refusal {
 		return nil
 	}
 	return &gang.Refusal{Queue: queue, Reason: workloadv1alpha1.ReasonOutsideQueue, Message: fmt.Sprintf(
-		"Kueue's queue %q does not include %s, such as %q, because the queue applies only to new replicas; to replace the old ones, run kubectl gangway restart %s",
-		queue, words.Count(len(names), "Pod"), slices.Min(names), model.GetName())}
+		"Kueue's queue %q does not include %s, such as %q, because the queue applies only to new replicas; to replace the old ones, run %s",
+		queue, words.Count(len(names), "Pod"), slices.Min(names), RestartCommand(model))}
 }
 
 // causes returns Kueue's own reasons why a Workload is not admitted.
