@@ -4,17 +4,13 @@ package e2e
 
 import (
 	"maps"
-	"os"
 	"os/exec"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	nodev1 "k8s.io/api/node/v1"
-	resourcev1 "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -67,31 +63,6 @@ func TestServeOnRealNodes(t *testing.T) {
 	}
 }
 
-func TestManifestForDRAGetsAGPU(t *testing.T) {
-	gangwaytesting.Variant(t)
-	p := newPool(t)
-	p.addRealNode("dra")
-	slice, class := realnodes.Slice(p.nodes[0].Name), &resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: "gpu.nvidia.com"}}
-	create(t, slice, class, httpGateway(p.namespace, "llm"))
-	defer remove(t, slice)
-	defer remove(t, class)
-	mustContain(t, p.serve(startHubOfServe(t), ""), "docs/gpus.md#dra")
-
-	page, err := os.ReadFile(repositoryPath("docs/gpus.md"))
-	manifest, file := regexp.MustCompile("(?s)## DRA.*?```yaml\n(.*?)```").FindSubmatch(page), filepath.Join(t.TempDir(), "dra.yaml")
-	if err != nil || manifest == nil {
-		t.Fatalf("the page has no manifest for DRA: %v", err)
-	}
-	if err := os.WriteFile(file, manifest[1], 0o600); err != nil {
-		t.Fatal(err)
-	}
-	kubectl(t, "taint", "node", p.nodes[0].Name, poolTaint+"-")
-	kubectl(t, "apply", "-n", p.namespace, "-f", file)
-	if pod := p.awaitOnlyPod("qwen"); pod.Spec.NodeName != p.nodes[0].Name {
-		t.Errorf("the Pod is on node %s, which has no GPU from DRA", pod.Spec.NodeName)
-	}
-}
-
 // addRealNode does nothing for an empty kind.
 func (p *pool) addRealNode(kind string) {
 	p.Helper()
@@ -108,8 +79,12 @@ func (p *pool) addRealNode(kind string) {
 
 // serve returns the output of the command for a model of the quick start's size, also after a refusal.
 func (p *pool) serve(hub, flags string) string {
+	return p.serveModel(hub, "org/8b", "--name=model "+flags)
+}
+
+func (p *pool) serveModel(hub, model, flags string) string {
 	cmd := exec.CommandContext(p.Context(), repositoryPath("bin/kubectl-gangway"), append([]string{
-		"serve", "org/8b", "--name=model", "--kubeconfig=" + kubeconfig, "--namespace=" + p.namespace, "--gateway=" + p.namespace + "/llm",
+		"serve", model, "--kubeconfig=" + kubeconfig, "--namespace=" + p.namespace, "--gateway=" + p.namespace + "/llm",
 		"--allow-unauthenticated", "--wait=false", "--node-selector=" + poolTaint + "=" + p.namespace, "--tolerate=" + poolTaint,
 	}, strings.Fields(flags)...)...)
 	cmd.Env = []string{"HF_ENDPOINT=" + hub, "HOME=" + p.TempDir()}

@@ -98,6 +98,7 @@ func startHubOfServe(t *testing.T) string {
 	}
 	dense := `{"model_type": "qwen3", "architectures": ["Qwen3ForCausalLM"], ` + dimensions + `}`
 	add("org/8b", 16.4e9, "model.safetensors", "config.json", dense)
+	add("org/70b", 141e9, "model.safetensors", "config.json", dense)
 	add("org/dense", 1<<30, "model.safetensors", "config.json", dense)
 	add("org/experts", 1<<30, "model.safetensors", "config.json",
 		`{"model_type": "qwen3_moe", "architectures": ["Qwen3MoeForCausalLM"], "moe_intermediate_size": 768, `+dimensions+`}`)
