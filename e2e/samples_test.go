@@ -137,8 +137,9 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 	}
 }
 
-// otherProgramsFile matches the configuration files of other programs. They are not manifests, so only their syntax is checked.
-var otherProgramsFile = regexp.MustCompile(`^# (librechat|otel-collector)\.yaml\n`)
+// otherProgramsFile matches the configuration files of other programs, and manifests whose CRDs the tests do not have.
+// Only their syntax is checked.
+var otherProgramsFile = regexp.MustCompile(`^# (librechat|otel-collector|computedomain)\.yaml\n`)
 
 // policyFields begin the fragments that belong to the spec of a TokenPolicy.
 var policyFields = regexp.MustCompile(`^(apiKeys|clients|jwt):`)
