@@ -76,6 +76,9 @@ func (c *cluster) advancePods() bool {
 			delete(c.kubelet.starting, name)
 			continue
 		}
+		if refused && schedulers.AwaitsQuota(pod) {
+			continue // Its gang does not exist, because the scheduler that would create it is missing.
+		}
 		if pg := c.gangOf(pod); pg != nil {
 			lacksMembers := members[pg] < schedulers.StateOf(pg).MinMembers
 			getsNoNode := refused && pod.Spec.NodeName == ""

@@ -15,7 +15,7 @@ import (
 // A Pod cannot change its Workload, and a Workload can shrink but not grow. A ServingGroup is therefore arranged in one of two ways.
 //
 // A group that has quota keeps it (keepQuota). Its replicas stay in their Workloads. A replica without Pods takes a vacant place in
-// its own Workload or in the main one. If there is none, the replica queues alone, in a new Workload.
+// any of them, because it may have come back with another ordinal. If there is none, the replica queues alone, in a new Workload.
 //
 // A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
 // must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
@@ -146,6 +146,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 			workloads.count(r)
 		}
 	}
+	a.promote(replicas, workloads)
 	// An optional replica must not take the quota that a required one is waiting for.
 	lacksQuota := slices.ContainsFunc(replicas, func(r *replica) bool {
 		return r.isRequired && !r.isStarted() && !workloads.admits(r)
@@ -154,7 +155,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		if r.assigned != nil {
 			continue
 		}
-		own := naming.ReplicaGang(group, r.ID)
+		own := workloads.nameFor(naming.ReplicaGang(group, r.ID))
 		r.waits = workloads.isInUse(own) || lacksQuota && !r.isRequired
 		if !r.waits {
 			a.assign(r, own)
@@ -163,6 +164,21 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 	}
 	for _, r := range replicas {
 		r.waits = r.waits || r.assigned != nil && workloads.get(r.assigned.workload).isClosed
+	}
+}
+
+// promote reserves admitted places that have become vacant for replicas that are still waiting, and has those replicas recreated. For
+// example, a replacement replica has to queue while the Pods that it replaces are terminating.
+func (a arranger) promote(replicas []*replica, workloads workloads) {
+	for _, r := range replicas {
+		if r.Template == nil || r.current == nil || r.isStarted() || workloads.admits(r) {
+			continue
+		}
+		pods := a.shapeOf(r).pods(r.workers())
+		if name := workloads.findVacancy(pods); name != "" && workloads[name].observed.isAdmitted() {
+			workloads[name].staying.add(pods)
+			r.waits, r.isMisplaced = true, len(r.Active) > 0
+		}
 	}
 }
 
@@ -182,6 +198,10 @@ func (arranger) hasRequiredQuota(replicas []*replica, workloads workloads) bool 
 
 // queueTogether places the required replicas in the main Workload, and lets all others wait.
 func (a arranger) queueTogether(group string, replicas []*replica, workloads workloads) {
+	if workloads[group] == nil && a.isSubmitted(group, replicas) {
+		awaitWorkload(group, replicas, workloads)
+		return
+	}
 	required := podCounts{}
 	for _, r := range replicas {
 		if r.isRequired {
@@ -207,6 +227,34 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 		r.waits = r.assigned == nil || !isReady
 	}
 	main.expected = required.total()
+}
+
+// isSubmitted reports whether the main Workload has as many Pods as they declare, and new Pods would have the same shapes.
+func (a arranger) isSubmitted(group string, replicas []*replica) bool {
+	var members []*corev1.Pod
+	for _, r := range replicas {
+		if r.current == nil || r.current.workload != group {
+			continue
+		}
+		if r.Template != nil && !a.matchesCurrent(r) {
+			return false
+		}
+		members = slices.Concat(members, r.Active, r.Terminating)
+	}
+	total := strconv.Itoa(len(members))
+	return len(members) > 0 && !slices.ContainsFunc(members, func(pod *corev1.Pod) bool { return pod.Annotations[annotationTotal] != total })
+}
+
+// awaitWorkload changes nothing until the main Workload is observed. Kueue may already have created it, and would then delete any Pod
+// that joined it.
+func awaitWorkload(group string, replicas []*replica, workloads workloads) {
+	for _, r := range replicas {
+		r.waits = true
+		if r.current != nil && r.current.workload == group {
+			r.assigned = r.current
+		}
+		workloads.count(r)
+	}
 }
 
 // withTotal returns corrected copies of the Pods that disagree with a membership about the size of their Workload.

@@ -1,7 +1,9 @@
 package kueue
 
 import (
+	"maps"
 	"slices"
+	"strconv"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -77,9 +79,9 @@ func (all workloads) closeAbandoned() {
 	}
 }
 
-// findVacancy returns the first of the named Workloads that has places for more Pods, or "". It prefers an admitted Workload.
-func (all workloads) findVacancy(pods podCounts, names ...string) (found string) {
-	for _, name := range names {
+// findVacancy returns a Workload that has places for more Pods, or "". It prefers an admitted Workload, and then the named ones.
+func (all workloads) findVacancy(pods podCounts, preferred ...string) (found string) {
+	for _, name := range slices.Concat(preferred, slices.Sorted(maps.Keys(all))) {
 		switch w := all[name]; {
 		case w == nil || !w.hasVacancy(pods):
 		case w.observed.isAdmitted():
@@ -102,6 +104,15 @@ func (w *occupancy) hasVacancy(pods podCounts) bool {
 		}
 	}
 	return true
+}
+
+// nameFor returns the name for a new Workload. That is the usual name, unless another replica has moved into the Workload that has it.
+func (all workloads) nameFor(usual string) string {
+	name := usual
+	for n := 1; all[name] != nil && len(all[name].staying) > 0; n++ {
+		name = usual + "-" + strconv.Itoa(n)
+	}
+	return name
 }
 
 // isInUse reports whether a Workload or some Pods have a name.

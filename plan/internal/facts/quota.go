@@ -16,6 +16,14 @@ func AwaitsQuota(p *state.Pod) bool { return !p.IsTerminating() && schedulers.Aw
 // HasLostQuota reports whether a scheduler that grants quota has deleted a Pod, for example to preempt it.
 func HasLostQuota(p *state.Pod) bool { return schedulers.IsEvicted(p.Pod) }
 
+// ClaimsQuota reports whether a gang of the group is admitted, or was evicted and keeps its place in the queue.
+func (g *Group) ClaimsQuota() bool {
+	return slices.ContainsFunc(g.QuotaGangs, func(o gang.Object) bool {
+		api := schedulers.APIOf(o).(gang.QuotaAPI)
+		return o.GetDeletionTimestamp() == nil && (api.State(o).Running || api.IsEvicting(o))
+	})
+}
+
 // IsLosingQuota reports whether the loss of its quota explains why a role replica lacks Pods. The Pods may be gone before a plan sees
 // them terminate. A replica without any Pods no longer shows its gang, so every evicted gang of the group counts for it.
 func (g *Group) IsLosingQuota(r *state.Replica) bool {
@@ -24,4 +32,24 @@ func (g *Group) IsLosingQuota(r *state.Replica) bool {
 		isMember := func(p *state.Pod) bool { return api.GangOf(p.Pod) == o.GetName() }
 		return api.IsEvicting(o) && (!r.HasPods() || slices.ContainsFunc(r.Pods, isMember))
 	})
+}
+
+// CountEvicted returns how many replicas of a role lack Pods because the group has lost quota. It includes replicas that no longer
+// have any objects, and those that are no longer wanted.
+func (g *Group) CountEvicted(role string) int {
+	vacant, terminating := 0, 0
+	for _, o := range g.QuotaGangs {
+		if api := schedulers.APIOf(o).(gang.QuotaAPI); api.IsEvicting(o) {
+			vacant += api.MinReplicas(o, role, 0)
+		}
+	}
+	for _, r := range g.OfRole(role) {
+		if r.Complete && g.IsLosingQuota(r) {
+			vacant--
+		} else if slices.ContainsFunc(r.Pods, HasLostQuota) {
+			terminating++
+		}
+	}
+	// The cached gangs can be older than the cached Pods.
+	return max(vacant, terminating)
 }

@@ -68,6 +68,9 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 			has += facts.Count(g.OfRole(had.Name), func(r *state.Replica) bool { return r.Complete && !r.Removing })
 		}
 		if has < int(had.Replicas) {
+			for _, g := range o.Groups {
+				has += g.CountEvicted(had.Name)
+			}
 			for _, c := range likeliestDeleted(o, had, has) {
 				lost[c.g] = append(lost[c.g], c.r)
 			}
@@ -77,18 +80,18 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 }
 
 // likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
-// the role, and has is how many of its replicas are complete now.
+// the role, and has is how many of its replicas are complete now, or were evicted.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
 	var claims []claim
 	var units []recovery.Incomplete
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) {
+		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) && !g.IsLosingQuota(r.Replica) {
 			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, recovery.Incomplete{
 				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: isAdded || c.mayBeWithheld(o),
-				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally) || g.IsLosingQuota(r.Replica),
+				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally),
 				WasReady:         c.hasServed(),
 			})
 		}

@@ -41,6 +41,16 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 	return g.layout
 }
 
+// Release returns the writes that release the quota of a group without Pods. Stuck Pods keep theirs, because they may still hold
+// GPUs, and because the scheduler would create their gang again.
+func (m *Model) Release(g *Group) (layout gang.Layout) {
+	for s := range m.Schedulers.Quota {
+		l := s.Dissolve(m.ModelServing, m.seenBy(g, s, false))
+		layout.Update, layout.Delete = append(layout.Update, l.Update...), append(layout.Delete, l.Delete...)
+	}
+	return layout
+}
+
 // hasLeftovers reports whether a group has gangs of a scheduler. A scheduler that grants quota creates its gangs from the Pods, so
 // its members count too.
 func (g *Group) hasLeftovers(s gang.Scheduler) bool {

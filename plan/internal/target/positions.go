@@ -7,6 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
@@ -172,6 +173,11 @@ func (c poolCluster) CanStart(ordinal int) bool {
 	}
 	isBlocked := func(r *state.Replica) bool { return r.Removing || c.WaitsForNodes(r) }
 	return !facts.HasPod(replicas, isLate) && !slices.ContainsFunc(replicas, isBlocked)
+}
+
+func (c poolCluster) LacksQuota(ordinal int) bool {
+	_, grantsQuota := c.Schedulers.ForSpec(c.ModelServing).(gang.QuotaScheduler)
+	return grantsQuota && !facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool { return !p.IsTerminating() && !facts.AwaitsQuota(p) })
 }
 
 // holders returns the units that hold a position, sorted by position. Scaling ignores all other units.

@@ -20,7 +20,7 @@ func resizeGroups(m *Model) size.Change {
 	p := sizePool(m, m.Pool, int(m.Status.SurgeReplicas))
 	// If a role has a partition, the user wants the groups to stay outdated.
 	p.PrefersUpdated = p.PrefersUpdated && !m.policies.hasRolePartition()
-	p.Reserved = pausedCanaries(m)
+	p.Reserved = append(pausedCanaries(m), positionsWithQuota(m)...)
 	if p.Wanted > 0 {
 		p.MaxSurge = surgeLeft(m, m.Pool)
 		anyDue := slices.ContainsFunc(existing, func(g *Group) bool { return g.Due })
@@ -148,6 +148,17 @@ func pausedCanaries(m *Model) (positions []int) {
 	}
 	for _, g := range holders(m.Groups) {
 		if own := g.origin.Own; len(g.Recoveries) > 0 && own != nil && own != m.Pool.current && !m.HasNoReplicas(own) {
+			positions = append(positions, g.Position)
+		}
+	}
+	return positions
+}
+
+// positionsWithQuota returns the positions of the groups that have lost their Pods but not their quota. A group in any other position
+// would have to queue again.
+func positionsWithQuota(m *Model) (positions []int) {
+	for _, g := range m.Groups {
+		if !g.HasPods() && g.ClaimsQuota() {
 			positions = append(positions, g.Position)
 		}
 	}

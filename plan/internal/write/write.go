@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -195,10 +196,8 @@ func (w *writer) deleteRest() {
 
 // releaseQuota waits until the group has no Pods. They still use their resources, and the scheduler would stop them without a drain.
 func (w *writer) releaseQuota(reason string) {
-	if !w.g.HasPods() {
-		for _, o := range w.g.QuotaGangs {
-			w.delete(o, reason)
-		}
+	if len(w.g.QuotaGangs) > 0 && !w.g.HasPods() {
+		w.applyLayout(w.o.Release(w.g.Group), reason)
 	}
 }
 
@@ -214,7 +213,7 @@ func (w *writer) completeGroup() {
 		w.releaseQuota(arbiter.ReasonWithheld)
 		return
 	}
-	w.reconcileGang()
+	w.applyLayout(*w.o.Layout(w.g.Group), arbiter.ReasonUnwanted)
 	for r := range w.g.WantedReplicas() {
 		if r.Target() != nil {
 			w.reconcileServices(r)
@@ -225,10 +224,10 @@ func (w *writer) completeGroup() {
 	w.Creates += len(w.services)
 }
 
-func (w *writer) reconcileGang() {
-	layout := w.o.Layout(w.g.Group)
+// applyLayout adds the writes for a group's gangs. reason is that of the deletions.
+func (w *writer) applyLayout(layout gang.Layout, reason string) {
 	for _, pg := range layout.Delete {
-		w.delete(pg, arbiter.ReasonUnwanted)
+		w.delete(pg, reason)
 	}
 	for _, pg := range layout.Create {
 		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: pg, Reason: reasonCreate})

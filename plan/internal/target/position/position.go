@@ -60,6 +60,8 @@ type Cluster interface {
 	IsAsStrong(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool
+	// LacksQuota reports whether a unit needs a queue's admission, and none of its Pods has it yet.
+	LacksQuota(ordinal int) bool
 }
 
 // Place is the result for one unit.

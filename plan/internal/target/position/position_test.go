@@ -10,10 +10,11 @@ import (
 )
 
 // cluster has one node that can be drained. Only the unit with ordinal 0 can be on it, or have a stuck Pod.
-type cluster struct{ cordoned, onNode, stuck, full bool }
+type cluster struct{ cordoned, onNode, stuck, full, queued bool }
 
 func (c cluster) HasStuckPod(ordinal int) bool      { return c.stuck && ordinal == 0 }
 func (c cluster) CanStart(int) bool                 { return !c.full }
+func (c cluster) LacksQuota(int) bool               { return c.queued }
 func (c cluster) RunsOn(ordinal int, _ string) bool { return c.onNode && ordinal == 0 }
 func (c cluster) IsRepelledBy(int, string) bool     { return false }
 func (c cluster) IsAsStrong(int, int) bool          { return true }
@@ -52,6 +53,7 @@ func TestDecide(t *testing.T) {
 		"a failure when it serves":       {[]Unit{down(0), serving(1)}, waits, draining, [2]Place{superseded, holder}, 1},
 		"a probe fails briefly":          {[]Unit{{Health: facts.Unready}, serving(1)}, waits, draining, [2]Place{holder, waiting}, 0},
 		"the replacement finds no nodes": {[]Unit{serving(0), down(1)}, waits, cluster{cordoned: true, onNode: true, full: true}, [2]Place{holder, waiting}, 1},
+		"the replacement lacks quota":    {[]Unit{{Terminating: true}, down(1)}, waits, cluster{queued: true}, [2]Place{holder, superseded}, 1},
 		"a record wins over the ordinal": {[]Unit{serving(0), down(1)}, tookOver, cluster{}, [2]Place{superseded, holder}, 1},
 	} {
 		table := Decide(tc.units, tc.records, tc.cluster)
@@ -80,6 +82,10 @@ func TestApply(t *testing.T) {
 		"a stuck unit gets an ordinal that no other position needs": {
 			cluster: cluster{stuck: true}, positions: size.Change{Add: []int{0, 1}},
 			want: size.Change{Add: []int{1, 2}}, wantRecords: map[int]Record{2: {Position: 0}},
+		},
+		"a lost unit comes back if its replacement lacks quota": {
+			units: []Unit{down(1)}, records: waits, cluster: cluster{queued: true}, positions: size.Change{Add: []int{0}},
+			want: size.Change{Add: []int{0}, Remove: []int{1}}, wantRecords: waits,
 		},
 		"a replacement that lost its Pods keeps its ordinal": {
 			records: tookOver, positions: size.Change{Add: []int{0}}, want: size.Change{Add: []int{1}}, wantRecords: tookOver,

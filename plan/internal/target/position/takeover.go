@@ -10,6 +10,13 @@ func (t *Table) resolveReplacement(ordinal int) {
 		return
 	}
 	holder, isHeld := t.holders[record.Position]
+	if !isHeld && t.cluster.LacksQuota(ordinal) {
+		// The former holder comes back instead, because it still has its quota.
+		if !hasPods {
+			delete(t.records, ordinal)
+		}
+		return
+	}
 	if !isHeld {
 		t.records[ordinal] = Record{Position: record.Position}
 		if hasPods {
@@ -38,6 +45,9 @@ func (t *Table) await(replacement, holder int, departure facts.Departure) {
 func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (waitsFor facts.Departure, takesOver bool) {
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
+	case t.cluster.LacksQuota(replacement.Ordinal):
+		// The holder would give up its quota, and a waiting job could take it.
+		return departure, false
 	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
 		// The holder's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
 		return departure, false
