@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -42,7 +43,7 @@ func (r *Revision) hasRoleHash(role, roleHash string) bool {
 // Under ServingGroupRollingUpdate, it selects a revision of the other Pods, so that the group does not
 // appear to have one more. Under RoleRollingUpdate (byRole), the Pods of a group can have several revisions,
 // and the hash of the role's template decides.
-func (g *Group) findOrigins(revisions *Revisions, byRole bool) {
+func (g *Group) findOrigins(revisions *Revisions, byRole bool, recoveries []workloadv1alpha1.RecoveryStatus) {
 	var mismatched []member
 	matched := map[*Revision]bool{}
 	for _, r := range g.Replicas {
@@ -69,7 +70,7 @@ func (g *Group) findOrigins(revisions *Revisions, byRole bool) {
 	}
 	candidates := slices.Collect(maps.Keys(matched))
 	if len(matched) == 0 {
-		candidates = g.commonRevision(revisions, mismatched)
+		candidates = g.commonRevision(revisions, mismatched, recoveries)
 	}
 	sortNewestFirst(candidates)
 	for _, m := range mismatched {
@@ -104,7 +105,7 @@ func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 
 // commonRevision returns the revision that all members can have: that of the PodGroup, or one with exactly
 // their roles and role hashes.
-func (g *Group) commonRevision(revisions *Revisions, members []member) []*Revision {
+func (g *Group) commonRevision(revisions *Revisions, members []member, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
 	all := func(is func(member) bool) bool {
 		return !slices.ContainsFunc(members, func(m member) bool { return !is(m) })
 	}
@@ -120,6 +121,13 @@ func (g *Group) commonRevision(revisions *Revisions, members []member) []*Revisi
 	}
 	for _, r := range revisions.withRoleHash(members[0].role, members[0].RoleHash()) {
 		if len(r.Template.Roles) == len(roles) && all(func(m member) bool { return r.hasRoleHash(m.role, m.RoleHash()) }) {
+			return []*Revision{r}
+		}
+	}
+	// A group without a PodGroup can lack whole roles during a recovery, whose record then has the revision.
+	for _, record := range recoveries {
+		r := revisions.Get(revisions.HashOf(record.Revision))
+		if record.Group == g.Name && r != nil && all(func(m member) bool { return m.couldBeOf(r) }) {
 			return []*Revision{r}
 		}
 	}

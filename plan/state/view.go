@@ -113,7 +113,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 			r.markRemovals(removals)
 		}
 		g.resumeUpdates(updates[g.Name], revisions)
-		g.findOrigins(revisions, v.byRole)
+		g.findOrigins(revisions, v.byRole, ms.Status.Recoveries)
 		g.summarize(revisions, removals)
 	}
 	return v
