@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -54,6 +55,7 @@ type simulation struct {
 	gateway     ownGateway
 	volume      volume
 	disks       disks
+	kueue       kueueCluster
 	// controller is that of the Gateway; "" for a cluster without one. httpRoute is nil for none.
 	controller gatewayv1.GatewayController
 	httpRoute  *gatewayv1.HTTPRoute
@@ -104,7 +106,7 @@ const (
 func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport) *simulation {
 	sim := &simulation{
 		now:             time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
-		stores:          map[kind]*store{jobs: newStore()},
+		stores:          map[kind]*store{jobs: newStore(), workloads: newStore()},
 		nodes:           map[string]*corev1.Node{},
 		gang:            support,
 		hungPods:        map[types.UID]bool{},
@@ -204,6 +206,9 @@ func (sim *simulation) write(a action.Action) response {
 		sim.writeRoute(a.Verb, route)
 		return success
 	}
+	if w, isWorkload := a.Object.(*kueue.Workload); isWorkload {
+		return sim.writeWorkload(a, w)
+	}
 	k, name := kindOf(a.Object), a.Object.GetName()
 	s := sim.stores[k]
 	uid := sim.manager.pass.snapshot.ModelServing.UID
@@ -271,6 +276,7 @@ func (sim *simulation) checkUpdate(current, updated action.Object) {
 	switch o := updated.(type) {
 	case *corev1.Pod:
 		unchanged = semanticallyEqual(current.(*corev1.Pod).Spec, o.Spec)
+		sim.recordResubmission(o)
 	case *schedulingv1beta1.PodGroup:
 		sim.checkGangMinimum(current.(*schedulingv1beta1.PodGroup), o)
 	case *appsv1.ControllerRevision:
@@ -291,6 +297,13 @@ func (sim *simulation) create(k kind, o action.Object) {
 		}
 		sim.mutatePod(pod)
 		pod.Status.Phase = corev1.PodPending
+		if isGated(pod) {
+			pod.Status.Conditions = []corev1.PodCondition{{
+				Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonSchedulingGated,
+				Message: "Scheduling is blocked due to non-empty scheduling gates", LastTransitionTime: sim.timestamp(),
+			}}
+		}
+		defer sim.checkSubmitted(pod) // It needs the Pod's UID.
 	}
 	if k == jobs {
 		sim.volume.jobs++
@@ -312,6 +325,9 @@ func (sim *simulation) mutatePod(pod *corev1.Pod) {
 	}
 	ms := sim.modelServing()
 	pod.Spec.SchedulerName = ms.Spec.SchedulerName
+	if pod.Spec.SchedulerName == corev1.DefaultSchedulerName {
+		return
+	}
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationGroupName, originalLabel(pod, names.LabelGroup))
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationTaskSpec, originalLabel(pod, names.LabelRole))
 }

@@ -41,6 +41,9 @@ func (sim *simulation) checkConverged() {
 		sim.violate("after convergence, the update revision does not exist: %v", err)
 		return
 	}
+	if sim.kueue.isEnabled {
+		sim.checkKueueAtRest()
+	}
 	sim.checkPods(ms, update)
 	sim.checkShares(&pass{snapshot: s, plan: p})
 	sim.checkConvergedStatus(ms, update)
@@ -153,7 +156,7 @@ func wantedReplicas(ms *workloadv1alpha1.ModelServing, t revision.Template) map[
 func (sim *simulation) checkLabels(pods []*corev1.Pod) {
 	for _, p := range pods {
 		for annotation, label := range map[string]string{names.AnnotationGroupName: names.LabelGroup, names.AnnotationTaskSpec: names.LabelRole} {
-			if is, was := p.Annotations[annotation], originalLabel(p, label); is != was {
+			if is, was := p.Annotations[annotation], originalLabel(p, label); is != was && p.Spec.SchedulerName != corev1.DefaultSchedulerName {
 				sim.violate("after convergence, annotation %s of Pod %s is %q, not %q", annotation, p.Name, is, was)
 			}
 		}

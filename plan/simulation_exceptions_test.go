@@ -105,6 +105,14 @@ var (
 	exceptQuotaKept         = exceptions.New("quota: the incomplete group has been Ready, so it keeps its quota")
 )
 
+// Exceptions to the rules for Kueue.
+var (
+	exceptOldReplica = exceptions.New("Kueue: the Pod completes a running replica that was created before the queue label changed")
+	// The manager finds a new Workload only through its Pods. The garbage collector deletes it soon after those are gone.
+	exceptLeftoverWorkload = exceptions.New("Kueue: new Pods meet a Workload whose own Pods were deleted before the manager could adopt it")
+	exceptUnseenEviction   = exceptions.New("Kueue: the evicted Pod is gone, and the cached Workload does not show the eviction")
+)
+
 // Exceptions to the checks that only one generator makes.
 var (
 	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")

@@ -66,6 +66,11 @@ var generators = []generatorEntry{
 		test: "TestForecastsInAnyOrderOfEvents", run: runForecasts, oneIn: 60, shortOneIn: 120, perRound: 1,
 		covers: map[string]uint64{comparedForecast: 100},
 	},
+	{
+		test: "TestSimulationWithKueue", run: runWithKueue, oneIn: 30, shortOneIn: 100, perRound: 4,
+		covers: map[string]uint64{waitsForQuota: 10, evictsPods: 10},
+	},
+	{test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2},
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }
 

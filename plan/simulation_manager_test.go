@@ -101,6 +101,7 @@ func (m *manager) startPass() {
 	}
 	m.passes++
 	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, version: m.sim.lastVersion, observed: ms, createdPodGroups: map[string]bool{}, report: m.sim.gateway.report}
+	m.sim.observeEvictions(p)
 	p.availability = m.sim.observeAvailability(p)
 	for _, pod := range p.snapshot.Pods {
 		if m.sim.getsRequests(pod) || getsPrompts(pod) {
@@ -149,6 +150,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	}
 	m.sim.observeGateway(&s)
 	m.sim.observeTurn(&s)
+	m.sim.observeWorkloads(&s)
 	if s.Gang.PodGroups {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}
@@ -414,6 +416,7 @@ func (m *manager) abort() {
 func (m *manager) end() {
 	p := m.pass
 	m.pass = nil
+	m.sim.acknowledgeEvictions(p)
 	if len(p.faults) > 0 {
 		m.triggered = true
 	}

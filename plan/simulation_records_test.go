@@ -129,13 +129,18 @@ func (sim *simulation) updateRecords(cause string) {
 
 // markFailed records that a Pod of a group failed.
 func (sim *simulation) markFailed(pod *corev1.Pod) {
+	sim.markUnavailable(pod)
+	sim.failures.roles[originalLabel(pod, names.LabelRole)] = true
+}
+
+// markUnavailable records that a group has lost a Pod through no decision of Gangway.
+func (sim *simulation) markUnavailable(pod *corev1.Pod) {
 	if a := sim.groups[groupOf(pod)]; a != nil {
 		a.failed = true
 		if r := a.replicas[originalLabel(pod, names.LabelRoleID)]; r != nil {
 			r.failed = true
 		}
 	}
-	sim.failures.roles[originalLabel(pod, names.LabelRole)] = true
 }
 
 // attributeTo returns the cause of an unavailability. If Gangway deleted a unit that was already

@@ -74,6 +74,9 @@ func (sim *simulation) observeFailures(p *pass) {
 		if (!deleted && failed.Status.Phase != corev1.PodFailed) || isIntended {
 			continue // Gangway is deleting it, or the role replica is not wanted any more.
 		}
+		if sim.kueue.history.evictedPods[failed.UID] {
+			continue // Kueue deletes all Pods that have to go.
+		}
 		if exceptHiddenLoss.Applies(sim.isLossHidden(p, failed)) {
 			sim.failures.excused[failed.UID] = true
 			continue

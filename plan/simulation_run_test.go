@@ -26,6 +26,7 @@ func (sim *simulation) converge() {
 	if sim.gateway.failure != nil || sim.isHeld() {
 		sim.step("set hold Never")
 	}
+	sim.runUnderKueue()
 	sim.runUnderQuota()
 	if sim.gpus > 0 {
 		sim.run(sim.repair, sim.checkProgress)
@@ -82,7 +83,7 @@ func (sim *simulation) finishPass() {
 
 // syncCaches delivers all events, and reports whether there were any.
 func (sim *simulation) syncCaches() (moved bool) {
-	for _, k := range kinds {
+	for _, k := range slices.Concat(kinds, []kind{workloads}) {
 		if sim.stores[k].sync(sim.stores[k].pending()) {
 			sim.manager.trigger()
 			moved = true
@@ -101,6 +102,7 @@ func (sim *simulation) repair() {
 	clear(sim.hungPods)
 	clear(sim.stuckPods)
 	clear(sim.sickPods)
+	clear(sim.kueue.requeueAt)
 	sim.endCanary()
 	sim.endDownloads(true)
 	sim.endFetches(true)
@@ -159,9 +161,9 @@ func (sim *simulation) unblockRollout() {
 	}
 }
 
-// runKubelets takes the next step in the life of each Pod and reports whether there was any.
+// runKubelets takes the next step in the life of each Pod, including Kueue's part in it, and reports whether there was any.
 func (sim *simulation) runKubelets() bool {
-	moved := false
+	moved := sim.runKueue()
 	for _, p := range sim.ownedPods() {
 		old := p.ResourceVersion
 		switch {

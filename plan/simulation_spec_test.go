@@ -11,13 +11,20 @@ import (
 // makeModelServing returns the cluster and the ModelServing that the header of a script describes.
 func makeModelServing(header string) (*workloadv1alpha1.ModelServing, state.GangSupport) {
 	gangs := support("new")
+	scheduler := "volcano"
 	var settings []string
 	for _, field := range strings.Fields(header)[1:] {
 		if volcano, ok := strings.CutPrefix(field, "volcano="); ok {
 			gangs = support(volcano)
 			continue
 		}
+		if name, ok := strings.CutPrefix(field, "scheduler="); ok {
+			scheduler = name
+			continue
+		}
 		settings = append(settings, field)
 	}
-	return gangwaytesting.ParseSpec(modelServingName, strings.Join(settings, " ")), gangs
+	ms := gangwaytesting.ParseSpec(modelServingName, strings.Join(settings, " "))
+	ms.Spec.SchedulerName = scheduler
+	return ms, gangs
 }

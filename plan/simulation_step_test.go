@@ -32,6 +32,7 @@ import (
 //	tick DURATION
 //	converge                    repair all faults and run until nothing changes
 //	run                         run until nothing changes, without a repair
+//	repair                      the same with a repair, but quotas stay as they are
 //	run-now                     the same without waiting for timers
 //	quota N                     limit the number of Pods; 0 for none
 //	gpus N                      limit the number of Pods on nodes; 0 for none
@@ -74,6 +75,7 @@ import (
 //	set hold VALUE              gatewayRef.holdRolloutOn
 //	drain, uncordon, stick, end: see standInStep
 //	notice, shut-down, cordon, evicted, tolerate: see departureStep
+//	kueue ...                   see kueueStep
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)
 	switch f[0] {
@@ -89,6 +91,8 @@ func (sim *simulation) step(line string) {
 		}
 	case "converge":
 		sim.converge()
+	case "repair":
+		sim.run(sim.repair, func() {})
 	case "run":
 		sim.run(func() {}, func() {})
 	case "run-now":
@@ -119,6 +123,8 @@ func (sim *simulation) step(line string) {
 		sim.endFetches(f[0] == "fetch")
 	case "lose-status":
 		updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) { ms.Status = workloadv1alpha1.ModelServingStatus{} })
+	case "kueue":
+		sim.kueueStep(f[1:])
 	case "listen":
 		sim.listen(f[1])
 	case "turn":
@@ -266,7 +272,7 @@ func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 	switch verb {
 	case "start":
 		switch {
-		case pod.Spec.NodeName != "":
+		case pod.Spec.NodeName != "" || isGated(pod):
 		case sim.gpus > 0:
 			sim.schedule(groupOf(pod))
 		case sim.isGangComplete(pod):

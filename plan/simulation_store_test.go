@@ -12,6 +12,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -26,6 +27,8 @@ const (
 	revisions     kind = "revisions"
 	// jobs are not among the kinds whose caches lag, because one more of those would change the steps of every seed.
 	jobs kind = "jobs"
+	// workloads are Kueue's. Their cache lags too, but only the generator for Kueue draws steps for it.
+	workloads kind = "workloads"
 )
 
 var kinds = []kind{modelServings, pods, services, podGroups, revisions}
@@ -44,6 +47,8 @@ func kindOf(o action.Object) kind {
 		return revisions
 	case *batchv1.Job:
 		return jobs
+	case *kueue.Workload:
+		return workloads
 	}
 	panic(fmt.Sprintf("the simulated API server does not serve %T", o))
 }

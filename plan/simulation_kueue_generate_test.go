@@ -1,0 +1,203 @@
+package plan_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/forecast"
+)
+
+// TestSimulationWithKueue mixes Kueue's steps into those of TestSimulation.
+func TestSimulationWithKueue(t *testing.T) { runGenerator(t) }
+
+const (
+	waitsForQuota = "Pods that wait for quota at the end"
+	evictsPods    = "an eviction of running Pods"
+
+	kueueSteps = 220
+)
+
+func (g *generator) kueueHeader() string {
+	return "cluster volcano=none scheduler=default-scheduler " + g.Spec() + g.Pick("", "", "", " route=30", " minReady=20")
+}
+
+func runWithKueue(g *generator) ([]string, error) {
+	c, next := newScriptedCluster(g.kueueHeader()), g.step
+	if g.seed%2 == 0 || *allOptions {
+		next = g.withOptions(next)
+	}
+	err := runGuarded(c.simulation, func() {
+		c.do("kueue queue team")
+		if g.IntN(5) == 0 {
+			c.do(g.Pick("run", "rounds 2"))
+		}
+		c.do("kueue enable", "kueue quota "+g.Pick("2", "4", "7", "12", "1000", "1000"), g.Pick("run", "pass"))
+		for len(c.script) < kueueSteps && c.violation == nil {
+			c.do(g.stepWithKueue(c.simulation, next))
+		}
+		if len(c.kueue.history.evictedPods) > 0 {
+			g.covered[evictsPods]++
+		}
+		if slices.ContainsFunc(c.ownedPods(), isGated) {
+			g.covered[waitsForQuota]++
+		}
+		if _, err := forecast.Run(forecast.Input{Snapshot: c.manager.snapshot(c.modelServing()), Now: c.now}); err != nil {
+			c.violate("endless forecast: %v", err)
+		}
+		c.do("converge")
+	})
+	return c.script, err
+}
+
+func (g *generator) stepWithKueue(sim *simulation, next func(*simulation) string) string {
+	switch n, all := g.IntN(100), sim.ownedPods(); {
+	case n < 25:
+		return g.kueueWork(sim)
+	case n < 35:
+		return g.Pick("round", "kubelets")
+	case n < 37:
+		return "kueue preempt " + g.podGroupName(sim)
+	case n < 40:
+		return "kueue " + g.Pick("job", "job-ends", "job-ends", "down", "up", "up", fmt.Sprint("quota ", g.IntN(14)), "queue "+g.Pick("team", "other", "none"))
+	case n < 41 && g.faults && len(all) > 0:
+		return "stick " + all[g.IntN(len(all))].Name
+	}
+	line := next(sim)
+	// These steps need Volcano, or replace the model.
+	if slices.Contains([]string{"volcano", "annotate", "recreate"}, strings.Fields(line)[0]) {
+		return "crash"
+	}
+	return line
+}
+
+// kueueWork draws something that Kueue, the garbage collector or the cache of Workloads would do sooner or later.
+func (g *generator) kueueWork(sim *simulation) string {
+	if g.IntN(2) == 0 {
+		return "kueue reconcile " + g.podGroupName(sim)
+	}
+	return g.Pick("kueue schedule", "kueue schedule", "kueue collect", "sync workloads", "sync workloads 1")
+}
+
+func (g *generator) podGroupName(sim *simulation) string {
+	if all := sim.podGroupNames(); len(all) > 0 {
+		return g.Pick(all...)
+	}
+	return "none"
+}
+
+// TestKueueKeepsQuota gives a model a random history, and then disturbs it in one way whose outcome is known.
+func TestKueueKeepsQuota(t *testing.T) { runGenerator(t) }
+
+// quietCluster is a cluster whose spec no longer changes.
+type quietCluster struct {
+	*scriptedCluster
+	g *generator
+}
+
+func runKeepingQuota(g *generator) ([]string, error) {
+	c := quietCluster{newScriptedCluster(g.kueueHeader()), g}
+	err := runGuarded(c.simulation, func() {
+		c.do("kueue queue team")
+		if g.seed%8 != 0 {
+			c.do("kueue enable")
+		}
+		c.do("run")
+		// Scaling adds Workloads, and the deletion costs leave gaps between the ordinals.
+		for range g.IntN(4) {
+			if all := c.ownedPods(); len(all) > 0 {
+				c.do(fmt.Sprintf("cost %s -1", all[g.IntN(len(all))].Name))
+			}
+			c.do("set "+g.Pick(g.Change(c.modelServing()), fmt.Sprint("replicas ", 1+g.IntN(3)), fmt.Sprint("roleReplicas a ", 1+g.IntN(3))), "run")
+		}
+		c.do("converge")
+		switch g.seed % 4 {
+		case 0:
+			c.changeQueue()
+		case 1:
+			c.preempt()
+		default:
+			c.recoverBesideJob(g.seed%4 == 2)
+		}
+		c.do("converge")
+	})
+	return c.script, err
+}
+
+// interleave lets all controllers work in a random order, with failed writes and restarts, and sometimes takes a disturbing step.
+func (c quietCluster) interleave(disturb func() string) {
+	for range 80 {
+		switch n := c.g.IntN(100); {
+		case n < 35:
+			c.do(strings.TrimSuffix(c.g.managerStep(c.simulation), " quota"))
+		case n < 45:
+			c.do("sync " + string(kinds[c.g.IntN(len(kinds))]))
+		case n < 70:
+			c.do(c.g.kueueWork(c.simulation))
+		case n < 88:
+			c.do(c.g.Pick("round", "kubelets", "kubelets", "tick 5s"))
+		case n < 92:
+			c.do(c.g.Pick("crash", "kueue down", "kueue up", "kueue up"))
+		default:
+			c.do(disturb())
+		}
+	}
+	c.do("kueue up", "run")
+}
+
+// changeQueue checks that neither kueue.enabled nor the queue label deletes a running Pod.
+func (c quietCluster) changeQueue() {
+	before := c.ownedPods()
+	if !c.kueue.isEnabled {
+		c.do("kueue enable")
+	}
+	c.do("kueue job")
+	c.interleave(func() string { return "kueue queue " + c.g.Pick("team", "other", "none") })
+	if !slices.EqualFunc(before, c.ownedPods(), func(a, b *corev1.Pod) bool { return a.UID == b.UID && isReady(b) }) {
+		c.violate("restarts Pods: the model has other Pods after its queue has changed")
+	}
+}
+
+// preempt checks that the manager creates the evicted Pods again and then leaves them alone. A Pod is created a second time if its
+// replica has to move into the main Workload. The back-off is covered by checkStatus.
+func (c quietCluster) preempt() {
+	created := map[string]int{}
+	c.onWrite = func(a action.Action) {
+		if kindOf(a.Object) == pods && a.Verb == action.Create {
+			created[a.Object.GetName()]++
+		}
+	}
+	preemptions := 0
+	c.interleave(func() string {
+		preemptions++
+		return "kueue preempt " + c.g.podGroupName(c.simulation)
+	})
+	c.checkKueueAtRest()
+	for name, n := range created {
+		if n > min(preemptions, 3) && len(c.failures.roles) == 0 {
+			c.violate("creation loop: Pod %s was created %d times after %d preemptions", name, n, preemptions)
+		}
+	}
+}
+
+// recoverBesideJob checks that a model keeps all of its quota through any failure of its Pods, and the loss of a node.
+func (c quietCluster) recoverBesideJob(losesNode bool) {
+	wanted := len(c.ownedPods())
+	c.do("kueue job", "kueue schedule")
+	node := fmt.Sprint("node-", c.g.IntN(nodeCount))
+	if losesNode {
+		c.do(c.g.Pick("disconnect ", "delete-node ", "notice ") + node)
+	}
+	c.interleave(func() string {
+		all := c.ownedPods()
+		if len(all) == 0 {
+			return "pass"
+		}
+		return c.g.Pick("restart ", "fail ", "crashloop ", "delete ") + all[c.g.IntN(len(all))].Name
+	})
+	c.do("repair", fmt.Sprint("expect ready ", wanted), "connect "+node)
+}

@@ -1,0 +1,243 @@
+package plan_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+)
+
+// kueueHistory is what the invariants for Kueue need to remember.
+type kueueHistory struct {
+	// required has the Pods that were created in a group without quota or running Pods, with the replicas that each role needed.
+	required map[types.UID]map[string]int
+	// founders are the Pods from which Kueue has created each Workload.
+	founders map[types.UID][]*corev1.Pod
+	// latecomers are the Pods that were created while a leftover Workload had their group's name; see isLeftover.
+	latecomers map[types.UID]bool
+	// evictedPods are the Pods that an eviction has deleted. unrecorded has those that the status may still count.
+	evictedPods map[types.UID]bool
+	unrecorded  []*corev1.Pod
+}
+
+func newKueueHistory() kueueHistory {
+	return kueueHistory{
+		required: map[types.UID]map[string]int{}, founders: map[types.UID][]*corev1.Pod{},
+		latecomers: map[types.UID]bool{}, evictedPods: map[types.UID]bool{},
+	}
+}
+
+// workloads returns those that a pass has seen.
+func (p *pass) workloads() (all []*kueue.Workload) {
+	for _, o := range schedulers.Of(gang.Support(p.snapshot.Gang)).Others {
+		all = append(all, o.(*kueue.Workload))
+	}
+	return all
+}
+
+// checkSubmitted checks that a new Pod cannot bypass the model's queue, and records what its group needs in order to start.
+func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
+	p := sim.manager.pass
+	queue := p.snapshot.ModelServing.Labels[kueueQueueLabel]
+	if !sim.kueue.isEnabled || queue == "" {
+		return
+	}
+	// A role replica stays in its Workload, or outside Kueue, until all of its Pods are replaced.
+	joinsOldPod := slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
+		return unitOf(other) == unitOf(pod) && other.Labels[kueueQueueLabel] == pod.Labels[kueueQueueLabel] && !isGated(other)
+	})
+	isInQueue := pod.Labels[kueueQueueLabel] == queue
+	if !exceptOldReplica.Applies(!isInQueue && joinsOldPod) && !isInQueue || pod.Labels[kueueQueueLabel] != "" && !isGated(pod) {
+		sim.violate("escapes quota: Pod %s is created in queue %q with the gates %v", pod.Name, pod.Labels[kueueQueueLabel], pod.Spec.SchedulingGates)
+	}
+	sim.kueue.history.latecomers[pod.UID] = sim.isLeftover(sim.workload(pod.Labels[kueueGroupLabel]))
+	group := originalLabel(pod, names.LabelGroup)
+	isStarted := func(other *corev1.Pod) bool { return groupOf(other) == groupOf(pod) && !isGated(other) }
+	hasQuota := func(w *kueue.Workload) bool { return holdsQuota(w) && strings.HasPrefix(w.Name+"-", group+"-") }
+	if !slices.ContainsFunc(p.snapshot.Pods, isStarted) && !slices.ContainsFunc(p.workloads(), hasQuota) {
+		sim.kueue.history.required[pod.UID] = sim.requiredReplicas(p, pod)
+	}
+}
+
+// recordResubmission notes that a pass has kept a Pod in its Pod group, although the spec may now require fewer replicas.
+func (sim *simulation) recordResubmission(pod *corev1.Pod) {
+	if _, wasEmpty := sim.kueue.history.required[pod.UID]; wasEmpty {
+		sim.kueue.history.required[pod.UID] = sim.requiredReplicas(sim.manager.pass, pod)
+	}
+}
+
+// requiredReplicas returns how many replicas of each role must start together with a Pod.
+func (sim *simulation) requiredReplicas(p *pass, pod *corev1.Pod) map[string]int {
+	ms, required := p.snapshot.ModelServing, map[string]int{}
+	t, _ := sim.template(originalLabel(pod, names.LabelRevision))
+	for _, role := range t.Roles {
+		isInSpec := slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return r.Name == role.Name })
+		if byRole(&ms.Spec) && !isInSpec {
+			continue
+		}
+		n := revision.RoleReplicas(ms, t.Template, role.Name)
+		if originalLabel(pod, names.LabelRevision) != hashOf(p.plan.Status.UpdateRevision) {
+			n = min(n, int(*role.Replicas)) // A group that is due for the rollout is not scaled up.
+		}
+		if policy := ms.Spec.Template.GangPolicy; policy != nil {
+			n = min(n, int(policy.MinRoleReplicas[role.Name]))
+		}
+		// A group that has never had all of its replicas comes back with as many as it had.
+		for _, g := range p.plan.Status.Groups {
+			if had, isLimited := g.MinRoleReplicas[role.Name]; isLimited && g.Name == originalLabel(pod, names.LabelGroup) {
+				n = min(n, int(had))
+			}
+		}
+		required[role.Name] = n
+	}
+	return required
+}
+
+// checkQueuedTogether checks that a new Workload has all required replicas if its group had nothing else. The spec can change while
+// the Pods are created, so it is enough to satisfy the spec that one of them was created for.
+func (sim *simulation) checkQueuedTogether(members []*corev1.Pod) {
+	has := map[string]int{}
+	for _, p := range members {
+		if isEntry(p) {
+			has[originalLabel(p, names.LabelRole)]++
+		}
+	}
+	lacking := ""
+	for _, p := range members {
+		required, wasEmpty := sim.kueue.history.required[p.UID]
+		if !wasEmpty || !slices.ContainsFunc(slices.Collect(maps.Keys(required)), func(role string) bool { return has[role] < required[role] }) {
+			return
+		}
+		lacking = fmt.Sprint(required)
+	}
+	sim.violate("queued apart: Workload %s has the replicas %v, but its group requires %s", members[0].Labels[kueueGroupLabel], has, lacking)
+}
+
+// checkReleasedPlaces checks that the manager leaves a Workload enough places for its admitted Pods. places is nil for a deletion.
+func (sim *simulation) checkReleasedPlaces(w *kueue.Workload, places map[string]int) {
+	started := slices.DeleteFunc(sim.membersOf(w.Name), isGated)
+	for set, n := range podSetsOf(started) {
+		if n > places[set] && placesOf(w)[set] > places[set] {
+			sim.violate("releases quota: Workload %s keeps %d places in PodSet %s for %d Pods", w.Name, places[set], set, n)
+		}
+	}
+}
+
+// isAdopted reports whether the manager has ever written to a Workload.
+func isAdopted(w *kueue.Workload) bool { return w != nil && w.Labels[names.LabelModelServing] != "" }
+
+// isLeftover reports whether a Workload was made for earlier Pods that were gone before the manager could adopt it.
+func (sim *simulation) isLeftover(w *kueue.Workload) bool {
+	return w != nil && !isAdopted(w) && slices.ContainsFunc(sim.kueue.history.founders[w.UID], func(p *corev1.Pod) bool {
+		return sim.pod(p.Name) == nil || sim.pod(p.Name).UID != p.UID
+	})
+}
+
+func (sim *simulation) checkMismatch(w *kueue.Workload, members []*corev1.Pod) {
+	isLatecomer := func(p *corev1.Pod) bool { return sim.kueue.history.latecomers[p.UID] }
+	if !exceptLeftoverWorkload.Applies(slices.ContainsFunc(members, isLatecomer)) {
+		sim.violate("Workload mismatch: no Pod of group %s fits into the PodSets %v", w.Name, w.Spec.PodSets)
+	}
+}
+
+// recordDeletionByKueue records no failure for an eviction, so checkRecoveries and checkStatus reject a recovery from one.
+func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, fault string) {
+	h := &sim.kueue.history
+	switch {
+	case fault == "":
+		h.evictedPods[pod.UID], h.unrecorded = true, append(h.unrecorded, pod)
+		sim.markUnavailable(pod)
+	case exceptLeftoverWorkload.Applies(h.latecomers[pod.UID]):
+		sim.markFailed(pod)
+		sim.recordFailure(pod, true)
+	default:
+		sim.violate("Kueue deletes Pod %s, because %s", pod.Name, fault)
+	}
+}
+
+// observeEvictions treats an evicted Pod as a failure if a pass can see only that it is gone.
+func (sim *simulation) observeEvictions(p *pass) {
+	for _, pod := range sim.kueue.history.unrecorded {
+		isGone := !slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return other.UID == pod.UID })
+		showsEviction := slices.ContainsFunc(p.workloads(), func(w *kueue.Workload) bool {
+			return w.Name == pod.Labels[kueueGroupLabel] && hasCondition(w, evicted)
+		})
+		if isGone && exceptUnseenEviction.Applies(!showsEviction) {
+			sim.markFailed(pod)
+			sim.recordFailure(pod, true)
+		}
+	}
+}
+
+// acknowledgeEvictions notes which evicted Pods the status of a finished pass no longer counts.
+func (sim *simulation) acknowledgeEvictions(p *pass) {
+	h := &sim.kueue.history
+	h.unrecorded = slices.DeleteFunc(h.unrecorded, func(pod *corev1.Pod) bool {
+		isActive := func(seen *corev1.Pod) bool { return seen.UID == pod.UID && seen.DeletionTimestamp == nil }
+		return number(pod.ResourceVersion) <= p.version && !slices.ContainsFunc(p.snapshot.Pods, isActive)
+	})
+}
+
+// runUnderKueue runs the cluster with the quota that it has, checks the result, and then makes room for all Pods.
+func (sim *simulation) runUnderKueue() {
+	if !sim.kueue.isEnabled {
+		return
+	}
+	sim.quota, sim.kueue.isDown = 0, false
+	sim.manager.trigger()
+	sim.run(sim.repair, sim.checkKueueAtRest)
+	sim.kueue.quota, sim.kueue.jobWaits, sim.kueue.jobQuota = ampleQuota, false, 0
+}
+
+// checkKueueAtRest checks that the model holds exactly the quota that it uses, and that all other Pods are waiting for more.
+func (sim *simulation) checkKueueAtRest() {
+	ms := sim.modelServing()
+	if p := plan.Compute(sim.manager.snapshot(ms), sim.now); len(p.Before)+len(p.Sequences)+len(p.After) > 0 {
+		sim.violate("at rest, the plan is not empty:\n%s", render(p))
+	}
+	var queues []string
+	for _, name := range sim.podGroupNames() {
+		w, members := sim.workload(name), sim.membersOf(name)
+		if w == nil {
+			sim.violate("never queued: Kueue creates no Workload for Pod %s", members[0].Name)
+			return
+		}
+		places := placesOf(w)
+		maps.DeleteFunc(places, func(_ string, n int) bool { return n == 0 })
+		switch {
+		case len(members) == 0 || !maps.Equal(places, podSetsOf(members)):
+			sim.violate("unused places: Workload %s has the PodSets %v for the Pods %v", name, places, podSetsOf(members))
+		case slices.ContainsFunc(members, func(p *corev1.Pod) bool { return isGated(p) == holdsQuota(w) }):
+			sim.violate("wrong gates: Workload %s has the conditions %v", name, w.Status.Conditions)
+		case !holdsQuota(w):
+			queues = append(queues, w.Spec.QueueName)
+		case !hasCondition(w, podsReady):
+			sim.violate("never Ready: waitForPodsReady will evict Workload %s", name)
+		}
+	}
+	namesQueue := func(c metav1.Condition) bool {
+		return c.Reason == workloadv1alpha1.ReasonWaitingForQuota && strings.Contains(c.Message, fmt.Sprintf("queue %q", ms.Labels[kueueQueueLabel]))
+	}
+	if slices.ContainsFunc(queues, func(queue string) bool { return queue != ms.Labels[kueueQueueLabel] }) {
+		sim.violate("wrong queue: Workloads wait in %v, but the model's queue is %q", queues, ms.Labels[kueueQueueLabel])
+	}
+	if slices.ContainsFunc(ms.Status.Conditions, namesQueue) != (len(queues) > 0) {
+		sim.violate("wrong status: %d Workloads wait, and the condition is %+v", len(queues), meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady))
+	}
+	if wantsPods := *ms.Spec.Replicas > 0 && podsWanted(&ms.Spec) > 0; wantsPods && len(sim.ownedPods()) == 0 && !isPaused(&ms.Spec) && !hasPartition(&ms.Spec) {
+		sim.violate("never queued: the model has no Pods")
+	}
+}

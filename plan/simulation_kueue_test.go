@@ -1,0 +1,551 @@
+package plan_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// This file simulates Kueue 0.19 with its default configuration. All LocalQueues share one ClusterQueue, and each Pod needs one unit
+// of its quota. Kueue's controllers act at any time, but their own caches are always up to date.
+
+// The simulation spells out Kueue's names, so that it would notice a wrong one in the product.
+const (
+	kueueQueueLabel       = "kueue.x-k8s.io/queue-name"
+	kueueGroupLabel       = "kueue.x-k8s.io/pod-group-name"
+	kueueTotalAnnotation  = "kueue.x-k8s.io/pod-group-total-count"
+	kueuePodSetAnnotation = "kueue.x-k8s.io/role-hash"
+	kueueGate             = "kueue.x-k8s.io/admission"
+	kueueFinalizer        = "kueue.x-k8s.io/resource-in-use"
+
+	quotaReserved = "QuotaReserved"
+	admitted      = "Admitted"
+	evicted       = "Evicted"
+	podsReady     = "PodsReady"
+	lacksPods     = "WaitingForReplacementPods"
+
+	podsReadyTimeout = 30 * time.Minute
+	requeueBackOff   = time.Minute
+	ampleQuota       = 1000
+)
+
+// kueueCluster is the state of Kueue, apart from its Workloads.
+type kueueCluster struct {
+	isEnabled, isDown bool
+	quota             int
+	// A waiting Job takes all quota that becomes free. jobQuota is how much it has taken.
+	jobWaits bool
+	jobQuota int
+	// requeueAt is when the back-off of a Workload ends.
+	requeueAt map[types.UID]time.Time
+	history   kueueHistory
+}
+
+// kueueStep carries out a step that starts with "kueue".
+//
+//	enable             the chart value kueue.enabled is set, and the manager restarts
+//	queue NAME|none    the model's queue label changes
+//	quota N            the ClusterQueue has quota for N Pods
+//	job, job-ends      a Job with a higher priority takes all quota that is or becomes free, or releases it
+//	preempt WORKLOAD   the Job evicts an admitted Workload
+//	down, up           Kueue's controllers stop or resume
+//	reconcile GROUP    the Pod controller processes one Pod group once
+//	schedule           timeouts expire, and the Workloads that fit are admitted
+//	collect            the garbage collector deletes the Workloads that have no owner left
+func (sim *simulation) kueueStep(f []string) {
+	switch k := &sim.kueue; f[0] {
+	case "enable":
+		*k = kueueCluster{isEnabled: true, quota: ampleQuota, requeueAt: map[types.UID]time.Time{}, history: newKueueHistory()}
+		sim.gang.Scheduler = schedulers.With(gang.Support(sim.gang), kueue.Scheduler{Enabled: true, Served: true})
+		sim.manager = newManager(sim)
+	case "queue":
+		ms := sim.modelServing().DeepCopy()
+		metav1.SetMetaDataLabel(&ms.ObjectMeta, kueueQueueLabel, f[1])
+		if f[1] == "none" {
+			delete(ms.Labels, kueueQueueLabel)
+		}
+		sim.storeObject(ms)
+	case "quota":
+		k.quota = number(f[1])
+	case "job":
+		k.jobWaits = true
+	case "job-ends":
+		k.jobWaits, k.jobQuota = false, 0
+	case "preempt":
+		if w := sim.workload(f[1]); w != nil && !k.isDown && holdsQuota(w) && !hasCondition(w, evicted) {
+			k.jobWaits = true
+			sim.evictWorkload(w, "Preempted", "Preempted to accommodate a workload due to prioritization in the ClusterQueue")
+		}
+	case "down", "up":
+		k.isDown = f[0] == "down"
+	case "reconcile":
+		sim.reconcilePodGroup(f[1])
+	case "schedule":
+		sim.scheduleWorkloads()
+	case "collect":
+		sim.collectWorkloads()
+	default:
+		panic("no such step: kueue " + f[0])
+	}
+}
+
+// runKueue lets each of Kueue's controllers act once, and reports whether anything changed.
+func (sim *simulation) runKueue() bool {
+	if !sim.kueue.isEnabled {
+		return false
+	}
+	before := sim.kueueEvents()
+	for _, name := range sim.podGroupNames() {
+		sim.reconcilePodGroup(name)
+	}
+	sim.collectWorkloads()
+	sim.scheduleWorkloads()
+	return sim.kueueEvents() > before
+}
+
+func (sim *simulation) kueueEvents() int {
+	return len(sim.stores[pods].events) + len(sim.stores[workloads].events)
+}
+
+// podGroupNames returns the names of all Workloads, including those that Kueue has yet to create.
+func (sim *simulation) podGroupNames() []string {
+	all := slices.Collect(maps.Keys(sim.stores[workloads].objects))
+	for _, o := range sim.stores[pods].objects {
+		if name := o.GetLabels()[kueueGroupLabel]; name != "" {
+			all = append(all, name)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func (sim *simulation) workload(name string) *kueue.Workload {
+	w, _ := sim.stores[workloads].objects[name].(*kueue.Workload)
+	return w
+}
+
+func (sim *simulation) workloads() (all []*kueue.Workload) {
+	for _, o := range sim.stores[workloads].list() {
+		all = append(all, o.(*kueue.Workload))
+	}
+	return all
+}
+
+// membersOf returns the Pods of a Pod group by name.
+func (sim *simulation) membersOf(name string) (members []*corev1.Pod) {
+	for _, o := range sim.stores[pods].objects {
+		if o.GetLabels()[kueueGroupLabel] == name {
+			members = append(members, o.(*corev1.Pod))
+		}
+	}
+	slices.SortFunc(members, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
+	return members
+}
+
+func hasCondition(w *kueue.Workload, conditionType string) bool {
+	return meta.IsStatusConditionTrue(w.Status.Conditions, conditionType)
+}
+
+func holdsQuota(w *kueue.Workload) bool { return hasCondition(w, quotaReserved) }
+
+func isGated(p *corev1.Pod) bool {
+	return slices.Contains(p.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueueGate})
+}
+
+// isSuspended reports whether Kueue sees no need to stop a Pod.
+func isSuspended(p *corev1.Pod) bool { return isGated(p) || p.Status.Phase == corev1.PodFailed }
+
+// podSetsOf counts the Pods that take a place in their Workload. A terminating Pod does, but a failed one does not.
+func podSetsOf(members []*corev1.Pod) map[string]int {
+	counts := map[string]int{}
+	for _, p := range members {
+		if p.Status.Phase != corev1.PodFailed {
+			counts[p.Annotations[kueuePodSetAnnotation]]++
+		}
+	}
+	return counts
+}
+
+func placesOf(w *kueue.Workload) map[string]int {
+	places := map[string]int{}
+	for _, set := range w.Spec.PodSets {
+		places[set.Name] = set.Count
+	}
+	return places
+}
+
+func sum(counts map[string]int) (total int) {
+	for _, n := range counts {
+		total += n
+	}
+	return total
+}
+
+// hasRunningPod ignores Pods that are still terminating a whole grace period after their deadline.
+func (sim *simulation) hasRunningPod(members []*corev1.Pod) bool {
+	return slices.ContainsFunc(members, func(p *corev1.Pod) bool {
+		isOverdue := p.DeletionTimestamp != nil && sim.now.Sub(p.DeletionTimestamp.Time) > time.Duration(*p.DeletionGracePeriodSeconds)*time.Second
+		return p.Status.Phase == corev1.PodRunning && !isOverdue
+	})
+}
+
+// setCondition reports whether it has changed the Workload.
+func (sim *simulation) setCondition(name, conditionType string, isTrue bool, reason, message string) bool {
+	w := sim.workload(name).DeepCopy()
+	c := metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message, LastTransitionTime: sim.timestamp()}
+	if isTrue {
+		c.Status = metav1.ConditionTrue
+	}
+	changed := meta.SetStatusCondition(&w.Status.Conditions, c)
+	if changed {
+		sim.storeObject(w)
+	}
+	return changed
+}
+
+// reconcilePodGroup takes the same steps in the same order as Kueue's Pod controller.
+func (sim *simulation) reconcilePodGroup(name string) {
+	w, members := sim.workload(name), sim.membersOf(name)
+	switch {
+	case sim.kueue.isDown:
+	case len(members) == 0:
+		sim.removeFinalizer(name)
+	case w == nil:
+		if !slices.ContainsFunc(members, isSuspended) {
+			sim.stopPods(members, "there is no Workload")
+		}
+		if !sim.hasRunningPod(members) {
+			sim.createWorkload(name, members)
+		}
+	default:
+		kept, excess := matchPods(w, members)
+		if len(kept) == 0 {
+			sim.replaceWorkload(w, members)
+			return
+		}
+		sim.addOwners(w, kept)
+		sim.deleteMembers(excess, "its Workload has no place for it")
+		sim.reconcileWorkload(name, kept)
+	}
+}
+
+// matchPods returns the Pods that fit into a Workload, and those that exceed a PodSet. Kueue ignores the Pods of other PodSets, and
+// prefers to keep admitted Pods and old ones.
+func matchPods(w *kueue.Workload, members []*corev1.Pod) (kept, excess []*corev1.Pod) {
+	rank := map[bool]int{true: 1}
+	free := placesOf(w)
+	for _, p := range slices.SortedStableFunc(slices.Values(members), func(a, b *corev1.Pod) int {
+		return cmp.Or(rank[isGated(a)]-rank[isGated(b)], a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
+	}) {
+		set := p.Annotations[kueuePodSetAnnotation]
+		switch n, isKnown := free[set]; {
+		case !isKnown || p.Status.Phase == corev1.PodFailed:
+		case n > 0:
+			kept = append(kept, p)
+			free[set]--
+		default:
+			excess = append(excess, p)
+		}
+	}
+	// A failed Pod stays in the group until another Pod has taken its place.
+	for _, p := range members {
+		if set := p.Annotations[kueuePodSetAnnotation]; p.Status.Phase == corev1.PodFailed && free[set] > 0 {
+			kept = append(kept, p)
+			free[set]--
+		}
+	}
+	return kept, excess
+}
+
+// composePodSets returns nil unless all Pods agree on their queue and their total, and that many exist. It deletes any further Pods.
+func (sim *simulation) composePodSets(members []*corev1.Pod) (sets []kueue.PodSet) {
+	total := members[0].Annotations[kueueTotalAnnotation]
+	active := slices.DeleteFunc(slices.Clone(members), func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	disagrees := func(p *corev1.Pod) bool {
+		return p.Annotations[kueueTotalAnnotation] != total || p.Labels[kueueQueueLabel] != members[0].Labels[kueueQueueLabel]
+	}
+	if len(active) < number(total) || slices.ContainsFunc(active, disagrees) {
+		return nil
+	}
+	slices.SortStableFunc(active, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	sim.deleteMembers(active[number(total):], "its group has more Pods than its total")
+	counts := podSetsOf(active[:number(total)])
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		sets = append(sets, kueue.PodSet{Name: name, Count: counts[name]})
+	}
+	return sets
+}
+
+func (sim *simulation) createWorkload(name string, members []*corev1.Pod) {
+	sets := sim.composePodSets(members)
+	if sets == nil {
+		return
+	}
+	w := &kueue.Workload{
+		ObjectMeta: metav1.ObjectMeta{Name: name, Finalizers: []string{kueueFinalizer}},
+		Spec:       kueue.WorkloadSpec{QueueName: members[0].Labels[kueueQueueLabel], PodSets: sets},
+	}
+	for _, p := range members {
+		w.OwnerReferences = append(w.OwnerReferences, podOwner(p))
+	}
+	sim.log("  Kueue creates Workload %s %v", name, sets)
+	sim.checkQueuedTogether(members)
+	sim.createObject(w)
+	sim.kueue.history.founders[w.UID] = members
+}
+
+// replaceWorkload handles a Workload into which none of the group's Pods fit.
+func (sim *simulation) replaceWorkload(w *kueue.Workload, members []*corev1.Pod) {
+	sim.checkMismatch(w, members)
+	isRunning := !slices.ContainsFunc(members, isSuspended)
+	if isRunning {
+		sim.stopPods(members, "its Workload does not match")
+	}
+	if isRunning || holdsQuota(w) {
+		sim.stores[workloads].remove(w.Name)
+	} else if sets := sim.composePodSets(members); sets != nil {
+		updateObject(sim, w, func(w *kueue.Workload) {
+			w.Spec = kueue.WorkloadSpec{QueueName: members[0].Labels[kueueQueueLabel], PodSets: sets}
+		})
+	}
+}
+
+func podOwner(p *corev1.Pod) metav1.OwnerReference {
+	return metav1.OwnerReference{APIVersion: "v1", Kind: "Pod", Name: p.Name, UID: p.UID}
+}
+
+// addOwners replaces the reference to an earlier Pod with the same name.
+func (sim *simulation) addOwners(w *kueue.Workload, members []*corev1.Pod) {
+	owners := slices.Clone(w.OwnerReferences)
+	for _, p := range members {
+		if i := slices.IndexFunc(owners, func(ref metav1.OwnerReference) bool { return ref.Name == p.Name }); i >= 0 {
+			owners[i] = podOwner(p)
+		} else {
+			owners = append(owners, podOwner(p))
+		}
+	}
+	// Kueue writes the references only if their number has grown.
+	if len(owners) > len(w.OwnerReferences) {
+		updateObject(sim, w, func(w *kueue.Workload) { w.OwnerReferences = owners })
+	}
+}
+
+// reconcileWorkload ends after it has changed a condition, as Kueue does.
+func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
+	w := sim.workload(name)
+	lacks := sum(podSetsOf(members)) < sum(placesOf(w))
+	switch {
+	case lacks != hasCondition(w, lacksPods):
+		sim.setCondition(name, lacksPods, lacks, "Counted", "")
+	case w.DeletionTimestamp != nil:
+		sim.deleteMembers(members, "its Workload is deleted")
+		sim.removeFinalizer(name)
+	case sim.updatePodsReady(w, members):
+	case hasCondition(w, evicted):
+		sim.stopPods(members, "")
+		if holdsQuota(w) && !sim.hasRunningPod(members) {
+			message := meta.FindStatusCondition(w.Status.Conditions, evicted).Message
+			sim.setCondition(name, admitted, false, "NoReservation", "The workload has no reservation")
+			sim.setCondition(name, quotaReserved, false, "Pending", message)
+		}
+	case !slices.ContainsFunc(members, isSuspended):
+		if !hasCondition(w, admitted) {
+			sim.stopPods(members, "its Workload is not admitted")
+		}
+	case hasCondition(w, admitted):
+		for _, p := range members {
+			if isGated(p) {
+				updateObject(sim, p, func(p *corev1.Pod) { p.Spec.SchedulingGates = nil })
+			}
+		}
+	}
+}
+
+// updatePodsReady reports whether it has changed the condition that waitForPodsReady watches. A terminating Pod can still be Ready.
+func (sim *simulation) updatePodsReady(w *kueue.Workload, members []*corev1.Pod) bool {
+	first := sim.membersOf(w.Name)[0]
+	areReady := len(members) >= number(first.Annotations[kueueTotalAnnotation]) && !slices.ContainsFunc(members, func(p *corev1.Pod) bool {
+		return !slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
+	})
+	return sim.setCondition(w.Name, podsReady, areReady && hasCondition(w, admitted), "Counted", "")
+}
+
+// stopPods deletes the Pods that have started. See deleteMembers for fault.
+func (sim *simulation) stopPods(members []*corev1.Pod, fault string) {
+	sim.deleteMembers(slices.DeleteFunc(slices.Clone(members), isSuspended), fault)
+}
+
+// deleteMembers deletes Pods on behalf of Kueue. fault says what Gangway should have prevented, and is empty for an eviction.
+func (sim *simulation) deleteMembers(members []*corev1.Pod, fault string) {
+	for _, p := range members {
+		if p.DeletionTimestamp != nil {
+			continue
+		}
+		sim.log("  Kueue deletes Pod %s", p.Name)
+		sim.recordDeletionByKueue(p, fault)
+		updateObject(sim, p, func(p *corev1.Pod) {
+			p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: "TerminationTarget", Status: corev1.ConditionTrue})
+		})
+		sim.delete(pods, sim.pod(p.Name), false)
+	}
+}
+
+// removeFinalizer is permanent, because Kueue adds its finalizer only when it creates a Workload.
+func (sim *simulation) removeFinalizer(name string) {
+	switch w := sim.workload(name); {
+	case w == nil:
+	case w.DeletionTimestamp != nil:
+		sim.stores[workloads].remove(name)
+	case len(w.Finalizers) > 0:
+		updateObject(sim, w, func(w *kueue.Workload) { w.Finalizers = nil })
+	}
+}
+
+func (sim *simulation) deleteWorkload(w *kueue.Workload) {
+	if len(w.Finalizers) == 0 {
+		sim.stores[workloads].remove(w.Name)
+	} else if w.DeletionTimestamp == nil {
+		updateObject(sim, w, func(w *kueue.Workload) { w.DeletionTimestamp = new(sim.timestamp()) })
+	}
+}
+
+// collectWorkloads does what the garbage collector does, which also removes the references to owners that no longer exist.
+func (sim *simulation) collectWorkloads() {
+	isGone := func(ref metav1.OwnerReference) bool {
+		p := sim.pod(ref.Name)
+		return ref.UID != sim.modelServing().UID && (p == nil || p.UID != ref.UID)
+	}
+	for _, w := range sim.workloads() {
+		switch left := slices.DeleteFunc(slices.Clone(w.OwnerReferences), isGone); {
+		case len(left) == 0:
+			sim.deleteWorkload(w)
+		case len(left) < len(w.OwnerReferences):
+			updateObject(sim, w, func(w *kueue.Workload) { w.OwnerReferences = left })
+		}
+	}
+}
+
+func (sim *simulation) evictWorkload(w *kueue.Workload, reason, message string) {
+	sim.log("  Kueue evicts Workload %s (%s)", w.Name, reason)
+	sim.setCondition(w.Name, evicted, true, reason, message)
+	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) {
+		stats := &w.Status.SchedulingStats
+		if i := slices.IndexFunc(stats.Evictions, func(e kueue.Evictions) bool { return e.Reason == reason }); i >= 0 {
+			stats.Evictions[i].Count++
+		} else {
+			stats.Evictions = append(stats.Evictions, kueue.Evictions{Reason: reason, Count: 1})
+		}
+	})
+}
+
+// hasTimedOut reports whether waitForPodsReady evicts a Workload. Its timeouts for startup and for recovery are equal by default.
+func (sim *simulation) hasTimedOut(w *kueue.Workload) bool {
+	if !hasCondition(w, admitted) || hasCondition(w, evicted) || hasCondition(w, podsReady) {
+		return false
+	}
+	since := meta.FindStatusCondition(w.Status.Conditions, admitted).LastTransitionTime
+	if c := meta.FindStatusCondition(w.Status.Conditions, podsReady); c != nil && since.Before(&c.LastTransitionTime) {
+		since = c.LastTransitionTime
+	}
+	return sim.now.Sub(since.Time) >= podsReadyTimeout
+}
+
+func (sim *simulation) freeQuota() int {
+	free := sim.kueue.quota - sim.kueue.jobQuota
+	for _, w := range sim.workloads() {
+		if holdsQuota(w) {
+			free -= sum(placesOf(w))
+		}
+	}
+	return free
+}
+
+// scheduleWorkloads admits the oldest Workloads first, and skips those that do not fit, like the BestEffortFIFO strategy.
+func (sim *simulation) scheduleWorkloads() {
+	k := &sim.kueue
+	if k.isDown {
+		return
+	}
+	if k.jobWaits {
+		k.jobQuota += max(0, sim.freeQuota())
+	}
+	all := sim.workloads()
+	slices.SortStableFunc(all, func(a, b *kueue.Workload) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	for _, w := range all {
+		switch lacking := sum(placesOf(w)) - max(0, sim.freeQuota()); {
+		case sim.hasTimedOut(w):
+			k.requeueAt[w.UID] = sim.now.Add(requeueBackOff)
+			sim.evictWorkload(w, "PodsReadyTimeout", fmt.Sprintf("Exceeded the PodsReady timeout %s/%s", namespace, w.Name))
+		case holdsQuota(w) || sim.now.Before(k.requeueAt[w.UID]):
+		case lacking > 0:
+			sim.setCondition(w.Name, quotaReserved, false, "Pending", fmt.Sprintf(
+				"couldn't assign flavors to pod set %s: insufficient unused quota for nvidia.com/gpu in flavor default, %d more needed", w.Spec.PodSets[0].Name, lacking))
+		default:
+			sim.log("  Kueue admits Workload %s", w.Name)
+			sim.setCondition(w.Name, quotaReserved, true, "QuotaReserved", "Quota reserved in ClusterQueue gpus")
+			sim.setCondition(w.Name, admitted, true, "Admitted", "The workload is admitted")
+			if hasCondition(w, evicted) {
+				sim.setCondition(w.Name, evicted, false, "QuotaReserved", "Previously evicted")
+			}
+		}
+	}
+}
+
+// observeWorkloads adds what controllers/gather finds: the Workloads with the model's label, and those that one of its Pods owns.
+func (sim *simulation) observeWorkloads(s *state.Snapshot) {
+	if !sim.kueue.isEnabled {
+		return
+	}
+	var found []gang.Object
+	for name, o := range sim.stores[workloads].cached {
+		isMember := func(p *corev1.Pod) bool { return p.Labels[kueueGroupLabel] == name }
+		isOwner := func(p *corev1.Pod) bool {
+			return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.Name == p.Name })
+		}
+		if o.GetLabels()[names.LabelModelServing] == modelServingName || slices.ContainsFunc(s.Pods, isMember) && slices.ContainsFunc(s.Pods, isOwner) {
+			found = append(found, o)
+		}
+	}
+	_, s.Gang.Scheduler = schedulers.Store(found, s.Gang.Scheduler)
+}
+
+// writeWorkload carries out an action of the manager, with the checks of controllers/apply and of Kueue's webhook.
+func (sim *simulation) writeWorkload(a action.Action, w *kueue.Workload) response {
+	s, current := sim.stores[workloads], sim.workload(w.Name)
+	defer func() { s.ownWrites = len(s.events) }()
+	switch {
+	case a.Verb == action.Create || w.Labels[names.LabelModelServing] != modelServingName:
+		sim.violate("refused write: %s Workload %s, which has the labels %v", a.Verb, w.Name, w.Labels)
+	case a.Verb == action.Delete:
+		if current != nil && current.UID == w.UID {
+			sim.checkReleasedPlaces(current, nil)
+			sim.deleteWorkload(current)
+		}
+	case current == nil:
+		return response{action.Transient, fmt.Sprintf("Workload %q not found", w.Name)}
+	case current.ResourceVersion != w.ResourceVersion:
+		return response{action.Transient, fmt.Sprintf("Workload %q: %s", w.Name, conflictMessage)}
+	default:
+		onlyShrinks := func(is, was kueue.PodSet) bool { return is.Name == was.Name && is.Count <= was.Count }
+		if holdsQuota(current) && !slices.EqualFunc(w.Spec.PodSets, current.Spec.PodSets, onlyShrinks) {
+			sim.violate("refused write: the PodSets of admitted Workload %s change from %v to %v", w.Name, current.Spec.PodSets, w.Spec.PodSets)
+		}
+		sim.checkReleasedPlaces(current, placesOf(w))
+		sim.storeObject(w.DeepCopy())
+	}
+	return success
+}
