@@ -291,12 +291,14 @@ func TestDRAOverwriteAndUndo(t *testing.T) {
 	p.addGPUNode(nvidia.L4, 8)
 	one, two := "1 "+nvidia.L4.Name, "2 "+nvidia.L4.Name
 	ms := p.mustServe("org/8b", "model", "--gpus=1 --replicas=2")
+	// The model never becomes Ready, because no Gateway controller accepts its route in this cluster.
+	awaitRollout := func() { waitCondition(t, ms, workloadv1alpha1.ConditionUpdateInProgress, metav1.ConditionFalse, "") }
 	p.awaitDevices(ms, one, one)
 	p.mustServe("org/8b", "model", "--gpus=2 --replicas=2 --overwrite")
 	// The manifest of serve would make each step of a rollout last a minute.
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.MinReadySeconds = 0 })
 	p.awaitDevices(ms, two, two)
-	waitRolledOut(t, ms)
+	awaitRollout()
 	p.awaitTemplates(1, 2)
 
 	// The partition keeps one replica on the revision with two GPUs, which must still recover after the rollback.
@@ -311,7 +313,7 @@ func TestDRAOverwriteAndUndo(t *testing.T) {
 
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { rollingUpdate(ms).Partition = nil })
 	p.awaitDevices(ms, one, one)
-	waitRolledOut(t, ms)
+	awaitRollout()
 	p.awaitTemplates(1)
 	remove(t, ms)
 	p.awaitTemplates()
