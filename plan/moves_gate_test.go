@@ -57,7 +57,7 @@ func (c *gatedCluster) read(ctx context.Context) (estimate.View, error) {
 			summary.Add(pod)
 		}
 	}
-	return summary.View([]corev1.Node{*nodeWithGPUs("spare", c.spareGPUs)}, estimate.Rules{}), nil
+	return summary.View(&corev1.NodeList{Items: []corev1.Node{*nodeWithGPUs("spare", c.spareGPUs)}}, estimate.Rules{}), nil
 }
 
 // reconcile uses the gate as the manager does, and then lets a read finish.
