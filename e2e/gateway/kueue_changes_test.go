@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -220,4 +221,21 @@ func TestKueuePrefillAndDecode(t *testing.T) {
 	waitSettled(6)
 	s.wantAllComplete(t)
 	q.history.wantNoEscape(t, m.Name)
+}
+
+func TestKueueRunningModelJoinsAQueue(t *testing.T) {
+	eachQueuedKind(t, func(t *testing.T, q *team, s *service) {
+		labels := s.GetLabels()
+		s.SetLabels(nil)
+		create(t, s.Object)
+		q.waitPods(t, "llm", 2, 0)
+		edit(t, s.Object, func(o client.Object) { o.SetLabels(labels) })
+		q.waitExplained(t, s, "kubectl gangway restart")
+		q.history.want(t, "llm", podCounts{Created: 2, Scheduled: 2, Escaped: 2})
+
+		command(t, "bin/kubectl-gangway", "restart", objectName(s), "--namespace="+q.namespace)
+		q.history.want(t, "llm", podCounts{Created: 4, Scheduled: 4, Deleted: 2, Escaped: 2})
+		q.waitPods(t, "llm", 2, 0)
+		q.waitUsage(t, 2, 0)
+	})
 }

@@ -7,6 +7,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -159,57 +161,60 @@ func (q *team) waitPods(t *testing.T, owner string, ready, gated int) {
 // managerRequests returns the manager's requests in the audit log that match, after an offset, and the next offset.
 func managerRequests(t *testing.T, offset int, matches func(event gjson.Result) bool) (requests []string, next int) {
 	t.Helper()
-	log, err := os.ReadFile(local.AuditLog())
+	file, err := os.Open(local.AuditLog())
 	if err != nil {
 		t.Fatal(err)
 	}
-	next = bytes.LastIndexByte(log, '\n') + 1 // The API server may be writing the last line.
-	for line := range bytes.Lines(log[offset:next]) {
+	defer file.Close()
+	log, err := io.ReadAll(io.NewSectionReader(file, int64(offset), math.MaxInt32))
+	if err != nil {
+		t.Fatal(err)
+	}
+	log = log[:bytes.LastIndexByte(log, '\n')+1] // The API server may be writing the last line.
+	for line := range bytes.Lines(log) {
 		if event := gjson.ParseBytes(line); matches(event) {
 			requests = append(requests, event.Get("verb").String()+" "+event.Get("requestURI").String())
 		}
 	}
-	return requests, next
+	return requests, offset + len(log)
 }
 
-// wantRest waits until the manager's writes in the namespace pause. It then checks that none follow, and that no Pod
-// or Workload changes.
+// wantRest waits until all activity in the namespace pauses. It then checks that the manager does not write again, and
+// that no Pod or Workload changes.
 func (q *team) wantRest(t *testing.T) {
 	t.Helper()
 	isWrite := func(event gjson.Result) bool {
 		return event.Get("objectRef.namespace").String() == q.namespace && !slices.Contains([]string{"get", "list", "watch"}, event.Get("verb").String())
 	}
-	const pause = 4 * time.Second
-	var writes []string
-	offset, lastWrite := 0, time.Now()
-	gangwaytesting.Eventually(t, "the manager's writes pause", func(context.Context) error {
-		var more []string
-		if more, offset = managerRequests(t, offset, isWrite); len(more) > 0 {
-			writes, lastWrite = more, time.Now()
-		}
-		if time.Since(lastWrite) < pause {
-			return fmt.Errorf("the last writes are %q", writes[max(0, len(writes)-5):])
-		}
-		return nil
-	})
-	versions := func(ctx context.Context) (map[string]string, error) {
-		all := map[string]string{}
+	var offset int
+	var versions map[string]string
+	// activity returns an error that describes what has happened since its last call.
+	activity := func(ctx context.Context) error {
+		before := versions
+		versions = map[string]string{}
 		for _, p := range listPods(t, client.InNamespace(q.namespace)) {
-			all["Pod "+p.Name] = p.ResourceVersion
+			versions["Pod "+p.Name] = p.ResourceVersion
 		}
 		workloads, err := q.workloads(ctx)
 		for _, w := range workloads {
-			all["Workload "+w.GetName()] = w.GetResourceVersion()
+			versions["Workload "+w.GetName()] = w.GetResourceVersion()
 		}
-		return all, err
-	}
-	before, err := versions(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	gangwaytesting.Consistently(t, restPeriod, "nothing is written at rest", func(ctx context.Context) error {
-		now, err := versions(ctx)
+		var writes []string
 		writes, offset = managerRequests(t, offset, isWrite)
-		return errors.Join(err, gangwaytesting.Equal(nil, writes), gangwaytesting.Equal(before, now))
+		return errors.Join(err, gangwaytesting.Equal(nil, writes), gangwaytesting.Equal(before, versions))
+	}
+
+	const pause = 5 * time.Second
+	var last error
+	var lastAt time.Time
+	gangwaytesting.Eventually(t, "the activity pauses", func(ctx context.Context) error {
+		if err := activity(ctx); err != nil {
+			last, lastAt = err, time.Now()
+		}
+		if time.Since(lastAt) < pause {
+			return last
+		}
+		return nil
 	})
+	gangwaytesting.Consistently(t, restPeriod, "nothing is written at rest", activity)
 }

@@ -5,6 +5,7 @@ package gateway
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -227,34 +229,48 @@ func (q *team) newModelWithWeights(t *testing.T, kind string) *service {
 }
 
 // testDownloads checks that the download Job of each kind finishes, and that the model then runs within its quota.
-func testDownloads(t *testing.T, teamOf func(*testing.T) *team) {
+// If Kueue suspends the Job, the status must say so, and the test follows its advice.
+func testDownloads(t *testing.T, isSuspended bool, teamOf func(*testing.T) *team) {
 	for kind := range weightsManifests {
 		t.Run(kind, func(t *testing.T) {
 			q := teamOf(t)
 			s := q.newModelWithWeights(t, kind)
 			create(t, s.Object)
+			if isSuspended {
+				q.waitExplained(t, s, "Kueue", "jobPod.labels")
+				patch := fmt.Appendf(nil, `{"spec": {"weights": {"jobPod": {"labels": {%q: %q}}}}}`, queueLabel, localQueue)
+				if err := k8s.Patch(t.Context(), s.Object, client.RawPatch(types.MergePatchType, patch)); err != nil {
+					t.Fatal(err)
+				}
+			}
 			gangwaytesting.Eventually(t, "the weights are ready", func(ctx context.Context) error {
 				return s.condition(ctx, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionTrue, "")
 			})
 			q.waitPods(t, s.GetName(), 1, 0)
 			q.waitUsage(t, 1, 0)
 			q.history.want(t, s.GetName(), podCounts{Created: 1, Scheduled: 1})
+			if queue := q.podsOf(t, s.GetName())[0].Labels[queueLabel]; queue != localQueue {
+				t.Errorf("the model's Pod is in the queue %q", queue)
+			}
+			q.wantRest(t)
 		})
 	}
 }
 
 func TestKueueDownloadJobs(t *testing.T) {
 	t.Parallel()
-	testDownloads(t, func(t *testing.T) *team { return newParallelTeam(t, 1) })
+	testDownloads(t, false, func(t *testing.T) *team { return newParallelTeam(t, 1) })
 }
 
 // Kueue puts each Job without a queue label into the LocalQueue named default. Here that queue admits nothing.
 func TestKueueDownloadJobsBesideADefaultQueue(t *testing.T) {
 	t.Parallel()
-	testDownloads(t, func(t *testing.T) *team {
+	testDownloads(t, true, func(t *testing.T) *team {
 		q := newParallelTeam(t, 1)
-		q.createLocalQueue(t, "default")
-		kubectl(t, "patch", "localqueue", "default", "--namespace="+q.namespace, "--type=merge", `--patch={"spec": {"stopPolicy": "Hold"}}`)
+		queue := kueueObject("LocalQueue", q.namespace, "default")
+		queue.Object["spec"] = map[string]any{"clusterQueue": "missing"}
+		create(t, queue)
+		kubectl(t, "wait", "localqueue/default", "--namespace="+q.namespace, "--for=condition=Active=False", "--timeout="+timeout.String())
 		return q
 	})
 }
@@ -262,7 +278,7 @@ func TestKueueDownloadJobsBesideADefaultQueue(t *testing.T) {
 func TestKueueManagesJobsWithoutQueueName(t *testing.T) {
 	runKueue(t, usualKueue+"\nmanageJobsWithoutQueueName: true")
 	setKueueFlag(t, true)
-	testDownloads(t, func(t *testing.T) *team {
+	testDownloads(t, true, func(t *testing.T) *team {
 		t.Parallel()
 		return newTeam(t, 1)
 	})

@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -119,8 +120,8 @@ func newTeam(t *testing.T, gpus int) *team {
 	return q
 }
 
-// newTeamWithoutQueue also works before Kueue is installed. After the test, it deletes the namespace in whatever state it
-// is, and checks that nothing is left.
+// newTeamWithoutQueue also works before Kueue is installed. After the test, it deletes the models and Jobs in whatever
+// state they are, and checks that nothing is left.
 func newTeamWithoutQueue(t *testing.T) *team {
 	t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "team-"}}
@@ -132,10 +133,16 @@ func newTeamWithoutQueue(t *testing.T) *team {
 			t.Logf("the history of the Pods:\n%s", q.history)
 			t.Log(q.run(context.Background(), "bin/assets/kubectl", "get", "ms,vllmservices,pods,jobs,workloads.kueue.x-k8s.io,events", "--output=wide"))
 		}
-		if err := client.IgnoreNotFound(k8s.Delete(context.Background(), ns)); err != nil {
-			t.Fatal(err)
+		// The namespace controller would take much longer to get to these objects.
+		for _, kind := range []client.Object{&workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}, &batchv1.Job{}, &gatewayv1.Gateway{}} {
+			if err := k8s.DeleteAllOf(context.Background(), kind, client.InNamespace(ns.Name), client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
+				t.Error(err)
+			}
 		}
 		q.waitEmpty(t)
+		if err := client.IgnoreNotFound(k8s.Delete(context.Background(), ns)); err != nil {
+			t.Error(err)
+		}
 	})
 	return q
 }
@@ -285,12 +292,17 @@ func (q *team) waitExplained(t *testing.T, s *service, phrases ...string) {
 	q.waitWhy(t, s, phrases...)
 }
 
+// objectName returns the name of a model for kubectl.
+func objectName(s *service) string {
+	if _, is := s.Object.(*aiinfrav1alpha1.VLLMService); is {
+		return "vllmservice/" + s.GetName()
+	}
+	return "ms/" + s.GetName()
+}
+
 func (q *team) waitWhy(t *testing.T, s *service, phrases ...string) {
 	t.Helper()
-	object := "ms/" + s.GetName()
-	if _, is := s.Object.(*aiinfrav1alpha1.VLLMService); is {
-		object = "vllmservice/" + s.GetName()
-	}
+	object := objectName(s)
 	var why string
 	gangwaytesting.Eventually(t, "kubectl gangway why explains it", func(ctx context.Context) error {
 		why, _ = q.run(ctx, "bin/kubectl-gangway", "why", object) // Its exit code says that the model is not Ready.
