@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // This file counts the most quota that a ClusterQueue of Kueue could ever grant. Kueue's flavors, cohorts and preemption can only
@@ -48,18 +48,18 @@ type Workload struct {
 
 // isOfPods reports whether a Workload belongs to plain Pods or a model, as opposed to a Job.
 func (w *Workload) isOfPods() bool {
-	return w.Annotations["kueue.x-k8s.io/is-group-workload"] != "" ||
+	return w.Annotations[kueuepod.AnnotationGroupWorkload] != "" ||
 		slices.ContainsFunc(w.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.Kind == "Pod" })
 }
 
 func (k *Kueue) queueOf(pod *corev1.Pod) *ClusterQueue {
-	return k.LocalQueues[types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[naming.LabelKueueQueue]}]
+	return k.LocalQueues[types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[kueuepod.LabelQueue]}]
 }
 
 // WithKueueLabels returns the labels of a Pod that a model will create, including those that select one of Kueue's quotas.
 func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]string {
 	pod := metav1.ObjectMeta{Labels: maps.Clone(labels)}
-	for _, label := range []string{naming.LabelKueueQueue, naming.LabelKueuePriorityClass} {
+	for _, label := range []string{kueuepod.LabelQueue, kueuepod.LabelPriorityClass} {
 		if value := model.GetLabels()[label]; value != "" {
 			metav1.SetMetaDataLabel(&pod, label, value)
 		}
@@ -69,16 +69,16 @@ func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]s
 
 // AwaitsKueue reports whether a Pod exists and Kueue has not admitted it.
 func AwaitsKueue(pod *corev1.Pod) bool {
-	return slices.Contains(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: naming.GateKueue})
+	return slices.Contains(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueuepod.Gate})
 }
 
 // needsKueue reports whether a Pod is waiting for Kueue, or will have to once it is created.
 func needsKueue(pod *corev1.Pod) bool {
-	return pod.Labels[naming.LabelKueueQueue] != "" && !usesVolcano(pod) && (!isCreated(pod) || AwaitsKueue(pod))
+	return pod.Labels[kueuepod.LabelQueue] != "" && !usesVolcano(pod) && (!isCreated(pod) || AwaitsKueue(pod))
 }
 
 func (q *ClusterQueue) mayPreemptFor(pod *corev1.Pod) bool {
-	return q.Preempts && cmp.Or(pod.Labels[naming.LabelKueuePriorityClass], pod.Spec.PriorityClassName) != ""
+	return q.Preempts && cmp.Or(pod.Labels[kueuepod.LabelPriorityClass], pod.Spec.PriorityClassName) != ""
 }
 
 func (r *Rules) kueueLimits(pods []corev1.Pod) (limits []limit) {
@@ -139,7 +139,7 @@ func (r *Rules) reservations(pods []corev1.Pod) map[string][]reservation {
 	}
 	for i := range pods {
 		pod := &pods[i]
-		group := types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[naming.LabelKueueGroup]}
+		group := types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[kueuepod.LabelGroup]}
 		if queue := cmp.Or(queueOfGroup[group], queueOfPod[nameOf(pod)]); queue != "" && !isFinished(pod) {
 			byQueue[queue] = append(byQueue[queue], reservation{pod, Requests(pod)})
 		}
@@ -170,7 +170,7 @@ func (l Limits) KueueCaveat(pods []*corev1.Pod) string {
 	case k.IsUnread:
 		return "Kueue's quota (its queues and Workloads cannot be read)"
 	case queue == nil:
-		return "Kueue's quota (the queue " + pod.Labels[naming.LabelKueueQueue] + " is missing or inactive)"
+		return "Kueue's quota (the queue " + pod.Labels[kueuepod.LabelQueue] + " is missing or inactive)"
 	case slices.ContainsFunc(pods, UsesClaims):
 		return "Kueue's quota for DRA devices"
 	case queue.mayPreemptFor(pod):

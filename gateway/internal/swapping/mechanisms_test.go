@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -100,7 +100,7 @@ func TestAClaimThatOutlivesItsPodDoesNotCostAnotherModelItsGPU(t *testing.T) {
 func (w *world) useKueue(queue capacity.ClusterQueue) {
 	for _, m := range w.models {
 		for _, pod := range m.FirstReplica {
-			pod.Labels[naming.LabelKueueQueue] = "team"
+			pod.Labels[kueuepod.LabelQueue] = "team"
 		}
 	}
 	w.describe = func(nodes []corev1.Node, pods []corev1.Pod) *capacity.Cluster {
@@ -145,7 +145,7 @@ func TestModelsInAFullKueueQueueAreSwapped(t *testing.T) {
 
 func TestNoModelIsSwappedOutForOneThatKueueWouldNeverAdmit(t *testing.T) {
 	for name, edit := range map[string]func(*corev1.Pod){
-		"a missing queue": func(pod *corev1.Pod) { pod.Labels[naming.LabelKueueQueue] = "missing" },
+		"a missing queue": func(pod *corev1.Pod) { pod.Labels[kueuepod.LabelQueue] = "missing" },
 		"more than the quota": func(pod *corev1.Pod) {
 			pod.Spec.Containers[0].Resources.Limits = corev1.ResourceList{gpu: resource.MustParse("2")}
 		},

@@ -9,6 +9,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // WarningDisabled starts the admission warning about a queue label that Gangway ignores.
@@ -33,7 +34,7 @@ type ForAdmission struct {
 }
 
 // ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.
-var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, labelManaged, prebuiltWorkload}
+var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, kueuepod.LabelManaged, prebuiltWorkload}
 
 // ReservedAnnotations are the same for Pod annotations. Those for topology-aware scheduling are not among them.
 var ReservedAnnotations = []string{

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // API uses Kueue's Workloads as gangs.
@@ -82,10 +83,7 @@ func (workloadAPI) AwaitsQuota(pod *corev1.Pod) bool {
 }
 
 func (workloadAPI) IsEvicted(pod *corev1.Pod) bool {
-	isTarget := func(c corev1.PodCondition) bool {
-		return c.Type == podConditionStopped && c.Status == corev1.ConditionTrue
-	}
-	return pod.DeletionTimestamp != nil && IsSubmitted(pod) && slices.ContainsFunc(pod.Status.Conditions, isTarget)
+	return pod.DeletionTimestamp != nil && IsSubmitted(pod) && kueuepod.Eviction(pod) != ""
 }
 
 func (workloadAPI) IsEvicting(o gang.Object) bool { return o.(*Workload).has(conditionEvicted) }

@@ -24,7 +24,7 @@ const DefaultQueue = "default"
 // parentDeployment is the value of annotationParent that Kueue's Deployment webhook sets.
 const parentDeployment = "deployment"
 
-var submissionLabels = []string{LabelQueue, LabelPriorityClass, labelManaged}
+var submissionLabels = []string{LabelQueue, LabelPriorityClass, kueuepod.LabelManaged}
 
 // HasGate reports whether a Pod or a template has Kueue's scheduling gate.
 func HasGate(spec *corev1.PodSpec) bool { return slices.Contains(spec.SchedulingGates, admissionGate) }

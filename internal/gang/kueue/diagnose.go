@@ -16,6 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -25,9 +26,6 @@ const responseTime = 30 * time.Second
 // decisionTime is how long a new Workload can lack a status before it is reported as waiting. Without it, every start would cause a
 // warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
 const decisionTime = 5 * time.Second
-
-// reasonPodsReadyTimeout is the reason for an eviction by waitForPodsReady.
-const reasonPodsReadyTimeout = "PodsReadyTimeout"
 
 // raiseTimeout is the fix for a model that Kueue evicts while it is loading.
 const raiseTimeout = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
@@ -112,7 +110,7 @@ func Outside(model metav1.Object, pods iter.Seq[*corev1.Pod]) *gang.Refusal {
 	queue := QueueOf(model)
 	var names []string
 	for pod := range pods {
-		if pod.DeletionTimestamp == nil && (QueueOf(pod) != queue || pod.Labels[labelManaged] == "") {
+		if pod.DeletionTimestamp == nil && (QueueOf(pod) != queue || !kueuepod.IsManaged(pod)) {
 			names = append(names, pod.Name)
 		}
 	}
@@ -164,7 +162,7 @@ func causes(w *Workload) (all []string) {
 func Timeouts(w *Workload) string {
 	count := 0
 	for _, e := range w.Status.SchedulingStats.Evictions {
-		if e.Reason == reasonPodsReadyTimeout {
+		if e.Reason == kueuepod.ReasonPodsReadyTimeout {
 			count += e.Count
 		}
 	}

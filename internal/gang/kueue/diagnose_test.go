@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 func TestExplain(t *testing.T) {
@@ -49,8 +50,10 @@ func TestExplain(t *testing.T) {
 			reason: waiting, message: `admission check "nodes" is Pending`,
 		},
 		"the model loads too slowly": {
-			workload: with(pending(""), func(w *Workload) { w.Status.SchedulingStats.Evictions = []Evictions{{reasonPodsReadyTimeout, 2}} }),
-			reason:   waiting, message: "2 times", advice: "waitForPodsReady.timeout",
+			workload: with(pending(""), func(w *Workload) {
+				w.Status.SchedulingStats.Evictions = []Evictions{{kueuepod.ReasonPodsReadyTimeout, 2}}
+			}),
+			reason: waiting, message: "2 times", advice: "waitForPodsReady.timeout",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

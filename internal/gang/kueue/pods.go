@@ -7,24 +7,22 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // Prefix starts the names of Kueue's labels and annotations.
-const Prefix = "kueue.x-k8s.io/"
+const Prefix = kueuepod.Prefix
 
 // LabelQueue names the LocalQueue of a model or a Pod.
-const LabelQueue = naming.LabelKueueQueue
+const LabelQueue = kueuepod.LabelQueue
 
 // LabelPriorityClass names the WorkloadPriorityClass of a model or a Pod.
-const LabelPriorityClass = naming.LabelKueuePriorityClass
+const LabelPriorityClass = kueuepod.LabelPriorityClass
 
 // LabelGroup names a Pod's group, and the Workload that Kueue creates for the group.
-const LabelGroup = naming.LabelKueueGroup
+const LabelGroup = kueuepod.LabelGroup
 
 const (
-	// labelManaged makes Kueue's controller process a Pod.
-	labelManaged = Prefix + "managed"
 	// annotationParent tells Kueue that a controller replaces the Pod. Kueue then adds no finalizer, which would keep a deleted Pod
 	// until its replacement exists. That could never happen here, because the replacement needs the same name.
 	annotationParent = Prefix + "pod-suspending-parent"
@@ -36,12 +34,9 @@ const (
 	annotationServing = Prefix + "pod-group-serving"
 	// annotationPodSet names the Pod's PodSet in the Workload; see shape.go.
 	annotationPodSet = Prefix + "role-hash"
-
-	// podConditionStopped is set by Kueue just before it deletes a Pod.
-	podConditionStopped corev1.PodConditionType = "TerminationTarget"
 )
 
-var admissionGate = corev1.PodSchedulingGate{Name: naming.GateKueue}
+var admissionGate = corev1.PodSchedulingGate{Name: kueuepod.Gate}
 
 // QueueOf returns the LocalQueue that the label of a model or a Pod names, or "".
 func QueueOf(o metav1.Object) string { return o.GetLabels()[LabelQueue] }
@@ -55,7 +50,7 @@ func IsSubmitted(pod metav1.Object) bool { return pod.GetAnnotations()[annotatio
 // skips the namespace, or is not installed.
 func Submit(pod *metav1.ObjectMeta, spec *corev1.PodSpec, queue, priorityClass string) {
 	metav1.SetMetaDataLabel(pod, LabelQueue, queue)
-	metav1.SetMetaDataLabel(pod, labelManaged, "true")
+	metav1.SetMetaDataLabel(pod, kueuepod.LabelManaged, "true")
 	if priorityClass != "" {
 		metav1.SetMetaDataLabel(pod, LabelPriorityClass, priorityClass)
 	}

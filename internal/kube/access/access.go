@@ -1,7 +1,7 @@
 // Package access asks the API server who has a token, and what a user may do.
 //
-// The authorizers of k8s.io/apiserver do the same, but they link CEL, gRPC and text/template. That adds 20 MB to
-// the manager's program, which is a large part of its memory.
+// The authorizers of k8s.io/apiserver do the same, but they link gRPC and text/template. That makes the manager's
+// binary much larger, and the binary accounts for much of its memory.
 package access
 
 import (

@@ -21,7 +21,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
@@ -40,7 +40,7 @@ type listed struct {
 func gpuPod(name string, gpus int64) corev1.Pod {
 	list := corev1.ResourceList{"nvidia.com/gpu": *resource.NewQuantity(gpus, resource.DecimalSI)}
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name, Labels: map[string]string{naming.LabelKueueQueue: "local", naming.LabelKueueGroup: name}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name, Labels: map[string]string{kueuepod.LabelQueue: "local", kueuepod.LabelGroup: name}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: list, Limits: list}}}},
 	}
 }

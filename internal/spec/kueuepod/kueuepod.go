@@ -1,5 +1,5 @@
-// Package kueuepod reads what Kueue records on Pods and Jobs. It is separate from package kueue, which depends on the planner of
-// downloads through package gang.
+// Package kueuepod has the names of Kueue's metadata, and reads what Kueue records on Pods and Jobs. It is separate from package
+// kueue, so that packages which package gang imports can use it too.
 package kueuepod
 
 import (
@@ -19,6 +19,15 @@ const LabelQueue = Prefix + "queue-name"
 
 // LabelPriorityClass names a WorkloadPriorityClass.
 const LabelPriorityClass = Prefix + "priority-class"
+
+// LabelGroup names a Pod's group, and the Workload that Kueue creates for the group.
+const LabelGroup = Prefix + "pod-group-name"
+
+// AnnotationGroupWorkload marks the Workload of a Pod group.
+const AnnotationGroupWorkload = Prefix + "is-group-workload"
+
+// Gate is the scheduling gate that Kueue removes when it admits a Pod.
+const Gate = Prefix + "admission"
 
 // LabelManaged makes Kueue's controller process a Pod.
 const LabelManaged = Prefix + "managed"

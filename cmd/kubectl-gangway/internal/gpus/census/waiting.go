@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -93,7 +93,7 @@ func waiters(in Input) []Waiter {
 		w := newWaiter(in.DRA, capacity.OwnerOf(oldest), NotScheduled, pods, oldest.CreationTimestamp.Time)
 		switch limit := in.Limits.FirstExceeded(pods); {
 		case capacity.AwaitsKueue(oldest):
-			w.FullQueue = oldest.Labels[naming.LabelKueueQueue]
+			w.FullQueue = oldest.Labels[kueuepod.LabelQueue]
 		case limit == nil:
 		case limit.Kind == capacity.KindQuota: // The quota has admitted the Pods, but not their claims.
 			w.Reason = QuotaExceeded
