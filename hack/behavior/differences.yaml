@@ -20,3 +20,8 @@
   reason: The audit log has three new alerts. They cannot fire without auditLogEndpoint, because their metrics do not exist then.
   differences:
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: adds {"alert":"GangwayAuditLog*'
+- release: 0.8.0
+  reason: New Pod templates mount the compile cache of a hostPath without subPath. Existing Deployments keep their version.
+  differences:
+    - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "7", is "9"'
+    - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "8", is "10"'
