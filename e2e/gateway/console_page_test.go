@@ -188,7 +188,7 @@ func (p *consolePage) audit(t *testing.T, name string) {
 }
 
 // applyIn applies a manifest in a namespace.
-func applyIn(t *testing.T, namespace, manifest string) {
+func applyIn(t testing.TB, namespace, manifest string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "manifest.yaml")
 	if err := os.WriteFile(file, []byte(manifest), 0o600); err != nil {

@@ -40,7 +40,7 @@ type podHistory struct {
 	records []*podRecord
 }
 
-func recordPods(t *testing.T, namespace string) *podHistory {
+func recordPods(t testing.TB, namespace string) *podHistory {
 	t.Helper()
 	w, err := k8s.Watch(context.Background(), &corev1.PodList{}, client.InNamespace(namespace))
 	if err != nil {

@@ -59,7 +59,7 @@ var installation struct {
 }
 
 // runKueue starts Kueue with a configuration, unless it already runs with it.
-func runKueue(t *testing.T, configuration string) {
+func runKueue(t testing.TB, configuration string) {
 	t.Helper()
 	installation.Lock()
 	defer installation.Unlock()
@@ -84,7 +84,7 @@ func stopKueue(t *testing.T) {
 }
 
 // setKueueFlag restarts the manager with or without --kueue, unless it already runs that way.
-func setKueueFlag(t *testing.T, enabled bool) {
+func setKueueFlag(t testing.TB, enabled bool) {
 	t.Helper()
 	installation.Lock()
 	defer installation.Unlock()
@@ -113,7 +113,7 @@ func newParallelTeam(t *testing.T, gpus int) *team {
 	return newTeam(t, gpus)
 }
 
-func newTeam(t *testing.T, gpus int) *team {
+func newTeam(t testing.TB, gpus int) *team {
 	t.Helper()
 	q := newTeamWithoutQueue(t)
 	q.createQueues(t, gpus)
@@ -122,7 +122,7 @@ func newTeam(t *testing.T, gpus int) *team {
 
 // newTeamWithoutQueue also works before Kueue is installed. After the test, it deletes the models and Jobs in whatever
 // state they are, and checks that nothing is left.
-func newTeamWithoutQueue(t *testing.T) *team {
+func newTeamWithoutQueue(t testing.TB) *team {
 	t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "team-"}}
 	create(t, ns)
@@ -176,13 +176,13 @@ kind: WorkloadPriorityClass
 metadata: {name: TEAM}
 value: 1000`
 
-func (q *team) createQueues(t *testing.T, gpus int) {
+func (q *team) createQueues(t testing.TB, gpus int) {
 	t.Helper()
 	applyIn(t, q.namespace, strings.NewReplacer("TEAM", q.namespace, "RESERVED", reservedFor, "GPUS", fmt.Sprint(gpus)).Replace(queueManifests))
 	q.createLocalQueue(t, localQueue)
 }
 
-func (q *team) createLocalQueue(t *testing.T, name string) {
+func (q *team) createLocalQueue(t testing.TB, name string) {
 	t.Helper()
 	queue := kueueObject("LocalQueue", q.namespace, name)
 	queue.Object["spec"] = map[string]any{"clusterQueue": q.namespace}
@@ -215,7 +215,7 @@ func (q *team) setQuota(t *testing.T, gpus int) {
 }
 
 // waitUsage waits until the ClusterQueue has reserved that many GPUs, and that many Workloads wait in it.
-func (q *team) waitUsage(t *testing.T, gpus, pending int64) {
+func (q *team) waitUsage(t testing.TB, gpus, pending int64) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the reserved GPUs and the pending Workloads", func(ctx context.Context) error {
 		queue := kueueObject("ClusterQueue", "", q.namespace)
@@ -232,16 +232,18 @@ func (q *team) workloads(ctx context.Context) ([]unstructured.Unstructured, erro
 }
 
 // waitEmpty waits until the namespace has no Pod and no Workload.
-func (q *team) waitEmpty(t *testing.T) {
+func (q *team) waitEmpty(t testing.TB) {
 	t.Helper()
 	q.waitOnlyJobsLeft(t)
 	gangwaytesting.Eventually(t, "no Pod or Workload is left", func(ctx context.Context) error {
-		return q.leftovers(ctx, func(metav1.Object) bool { return true })
+		return q.leftovers(ctx, anyObject)
 	})
 }
 
+func anyObject(metav1.Object) bool { return true }
+
 // waitOnlyJobsLeft waits until all Pods and Workloads belong to Jobs.
-func (q *team) waitOnlyJobsLeft(t *testing.T) {
+func (q *team) waitOnlyJobsLeft(t testing.TB) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the models have left no Pod or Workload", func(ctx context.Context) error {
 		return q.leftovers(ctx, func(o metav1.Object) bool {

@@ -5,3 +5,12 @@
   reason: The translator is a pure function of Resources, and all replicas must derive cache salts from the same secret key.
 - names: [proxy.Options.AuditLog]
   reason: The gangway-proxy command passes its audit log flags to the proxy, and cannot import the proxy's internal packages.
+- names: [controllers.Options.Kueue, webhooks.Options.Kueue]
+  reason: The gangway command passes its --kueue flag to the controllers and the webhooks.
+- names: [plan/vllm.Snapshot.Kueue]
+  reason: The VLLMService planner is a pure function of its Snapshot, so the controller must pass in the state of Kueue.
+- names:
+  - webhooks/validating.ClusterState.Kueue
+  - webhooks/validating.ClusterState.ResourceClaimTemplates
+  - webhooks/validating.ClusterState.ResourceClaims
+  reason: Validation is a pure function of ClusterState, so the webhook must pass in the queues and claims that it has read.

@@ -38,6 +38,9 @@ bench-console: need-assets ## The first view, changes and the memory of the cons
 bench-gpus: need-assets ## kubectl gangway gpus and why with 1,000 nodes and 30,000 Pods, and with a tenth of that, with the device plugin and with DRA
 	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m -p=1 ./cmd/kubectl-gangway/internal/gpus ./cmd/kubectl-gangway
 
+bench-kueue: need-root programs need-kueue build need-iproute ## The manager's CPU time while the real Kueue admits 10 and 100 ServingGroups; requires root
+	go test -vet=off -tags=kueue -run='^$$' -bench=KueueAdmission -benchtime=3x -timeout=60m ./e2e/gateway
+
 bench-weights: need-root vllm programs build need-iproute ## The time from a download to the first Pod, and vLLM's start with its compile cache on the volume; requires root
 	@hack/need.sh g++ g++
 	go test -vet=off -run='^$$' -bench='WeightsFirstPod|WeightsStartOnANode' -benchtime=9x ./e2e/gateway
