@@ -66,7 +66,7 @@ func setupClaimTemplates(mgr ctrl.Manager, opts Options) error {
 	if len(opts.Namespaces) > 0 {
 		namespace = opts.Namespaces[0]
 	}
-	// The watches start only when the API is available, so that other clusters do no work for each event.
+	// The watches start only when the API is available, so that the manager does no work per event in a cluster without DRA.
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 		if !r.awaitAPI(ctx, namespace) {
 			return nil

@@ -80,7 +80,7 @@ func TestClaimTemplatesLastAsLongAsTheirRevisions(t *testing.T) {
 	env.waitForAvailable(ms, 1)
 	env.waitForClaimTemplates(map[string]string{"second": "used", "own": "untouched"})
 
-	// A GitOps tool that still has the old template applies it again. Deleting it again would never end.
+	// A GitOps tool that still has the old template applies it again. Deleting it again would cause an endless loop.
 	env.create(claimTemplate("first", ms.Name))
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.RevisionHistoryLimit = ptr.To[int32](0) })
 	env.waitForClaimTemplates(map[string]string{"first": "waiting", "own": "untouched"})

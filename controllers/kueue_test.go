@@ -24,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-// These tests take Kueue's part by hand, against its real CRD. The phase e2e-kueue runs Kueue itself.
+// These tests simulate Kueue by writing Workloads against its real CRD. The phase e2e-kueue runs Kueue itself.
 
 func queued(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
 	ms.Labels, ms.Spec.SchedulerName = map[string]string{kueue.LabelQueue: "team"}, corev1.DefaultSchedulerName

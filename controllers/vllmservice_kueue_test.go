@@ -51,7 +51,7 @@ func (r *routeEnv) waitForTemplateQueue(d *appsv1.Deployment, queue string) {
 	})
 }
 
-// The test takes the parts of Kueue and of the ReplicaSet by hand.
+// The test simulates both Kueue and the ReplicaSet controller.
 func TestVLLMServiceJoinsAKueueQueue(t *testing.T) {
 	t.Parallel()
 	const admitted = workloadv1alpha1.ConditionGangSchedulingReady

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// TestSimulationWithKueue mixes Kueue's steps into those of TestSimulation.
+// TestSimulationWithKueue adds Kueue's steps to the ones that TestSimulation generates.
 func TestSimulationWithKueue(t *testing.T) { runGenerator(t) }
 
 const (

@@ -40,7 +40,7 @@ func newKueueHistory() kueueHistory {
 	}
 }
 
-// workloads returns those that a pass has seen.
+// workloads returns the Workloads that a pass has seen.
 func (p *pass) workloads() (all []*kueue.Workload) {
 	for _, o := range schedulers.Of(gang.Support(p.snapshot.Gang)).Others {
 		all = append(all, o.(*kueue.Workload))
@@ -191,7 +191,7 @@ func (sim *simulation) acknowledgeEvictions(p *pass) {
 	})
 }
 
-// runUnderKueue runs the cluster with the quota that it has, checks the result, and then makes room for all Pods.
+// runUnderKueue runs the cluster with the quota that it has, checks the result, and then raises the quota so that all Pods fit.
 func (sim *simulation) runUnderKueue() {
 	if !sim.kueue.isEnabled {
 		return

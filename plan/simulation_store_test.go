@@ -27,7 +27,7 @@ const (
 	revisions     kind = "revisions"
 	// jobs are not among the kinds whose caches lag, because one more of those would change the steps of every seed.
 	jobs kind = "jobs"
-	// workloads are Kueue's. Their cache lags too, but only the generator for Kueue draws steps for it.
+	// workloads are Kueue's Workloads. Their cache lags too, but only the generator for Kueue draws steps for it.
 	workloads kind = "workloads"
 )
 

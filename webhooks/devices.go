@@ -27,8 +27,8 @@ import (
 // +kubebuilder:rbac:groups="",resources=nodes,verbs=list
 
 const (
-	// draResourcesTTL is how long admission remembers which extended resources only DRA provides. Most models request
-	// such a resource, and a cluster without DRA should not pay for a lookup with each of them.
+	// draResourcesTTL is how long admission remembers which extended resources only DRA provides. Most models request an extended
+	// resource, and a cluster without DRA should not pay for a lookup per model.
 	draResourcesTTL = 30 * time.Second
 	// nodesPerPage limits the memory that reading the nodes takes.
 	nodesPerPage = 100
@@ -49,7 +49,7 @@ func (d observedDevices) addTo(s *validating.ClusterState) {
 	}
 }
 
-// observeDevices reads in parallel with the other lookups of a request, so that it cannot cause a timeout.
+// observeDevices reads in parallel with the other lookups of a request, so that it does not add to the webhook's latency.
 func (c *clusterReader) observeDevices(ctx context.Context, namespace string, pods []podTemplate) <-chan observedDevices {
 	observed := make(chan observedDevices, 1)
 	go func() {

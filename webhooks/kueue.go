@@ -67,7 +67,8 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 	return found
 }
 
-// inQueue gives the Pods for dry runs the model's queue, because a cluster with Kueue often has a policy that requires one.
+// inQueue adds the model's queue to the Pods that are created in dry runs, because a cluster with Kueue
+// often has a policy that requires one.
 func (c *clusterReader) inQueue(templates []podTemplate, model metav1.Object, schedulerName string) []podTemplate {
 	if !c.submits(model, schedulerName) {
 		return templates

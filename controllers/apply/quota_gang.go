@@ -18,7 +18,7 @@ func (r *run) isForQuotaGang(a action.Action) bool {
 	return a.Verb != action.Create && schedulers.HoldsQuota(a.Object) && a.Object.GetLabels()[names.LabelModelServing] == r.owner.GetName()
 }
 
-// update patches a gang that holds quota, because the cache has only some of its fields. It replaces any other object.
+// update patches a gang that holds quota, because the cache has only some of its fields. Any other object gets a regular update.
 func (r *run) update(ctx context.Context, obj client.Object) error {
 	api, holdsQuota := schedulers.APIOf(obj).(gang.QuotaAPI)
 	if !holdsQuota {

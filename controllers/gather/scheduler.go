@@ -34,8 +34,8 @@ func (g *ModelServings) gangs(ctx context.Context, s *state.Snapshot) (all []gan
 	return all, nil
 }
 
-// quotaGangs returns gangs that have no controller. Those that the planner has updated have the model's label, and a new one is
-// known only by the name in its Pods.
+// quotaGangs returns the model's gangs that hold quota. They have no controller, so it finds them by the model's label. A new gang
+// does not have that label yet, and is found by the name in its Pods.
 func (g *ModelServings) quotaGangs(ctx context.Context, s *state.Snapshot, api gang.API) ([]gang.Object, error) {
 	ms, list := s.ModelServing, api.NewGangList()
 	if err := g.list(ctx, ms, ownerindex.OrphansOf(ms.Name), list); err != nil {

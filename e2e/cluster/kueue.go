@@ -121,7 +121,7 @@ func (c *Cluster) installKueue(ctx context.Context, cl client.Client, dirs Optio
 	if err := c.writeAccountKubeconfig(ctx, cl, client.ObjectKey{Namespace: kueueNamespace, Name: kueueAccount}, kueueKubeconfigFile); err != nil {
 		return err
 	}
-	// Until the garbage collector has discovered Workloads, it does not delete those of deleted Pods and Jobs.
+	// Until the garbage collector has discovered Workloads, it does not delete them together with their Pods and Jobs.
 	return c.restart(ctx, kcmName, c.probe(kcmName, "https", "/healthz"))
 }
 

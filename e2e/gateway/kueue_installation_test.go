@@ -39,7 +39,7 @@ func TestKueueFlagDoesNotRestartPods(t *testing.T) {
 		m.start(t)
 	}
 	single, singleSpec := q.newVLLMService(t, "single")
-	// Before Gangway supported Kueue, the manual advised to put the label into spec.labels.
+	// Before Gangway supported Kueue, the manual recommended putting the label in spec.labels.
 	recipe, recipeSpec := q.newVLLMService(t, "recipe")
 	recipeSpec.Labels, recipeSpec.Spec.Labels = nil, recipeSpec.Labels
 	create(t, singleSpec, recipeSpec)

@@ -97,8 +97,8 @@ func setKueueFlag(t testing.TB, enabled bool) {
 	installation.hasFlag = enabled
 }
 
-// team has a namespace with a LocalQueue. Its ClusterQueue, ResourceFlavor and WorkloadPriorityClass have the name of
-// the namespace. The flavor stands for a node that no other test uses.
+// team has a namespace with a LocalQueue. Its ClusterQueue, ResourceFlavor and WorkloadPriorityClass are named after the
+// namespace. The flavor stands for a node that no other test uses.
 type team struct {
 	namespace string
 	history   *podHistory

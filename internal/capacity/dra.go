@@ -18,7 +18,8 @@ import (
 )
 
 // This file determines who holds the devices of Dynamic Resource Allocation. dra_requests.go determines which devices a Pod can
-// get, and dra_pools.go expresses both as Amounts, so that the rest of the package counts them like those of a device plugin.
+// get, and dra_pools.go expresses both as Amounts, so that the rest of the package counts DRA devices like device plugin
+// resources.
 
 // classPrefix begins the names of the resources that stand for DRA devices, such as deviceclass/gpu.nvidia.com.
 const classPrefix = "deviceclass/"
@@ -137,7 +138,8 @@ func (d *DRA) addHolders(claim *resourcev1.ResourceClaim) {
 	if needsPlaceholder || len(holders) == 0 {
 		holder := placeholder(claim)
 		if isReleased {
-			// Kubernetes frees the devices a moment after the last Pod has gone. Until then, no second model must yield its GPUs.
+			// Kubernetes frees the devices a moment after the last Pod has gone. Marking the holder as terminating keeps a second model from
+			// being swapped out in the meantime.
 			holder.DeletionTimestamp = cmp.Or(claim.DeletionTimestamp, &metav1.Time{Time: d.Now})
 		}
 		holders = append(holders, holder)
@@ -179,7 +181,7 @@ func IsPlaceholder(holder *corev1.Pod) bool {
 	return len(holder.OwnerReferences) == 1 && holder.OwnerReferences[0].Kind == kindClaim
 }
 
-// allocated returns the devices that a claim keeps from others. A device that no readable slice lists is assumed to be on the given node.
+// allocated returns the devices that a claim holds exclusively. A device that no readable slice lists is assumed to be on the given node.
 func (d *DRA) allocated(claim *resourcev1.ResourceClaim, node string) (all []*devices.Device) {
 	for _, result := range claim.Status.Allocation.Devices.Results {
 		if ptr.Deref(result.AdminAccess, false) {

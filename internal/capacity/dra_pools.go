@@ -14,9 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Selectors decide how many devices a node has for a Pod, so a node has no fixed amount of them. Instead, each question is asked of
-// a copy of the cluster whose nodes offer the devices that the question's Pods can get. For example, if the Pods select H100s, a
-// node with eight H100s offers 8 deviceclass/gpu.nvidia.com, and a node with L4s offers none.
+// Selectors decide how many devices a node has for a Pod, so a node has no fixed amount of them. Instead, each question (whether a
+// set of Pods fits) is evaluated on a copy of the cluster whose nodes offer only the devices that those Pods can get. For example,
+// if the Pods select H100s, a node with eight H100s offers 8 deviceclass/gpu.nvidia.com, and a node with L4s offers none.
 
 // pool has the devices that count as one resource in a question, by node.
 type pool map[string][]*devices.Device
@@ -182,7 +182,7 @@ func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*devices
 	return held
 }
 
-// countDevices sets the amount of each pool that a node has, beside the devices that are held.
+// countDevices records how many devices of each pool are available on a node, excluding the held ones.
 func (c *Cluster) countDevices(node string, held []*devices.Device, into Amounts) {
 	for name, p := range c.pools {
 		if len(p[node]) > 0 {
@@ -233,7 +233,7 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 	}
 }
 
-// promise takes free devices of a node for one Pod of a shape. It prefers the devices in the pools of contested.
+// promise reserves free devices on a node for one Pod of a shape. It prefers the devices in the pools of contested.
 func (c *Cluster) promise(sh *shape, node *Node, contested *Cluster) {
 	sh.candidatesOn(node, func(_ deviceRequest, candidates []*devices.Device, count int64) {
 		var preferred []*devices.Device

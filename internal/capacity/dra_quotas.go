@@ -87,7 +87,7 @@ func (d *DRA) withClaimUses(podUses []use, namespace string, measure claimMeasur
 		}
 	}
 	for pod, amount := range byPod {
-		// A Pod without a use is one whose claim the quota has rejected, so it still needs its share.
+		// If the quota has rejected a Pod's claim, the Pod must not be listed as a user, or its request would count as already granted.
 		if amount > 0 {
 			uses = append(uses, use{pod: pod, amount: amount})
 		}

@@ -107,7 +107,7 @@ func distinct[T ~string](all []*devices.Device, property func(*devices.Device) T
 	return sets.List(values.Delete(""))
 }
 
-// explainNoDevices takes the result of Select for a request that can get no device.
+// explainNoDevices returns why a request cannot get any device. matches and err are the results of Catalog.Select.
 func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, matches []*devices.Device, err error) *claimProblem {
 	const lack, changeSelectors = "matching devices", "use a claim with other selectors"
 	inClass, _ := catalog.Select(r.DeviceClassName, nil) // err already covers a failure of the class's selectors.
@@ -153,7 +153,7 @@ type option struct {
 	count int64
 }
 
-// on returns the devices of a node that the request can get, and how many it needs at least. It needs 0 if the node has too few.
+// on returns the devices of a node that the request can get, and how many it needs at least. The count is 0 if the node has too few.
 func (r deviceRequest) on(node string) (candidates []*devices.Device, count int64) {
 	for _, o := range r.options {
 		offered := int64(len(o.byNode[node]))
@@ -180,7 +180,7 @@ func (r deviceRequest) least() (count int64) {
 	return count
 }
 
-// union can return one of its arguments.
+// union returns the devices in either list. The result can share memory with an argument, so the caller must not change it.
 func union(a, b []*devices.Device) []*devices.Device {
 	if len(a) == 0 {
 		return b
@@ -290,7 +290,7 @@ func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
 	}
 	r.resource = r.options[0].resource
 	switch {
-	case request.Exactly != nil && ptr.Deref(request.Exactly.AdminAccess, false): // It can get devices that are in use.
+	case request.Exactly != nil && ptr.Deref(request.Exactly.AdminAccess, false): // Admin access can use devices that are already allocated.
 	case uncounted != "":
 		n.uncounted, n.notCounted = append(n.uncounted, r), append(n.notCounted, uncounted)
 	default:

@@ -112,7 +112,7 @@ func (c *Cluster) verdict(q question) Verdict {
 	return verdict
 }
 
-// ask returns the question whether some Pods fit, and the cluster to ask it of. That cluster also counts the Pods' DRA devices.
+// ask builds the question of whether some Pods fit. Evaluate it on the returned cluster, which also counts the Pods' DRA devices.
 func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, question) {
 	var q question
 	sharedClaims := sets.New[types.NamespacedName]()

@@ -115,8 +115,8 @@ type reservation struct {
 	amounts Amounts
 }
 
-// reservations returns what is held of each ClusterQueue. It counts Pods instead of their Workload, which outlives them for a moment.
-// In that moment, a second model would be swapped out in vain.
+// reservations returns the reserved quota in each ClusterQueue. It counts Pods instead of their Workload, which outlives them for a
+// moment. Otherwise, a second model would be swapped out unnecessarily during that moment.
 func (r *Rules) reservations(pods []corev1.Pod) map[string][]reservation {
 	byQueue, queueOfGroup, queueOfPod := map[string][]reservation{}, map[types.NamespacedName]string{}, map[types.NamespacedName]string{}
 	for i := range r.Kueue.Workloads {

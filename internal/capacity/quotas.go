@@ -40,7 +40,7 @@ func (r *Rules) quotaLimits(pods []corev1.Pod) (limits []limit) {
 	return limits
 }
 
-// quotaLimit counts Pods, their claims, or both. The other measure is nil.
+// quotaLimit counts Pods, their claims, or both. A measure is nil if the quota does not count that kind of object.
 func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.Pod, measure func(*corev1.Pod) Amounts, measureClaim claimMeasure) limit {
 	takenByPod := func(pod *corev1.Pod) int64 {
 		if pod.Namespace != quota.Namespace || measure == nil {

@@ -25,7 +25,7 @@ type Compiler func(expression string) (matches func(*Device) (bool, error), err 
 
 // Catalog contains a cluster's devices and DeviceClasses. It is safe for concurrent use, and the methods of a nil Catalog find nothing.
 type Catalog struct {
-	// Devices are those of each pool's highest generation.
+	// Devices contains only the devices in each pool's highest generation.
 	Devices []*Device
 	// IsDenied means that the reader may not list ResourceSlices or DeviceClasses, so the cluster may have devices that are not known.
 	IsDenied bool

@@ -24,8 +24,8 @@ func (d *Device) consumption() map[counter]int64 {
 // IsPartition reports whether allocating the device can make other devices unavailable.
 func (d *Device) IsPartition() bool { return len(d.Spec.ConsumesCounters) > 0 }
 
-// Available returns how many of some devices can be allocated together, beside those that are held. The number is exact unless
-// the candidates include partitions of different sizes, for which it is an upper bound.
+// Available returns how many of the candidates can be allocated together while the held devices stay allocated. The number is
+// exact unless the candidates include partitions of different sizes, for which it is an upper bound.
 func (c *Catalog) Available(candidates, held []*Device) (count int64) {
 	var used map[counter]int64
 	partitions := map[ID][]map[counter]int64{}
@@ -70,7 +70,7 @@ func (c *Catalog) timesLeft(needs, used map[counter]int64, limit int64) int64 {
 	return limit
 }
 
-// leastOf returns what every one of some partitions consumes. It overwrites the first.
+// leastOf returns the smallest amount of each counter that any of the partitions consumes. It overwrites the first map.
 func leastOf(all []map[counter]int64) map[counter]int64 {
 	least := all[0]
 	for _, needs := range all[1:] {

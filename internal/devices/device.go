@@ -96,8 +96,8 @@ func (d *Device) IsGPU() bool { return IsGPUClass(d.UsualClass()) }
 
 var gpuClass = regexp.MustCompile(`^(gpu|mig|tpu|neuron)\.`)
 
-// IsGPUClass reports whether a name is that of a vendor's DeviceClass for accelerators, such as gpu.nvidia.com or gpu.amd.com.
-// For a class that an administrator has defined, only Catalog.Select can tell.
+// IsGPUClass reports whether a name identifies a vendor's DeviceClass for accelerators, such as gpu.nvidia.com or gpu.amd.com. For
+// a class that an administrator has defined, only Catalog.Select can tell.
 func IsGPUClass(name string) bool { return strings.Count(name, ".") > 1 && gpuClass.MatchString(name) }
 
 // IsTolerated reports whether a request with some tolerations can get the device.

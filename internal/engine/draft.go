@@ -131,7 +131,7 @@ func (s *Server) vllmDraft() (Draft, error) {
 	return d, err
 }
 
-// vllmDraftSettings merges --speculative-config with the flags that are shortcuts for its members.
+// vllmDraftSettings merges --speculative-config with the flags that are shortcuts for its keys.
 func (s *Server) vllmDraftSettings() (map[string]string, error) {
 	object := s.Object(vllmDraftSettings...)
 	whole, _ := s.Value(vllmDraftSettings...)

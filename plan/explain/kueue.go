@@ -20,8 +20,8 @@ const stateOutsideQueue = "running outside its queue"
 const kueueQuotaAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
 	"with the label " + kueue.LabelPriorityClass + "; to see who holds the quota, run kubectl get workloads -A"
 
-// addKueue adds to the finding about a ServingGroup what its problem does not say: that a rollout's extra replica is the one without
-// quota, and that waitForPodsReady has evicted the group before.
+// addKueue adds details that a ServingGroup's problem does not include: whether it is a rollout's surge replica that lacks quota,
+// and whether waitForPodsReady has evicted the group before.
 func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	set := schedulers.Of(gang.Support(x.snapshot.Gang))
 	pods, gangs := podsOf(g.Replicas...), set.OfGroup(g.Name, nil)

@@ -80,7 +80,7 @@ func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
 	if !slices.ContainsFunc(activePods(s), isLoading) {
 		return nil
 	}
-	// A Pod's name is that of its Deployment, followed by the hash of the template and a random suffix.
+	// A Pod's name consists of its Deployment's name, the template hash and a random suffix.
 	ofDeployment := regexp.MustCompile(`^` + regexp.QuoteMeta(names.Deployment(s.VLLMService.Name)) + `-\w+-\w{5}$`)
 	events := selectEvents(x.Events, func(e *corev1.Event) bool {
 		name := e.InvolvedObject.Name

@@ -35,8 +35,8 @@ func withoutQueue(s Snapshot) Snapshot {
 // storedDeployment returns the Deployment as the cluster has it.
 func (s Snapshot) storedDeployment() *appsv1.Deployment { return cmp.Or(s.submitted, s.Deployment) }
 
-// wantedQueue returns the queue to which Gangway submits new templates, or "". Admission rejects a queue label beside Volcano or
-// beside another queue in spec.labels, but a model can be older than that rule.
+// wantedQueue returns the queue to which Gangway submits new templates, or "". Admission rejects a queue label together with
+// Volcano or with another queue in spec.labels, but a model can be older than that rule.
 func (s Snapshot) wantedQueue() string {
 	v := s.VLLMService
 	queue := kueue.QueueOf(v)
@@ -57,7 +57,7 @@ func submit(d *appsv1.Deployment, s Snapshot) {
 		return
 	}
 	kueue.Submit(&d.Spec.Template.ObjectMeta, &d.Spec.Template.Spec, queue, s.wantedPriorityClass())
-	// Without a label of its own, Kueue would move the Deployment to the default queue. Elsewhere Gangway avoids that label,
+	// Kueue would move a Deployment without its own queue label to the default queue. In other namespaces, Gangway avoids that label,
 	// because Kueue never allows it to be removed.
 	if s.Kueue.HasDefaultQueue || kueue.QueueOf(d) != "" {
 		metav1.SetMetaDataLabel(&d.ObjectMeta, kueue.LabelQueue, queue)

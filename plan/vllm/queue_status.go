@@ -65,8 +65,8 @@ func withAdmission(s Snapshot, now time.Time) Snapshot {
 	return s
 }
 
-// checkQueue returns the condition GangSchedulingReady. Like that of a ModelServing, it is True once Kueue has admitted all Pods.
-// It does not affect Ready, because Pods outside their queue still serve.
+// checkQueue returns the condition GangSchedulingReady. As for a ModelServing, it is True once Kueue has admitted all Pods. It
+// does not affect Ready, because Pods outside their queue still serve.
 func checkQueue(s Snapshot) result {
 	a := &s.admission
 	var unavailable *gang.Refusal
@@ -114,7 +114,8 @@ func whyOutsideQueue(s Snapshot) *gang.Refusal {
 	}
 }
 
-// excuseQueueTime keeps time in the queue from failing the model. The Deployment's progress deadline includes that time.
+// excuseQueueTime ignores an exceeded progress deadline while Pods are queued or still loading, because the Deployment's deadline
+// includes the time in the queue.
 func excuseQueueTime(s Snapshot, rollout result) result {
 	a := &s.admission
 	if rollout.reason != v1alpha1.ReasonProgressDeadlineExceeded || !a.hasGated && !a.isLoading {

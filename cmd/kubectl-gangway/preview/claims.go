@@ -17,7 +17,7 @@ type inputClaims struct {
 	claims    []resourcev1.ResourceClaim
 }
 
-// readClaims takes the namespace for objects that have none.
+// readClaims collects the DRA objects in the input. Objects without a namespace get the given one.
 func readClaims(input []*unstructured.Unstructured, namespace string) (found inputClaims, err error) {
 	for _, obj := range input {
 		obj = obj.DeepCopy()

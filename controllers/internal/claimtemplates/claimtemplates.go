@@ -1,9 +1,8 @@
 // Package claimtemplates decides which ModelServings own a ResourceClaimTemplate, and when the template is deleted.
 //
-// A template is immutable, so a model that changes its request for GPUs gets a new one. The old template must outlive
-// the change, because Pods of the old revision are recreated from it and a rollback returns to it. The new template
-// arrives before the change, so a template that nothing uses is either obsolete or early. Its owner references tell
-// these cases apart:
+// A template is immutable, so a model that changes its request for GPUs gets a new one. The old template must outlive the change,
+// because Pods of the old revision are recreated from it and a rollback returns to it. The new template arrives before the change,
+// so a template that nothing uses is either obsolete or not yet in use. Its owner references tell these cases apart:
 //
 //   - The model in the template's label owns it from the start, so that deleting the model also deletes a template
 //     that was never used. This reference alone does not allow the manager to delete the template.

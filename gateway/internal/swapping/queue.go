@@ -79,7 +79,8 @@ func (p *pass) unusedPlace(since time.Time) time.Time {
 func (p *pass) serve(queue []*member) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
-		// The scheduler waits for a claim that has outlived its Pod. Nothing would trigger a pass when it is released.
+		// A claim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
+		// release would not trigger another pass.
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
 	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)

@@ -23,7 +23,7 @@ func CannotAdmit(warning string) bool {
 	return strings.Contains(warning, WarningDisabled) || strings.Contains(warning, WarningNotInstalled)
 }
 
-// ForAdmission is what the validating webhook has found out about Kueue. What could not be read is assumed to exist.
+// ForAdmission is what the validating webhook has found out about Kueue. An object that could not be read is assumed to exist.
 type ForAdmission struct {
 	// Enabled is the chart value kueue.enabled.
 	Enabled bool
@@ -36,7 +36,8 @@ type ForAdmission struct {
 // ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.
 var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, kueuepod.LabelManaged, prebuiltWorkload}
 
-// ReservedAnnotations are the same for Pod annotations. Those for topology-aware scheduling are not among them.
+// ReservedAnnotations are the Pod annotations that are reserved for the same reasons. Users can still set the annotations for
+// topology-aware scheduling.
 var ReservedAnnotations = []string{
 	LabelGroup, annotationTotal, annotationServing, annotationPodSet, annotationParent, prebuiltWorkload,
 	Prefix + "pod-group-fast-admission", Prefix + "retriable-in-group",

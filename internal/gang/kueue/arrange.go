@@ -78,8 +78,8 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 	return layout
 }
 
-// readReplicas also requires one replica of each role that the group needs in order to serve. Without it, the group could hold
-// quota that it cannot use.
+// readReplicas reads each replica's current Workload, and marks the required replicas. These include one replica of each role that
+// the group needs in order to serve. Otherwise, the group could hold quota that it cannot use.
 func readReplicas(described []gang.Replica) []*replica {
 	replicas, hasRequired := make([]*replica, len(described)), map[string]bool{}
 	for i := range described {
@@ -196,7 +196,7 @@ func (arranger) hasRequiredQuota(replicas []*replica, workloads workloads) bool 
 	return !slices.ContainsFunc(slices.Collect(maps.Values(missing)), func(n int) bool { return n > 0 })
 }
 
-// queueTogether places the required replicas in the main Workload, and lets all others wait.
+// queueTogether places the required replicas in the main Workload, and makes all others wait.
 func (a arranger) queueTogether(group string, replicas []*replica, workloads workloads) {
 	if workloads[group] == nil && a.isSubmitted(group, replicas) {
 		awaitWorkload(group, replicas, workloads)
@@ -229,7 +229,8 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 	main.expected = required.total()
 }
 
-// isSubmitted reports whether the main Workload has as many Pods as they declare, and new Pods would have the same shapes.
+// isSubmitted reports whether the main Workload's Pods all exist, according to their annotationTotal, and
+// new Pods would have the same shapes.
 func (a arranger) isSubmitted(group string, replicas []*replica) bool {
 	var members []*corev1.Pod
 	for _, r := range replicas {

@@ -53,7 +53,7 @@ func Withdraw(t *corev1.PodTemplateSpec, own *metav1.ObjectMeta) {
 	t.Spec.SchedulingGates = slices.DeleteFunc(t.Spec.SchedulingGates, func(g corev1.PodSchedulingGate) bool { return g == admissionGate })
 }
 
-// Restore gives a template what Withdraw has removed from an earlier version of it.
+// Restore copies the metadata and the gate that Withdraw removes from an earlier version of a template.
 func Restore(t, earlier *corev1.PodTemplateSpec) {
 	for _, key := range submissionLabels {
 		if value, isSet := earlier.Labels[key]; isSet && !metav1.HasLabel(t.ObjectMeta, key) {
@@ -74,7 +74,7 @@ func IsGated(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && HasG
 // ForDeployment is what was observed of Kueue for one Deployment. The zero value means that Kueue is not enabled.
 type ForDeployment struct {
 	Scheduler
-	// Workloads are those of the gated Pods, by the UID of the Pod.
+	// Workloads maps the UID of each gated Pod to its Workload.
 	Workloads map[types.UID]*Workload
 	// HasDefaultQueue is true if the namespace has the DefaultQueue. It is read only while the Deployment could still get a queue label.
 	HasDefaultQueue bool

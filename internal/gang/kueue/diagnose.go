@@ -23,8 +23,8 @@ import (
 // responseTime is how long Kueue may take to create a Workload or to remove a gate before it is reported as unavailable.
 const responseTime = 30 * time.Second
 
-// decisionTime is how long a new Workload can lack a status before it is reported as waiting. Without it, every start would cause a
-// warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
+// decisionTime is how long a new Workload can lack a status before it is reported as waiting. Without it, every startup would cause
+// a warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
 const decisionTime = 5 * time.Second
 
 // raiseTimeout is the fix for a model that Kueue evicts while it is loading.
@@ -56,8 +56,8 @@ func (s Scheduler) WhyWaiting(gangs []gang.Object, pods []*corev1.Pod, now time.
 	return nil, recheck
 }
 
-// Explain returns why Kueue has not started the Pods of one Workload, which is nil if it does not exist. It returns nil while Pods
-// are missing or Kueue is still expected to act. In the second case, recheck is when to ask again.
+// Explain returns why Kueue has not started the Pods of one Workload. w is nil if the Workload does not exist. The result is nil
+// while Pods are missing or Kueue is still expected to act. In the second case, recheck is when to ask again.
 func Explain(w *Workload, pods []*corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
 	queue := QueueOf(pods[0])
 	if w != nil && w.DeletionTimestamp == nil && !w.isAdmitted() {

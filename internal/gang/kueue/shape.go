@@ -14,8 +14,9 @@ import (
 // and so keep its quota, only if it has the same PodSet name.
 //
 // By default, Kueue derives that name from a hash of the Pod, which includes the node affinity. Gangway changes the affinity of
-// single Pods, for example to avoid a node with a broken GPU, and Kueue would not accept such a Pod as a replacement. So Gangway
-// names the PodSets itself. The name changes only with what Kueue's admission depends on, so a new image or flag keeps the quota.
+// individual Pods, for example to avoid a node with a broken GPU, and Kueue would not accept such a Pod as a replacement. So
+// Gangway names the PodSets itself. The name changes only with what Kueue's admission depends on, so a new image or flag keeps the
+// quota.
 
 // MaxPodSets is the most PodSets that Kueue accepts in one Workload.
 const MaxPodSets = 18

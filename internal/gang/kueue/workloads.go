@@ -79,7 +79,7 @@ func (all workloads) closeAbandoned() {
 	}
 }
 
-// findVacancy returns a Workload that has places for more Pods, or "". It prefers an admitted Workload, and then the named ones.
+// findVacancy returns a Workload that has places for more Pods, or "". It prefers an admitted Workload, and then the preferred names.
 func (all workloads) findVacancy(pods podCounts, preferred ...string) (found string) {
 	for _, name := range slices.Concat(preferred, slices.Sorted(maps.Keys(all))) {
 		switch w := all[name]; {
@@ -115,7 +115,7 @@ func (all workloads) nameFor(usual string) string {
 	return name
 }
 
-// isInUse reports whether a Workload or some Pods have a name.
+// isInUse reports whether a Workload with this name exists, or any Pod refers to it.
 func (all workloads) isInUse(name string) bool {
 	w := all[name]
 	return w != nil && (w.observed != nil || w.hasPods)
@@ -130,8 +130,8 @@ func (all workloads) admits(r *replica) bool {
 	return w != nil && w.isAdmitted()
 }
 
-// total returns the value of annotationTotal. While Kueue has no Workload, it includes the leaving Pods, so that they cannot stand in
-// for missing ones.
+// total returns the value of annotationTotal. While Kueue has no Workload, it includes the leaving Pods, so that Kueue does not count
+// them in place of missing Pods.
 func (w *occupancy) total() int {
 	total := max(w.staying.total(), w.expected)
 	if w.observed == nil {
@@ -160,8 +160,9 @@ func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServ
 
 func (w *occupancy) used(podSet string) int { return w.staying[podSet] + w.leaving[podSet] }
 
-// canShrink waits until Kueue has noticed the missing Pods. If Kueue saw the lower count first, it would delete a running Pod as one
-// too many. A main Workload that is queued as a whole never shrinks, because it is replaced if the required replicas change.
+// canShrink reports whether the Workload's unused places can be released. Kueue must have noticed the missing Pods first. If it
+// saw the lower count before that, it would delete a running Pod as excess. A main Workload that is queued as a whole never
+// shrinks, because it is replaced if the required replicas change.
 func (w *occupancy) canShrink() bool {
 	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return set.Count > w.used(set.Name) })
 	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected == 0 && w.observed.has(conditionLacksPods)

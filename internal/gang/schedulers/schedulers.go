@@ -91,7 +91,8 @@ func Of(support gang.Support) Set {
 	}
 }
 
-// Detect returns which schedulers a cluster has, except for Kueue, which must be enabled first. hasSpecField is about Volcano's PodGroups.
+// Detect returns which schedulers a cluster has, except for Kueue, which must be enabled first. hasSpecField
+// checks the schema of Volcano's PodGroups.
 func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bool, error)) (support gang.Support, err error) {
 	served, err := isServed(volcano.API)
 	if served && err == nil {
@@ -148,7 +149,7 @@ func (s Set) Quota(yield func(gang.QuotaScheduler) bool) {
 	}
 }
 
-// For returns the scheduler that is responsible for the Pods of a model that have a schedulerName. It falls back to the default.
+// For returns the scheduler that is responsible for a model's Pods with the given schedulerName. It falls back to Volcano.
 func (s Set) For(ms *workloadv1alpha1.ModelServing, schedulerName string) gang.Scheduler {
 	for _, o := range s.optional {
 		if o.FormsGangs(ms, schedulerName) || schedulerName != "" && o.SchedulerName() == schedulerName {

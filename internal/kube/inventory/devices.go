@@ -80,7 +80,7 @@ func readDRA(ctx context.Context, c client.Reader, namespace string, pods []core
 	if objects.IsUnused {
 		return capacity.NewDRA(objects, nil), nil
 	}
-	// A temporary error must not pass for a missing permission, or model swapping would act on devices that only seem free.
+	// A temporary error must not be mistaken for a missing permission, or model swapping would act on devices that only seem free.
 	reader := &rulesReader{Reader: c}
 	readClaims(ctx, reader, namespace, &objects)
 	if reader.err != nil {

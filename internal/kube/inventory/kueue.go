@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// The following types have the fields of Kueue's objects that bear on quota.
+// The following types have the fields of Kueue's objects that affect quota.
 
 type localQueue struct {
 	metav1.ObjectMeta `json:"metadata"`

@@ -1,5 +1,5 @@
 // Package kueuepod has the names of Kueue's metadata, and reads what Kueue records on Pods and Jobs. It is separate from package
-// kueue, so that packages which package gang imports can use it too.
+// kueue so that the dependencies of package gang can use it without an import cycle.
 package kueuepod
 
 import (

@@ -14,7 +14,7 @@ const annotationChoice = "gangway.dev/weights-format"
 // annotationWithoutShell has Choice.WithoutShell on a ControllerRevision.
 const annotationWithoutShell = "gangway.dev/weights-without-shell"
 
-// annotationWithoutSubPath has Choice.WithoutSubPath on a ControllerRevision.
+// annotationWithoutSubPath records Choice.WithoutSubPath on a ControllerRevision.
 const annotationWithoutSubPath = "gangway.dev/weights-without-subpath"
 
 // annotationAdditional has Choice.Additional, beside annotationChoice.
@@ -32,8 +32,8 @@ type Choice struct {
 	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell, and whose
 	// download has only a part of the engine's access to the hub. A Deployment has that in the version of its defaults.
 	WithoutShell bool
-	// WithoutSubPath reports whether the Pods get AvoidSubPaths. It is false in revisions from before Gangway 0.8.0, and in those
-	// without a hostPath. A Deployment records this in the version of its defaults instead.
+	// WithoutSubPath reports whether AvoidSubPaths is applied to the Pods. It is false in revisions from before Gangway 0.8.0, and in
+	// those without a hostPath. A Deployment records this in the version of its defaults instead.
 	WithoutSubPath bool
 }
 

@@ -46,7 +46,8 @@ func Slice(node string, p Product, gpus int) *resourcev1.ResourceSlice {
 	return s
 }
 
-// MIGSlice returns a node's slice with a static MIG device for each profile. The second of "1g.10gb" is named gpu-0-mig-1g10gb-1.
+// MIGSlice returns a node's slice with a static MIG device for each profile. For example, a second device with the profile
+// "1g.10gb" is named gpu-0-mig-1g10gb-1.
 func MIGSlice(node string, p Product, profiles ...string) *resourcev1.ResourceSlice {
 	s := Slice(node, p, 0)
 	for i, profile := range profiles {

@@ -25,7 +25,7 @@ func (g *Group) ClaimsQuota() bool {
 }
 
 // IsLosingQuota reports whether the loss of its quota explains why a role replica lacks Pods. The Pods may be gone before a plan sees
-// them terminate. A replica without any Pods no longer shows its gang, so every evicted gang of the group counts for it.
+// them terminate. The gang of a replica without Pods is unknown, so any evicted gang of the group counts for that replica.
 func (g *Group) IsLosingQuota(r *state.Replica) bool {
 	return slices.ContainsFunc(r.Pods, HasLostQuota) || slices.ContainsFunc(g.QuotaGangs, func(o gang.Object) bool {
 		api := schedulers.APIOf(o).(gang.QuotaAPI)

@@ -101,7 +101,7 @@ func (m *Model) usesGangsOf(s gang.Scheduler, rev *state.Revision) bool {
 	return s.FormsGangs(m.ModelServing, name) && m.Schedulers.For(m.ModelServing, name).GangKind() == s.GangKind()
 }
 
-// samplePods builds the entry Pod and the first worker of a role replica, without the preferences that single Pods get.
+// samplePods builds the entry Pod and the first worker of a role replica, without the node preferences that individual Pods get.
 func (m *Model) samplePods(g *Group, r *Replica) (pods []*corev1.Pod) {
 	for index := range 1 + min(1, r.target.Workers(r.Role)) {
 		id := children.PodID{Group: g.Ordinal, Role: r.Role, Index: index}

@@ -16,7 +16,7 @@ import (
 
 // A download Job does not join its model's Kueue queue, because a queue for GPUs may have no quota for CPU and memory. Kueue still
 // suspends the Job if the namespace has a default LocalQueue, if it manages all jobs, or if weights.jobPod names a queue. Gangway
-// never changes such a Job. It waits for as long as Kueue does, and counts neither the wait nor a preemption as a failure.
+// never resumes such a Job itself. It waits for as long as Kueue does, and counts neither the wait nor a preemption as a failure.
 
 // readQueue returns the attempt of a Job that is suspended, or whose Pod Kueue has gated or evicted.
 func readQueue(o weightsjob.Observed) (_ attempt, found bool) {
@@ -59,7 +59,7 @@ func withoutSuspendedPod(o weightsjob.Observed) weightsjob.Observed {
 	return o
 }
 
-// startTime returns since when a Job has been trying to start, which excludes the time for which it was suspended.
+// startTime returns when a Job was created or last resumed, so that time in the queue does not count as a slow startup.
 func startTime(job *batchv1.Job, now time.Time) time.Time {
 	switch c := suspension(job); {
 	case c == nil:

@@ -194,7 +194,7 @@ func (w *writer) deleteRest() {
 	}
 }
 
-// releaseQuota waits until the group has no Pods. They still use their resources, and the scheduler would stop them without a drain.
+// releaseQuota does nothing while the group has Pods. They still use their resources, and the scheduler would stop them without a drain.
 func (w *writer) releaseQuota(reason string) {
 	if len(w.g.QuotaGangs) > 0 && !w.g.HasPods() {
 		w.applyLayout(w.o.Release(w.g.Group), reason)
@@ -224,7 +224,7 @@ func (w *writer) completeGroup() {
 	w.Creates += len(w.services)
 }
 
-// applyLayout adds the writes for a group's gangs. reason is that of the deletions.
+// applyLayout adds the writes for a group's gangs. reason is recorded for each deletion.
 func (w *writer) applyLayout(layout gang.Layout, reason string) {
 	for _, pg := range layout.Delete {
 		w.delete(pg, reason)

@@ -69,7 +69,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if len(changes) > 0 {
 		outcome = "configured"
 	}
-	// The plan follows the template, so that admission checks the model against it.
+	// The template is created before the plan is printed, so that admission can check the model against it.
 	err = r.withTemplate(ctx, d, needsTemplate, func() error {
 		if len(changes) > 0 {
 			if err := r.printPlan(inventory.NewContext(ctx, d.inventory), before, after); err != nil {

@@ -47,7 +47,7 @@ func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err erro
 	return nil
 }
 
-// mayUseDRA reports whether the Pods could get a resource claim, so that other clusters are spared some requests.
+// mayUseDRA reports whether the Pods could get a resource claim, so that clusters without DRA are spared some API requests.
 func (r *runner) mayUseDRA(c *manifest.Cluster) bool {
 	if r.wish.CPU {
 		return false
@@ -81,7 +81,7 @@ func (r *runner) needsTemplate(ctx context.Context, template *resourcev1.Resourc
 	if r.client.Get(ctx, client.ObjectKeyFromObject(template), &resourcev1.ResourceClaimTemplate{}) == nil {
 		return false, nil
 	}
-	// If the user may not read templates, or the request has failed, the dry run tells.
+	// If the user may not read templates, or the request has failed, a dry run shows whether the template exists.
 	switch err := r.client.Create(ctx, template.DeepCopy(), client.DryRunAll, strict); {
 	case err == nil:
 		return true, nil

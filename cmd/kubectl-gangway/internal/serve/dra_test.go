@@ -336,7 +336,7 @@ func TestDRAWritesTheTemplateBeforeTheModel(t *testing.T) {
 func TestDRALeavesNoTemplateAfterAFailure(t *testing.T) {
 	w := newDRAWorld(t)
 	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 8))
-	// Jane may not write the Secret, which follows the template.
+	// Jane may not write the Secret, which serve creates after the template.
 	w.allowJane(`{apiGroups: ["*"], resources: [modelservings, gateways, services, resourceclaimtemplates], verbs: ["*"]}, {apiGroups: [""], resources: [secrets], verbs: [get]}`,
 		"nodes", "resourceslices", "deviceclasses")
 	t.Setenv("HF_TOKEN", token)

@@ -46,7 +46,7 @@ var ownFlags = map[string][]string{
 	"nvidia/NVIDIA-Nemotron-3-Nano-30B-A3B-BF16": {"--mamba-ssm-cache-dtype=float16"},
 }
 
-// speculativeFlags cover each method, and each way in which the layers of a draft model can differ from those of the model.
+// speculativeFlags cover each method, and each way in which a draft model's layers can differ from the main model's layers.
 var speculativeFlags = map[string][]string{
 	"Qwen/Qwen3-8B": {
 		"--spec-model=" + eagle + " --spec-tokens=3", "--spec-model=z-lab/Qwen3-8B-DFlash-b16 --spec-tokens=15",

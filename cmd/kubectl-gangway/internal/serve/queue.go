@@ -25,7 +25,7 @@ func (r *runner) checkKueue(ctx context.Context, d decision) (warnings []string,
 	return warnings, err
 }
 
-// noteKueue is checkKueue for a dry run, which prints its manifest whatever it finds.
+// noteKueue is checkKueue for a dry run, which prints errors as notes and still prints the manifest.
 func (r *runner) noteKueue(ctx context.Context, d decision) {
 	warnings, err := r.checkKueue(ctx, d)
 	if err != nil {

@@ -59,7 +59,7 @@ func TestMain(m *testing.M) {
 func runTests(m *testing.M) (err error) {
 	server, err = kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../../config/webhook/manifests.yaml"}},
-		// They are on by default from Kubernetes 1.35 and 1.36.
+		// These feature gates are on by default from Kubernetes 1.35 and 1.36.
 		FeatureGates: "ImageVolume=true,DRAExtendedResource=true",
 	})
 	if err != nil {

@@ -96,7 +96,8 @@ func hasDevice(all []*devices.Device, d *devices.Device) bool {
 	return slices.ContainsFunc(all, func(other *devices.Device) bool { return other.ID == d.ID })
 }
 
-// deviceGaps says nothing in a cluster that shows no sign of DRA, where most users lack these permissions and do not need them.
+// deviceGaps reports missing DRA permissions only if the cluster may use DRA. Elsewhere, most users lack
+// these permissions and do not need them.
 func deviceGaps(in Input, hasGPUs bool) []string {
 	usesClaims := func(pod corev1.Pod) bool { return capacity.UsesClaims(&pod) }
 	switch catalog := in.DRA.Devices(); {

@@ -108,7 +108,7 @@ func newNode(name string, holders []Holder) Node {
 	return n
 }
 
-// count adds what the node's own object says. What is free is known only if all holders are.
+// count records the node's total and what makes its GPUs unusable. It records the free GPUs only if all holders are known.
 func (n *Node) count(node *capacity.Node, total, free int64, hasAllHolders bool) {
 	n.Total = &total
 	switch {

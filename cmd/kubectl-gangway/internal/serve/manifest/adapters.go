@@ -55,8 +55,9 @@ func (c *Choices) chooseAdapters() error {
 	return nil
 }
 
-// compareAdapter compares the model with the one that an adapter was trained on. vLLM copies an adapter's matrices into a corner
-// of its own, so it exits only if they are too large. With smaller matrices, it starts and generates nonsense.
+// compareAdapter compares the model with the one that an adapter was trained on. vLLM copies an adapter's matrices into buffers
+// that are sized for the model, so it exits only if the matrices are too large. With smaller matrices, it starts and generates
+// nonsense.
 func (c *Choices) compareAdapter(a *model.Adapter) error {
 	m, base := c.Model, a.Base.Model
 	difference, differs := m.Shape.DifferenceTo(a.BaseShape)

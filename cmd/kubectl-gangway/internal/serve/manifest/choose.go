@@ -74,9 +74,9 @@ func (w *Wish) EngineFlags(m *model.Model) *engine.Server {
 type Cluster struct {
 	listener.Cluster
 	Nodes []corev1.Node
-	// ModelServings are those of the namespace.
+	// ModelServings are the models that already exist in the namespace.
 	ModelServings []workloadv1alpha1.ModelServing
-	// Devices are those that the cluster offers through DRA. It may be nil.
+	// Devices lists what the cluster offers through DRA. It can be nil.
 	Devices *devices.Catalog
 	// User is one other than root that the namespace admits.
 	User poduser.User

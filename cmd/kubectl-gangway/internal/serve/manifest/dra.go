@@ -52,7 +52,8 @@ func (c *Choices) existingMechanism() sizing.Mechanism {
 	return ""
 }
 
-// suggestOtherMechanism completes the error for an existing model if only its mechanism is in the way.
+// suggestOtherMechanism replaces a sizing error with advice if an existing model would fit after a switch
+// between the device plugin and DRA.
 func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Cluster, wish Wish) error {
 	current := c.existingMechanism()
 	if current == "" || wish.Hardware.Mechanism != "" {
@@ -164,7 +165,7 @@ func (c *Choices) needsExtendedResource(p sizing.Pool, cluster Cluster) bool {
 	return p.IsAssumed && !p.UsesDRA() && !c.Hardware.FindsGPUs(cluster.Nodes) && hardware.FindsGPUs(cluster.Nodes)
 }
 
-// noteExtendedResource is for a model that needsExtendedResource.
+// noteExtendedResource warns that the Pods may not get their GPUs. Call it only if needsExtendedResource is true.
 func (c *Choices) noteExtendedResource(resource corev1.ResourceName, cluster Cluster) {
 	const fix = "; to use a resource claim instead, add --dra"
 	switch {
@@ -177,7 +178,7 @@ func (c *Choices) noteExtendedResource(resource corev1.ResourceName, cluster Clu
 	}
 }
 
-// noteDRA follows the choice of the scheduler.
+// noteDRA must run after chooseScheduler, because its notes depend on the scheduler.
 func (c *Choices) noteDRA(cluster Cluster) {
 	switch p := c.Layout.Pool; {
 	case c.needsExtendedResource(p, cluster):

@@ -85,7 +85,7 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 		problem = fmt.Sprintf("the draft model %s reads hidden states of size %d, but those of %s have size %d", d.Model, d.Target.Hidden, m.Model, m.Shape.Hidden)
 	case m.Shape.IsKnown() && d.Target.LastLayer > m.Shape.Layers:
 		problem = fmt.Sprintf("the draft model %s reads layer %d, but %s has only %d layers", d.Model, d.Target.LastLayer, m.Model, m.Shape.Layers)
-		isCertain = isCertain && c.isVLLM() // SGLang reads the layers from other members.
+		isCertain = isCertain && c.isVLLM() // SGLang reads the layer numbers from other configuration keys.
 	case hasOtherVocabulary:
 		problem, isCertain = vocabularies, false
 	}

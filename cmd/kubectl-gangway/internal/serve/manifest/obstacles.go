@@ -112,7 +112,8 @@ func (c *Choices) oldDriver(s site) string {
 	return note
 }
 
-// driverCheck is only a doubt, because a Node does not show the mode of its container toolkit.
+// driverCheck warns that the container toolkit may reject a GeForce driver. It does not affect the choice of nodes, because a Node
+// does not show the toolkit's mode.
 func (c *Choices) driverCheck(s site) string {
 	if c.CPU || c.oldDriver(s) != "" || !c.mayFailDriverCheck(s, s.image) {
 		return ""

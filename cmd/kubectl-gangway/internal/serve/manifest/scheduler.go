@@ -50,7 +50,7 @@ func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
 	if !c.Layout.Pool.UsesDRA() || cluster.VolcanoIgnoresClaims == "" {
 		return true
 	}
-	// A user who may not read Volcano's configuration does not override the choice of one who may.
+	// If the user cannot read Volcano's configuration, an existing model that already uses Volcano with DRA keeps that scheduler.
 	return !cluster.IsVolcanoConfigKnown && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == naming.SchedulerVolcano
 }
 

@@ -95,7 +95,7 @@ func (c *Choices) defaultDraftTokens(flags engine.Draft) int {
 	return cmp.Or(ofMethod, cmp.Or(int(steps), usualDraftTokens)+1) // SGLang also counts the token that the model has sampled.
 }
 
-// refuse returns an error for a problem at which the pinned engine exits. With another image, or with weights or settings that
+// refuse returns an error for a problem that makes the pinned engine exit. With another image, or with weights or settings that
 // serve has not read, the outcome is not certain, so refuse only adds a note.
 func (c *Choices) refuse(problem, fix string) error {
 	isPinned := c.runsKnownCode() || !c.isVLLM() && (c.Image == "" || images.Find(c.Image) == images.SGLang)
@@ -106,7 +106,7 @@ func (c *Choices) refuse(problem, fix string) error {
 	return nil
 }
 
-// doubt adds a note for a problem at which the engine is likely to exit.
+// doubt adds a note for a problem that will probably make the engine exit.
 func (c *Choices) doubt(problem, fix string) {
 	c.note("the model will probably not start: %s; %s", problem, fix)
 }
@@ -180,7 +180,8 @@ func (c *Choices) addDraftMethod() {
 
 // stepLimit returns the argument that lets vLLM combine LoRA adapters with speculative decoding, or "" if none is needed.
 func (c *Choices) stepLimit() string {
-	// On some large GPUs, such as the A100, vLLM uses its smallest default for a step. All of its defaults allow 8 tokens per request.
+	// The smallest default batch size is assumed, because vLLM also uses it on some large GPUs, such as the A100. With any of vLLM's
+	// defaults, a batch holds 8 tokens per request.
 	const smallestBatch, tokensOfRequest = 2048, 8
 	if c.Model.Speculation.Tokens == 0 || !c.hasAdapters() {
 		return ""

@@ -23,7 +23,7 @@ type Cache struct {
 	DraftFull, DraftSliding, DraftState Layers
 
 	window, draftWindow int
-	// keepsTails reports whether the sliding layers of the draft model keep only the end of each step, as those of DFlash do.
+	// keepsTails reports whether the sliding layers of the draft model keep only the end of each step, as in DFlash.
 	keepsTails bool
 	// extraStates is the number of states that a request keeps for speculative tokens.
 	extraStates              int
@@ -66,8 +66,8 @@ func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	return c
 }
 
-// Cache returns the part on each GPU, including what speculative decoding adds. The draft model's layers take their blocks from
-// the same pool as the model's layers, so they also change the size of the groups.
+// Cache returns the KV cache layout on each GPU, including what speculative decoding adds. The draft model's layers take their
+// blocks from the same pool as the model's layers, so they also change the size of the groups.
 func (m *Model) Cache(tensorSize int, p Precision) Cache {
 	s, speculation := m.Shape, m.Speculation
 	s.state.steps += float64(speculation.Tokens) // A convolution must be able to go back to any of the proposed tokens.
@@ -82,7 +82,7 @@ func (m *Model) Cache(tensorSize int, p Precision) Cache {
 	return c
 }
 
-// DraftCache returns the part of the draft model alone. It is empty if the draft model's layers are unknown.
+// DraftCache returns the KV cache layout for the draft model alone. It is empty if the draft model's layers are unknown.
 func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	d := m.Draft
 	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // MTP layers count as the model's own, or read its cache.
@@ -188,7 +188,7 @@ func (c Cache) SequenceBytes() float64 {
 	return c.BlockBytes() * (c.groups(c.Full) + c.groups(c.Sliding) + c.groups(c.DraftFull) + c.groups(c.DraftSliding) + c.stateBlocks(1))
 }
 
-// stateBlocks returns the blocks for some states of a request, and for those of its speculative tokens.
+// stateBlocks returns the number of blocks for a request's states, including the extra states for its speculative tokens.
 func (c Cache) stateBlocks(states int) float64 {
 	return float64(states+c.extraStates) * (c.groups(c.State) + c.groups(c.DraftState))
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Draft is the small model that proposes tokens in speculative decoding. What its metadata does not state is zero.
+// Draft is the small model that proposes tokens in speculative decoding. A field is zero if the model's metadata does not provide it.
 type Draft struct {
 	Model       string
 	Shape       Shape
@@ -50,7 +50,7 @@ type Speculation struct {
 	UsesOwnLayers bool
 }
 
-// AddDraft lets a repository draft for the model, or returns why it cannot.
+// AddDraft sets a repository as the draft model, or returns an error if it cannot be used as one.
 func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
 	if err := checkFormat(r); err != nil {
 		return err
@@ -120,7 +120,7 @@ func targetOf(config gjson.Result, s Shape) Target {
 	return t
 }
 
-// aboutMTP matches the members by which configurations describe layers for multi-token prediction.
+// aboutMTP matches the configuration keys that describe layers for multi-token prediction.
 var aboutMTP = regexp.MustCompile(`nextn|mtp`)
 
 // mtpLayers returns the number of layers for multi-token prediction, or 0 if a configuration mentions none.

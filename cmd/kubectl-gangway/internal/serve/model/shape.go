@@ -15,8 +15,8 @@ type Shape struct {
 	Context int
 	// SGLangContext is the context window that SGLang derives, which includes some kinds of RoPE scaling.
 	SGLangContext int
-	// Hidden is the size of a hidden state, and Vocabulary is the number of different tokens. They can lead to a refusal, so
-	// they are never taken from the defaults of a type.
+	// Hidden is the size of a hidden state, and Vocabulary is the number of different tokens. A mismatch can make serve reject a
+	// model, so they are never taken from a model type's defaults.
 	Hidden, Vocabulary int
 	// MTPLayers is the number of additional layers for multi-token prediction.
 	MTPLayers int

@@ -32,7 +32,7 @@ const (
 // UsesDRA reports whether the Pods request their GPUs with a resource claim.
 func (p Pool) UsesDRA() bool { return p.Claim.Class != "" }
 
-// Members returns the nodes of the pool. Those of a pool that uses DRA list their devices as allocatable GPUs.
+// Members returns the nodes of the pool. If the pool uses DRA, they are copies that list their devices as allocatable GPUs.
 func (p Pool) Members() (nodes []corev1.Node) {
 	for _, k := range p.kinds {
 		for _, node := range k.nodes {
@@ -67,7 +67,8 @@ func (s survey) claim(m *model.Model, l Layout, wish Wish) (Claim, gpulabels.Ter
 	return c, term
 }
 
-// conditions quote the text from ResourceSlices with %+q, whose escapes mean the same in CEL.
+// conditions returns the CEL conditions that select this kind of GPU. Text from ResourceSlices is quoted
+// with %+q, whose escapes mean the same in CEL.
 func (k *kind) conditions(inClass []*devices.Device) []string {
 	hasProduct := guard(inClass, attributes, "productName", func(d *devices.Device) bool { return d.Product() == "" })
 	all := []string{fmt.Sprintf("%s%s.productName == %+q", hasProduct, attributes, k.product)}
@@ -81,7 +82,7 @@ func (k *kind) conditions(inClass []*devices.Device) []string {
 	return all
 }
 
-// assumedConditions are for GPUs whose product is not known.
+// assumedConditions selects GPUs by memory and compute capability, because their product is not known.
 func (s survey) assumedConditions(m *model.Model, l Layout, wish Wish, inClass []*devices.Device) []string {
 	least := int(statedShare * float64(l.Pool.GPU.MiB))
 	if s.GPUMemory > 0 {
@@ -100,7 +101,7 @@ func memoryCondition(inClass []*devices.Device, leastMiB int) string {
 	return fmt.Sprintf(`%s%s.memory.compareTo(quantity("%dMi")) >= 0`, hasMemory, capacities, leastMiB)
 }
 
-// guard returns the beginning of a condition that reads a field, if some device lacks that field. Reading it would be an
+// guard returns a CEL prefix that checks whether a field exists, or "" if all devices have it. Reading a missing field is an
 // error, and the scheduler gives up on a Pod when its selector fails for any device.
 func guard(inClass []*devices.Device, parent, field string, lacksField func(*devices.Device) bool) string {
 	if !slices.ContainsFunc(inClass, lacksField) {
@@ -110,7 +111,7 @@ func guard(inClass []*devices.Device, parent, field string, lacksField func(*dev
 }
 
 // withoutObstacles excludes the nodes that have the pool's GPUs and an obstacle or a device plugin. It prefers the driver version to labels,
-// because the selector then also excludes such nodes that are added later. oldDriver is the newest major version to exclude, or 0.
+// because the selector then also covers nodes that are added later. oldDriver is the newest major version to exclude, or 0.
 func (s survey) withoutObstacles(p Pool) (oldDriver int, term gpulabels.Term) {
 	pool := &kind{}
 	for _, k := range p.kinds {

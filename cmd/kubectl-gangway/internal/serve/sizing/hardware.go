@@ -33,7 +33,7 @@ type Hardware struct {
 	NodeSelector map[string]string
 	// Mechanism limits the choice to GPUs that are offered in one way.
 	Mechanism Mechanism
-	// Devices are those that the cluster offers through DRA.
+	// Devices lists what the cluster offers through DRA.
 	Devices *devices.Catalog
 	// Tolerated are keys of taints.
 	Tolerated []string

@@ -89,7 +89,7 @@ func (s survey) kindOf(o offer) *kind {
 	return k
 }
 
-// key is equal for the nodes of one kind. The keys of device plugins sort first, so these win a tie with DRA.
+// key is equal for the nodes of one kind. The keys of device plugins sort first, so a device plugin wins a tie with DRA.
 func (k *kind) key() string {
 	if k.class != "" {
 		return fmt.Sprintf("~%q %d", k.deviceType, roundedGiB(k.gpu))

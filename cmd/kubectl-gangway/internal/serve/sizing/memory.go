@@ -196,7 +196,7 @@ func (l Layout) expectedSequences() int {
 	return leastSequences
 }
 
-// HasFewSequences reports whether the states of speculative tokens leave room for fewer requests than a layout usually holds.
+// HasFewSequences reports whether the states of speculative tokens leave memory for fewer requests than a layout usually holds.
 func (l Layout) HasFewSequences() bool { return l.hasFewSequences }
 
 func (l Layout) engine(m *model.Model) float64 {
