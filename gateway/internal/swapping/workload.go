@@ -71,7 +71,10 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
 	metadata := template.ObjectMeta
-	metadata.Labels = capacity.WithKueueLabels(metadata.Labels, v)
+	// The manager sets this condition only if kueue.enabled is set. Otherwise, it ignores the model's queue label.
+	if meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady) != nil {
+		metadata.Labels = capacity.WithKueueLabels(metadata.Labels, v)
+	}
 	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: metadata, Spec: template.Spec}} }
 	w := newWorkload(newReplica(), v.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0

@@ -18,6 +18,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -266,5 +267,32 @@ spec:
 	}
 	if got := priorityOf(&corev1.Pod{Spec: corev1.PodSpec{PriorityClassName: "high"}}, classes); got != 9 {
 		t.Errorf("the class high has priority %d", got)
+	}
+}
+
+func TestPodsCountAgainstKueueOnlyIfTheManagerSubmitsThem(t *testing.T) {
+	const labelled = "metadata: {labels: {" + kueuepod.LabelQueue + ": team}}"
+	status := func(reason string) string {
+		return "status: {conditions: [{type: GangSchedulingReady, reason: " + reason + "}]}"
+	}
+	ofModelServing := func(status string) Workload {
+		return OfModelServing(decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups, labelled, status), nil, nil)
+	}
+	ofVLLMService := func(status string) Workload {
+		return OfVLLMService(decodeLayers[aiinfrav1alpha1.VLLMService](t, labelled, status), nil, nil)
+	}
+	for name, c := range map[string]struct {
+		workload Workload
+		queue    string
+	}{
+		"an admitted ModelServing":     {ofModelServing(status("GangScheduled")), "team"},
+		"a waiting ModelServing":       {ofModelServing(status("WaitingForQuota")), "team"},
+		"a ModelServing without Kueue": {ofModelServing(status("SchedulerHasNoGangs")), ""},
+		"an admitted VLLMService":      {ofVLLMService(status("GangScheduled")), "team"},
+		"a VLLMService without Kueue":  {ofVLLMService("status: {}"), ""},
+	} {
+		if got := c.workload.FirstReplica[0].Labels[kueuepod.LabelQueue]; got != c.queue {
+			t.Errorf("the Pods of %s are in the queue %q, want %q", name, got, c.queue)
+		}
 	}
 }
