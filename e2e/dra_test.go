@@ -419,7 +419,7 @@ func TestDRAManifestOfTheManual(t *testing.T) {
 
 	const twoWorkers = `[{"op": "add", "path": "/spec/template/roles/0/entryTemplate/spec/containers/0/args/-", "value": "--tensor-parallel-size=2"}]`
 	out, err := runKubectl(t.Context(), "patch", "ms/qwen", "-n", p.namespace, "--type=json", "-p", twoWorkers)
-	mustContain(t, fmt.Sprint(out, err), "is invalid", "needs 2 in each Pod, but it gets 1")
+	mustContain(t, fmt.Sprint(out, err), "is invalid", "needs 2 in each Pod, but it claims 1")
 }
 
 // Admission reads a ResourceClaim, too, with the permissions that the manager is installed with.
@@ -432,5 +432,5 @@ func TestDRAWarningAboutASharedClaim(t *testing.T) {
 	spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}
 	spec.Containers[0].Command = []string{"vllm", "serve", "org/8b", "--tensor-parallel-size=4"}
 	create(t, p.model("model", 1, spec))
-	waitWarning(t, "needs 4 in each Pod, but it gets 2", "patch", "ms/model", "-n", p.namespace, "--type=merge", "-p", `{"spec": {"replicas": 0}}`)
+	waitWarning(t, "needs 4 in each Pod, but it claims 2", "patch", "ms/model", "-n", p.namespace, "--type=merge", "-p", `{"spec": {"replicas": 0}}`)
 }

@@ -61,7 +61,7 @@ func TestClaimedGPUsAreReadFromTheCluster(t *testing.T) {
 		if err := c.Client.Create(t.Context(), source); err != nil {
 			t.Fatal(err)
 		}
-		c.expectDeviceWarning(t, ns, corev1.DefaultSchedulerName, claims, resources, "needs 4 in each Pod, but it gets 2")
+		c.expectDeviceWarning(t, ns, corev1.DefaultSchedulerName, claims, resources, "needs 4 in each Pod, but it claims 2")
 	}
 }
 

@@ -36,7 +36,7 @@ var faults = []fault{
 		cause: "the NVIDIA driver on the node is too old for the image, or is incompatible with the image's CUDA version",
 		advice: fmt.Sprintf("upgrade the driver, or select nodes with a newer one (CUDA 13 requires %d or later); "+
 			"or use an image for an earlier CUDA version, such as %s, which requires driver %d or later; "+
-			"on a GeForce GPU, the NVIDIA Container Toolkit can demand %d for %s and %d for the earlier image, unless you set the variable %s=1",
+			"on a GeForce GPU, the NVIDIA Container Toolkit before 1.18 requires driver %d for %s and %d for the earlier image, unless you set the variable %s=1",
 			images.VLLM.Driver, images.VLLMForCUDA12.Name, images.VLLMForCUDA12.Driver,
 			images.VLLM.GeForceDriver, images.VLLM.Name, images.VLLMForCUDA12.GeForceDriver, images.SkipCheckVariable),
 	},

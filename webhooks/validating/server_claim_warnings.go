@@ -97,7 +97,7 @@ func claimFaults(state ClusterState, servers ...server) (faults []startFault) {
 		}
 		faults = append(faults, startFault{
 			Warning: warnClaimedGPUs.warn(s.containerPath.Child("resources", "claims"),
-				"%s needs %d in each Pod, but it gets %d: claim %[2]d GPUs, or lower the sizes", clip(layout.Sizes.String()), needed, gpus),
+				"%s needs %d in each Pod, but it claims %d: claim %[2]d GPUs, or lower the parallel sizes", clip(layout.Sizes.String()), needed, gpus),
 			value:     fmt.Sprintf("%d of %d", gpus, needed),
 			isCertain: s.IsCertain() && layout.WorldSize > 0,
 		})

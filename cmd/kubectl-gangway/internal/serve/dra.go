@@ -64,10 +64,9 @@ func (r *runner) readVolcano(ctx context.Context, c *manifest.Cluster) error {
 	if err != nil {
 		return err
 	}
-	c.IsVolcanoConfigKnown = scheduler.Config != nil
 	for _, finding := range scheduler.IgnoredInPod(&corev1.PodSpec{ResourceClaims: []corev1.PodResourceClaim{{Name: "gpu"}}}) {
 		if finding.Field == "spec.resourceClaims" {
-			c.VolcanoIgnoresClaims = finding.Message
+			c.VolcanoIgnoresClaims, c.IsVolcanoCertain = finding.Message, finding.Certain
 		}
 	}
 	return nil
@@ -91,7 +90,7 @@ func (r *runner) needsTemplate(ctx context.Context, template *resourcev1.Resourc
 		return false, errors.New("the cluster does not serve resource.k8s.io/v1, which serve needs for DRA: upgrade to Kubernetes 1.34, or remove --dra")
 	case apierrors.IsForbidden(err):
 		return false, fmt.Errorf("%w; nothing was changed, because the Pods need a ResourceClaimTemplate for their GPUs: "+
-			"ask an administrator to allow that, or to apply the output of --dry-run", err)
+			"ask an administrator for permission to create it, or to apply the output of --dry-run", err)
 	default:
 		return false, fmt.Errorf("create the ResourceClaimTemplate %q in a dry run: %w", template.Name, err)
 	}

@@ -58,9 +58,14 @@ func (w *world) addDRANode(slice *resourcev1.ResourceSlice) *corev1.Node {
 
 func (w *world) configureVolcano(allocatesClaims bool) {
 	w.Helper()
+	w.setVolcanoPredicates(fmt.Sprintf("{%s: %t}", volcanoDRA, allocatesClaims))
+}
+
+func (w *world) setVolcanoPredicates(arguments string) {
+	w.Helper()
 	w.must(client.IgnoreAlreadyExists(server.Client.Create(w.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: volcano.ConfigNamespace}})))
 	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName}, Data: map[string]string{
-		volcano.ConfigKey: fmt.Sprintf(`{actions: allocate, tiers: [{plugins: [{name: gang}, {name: predicates, arguments: {%s: %t}}]}]}`, volcanoDRA, allocatesClaims),
+		volcano.ConfigKey: fmt.Sprintf(`{actions: allocate, tiers: [{plugins: [{name: gang}, {name: predicates, arguments: %s}]}]}`, arguments),
 	}}
 	w.must(client.IgnoreNotFound(server.Client.Delete(w.Context(), config)))
 	w.addForTest(config)
@@ -304,6 +309,17 @@ func TestDRAChoosesASchedulerThatAllocatesClaims(t *testing.T) {
 	w.onOwnNodes(twoNodes+"--scheduler=volcano").succeeds("schedulerName: volcano", "note: Volcano does not allocate resource claims")
 	w.configureVolcano(true)
 	w.onOwnNodes(twoNodes).succeeds("schedulerName: volcano").lacks("individually", volcanoDRA)
+}
+
+// Volcano 1.15 allocates claims by default, and nothing in the cluster tells it apart from 1.14.
+func TestDRAKeepsVolcanoUnlessItCertainlyIgnoresClaims(t *testing.T) {
+	w := newDRAWorld(t)
+	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 8))
+	w.setVolcanoPredicates("{}")
+	w.onOwnNodes(qwenNow + "--scheduler=volcano").succeeds("created")
+	w.onOwnNodes(qwenNow).succeeds("unchanged")
+	w.configureVolcano(false)
+	w.onOwnNodes(qwenNow).fails("--overwrite")
 }
 
 func TestDRAWritesTheTemplateBeforeTheModel(t *testing.T) {

@@ -103,7 +103,7 @@ func TestSGLangUsesTheDraft(t *testing.T) {
 		"--env=" + longer + "=0 " + path + shortEagle:  "has a context window of 2048 tokens, but the model has 40960",
 		path + "meta-llama/Llama-3.2-1B-Instruct":      "has a vocabulary of 128256 tokens",
 		path + "Qwen/Qwen3-0.6B --lora-paths sql=/sql": "does not support LoRA adapters with the algorithm STANDALONE",
-		path + dflash + " --speculative-algo=MEDUSA":   `no speculative method "MEDUSA"`,
+		path + dflash + " --speculative-algo=MEDUSA":   `does not support the speculative method "MEDUSA"`,
 	})
 }
 
@@ -117,11 +117,11 @@ func TestADraftIsComparedWithItsModel(t *testing.T) {
 	const with, llama = " -- --spec-tokens=3 --spec-model=", "meta-llama/Llama-3.2-1B-Instruct"
 	w.wantErrors(map[string]string{
 		qwen + with + llama:                                   "has a vocabulary of 128256 tokens, but Qwen/Qwen3-8B has 151936: use a draft model with the same vocab_size",
-		"Qwen/QwQ-32B" + with + eagle:                         "reads hidden states of size 4096, but those of Qwen/QwQ-32B have size 5120",
+		"Qwen/QwQ-32B" + with + eagle:                         "expects a hidden size of 4096, but Qwen/QwQ-32B has 5120",
 		"org/shallow" + with + dflash:                         "reads layer 34, but org/shallow has only 24 layers",
 		qwen + with + dflash + " --spec-method=eagle3":        "set --spec-method=dflash",
 		qwen + with + eagle + " -sc.method=draft_model":       "set --spec-method=eagle3",
-		qwen + with + eagle + " --spec-method=medusa":         `no speculative method "medusa"`,
+		qwen + with + eagle + " --spec-method=medusa":         `does not support the speculative method "medusa"`,
 		qwen + with + eagle + " -sc.num_speculative_tokens=3": "specified twice: remove --spec-tokens",
 		qwen + " -- --spec-method=ngram --spec-tokens=0":      `reject "0" speculative tokens`,
 		qwen + " -- -sc={method:ngram}":                       "because it is not JSON",
@@ -171,7 +171,7 @@ func TestAnAdapterIsComparedWithItsModel(t *testing.T) {
 	} {
 		w.serveAdapter(name, map[string]any{"base_model_name_or_path": base})
 	}
-	const with, tooLarge = qwen + " -- --lora-modules a=", "trained on Qwen/QwQ-32B, whose hidden size is 5120, but that of Qwen/Qwen3-8B is 4096"
+	const with, tooLarge = qwen + " -- --lora-modules a=", "trained on Qwen/QwQ-32B, whose hidden size is 5120, but Qwen/Qwen3-8B has 4096"
 	w.wantErrors(map[string]string{with + "org/large": tooLarge, "org/large --base-model=" + qwen: tooLarge})
 	w.wantOutputs(outputs{
 		with + "org/small":              {"will fail to load or give wrong responses", "may be poor"},

@@ -55,7 +55,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		"make each GPU a data-parallel rank that holds a subset of the experts.")
 	memory := flags.String("gpu-memory", "", "Memory per GPU, such as 80Gi. Default: read from the node labels or ResourceSlices.")
 	dra := flags.Bool("dra", false, "Claim GPUs through Dynamic Resource Allocation or, if false, request them from the device plugin. "+
-		"Default: what an existing model uses, or else what the best GPUs require.")
+		"Default: an existing model keeps its setting, and a new model uses DRA if the chosen GPUs require it.")
 	var vendor string
 	cli.AddChoiceFlag(cmd, &vendor, "gpu-vendor", "", "GPU vendor: nvidia or amd. Default: detected from the nodes.", "nvidia", "amd")
 	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only nodes that have these labels, as KEY=VALUE.")
@@ -158,7 +158,7 @@ func (r *runner) checkFlags() error {
 	case w.CPU && (w.Size.GPUs > 0 || w.Size.Nodes > 0 || w.Hardware.GPUMemory > 0 || w.Hardware.Resource != ""):
 		return errors.New("--cpu runs one Pod without GPUs: remove either --cpu, or --gpus, --nodes, --gpu-memory and --gpu-vendor")
 	case w.Hardware.Mechanism == sizing.DRA && (w.CPU || w.Hardware.Resource == sizing.AMD):
-		return errors.New("--dra claims NVIDIA GPUs: remove either --dra, or --cpu and --gpu-vendor=amd")
+		return errors.New("--dra supports only NVIDIA GPUs: remove either --dra, or --cpu and --gpu-vendor=amd")
 	case w.Size.ExpertParallel && (w.CPU || w.Size.GPUs == 1):
 		return errors.New("--expert-parallel requires multiple GPUs: remove either --expert-parallel, or --cpu and --gpus=1")
 	case w.CPU && w.Engine != engine.VLLM.Name:

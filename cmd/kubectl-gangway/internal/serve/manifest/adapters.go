@@ -63,7 +63,7 @@ func (c *Choices) compareAdapter(a *model.Adapter) error {
 	difference, differs := m.Shape.DifferenceTo(a.BaseShape)
 	switch {
 	case differs:
-		problem := fmt.Sprintf("the adapter %s was trained on %s, whose %s is %d, but that of %s is %d",
+		problem := fmt.Sprintf("the adapter %s was trained on %s, whose %s is %d, but %s has %d",
 			a.Model, base, difference.Name, difference.Other, m.Model, difference.Own)
 		fix := fmt.Sprintf("serve it with %s, or use an adapter for %s", base, m.Model)
 		if m.Shape.Hidden > 0 && a.BaseShape.Hidden > m.Shape.Hidden && c.isVLLM() {

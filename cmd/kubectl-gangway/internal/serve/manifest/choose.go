@@ -86,7 +86,8 @@ type Cluster struct {
 	HasVolcano, HasKubernetesGangs bool
 	// VolcanoIgnoresClaims says why Volcano may not allocate resource claims and how to fix that. It is empty if Volcano does.
 	VolcanoIgnoresClaims string
-	IsVolcanoConfigKnown bool
+	// IsVolcanoCertain is false if VolcanoIgnoresClaims depends on a version or a configuration that cannot be read.
+	IsVolcanoCertain bool
 }
 
 // Choices are the Wish with all gaps filled.

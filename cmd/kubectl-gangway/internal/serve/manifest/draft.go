@@ -16,7 +16,7 @@ func (c *Choices) compareDraft(flags engine.Draft) error {
 		return nil
 	}
 	if difference, differs := m.Shape.DifferenceTo(d.Shape); differs && d.Method == engine.MethodMTP && d.Shape.MTPLayers > 0 {
-		c.doubt(fmt.Sprintf("the engine loads only the MTP layers of the draft model %s, whose %s differs from that of %s", d.Model, difference.Name, m.Model),
+		c.doubt(fmt.Sprintf("the engine loads only the MTP layers of the draft model %s, whose %s does not match %s", d.Model, difference.Name, m.Model),
 			"remove the draft model, and set "+c.written.Engine.DraftMethodArgument(engine.MethodMTP))
 		return nil
 	}
@@ -37,7 +37,7 @@ func (c *Choices) compareDraft(flags engine.Draft) error {
 		return c.extendDraftContext()
 	}
 	if served := cmp.Or(c.context(), m.Shape.Context); method == engine.MethodDraftModel && d.Shape.Context > 0 && d.Shape.Context < served {
-		c.note("vLLM reduces the context window to the %d tokens of the draft model %s; to keep it, use a draft model with a longer one",
+		c.note("vLLM reduces the context window to the %d tokens of the draft model %s; to keep the full context window, use a draft model that supports it",
 			d.Shape.Context, d.Model)
 	}
 	return nil
@@ -82,7 +82,7 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 			return c.refuse(vocabularies, "use a draft model with the same vocab_size, or an EAGLE-3 draft model that was trained for "+m.Model)
 		}
 	case differs(d.Target.Hidden, m.Shape.Hidden):
-		problem = fmt.Sprintf("the draft model %s reads hidden states of size %d, but those of %s have size %d", d.Model, d.Target.Hidden, m.Model, m.Shape.Hidden)
+		problem = fmt.Sprintf("the draft model %s expects a hidden size of %d, but %s has %d", d.Model, d.Target.Hidden, m.Model, m.Shape.Hidden)
 	case m.Shape.IsKnown() && d.Target.LastLayer > m.Shape.Layers:
 		problem = fmt.Sprintf("the draft model %s reads layer %d, but %s has only %d layers", d.Model, d.Target.LastLayer, m.Model, m.Shape.Layers)
 		isCertain = isCertain && c.isVLLM() // SGLang reads the layer numbers from other configuration keys.

@@ -129,7 +129,7 @@ func (c *Choices) addSequences() {
 		return
 	}
 	if flag := c.stepLimit(); flag != "" {
-		c.add("With LoRA adapters, vLLM exits unless one step can hold the speculative tokens of all requests.", flag)
+		c.add("With LoRA adapters, vLLM exits unless the speculative tokens of all running requests fit in one batch.", flag)
 		if strings.HasPrefix(flag, sequencesFlag) {
 			return
 		}

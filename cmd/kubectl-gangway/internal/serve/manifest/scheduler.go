@@ -50,8 +50,8 @@ func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
 	if !c.Layout.Pool.UsesDRA() || cluster.VolcanoIgnoresClaims == "" {
 		return true
 	}
-	// If the user cannot read Volcano's configuration, an existing model that already uses Volcano with DRA keeps that scheduler.
-	return !cluster.IsVolcanoConfigKnown && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == naming.SchedulerVolcano
+	// In case of doubt, an existing model that uses Volcano with DRA keeps it, because another scheduler would drop its gangs.
+	return !cluster.IsVolcanoCertain && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == naming.SchedulerVolcano
 }
 
 // chooseGang decides how the Pods of a multi-node replica start together without Volcano.

@@ -151,7 +151,7 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 	stepTokens := settings.Sequences * (flags.Tokens + 1)
 	switch {
 	case flags.MethodName != "" && flags.Method == "" && engine.IsReadable(flags.MethodName):
-		return c.refuse(fmt.Sprintf("it has no speculative method %+.40q", flags.MethodName),
+		return c.refuse(fmt.Sprintf("it does not support the speculative method %+.40q", flags.MethodName),
 			"use the method from the draft's model card, such as "+c.written.Engine.DraftMethodArgument(engine.MethodEAGLE3))
 	case settings.Pipeline > 1 && c.speculationRefusesPipeline():
 		return c.refuse(sglangLacksPipeline, "use only tensor parallelism, or remove the speculative flags")
@@ -159,7 +159,7 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 	case !c.isVLLM() && flags.Method == engine.MethodDraftModel:
 		return c.refuse("SGLang does not support LoRA adapters with the algorithm STANDALONE", "use an EAGLE3 draft model, or NGRAM")
 	case c.isVLLM() && settings.BatchTokens > 0 && settings.BatchTokens < stepTokens:
-		return c.refuse("with LoRA adapters, one step must hold the speculative tokens of all requests",
+		return c.refuse("with LoRA adapters, the speculative tokens of all running requests must fit in one batch",
 			fmt.Sprintf("raise %s to %d, or lower %s", batchFlag, stepTokens, sequencesFlag))
 	}
 	return nil
