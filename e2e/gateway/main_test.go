@@ -207,7 +207,7 @@ func edit[T client.Object](t *testing.T, o T, change func(T)) {
 }
 
 // command runs a program of the repository with the cluster's kubeconfig, and returns its output.
-func command(t *testing.T, program string, args ...string) string {
+func command(t testing.TB, program string, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), filepath.Join(root, program), args...)
 	cmd.Dir, cmd.Env = root, append(os.Environ(), "KUBECONFIG="+local.Kubeconfig())
@@ -218,7 +218,7 @@ func command(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-func kubectl(t *testing.T, args ...string) string {
+func kubectl(t testing.TB, args ...string) string {
 	t.Helper()
 	return command(t, "bin/assets/kubectl", args...)
 }
