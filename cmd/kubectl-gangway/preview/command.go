@@ -46,7 +46,6 @@ const examples = `  # Preview an update
 
 // options are the flags of the command.
 type options struct {
-	claims inputClaims
 	*cli.Options
 	files          genericclioptions.FileNameFlags
 	fromDir        string
@@ -128,10 +127,6 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	o.claims, err = readClaims(input, namespace)
-	if err != nil {
-		return err
-	}
 	planner, err := o.planner(ctx, namespace, input)
 	if err != nil {
 		return err
@@ -147,12 +142,17 @@ func (o *options) run(ctx context.Context) error {
 }
 
 func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Unstructured) (Plan, error) {
+	rejectedClaims, err := p.planClaims(ctx)
+	if err != nil {
+		return Plan{}, err
+	}
 	plan, err := p.planAll(ctx, input)
 	if err != nil {
 		return plan, err
 	}
+	plan.Objects = append(plan.Objects, rejectedClaims...)
 	if p.applier.cluster != nil {
-		if err := o.addRoom(ctx, p.applier.cluster, plan.Objects); err != nil {
+		if err := o.addRoom(ctx, p.applier.cluster, p.claims, plan.Objects); err != nil {
 			return plan, err
 		}
 	}
@@ -190,7 +190,7 @@ func (o *options) planner(ctx context.Context, namespace string, input []*unstru
 	if err != nil {
 		return nil, err
 	}
-	return &planner{applier: a, observer: observer, now: o.Clock.Now()}, nil
+	return &planner{applier: a, observer: observer, namespace: namespace, now: o.Clock.Now()}, nil
 }
 
 func (o *options) cluster(a *applier) (observe.Source, error) {

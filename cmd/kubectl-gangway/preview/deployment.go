@@ -20,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/vllm"
+	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // Deployment is what happens to the objects of a VLLMService. Kubernetes creates and deletes the Pods of its Deployment.
@@ -66,6 +67,9 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 		}
 	}
 	if result.unchecked && o.check(admission.VLLMService(v, old, observed)) {
+		return nil
+	}
+	if p.checkWithClaims(ctx, o, validatorOf(v, old, validating.VLLMService, validating.VLLMServiceUpdate)) {
 		return nil
 	}
 	if result.unchecked && snapshot.PVC == nil { // Files rarely contain the claim.

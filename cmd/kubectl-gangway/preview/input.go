@@ -109,7 +109,7 @@ func selectPlanned(all []*unstructured.Unstructured) (planned []*unstructured.Un
 	for _, obj := range all {
 		if isPlanned(obj) {
 			planned = append(planned, obj)
-		} else {
+		} else if !isClaim(obj) || !slices.ContainsFunc(all, isPlanned) { // planClaims checks the claims that come with a model.
 			others = append(others, fmt.Sprintf("%s %q", obj.GetKind(), obj.GetName()))
 		}
 	}

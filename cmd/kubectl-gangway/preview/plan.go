@@ -27,7 +27,8 @@ import (
 // Plan is what happens if the input is applied.
 type Plan struct {
 	// Objects are the ModelServings and VLLMServices, in the order of the input. They are followed by the other models
-	// that a ModelAutoscaler of the input scales or wakes, and by these ModelAutoscalers.
+	// that a ModelAutoscaler of the input scales or wakes, by these ModelAutoscalers, and by any rejected
+	// ResourceClaimTemplates and ResourceClaims.
 	Objects []Object `json:"objects"`
 }
 
@@ -95,6 +96,9 @@ type planner struct {
 	applier  *applier
 	observer *observe.Observer
 	now      time.Time
+	// namespace applies to the objects of the input that have none.
+	namespace string
+	claims    inputClaims
 	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
 	autoscalers []gangwayv1alpha1.ModelAutoscaler
 	// weighted are the routes of the stored models that have a weight after the input is applied.
@@ -193,6 +197,9 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		}
 	}
 	if result.unchecked && o.check(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups)) {
+		return nil
+	}
+	if p.checkWithClaims(ctx, o, validatorOf(ms, old, validating.ModelServing, validating.ModelServingUpdate)) {
 		return nil
 	}
 	if result.unchecked {

@@ -74,14 +74,14 @@ func (p *printer) object(o *Object) {
 }
 
 func (p *printer) headline(o *Object) {
-	kind := cli.ModelServing
-	if o.Kind == cli.VLLMService.Name {
-		kind = cli.VLLMService
+	name := strings.ToLower(o.Kind) + "/" + o.Name
+	switch o.Kind {
+	case cli.ModelServing.Name:
+		name = cli.ModelServing.Argument(o.Name)
+	case cli.VLLMService.Name:
+		name = cli.VLLMService.Argument(o.Name)
 	}
-	name := p.style.Bold(kind.Argument(o.Name))
-	if o.Kind == autoscalerKind.Kind {
-		name = p.style.Bold("modelautoscaler/" + o.Name)
-	}
+	name = p.style.Bold(name)
 	if o.Namespace != p.namespace {
 		name += " in namespace " + o.Namespace
 	}

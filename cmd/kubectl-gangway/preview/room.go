@@ -43,7 +43,7 @@ func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out room
 }
 
 // addRoom says for each object with new Pods whether those have room now. It reads the nodes only if there is such an object.
-func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []Object) error {
+func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inputClaims, objects []Object) error {
 	first := slices.IndexFunc(objects, func(o Object) bool { return len(o.demands.AtEnd.Pods) > 0 })
 	if first < 0 {
 		return nil
@@ -55,7 +55,7 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 	case found.Cluster == nil:
 		o.note("you do not have permission to list nodes, so the plan does not show whether the new Pods fit")
 	}
-	view := found.WithClaims(o.claims.templates, o.claims.claims)
+	view := found.WithClaims(claims.templates, claims.claims)
 	var earlier room.Demand
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
