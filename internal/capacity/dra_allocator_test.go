@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -56,7 +57,9 @@ func (c *draCluster) allocate(t *testing.T, node int, specs []resourcev1.Resourc
 		t.Fatal(err)
 	}
 	results, err := allocator.Allocate(context.Background(), &c.nodes[node], claims)
-	if err != nil {
+	if err != nil && strings.Contains(err.Error(), "CEL runtime error") {
+		c.hasSelectorFailed = true
+	} else if err != nil {
 		t.Fatal(err)
 	}
 	return results
@@ -88,7 +91,9 @@ func drawDRACluster(r *rand.Rand) *draCluster {
 	for i := range 1 + r.IntN(3) {
 		name := fmt.Sprint("node-", i)
 		slice := nvidia.Slice(name, []nvidia.Product{nvidia.L4, nvidia.H100}[r.IntN(2)], 1+r.IntN(4))
-		switch r.IntN(6) {
+		switch r.IntN(7) {
+		case 6:
+			delete(slice.Spec.Devices[0].Attributes, "brand")
 		case 0:
 			slice.Spec.Devices = append(slice.Spec.Devices, nvidia.Slice(name, nvidia.L4, 6).Spec.Devices[4:]...)
 		case 1:
@@ -116,7 +121,8 @@ func drawClaim(r *rand.Rand) resourcev1.ResourceClaimSpec {
 			nvidia.ClaimSpec(devices.ClassGPU, count), nvidia.ClaimSpec(devices.ClassGPU, count, ofProduct(nvidia.L4)),
 			nvidia.ClaimSpec(devices.ClassGPU, count, "device.capacity['gpu.nvidia.com'].memory.compareTo(quantity('40Gi')) >= 0"),
 			nvidia.ClaimSpec(devices.ClassMIG, count), nvidia.ClaimSpec(devices.ClassMIG, count, nvidia.Has("profile", "1g.20gb")),
-		}[r.IntN(5)]
+			nvidia.ClaimSpec(devices.ClassGPU, count, nvidia.Has("brand", "Nvidia")),
+		}[r.IntN(6)]
 	}
 	spec := draw()
 	request := &spec.Devices.Requests[0]
@@ -174,8 +180,12 @@ func TestEstimateAgreesWithTheAllocatorOfKubernetes(t *testing.T) {
 			}
 			return pod == len(specs)
 		}
+		c.hasSelectorFailed = false
 		fits, cluster := place(0), c.view().Cluster
 		e := cluster.Estimate(pods)
+		if c.hasSelectorFailed && e.Verdict == capacity.Fits && len(e.NotCounted) == 0 {
+			t.Fatalf("seed %d: a selector stops the scheduler, but the estimate is certain that the Pods fit\nclaims: %v", seed, specs)
+		}
 		if (e.Verdict == capacity.Fits) != fits && (fits || len(e.NotCounted) == 0) || cluster.NewFit(pods).Fits() != (e.Verdict == capacity.Fits) {
 			t.Fatalf("seed %d: the allocator finds devices: %t; estimate: %+v\nclaims: %v", seed, fits, e, specs)
 		}

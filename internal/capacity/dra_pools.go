@@ -57,7 +57,7 @@ func (c *Cluster) devicesFor(pod *corev1.Pod, requests Amounts, seen sets.Set[ty
 			seen.Insert(claim.source)
 		}
 	}
-	p.deviceNeeds = c.DRA.needsOf(unallocated)
+	p.deviceNeeds = c.DRA.needsOfPod(pod, unallocated)
 	p.notCounted = append(p.notCounted, notCounted...)
 	for _, name := range requests.names() {
 		if class := c.DRA.Catalog.ClassFor(name); class != nil {

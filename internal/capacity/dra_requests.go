@@ -38,6 +38,8 @@ type offer struct {
 	// An offer without devices has either a problem, or a reason why the estimate leaves the request to the scheduler.
 	problem   *claimProblem
 	uncounted string
+	// selectorFailure is the error of a selector that fails on some devices and matches others.
+	selectorFailure error
 }
 
 // offers caches each offer, because many Pods make the same request and evaluating selectors is expensive.
@@ -60,6 +62,7 @@ func (o *offers) of(r *resourcev1.DeviceSubRequest) *offer {
 func newOffer(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest) *offer {
 	matches, err := catalog.Select(r.DeviceClassName, r.Selectors)
 	o := &offer{resource: commonResource(matches, r.DeviceClassName), byNode: map[string][]*devices.Device{}, withTaints: sets.New[string]()}
+	o.selectorFailure = catalog.SelectorFailure(r.DeviceClassName, r.Selectors)
 	isShared := func(d *devices.Device) bool { return d.Node == "" || ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
 	switch {
 	case catalog.IsDenied:
@@ -236,6 +239,26 @@ type deviceNeeds struct {
 	counted, uncounted []deviceRequest
 	problem            *claimProblem
 	notCounted         []string
+	selectorFailure    error
+}
+
+// needsOfPod is like needsOf for the claims of one Pod. A selector that fails on some devices stops the scheduler only if it reaches
+// one of them, which depends on the Pod's other constraints. The failure therefore counts as a problem once the scheduler reports an error.
+func (d *DRA) needsOfPod(pod *corev1.Pod, claims []podClaim) deviceNeeds {
+	n := d.needsOf(claims)
+	isSchedulerError := func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonSchedulerError
+	}
+	switch {
+	case n.selectorFailure == nil:
+	case slices.ContainsFunc(pod.Status.Conditions, isSchedulerError):
+		n.problem = cmp.Or(n.problem, &claimProblem{
+			"a valid device selector", n.selectorFailure.Error(), []string{"use a claim whose selector first checks for the attribute with has()"},
+		})
+	default:
+		n.notCounted = append(n.notCounted, fmt.Sprintf("errors that can stop the scheduler (%v)", n.selectorFailure))
+	}
+	return n
 }
 
 func (d *DRA) needsOf(claims []podClaim) (n deviceNeeds) {
@@ -277,6 +300,7 @@ func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
 		if alternative.Capacity != nil {
 			n.notCounted = append(n.notCounted, "capacity requests for DRA devices")
 		}
+		n.selectorFailure = cmp.Or(n.selectorFailure, o.selectorFailure)
 		r.options, uncounted = append(r.options, o), cmp.Or(uncounted, o.uncounted)
 	}
 	if len(r.options) == 0 {
@@ -322,7 +346,7 @@ func (d *DRA) Products(pod *corev1.Pod) []string {
 func (d *DRA) problemOf(pods []*corev1.Pod) *claimProblem {
 	for _, pod := range pods {
 		unallocated := slices.DeleteFunc(d.claimsOf(pod), func(c podClaim) bool { return c.object != nil && c.object.Status.Allocation != nil })
-		if problem := d.needsOf(unallocated).problem; problem != nil {
+		if problem := d.needsOfPod(pod, unallocated).problem; problem != nil {
 			return problem
 		}
 	}

@@ -19,6 +19,9 @@ import (
 
 // draCluster is a cluster under construction. Its template "new" is what the Pods of claiming use.
 type draCluster struct {
+	// hasSelectorFailed records that the allocator has returned an error for a selector.
+	hasSelectorFailed bool
+
 	nvidia.Objects
 	nodes  []corev1.Node
 	pods   []corev1.Pod
@@ -92,6 +95,11 @@ func TestExplainDRA(t *testing.T) {
 		return c.template("new", nvidia.ClaimSpec(devices.ClassGPU, count, selectors...))
 	}
 	// Each cluster has the node "small" with two L4s, and the node "large" with four H100s.
+	const failure = `the selector "device.attributes['gpu.nvidia.com'].brand == 'Nvidia'" fails on device gpu-0 of pool small: no such key: brand`
+	wantsOptionalAttribute := func(c *draCluster) {
+		wants(c, 1, nvidia.Has("brand", "Nvidia"))
+		delete(c.Slices[0].Spec.Devices[0].Attributes, "brand")
+	}
 	for name, tc := range map[string]struct {
 		edit func(*draCluster)
 		pods []*corev1.Pod
@@ -164,6 +172,17 @@ func TestExplainDRA(t *testing.T) {
 		"a selector fails": {
 			edit: func(c *draCluster) { wants(c, 1, nvidia.Has("product", "L4")) },
 			want: `matching devices | the selector "device.attributes['gpu.nvidia.com'].product == 'L4'" fails on device gpu-0 of pool small: no such key: product | correct the selector`,
+		},
+		"a selector fails on some devices": {
+			edit: wantsOptionalAttribute,
+			want: fits + "not counted: errors that can stop the scheduler (" + failure + ") | ",
+		},
+		"the scheduler has reached a device on which a selector fails": {
+			edit: wantsOptionalAttribute,
+			pods: gang(1, "", claiming("new"), func(pod *corev1.Pod) {
+				pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonSchedulerError}}
+			}),
+			want: "a valid device selector | " + failure + " | use a claim whose selector first checks for the attribute with has()",
 		},
 		"tainted devices": {
 			edit: func(c *draCluster) {

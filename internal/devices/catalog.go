@@ -43,6 +43,8 @@ type Catalog struct {
 type selection struct {
 	devices []*Device
 	err     error
+	// failure is the first error of a selector that matches other devices.
+	failure error
 }
 
 // NewCatalog keeps pointers into both slices.
@@ -147,9 +149,20 @@ func (c *Catalog) ClassFor(resource corev1.ResourceName) (found *resourcev1.Devi
 // Select returns the devices of a class that match further selectors, regardless of taints. The caller must not change the result.
 // A selector can fail on some devices, for example by reading an attribute that they lack. That is an error only if nothing matches.
 func (c *Catalog) Select(className string, selectors []resourcev1.DeviceSelector) ([]*Device, error) {
+	result := c.evaluate(className, selectors)
+	return result.devices, result.err
+}
+
+// SelectorFailure returns an error of a selector that Select ignores because other devices match. If the scheduler evaluates the
+// selector on the failing device, it abandons the Pod's scheduling attempt on all nodes.
+func (c *Catalog) SelectorFailure(className string, selectors []resourcev1.DeviceSelector) error {
+	return c.evaluate(className, selectors).failure
+}
+
+func (c *Catalog) evaluate(className string, selectors []resourcev1.DeviceSelector) selection {
 	class := c.Class(className)
 	if class == nil {
-		return nil, fmt.Errorf("%w: %s", ErrNoClass, className)
+		return selection{err: fmt.Errorf("%w: %s", ErrNoClass, className)}
 	}
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
@@ -161,11 +174,13 @@ func (c *Catalog) Select(className string, selectors []resourcev1.DeviceSelector
 		}
 		key += selector.CEL.Expression + "\x00"
 		if _, isCached := c.selected[key]; !isCached {
-			c.selected[key] = c.filter(result.devices, selector.CEL.Expression)
+			next := c.filter(result.devices, selector.CEL.Expression)
+			next.failure = cmp.Or(result.failure, next.failure)
+			c.selected[key] = next
 		}
 		result = c.selected[key]
 	}
-	return result.devices, result.err
+	return result
 }
 
 func (c *Catalog) filter(candidates []*Device, expression string) (result selection) {
@@ -182,7 +197,7 @@ func (c *Catalog) filter(candidates []*Device, expression string) (result select
 		}
 	}
 	if len(result.devices) > 0 {
-		result.err = nil
+		result.err, result.failure = nil, result.err
 	}
 	return result
 }

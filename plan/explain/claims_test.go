@@ -17,6 +17,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
+func TestAnErrorOfTheSchedulerIsShown(t *testing.T) {
+	const message = "selector #0: CEL runtime error: no such key: brand"
+	f := fixture.New(t, gangwaytesting.MakeModelServing("ms").SchedulerName(corev1.DefaultSchedulerName).Role(gangwaytesting.MakeRole("a").Obj())).Converge()
+	pod := f.Pod("ms-0-a-0-0")
+	pod.Spec.NodeName, pod.Status = "", corev1.PodStatus{Phase: corev1.PodPending, Conditions: []corev1.PodCondition{
+		{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonSchedulerError, Message: message},
+	}}
+	if got := format(explain.ModelServing(f.Snapshot, f.Observed)); !strings.Contains(got, message) {
+		t.Errorf("the scheduler's message is missing:\n%s", got)
+	}
+}
+
 // A scheduler sets no condition on a Pod whose claim does not exist. That must not be reported as a scheduler that is down.
 func TestAPodWithoutItsClaim(t *testing.T) {
 	const key, name = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices", "ms-0-a-0-0"

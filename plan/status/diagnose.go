@@ -315,7 +315,9 @@ func creating(_ *diagnoser, g *Group) *problem {
 
 func notReady(p *state.Pod) *problem {
 	message := "its containers have not started yet"
-	if p.Spec.NodeName == "" {
+	if c := p.Condition(corev1.PodScheduled); p.Spec.NodeName == "" && c != nil && c.Reason == corev1.PodReasonSchedulerError {
+		message = "the scheduler reports an error: " + c.Message
+	} else if p.Spec.NodeName == "" {
 		message = "it is not scheduled yet"
 	} else if p.Updating {
 		message = "its role replica is being updated in place"
