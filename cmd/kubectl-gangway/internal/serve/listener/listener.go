@@ -121,6 +121,8 @@ func (c Cluster) candidates(name string, wish Wish) (choices []Choice, _ error) 
 		return nil, fmt.Errorf("%s; change the Gateway, or set --gateway, --listener and --host", refusal)
 	case len(existing) > 0:
 		return nil, fmt.Errorf("there is no Gateway %q that you can read; %s", wish.Gateway, cli.Suggest(wish.Gateway, existing))
+	case wish.Gateway != "":
+		return nil, fmt.Errorf("there is no Gateway %q that you can read: check its namespace and name, or ask an administrator for permission to read it", wish.Gateway)
 	}
 	return nil, errors.New("there is no Gateway that you can read: create one as described in Gangway's quick start, or specify one with --gateway=NAMESPACE/NAME")
 }

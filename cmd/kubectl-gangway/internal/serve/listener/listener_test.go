@@ -46,6 +46,7 @@ func TestChoose(t *testing.T) {
 		want string
 	}{
 		"no Gateway":               {want: "there is no Gateway that you can read: create one"},
+		"an unreadable Gateway":    {wish: Wish{Gateway: "other/llm"}, want: "ask an administrator for permission to read it"},
 		"encryption":               {Cluster: Cluster{Gateways: []Gateway{internal}}, want: "llm https llm.example.com"},
 		"a host that HTTPS lacks":  {Cluster{Gateways: []Gateway{internal}}, Wish{Host: "a.example.org"}, "llm http a.example.org"},
 		"a new host":               {Cluster{Gateways: []Gateway{internal}}, Wish{Listener: "http"}, "llm http llm.team.internal"},
