@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/rest"
@@ -77,8 +79,9 @@ func (r *runner) needsTemplate(ctx context.Context, template *resourcev1.Resourc
 	if template == nil {
 		return false, nil
 	}
-	if r.client.Get(ctx, client.ObjectKeyFromObject(template), &resourcev1.ResourceClaimTemplate{}) == nil {
-		return false, nil
+	var existing resourcev1.ResourceClaimTemplate
+	if r.client.Get(ctx, client.ObjectKeyFromObject(template), &existing) == nil {
+		return false, r.checkExisting(&existing, template)
 	}
 	// If the user may not read templates, or the request has failed, a dry run shows whether the template exists.
 	switch err := r.client.Create(ctx, template.DeepCopy(), client.DryRunAll, strict); {
@@ -94,6 +97,22 @@ func (r *runner) needsTemplate(ctx context.Context, template *resourcev1.Resourc
 	default:
 		return false, fmt.Errorf("create the ResourceClaimTemplate %q in a dry run: %w", template.Name, err)
 	}
+}
+
+// checkExisting returns an error if a template has the generated name but claims other GPUs. That happens if someone edits the output
+// of --dry-run and keeps the name. Other differences, such as tolerations that a policy has added, do not affect the sizing.
+func (r *runner) checkExisting(existing, wanted *resourcev1.ResourceClaimTemplate) error {
+	claimsSameGPUs := func(a, b resourcev1.DeviceRequest) bool {
+		return slices.EqualFunc(devices.Alternatives(&a), devices.Alternatives(&b), func(a, b resourcev1.DeviceSubRequest) bool {
+			return a.DeviceClassName == b.DeviceClassName && a.Count == b.Count && equality.Semantic.DeepEqual(a.Selectors, b.Selectors)
+		})
+	}
+	if slices.EqualFunc(existing.Spec.Spec.Devices.Requests, wanted.Spec.Spec.Devices.Requests, claimsSameGPUs) {
+		return nil
+	}
+	return fmt.Errorf("the ResourceClaimTemplate %q already exists, but it claims different GPUs than the model was sized for: "+
+		"delete it with %s, run this command again, and then restart any model that used it",
+		existing.Name, r.kubectl(existing.Namespace, "delete", "resourceclaimtemplate", existing.Name))
 }
 
 // withTemplate creates the model's ResourceClaimTemplate if it is missing, and deletes it again if write fails.

@@ -349,6 +349,29 @@ func TestDRAWritesTheTemplateBeforeTheModel(t *testing.T) {
 	}
 }
 
+func TestDRADoesNotReuseAnEditedTemplate(t *testing.T) {
+	w := newDRAWorld(t)
+	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 8))
+	template, _ := w.onOwnNodes(quickStart).succeeds().printed()
+	template.Spec.Spec.Devices.Requests[0].Exactly.Count = 2
+	w.must(server.Client.Create(t.Context(), template))
+	w.onOwnNodes(qwenNow).fails("claims different GPUs", "delete resourceclaimtemplate "+template.Name)
+	w.wantNoModel()
+	w.must(server.Client.Delete(t.Context(), template))
+	w.onOwnNodes(qwenNow).succeeds("resourceclaimtemplate/" + template.Name + " created")
+}
+
+func TestDRANamesTheDevicesThatAModelWaitsFor(t *testing.T) {
+	w := newDRAWorld(t)
+	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 1))
+	claim := nvidia.Allocated(w.namespace, "notebook", "h100", []string{"gpu-0"})
+	allocated := claim.Status
+	w.addForTest(claim)
+	claim.Status = allocated
+	w.must(server.Client.Status().Update(t.Context(), claim))
+	w.onOwnNodes(quickStart).succeeds("it needs 1 Pod with 1 deviceclass/gpu.nvidia.com")
+}
+
 func TestDRALeavesNoTemplateAfterAFailure(t *testing.T) {
 	w := newDRAWorld(t)
 	w.addDRANode(nvidia.Slice("h100", nvidia.H100, 8))

@@ -68,27 +68,27 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	mayRefuse := !c.AllowsDowntime && c.stopsRunningPods(view)
 	switch {
 	case end.Lack != "" && mayRefuse:
-		return nil, c.refuse(describe(end, atEnd, "it needs"), "to stop the old Pods anyway", end.Ways)
+		return nil, c.refuse(describe(view, end, atEnd, "it needs"), "to stop the old Pods anyway", end.Ways)
 	case end.Lack != "" && c.IsNoted && len(end.Exceeded) == 0:
 		return nil, nil
 	case end.Lack != "":
-		return note(describe(end, atEnd, "it needs"), end), nil
+		return note(describe(view, end, atEnd, "it needs"), end), nil
 	case first.Lack != "" && mayRefuse:
-		return nil, c.refuse(describe(first, atFirst, "in addition to the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
+		return nil, c.refuse(describe(view, first, atFirst, "in addition to the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
 	case first.Lack != "":
-		return note(describe(first, atFirst, "its rollout first needs"), first), nil
+		return note(describe(view, first, atFirst, "its rollout first needs"), first), nil
 	}
-	return c.judgeSurge(first.HasRoom)
+	return c.judgeSurge(view, first.HasRoom)
 }
 
 // judgeSurge is for a change for which the nodes lack nothing, as far as is known.
-func (c Change) judgeSurge(hasRoom bool) (notes []string, refusal error) {
+func (c Change) judgeSurge(view capacity.View, hasRoom bool) (notes []string, refusal error) {
 	switch surge := c.Surge(); {
 	case c.QuotaForSurge != "":
-		cause := fmt.Sprintf("for its quota: in addition to the old Pods, its rollout needs %s; %s", capacity.Need(surge), c.QuotaForSurge)
+		cause := fmt.Sprintf("for its quota: in addition to the old Pods, its rollout needs %s; %s", view.Need(surge), c.QuotaForSurge)
 		return nil, c.refuse(cause, "to stop an old replica first", []string{"ask for a higher quota"})
 	case len(surge) > 0 && !hasRoom:
-		return []string{"in addition to the old Pods, the rollout needs " + capacity.Need(surge) + ", and the nodes' free capacity is unknown; " +
+		return []string{"in addition to the old Pods, the rollout needs " + view.Need(surge) + ", and the nodes' free capacity is unknown; " +
 			"if the rollout stalls, run the command again with --allow-downtime"}, nil
 	}
 	return nil, nil
@@ -143,8 +143,8 @@ func (c Change) stopsRunningPods(view capacity.View) bool {
 }
 
 // describe completes "the model must wait".
-func describe(a capacity.Account, d room.Demand, needs string) string {
-	return fmt.Sprintf("for %s: %s %s; %s", a.Lack, needs, capacity.Need(d.Pods), strings.Join(a.Why, "; "))
+func describe(view capacity.View, a capacity.Account, d room.Demand, needs string) string {
+	return fmt.Sprintf("for %s: %s %s; %s", a.Lack, needs, view.Need(d.Pods), strings.Join(a.Why, "; "))
 }
 
 func note(cause string, a capacity.Account) []string {
