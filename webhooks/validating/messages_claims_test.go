@@ -67,6 +67,21 @@ func claimMessages() []messageCase {
 	}
 }
 
+func TestAClaimThatNoContainerListsGetsAWarning(t *testing.T) {
+	warns := func(_ field.ErrorList, warnings []validating.Warning) bool {
+		return slices.ContainsFunc(warnings, func(w validating.Warning) bool { return w.Rule == "resource-claim-unused" })
+	}
+	ms, v := claiming(fourWorkers, func(r *corev1.ResourceRequirements) { r.Claims = nil }, "four")
+	if !warns(validating.ModelServing(ms, withClaimTemplates())) || !warns(validating.VLLMService(v, withClaimTemplates())) {
+		t.Error("want a warning for both kinds of model")
+	}
+	pod := &ms.Spec.Template.Roles[0].EntryTemplate.Spec
+	pod.InitContainers = []corev1.Container{{Name: "check", Image: "check", Resources: corev1.ResourceRequirements{Claims: []corev1.ResourceClaim{{Name: "four"}}}}}
+	if warns(validating.ModelServing(ms, withClaimTemplates())) {
+		t.Error("want no warning if another container lists the claim")
+	}
+}
+
 func TestClaimedGPUsAreCounted(t *testing.T) {
 	limit := func(name corev1.ResourceName, n string) func(*corev1.ResourceRequirements) {
 		return func(r *corev1.ResourceRequirements) { r.Limits = corev1.ResourceList{name: resource.MustParse(n)} }

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/devices"
@@ -21,6 +22,29 @@ var warnClaimedGPUs = newRule(Rule{
 	Example:     "--tensor-parallel-size=4 with a ResourceClaimTemplate for 2 GPUs",
 	Fix:         "claim a GPU for each worker, or lower the sizes",
 })
+
+var warnClaimUnused = newRule(Rule{
+	ID: "resource-claim-unused", Effect: Warns, Field: "spec.resourceClaims[], *Template.spec.resourceClaims[]",
+	Requirement: "a container receives a claim's devices only if its resources.claims lists the claim",
+	Example:     "resourceClaims: [{name: gpu}] without resources.claims",
+	Fix:         "add its name to resources.claims",
+})
+
+// claimUseWarnings reports the first claim of a Pod that no container lists. Such a Pod holds devices that it cannot use.
+func claimUseWarnings(pod *corev1.PodSpec, path *field.Path) []Warning {
+	used := map[string]bool{}
+	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {
+		for _, claim := range container.Resources.Claims {
+			used[claim.Name] = true
+		}
+	}
+	for i, claim := range pod.ResourceClaims {
+		if !used[claim.Name] {
+			return []Warning{warnClaimUnused.warn(path.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
+		}
+	}
+	return nil
+}
 
 // computeDomainClassPrefix begins the names of NVIDIA's classes for multi-node NVLink, whose devices are not GPUs.
 const computeDomainClassPrefix = "compute-domain-"
@@ -108,6 +132,7 @@ func claimFaults(state ClusterState, servers ...server) (faults []startFault) {
 // claimedGPUWarnings reports servers that claim too few GPUs, or GPUs that they do not use.
 func claimedGPUWarnings(state ClusterState, servers ...server) (warnings []Warning) {
 	for _, s := range servers {
+		warnings = append(warnings, claimUseWarnings(s.pod, s.podPath)...)
 		for _, fault := range claimFaults(state, s) {
 			warnings = append(warnings, fault.Warning)
 		}

@@ -10,20 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-var (
-	ruleGPUCount = newRule(Rule{
-		ID: "gpu-count", Effect: Rejects, Field: "spec.resources.limits",
-		Requirement: "vLLM needs as many GPUs as the product of its tensor, pipeline and data parallel sizes",
-		Example:     "tensorParallelSize: 4 with nvidia.com/gpu: 1",
-		Fix:         "request that many, or lower the sizes; use a ModelServing for several nodes",
-	})
-	warnClaimUnused = newRule(Rule{
-		ID: "resource-claim-unused", Effect: Warns, Field: "spec.resourceClaims[]",
-		Requirement: "vLLM receives a claim's devices only if resources.claims lists the claim",
-		Example:     "resourceClaims: [{name: gpu}] without resources.claims",
-		Fix:         "add its name to resources.claims",
-	})
-)
+var ruleGPUCount = newRule(Rule{
+	ID: "gpu-count", Effect: Rejects, Field: "spec.resources.limits",
+	Requirement: "vLLM needs as many GPUs as the product of its tensor, pipeline and data parallel sizes",
+	Example:     "tensorParallelSize: 4 with nvidia.com/gpu: 1",
+	Fix:         "request that many, or lower the sizes; use a ModelServing for several nodes",
+})
 
 // validateGPUs counts only the sizes that released versions refuse an object for: numbers, after the whole name of the tensor,
 // pipeline or data parallel size, in a field or in extraArgs. The others lead to a warning.
@@ -39,19 +31,6 @@ func validateGPUs(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.Er
 		limit := s.Resources.Limits[resource]
 		return field.ErrorList{ruleGPUCount.invalid(spec.Child("resources", "limits").Key(string(resource)), limit.String(),
 			"request %d, or lower the sizes; use a ModelServing for several nodes", needed)}
-	}
-	return nil
-}
-
-func claimUseWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning {
-	used := map[string]bool{}
-	for _, claim := range s.Resources.Claims {
-		used[claim.Name] = true
-	}
-	for i, claim := range s.ResourceClaims {
-		if !used[claim.Name] {
-			return []Warning{warnClaimUnused.warn(spec.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
-		}
 	}
 	return nil
 }

@@ -103,7 +103,7 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService, state ClusterState) []Warning {
 	spec, s, engine := field.NewPath("spec"), &v.Spec, vllmServer(&v.Spec)
 	return slices.Concat(
-		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), claimUseWarnings(s, spec),
+		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec),
 		serverWarnings(engine), claimedGPUWarnings(state, engine),
 		vllmServiceWeightsWarnings(s, state, spec), vllmDowntimeWarnings(v, spec),
 		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
