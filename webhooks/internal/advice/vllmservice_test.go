@@ -85,8 +85,8 @@ var vllmServiceEntries = []entry{
 		rule: "claim-gpu-count", given: given(vllmService, fourRanks, `spec.resourceClaims: [{name: gpu, resourceClaimTemplateName: two-gpus}], spec.resources.claims: [{name: gpu}]`),
 		harm: doesNotRun, because: "need more than the 2 devices",
 		advice: ways{
-			`claim 4 GPUs`:    `spec.resourceClaims: [{name: gpu, resourceClaimTemplateName: four-gpus}]`,
-			`lower the sizes`: `spec.engineArgs.tensorParallelSize: 2`,
+			`claim 4 GPUs`:             `spec.resourceClaims: [{name: gpu, resourceClaimTemplateName: four-gpus}]`,
+			`lower the parallel sizes`: `spec.engineArgs.tensorParallelSize: 2`,
 		},
 	},
 	{
