@@ -63,6 +63,9 @@ func TestKueue(t *testing.T) {
 			"recovery=ServingGroupRecreate roles=a:1:1",
 			"run; kueue preempt m-0; run; expect ready 0; expect pods 2; expect events 0 Recreating; kueue job-ends; run; expect ready 2",
 		},
+		"a preempted group releases its quota although its Pods are rejected": {
+			"replicas=2 roles=a:1:0", "run; quota 1; kueue preempt m-0; kueue reconcile m-0; kueue reconcile m-0; kueue down; kubelets; kubelets; kubelets; kueue up",
+		},
 		"an unobserved preemption is not blamed on a group that is added": {
 			"replicas=2 roles=a:1:1",
 			"run; stick m-0-a-0-1; kueue preempt m-0; kubelets; kubelets; kubelets; tick 2m; set replicas 3; run-now; expect events 0 Recreating",

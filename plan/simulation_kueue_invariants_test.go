@@ -196,10 +196,31 @@ func (sim *simulation) runUnderKueue() {
 	if !sim.kueue.isEnabled {
 		return
 	}
-	sim.quota, sim.kueue.isDown = 0, false
+	sim.kueue.isDown = false
+	if sim.quota > 0 {
+		sim.checkEvictionsFinish()
+	}
+	sim.quota = 0
 	sim.manager.trigger()
 	sim.run(sim.repair, sim.checkKueueAtRest)
 	sim.kueue.quota, sim.kueue.jobWaits, sim.kueue.jobQuota = ampleQuota, false, 0
+}
+
+// checkEvictionsFinish checks that an evicted Workload releases its quota even while a ResourceQuota rejects its new Pods.
+func (sim *simulation) checkEvictionsFinish() {
+	isUnfinished := func(w *kueue.Workload) bool {
+		return hasCondition(w, evicted) && holdsQuota(w) && len(sim.membersOf(w.Name)) == 0
+	}
+	for round := 0; slices.ContainsFunc(sim.workloads(), isUnfinished) && sim.violation == nil; round++ {
+		if round == maxRounds {
+			sim.violate("blocks a preemption: an evicted Workload without Pods keeps its quota")
+			return
+		}
+		sim.syncCaches()
+		sim.manager.trigger() // The manager retries with a back-off.
+		sim.finishPass()
+		sim.runKueue()
+	}
 }
 
 // checkKueueAtRest checks that the model holds exactly the quota that it uses, and that all other Pods are waiting for more.

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -92,6 +93,23 @@ func TestKueuePreemptsAModelWithoutALoop(t *testing.T) {
 		q.waitUsage(t, 2, 0)
 		q.history.want(t, "llm", podCounts{Created: 6, Scheduled: 6, Deleted: 4})
 	})
+}
+
+func TestKueuePreemptsAModelWhosePodsCannotBeRecreated(t *testing.T) {
+	q := newParallelTeam(t, 2)
+	q.newModel("llm", 1).start(t)
+	quota := &corev1.ResourceQuota{
+		ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "gpus"},
+		Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: resource.MustParse("0")}},
+	}
+	create(t, quota)
+	gangwaytesting.Eventually(t, "the ResourceQuota is enforced", func(ctx context.Context) error {
+		return errors.Join(k8s.Get(ctx, client.ObjectKeyFromObject(quota), quota), gangwaytesting.Equal(1, len(quota.Status.Used)))
+	})
+
+	// Only the Job requests a single GPU, so this usage shows that Kueue has admitted it.
+	q.submitJob(t, "urgent", 1, true)
+	q.waitUsage(t, 1, 0)
 }
 
 func TestKueuePreemptionDrainsRequestsAndIsNoCrash(t *testing.T) {

@@ -63,6 +63,8 @@ type Group struct {
 	Objects []Object
 	// Emptying: it has Pods, and all of them are terminating.
 	Emptying bool
+	// CreationFails is true if the model's previous reconciliation failed to create an object, so missing Pods may stay missing.
+	CreationFails bool
 	// Replicas lists those that are wanted or have Pods. Not every scheduler needs to pay for that.
 	Replicas func() []Replica
 }

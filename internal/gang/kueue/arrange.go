@@ -60,6 +60,10 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 		a.queueTogether(g.Name, replicas, workloads)
 	}
 
+	if g.CreationFails {
+		workloads.closeUnfinishedEvictions(replicas)
+	}
+
 	layout := gang.Layout{Places: make(map[string]gang.Place, len(replicas))}
 	for _, r := range replicas {
 		place := gang.Place{Waits: r.waits || r.isMisplaced, Misplaced: r.isMisplaced}
@@ -162,9 +166,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 			workloads.count(r)
 		}
 	}
-	for _, r := range replicas {
-		r.waits = r.waits || r.assigned != nil && workloads.get(r.assigned.workload).isClosed
-	}
+	workloads.waitForClosed(replicas)
 }
 
 // promote reserves admitted places that have become vacant for replicas that are still waiting, and has those replicas recreated. For

@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -134,7 +133,7 @@ func causes(w *Workload) (all []string) {
 		return []string{fmt.Sprintf("Kueue cannot start its Pods: %s; after you fix the cause, retry with kubectl delete workload %s", find(conditionFinished), w.Name)}
 	}
 	switch reserved := find(conditionQuotaReserved); {
-	case !ptr.Deref(w.Spec.Active, true):
+	case !w.isActive():
 		all = append(all, "the Workload is deactivated, so it is not admitted until its spec.active is set to true")
 	case w.has(conditionQuotaReserved) && !w.has(conditionEvicted):
 		for _, check := range w.Status.AdmissionChecks {

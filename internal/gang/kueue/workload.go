@@ -109,6 +109,8 @@ func (w *Workload) has(conditionType string) bool {
 	return meta.IsStatusConditionTrue(w.Status.Conditions, conditionType)
 }
 
+func (w *Workload) isActive() bool { return w.Spec.Active == nil || *w.Spec.Active }
+
 // isAdmitted reports whether Kueue would start a new Pod of the Workload at once. An evicted Workload keeps its Admitted condition
 // until its Pods have stopped.
 func (w *Workload) isAdmitted() bool {

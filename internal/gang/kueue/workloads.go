@@ -79,6 +79,25 @@ func (all workloads) closeAbandoned() {
 	}
 }
 
+// closeUnfinishedEvictions closes the evicted Workloads that still have their quota but no Pods. Kueue releases that quota only when
+// it processes one of the Workload's Pods, so the preempting job would wait for as long as Gangway cannot create any. A deactivated
+// Workload stays, because its successor would be active.
+func (all workloads) closeUnfinishedEvictions(replicas []*replica) {
+	for _, w := range all {
+		if o := w.observed; o != nil && !w.hasPods && o.has(conditionEvicted) && o.has(conditionQuotaReserved) && o.isActive() {
+			w.isClosed = true
+		}
+	}
+	all.waitForClosed(replicas)
+}
+
+// waitForClosed keeps new Pods out of the Workloads that must be deleted first.
+func (all workloads) waitForClosed(replicas []*replica) {
+	for _, r := range replicas {
+		r.waits = r.waits || r.assigned != nil && all.get(r.assigned.workload).isClosed
+	}
+}
+
 // findVacancy returns a Workload that has places for more Pods, or "". It prefers an admitted Workload, and then the preferred names.
 func (all workloads) findVacancy(pods podCounts, preferred ...string) (found string) {
 	for _, name := range slices.Concat(preferred, slices.Sorted(maps.Keys(all))) {

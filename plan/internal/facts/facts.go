@@ -54,6 +54,8 @@ type Model struct {
 	Refusal *gang.Refusal
 	// QuotaExceeded: a quota rejected a Pod in the previous reconciliation.
 	QuotaExceeded bool
+	// CreationFails is true if the previous reconciliation failed to create an object, for that or any other reason.
+	CreationFails bool
 
 	Paused bool
 	// Deadline is progressDeadlineSeconds.
@@ -124,6 +126,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		Revisions: revisions, Update: revisions.Update, History: history,
 		Schedulers: gangs, Refusal: gangs.ForSpec(ms).Refusal(),
 		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,
+		CreationFails: progressing != nil && slices.Contains(creationFailures, progressing.Reason),
 		Paused:        rollout.IsPaused(&ms.Spec),
 		Deadline:      time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,
 		recoveries:    map[string][]workloadv1alpha1.RecoveryStatus{}, memo: memo,
@@ -203,3 +206,6 @@ func (c *Clock) IsBefore(t time.Time) bool {
 	c.RequeueAt(t)
 	return true
 }
+
+// creationFailures are the reasons with which the Progressing condition reports an object that could not be created.
+var creationFailures = []string{workloadv1alpha1.ReasonQuotaExceeded, workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonNameConflict}

@@ -128,7 +128,7 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		return out
 	}
 	return gang.Group{
-		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0,
+		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0, CreationFails: m.CreationFails,
 		Objects: slices.DeleteFunc(slices.Concat(g.Gangs, g.QuotaGangs), func(o gang.Object) bool { return !s.IsGang(o) }),
 		Replicas: func() (all []gang.Replica) {
 			// Stuck Pods remain members, because the scheduler counts them and nothing must wait for their gangs to be deleted.
