@@ -75,6 +75,11 @@ func setQueue(updated *appsv1.Deployment, s Snapshot) {
 		submit(updated, s)
 	case s.submitted != nil:
 		kueue.Restore(&updated.Spec.Template, &s.submitted.Spec.Template)
+		// A Deployment that cannot leave its queue still loses the gate, which would block its Pods forever once Kueue is
+		// uninstalled. Until then, Kueue's webhook adds the gate to each Pod.
+		if s.wantedQueue() == "" && replacesPods(updated, s) {
+			kueue.RemoveGate(&updated.Spec.Template.Spec)
+		}
 	}
 }
 

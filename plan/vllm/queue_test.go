@@ -285,7 +285,22 @@ func TestDefaultQueueDoesNotOverrideTheLabel(t *testing.T) {
 	c.label("") // Kueue never allows the Deployment to leave its queue.
 	c.scale(0)
 	c.scale(2)
-	c.expectTemplate("b", 2)
+	c.expectTemplate("b", 3)
+}
+
+func TestPinnedDeploymentLosesItsGateWithTheLabel(t *testing.T) {
+	c := newKueueCluster(t, "a")
+	c.hasDefaultQueue = true
+	c.run()
+	c.label("")
+	c.expectTemplate("a", 0)
+
+	metav1.SetMetaDataAnnotation(&c.d.Spec.Template.ObjectMeta, naming.AnnotationRestartedAt, "now")
+	c.run()
+	c.expectTemplate("a", 1)
+	if kueue.HasGate(&c.d.Spec.Template.Spec) {
+		t.Error("the template still has Kueue's gate, so its Pods could not start without Kueue")
+	}
 }
 
 func TestDefaultQueueThatAppearsWhileScaledToZero(t *testing.T) {

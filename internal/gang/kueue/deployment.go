@@ -50,7 +50,12 @@ func Withdraw(t *corev1.PodTemplateSpec, own *metav1.ObjectMeta) {
 	if parent, isSet := own.Annotations[annotationParent]; isSet {
 		metav1.SetMetaDataAnnotation(&t.ObjectMeta, annotationParent, parent)
 	}
-	t.Spec.SchedulingGates = slices.DeleteFunc(t.Spec.SchedulingGates, func(g corev1.PodSchedulingGate) bool { return g == admissionGate })
+	RemoveGate(&t.Spec)
+}
+
+// RemoveGate removes Kueue's scheduling gate from a template.
+func RemoveGate(spec *corev1.PodSpec) {
+	spec.SchedulingGates = slices.DeleteFunc(spec.SchedulingGates, func(g corev1.PodSchedulingGate) bool { return g == admissionGate })
 }
 
 // Restore copies the metadata and the gate that Withdraw removes from an earlier version of a template.
