@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -75,6 +76,13 @@ func AwaitsKueue(pod *corev1.Pod) bool {
 // needsKueue reports whether a Pod is waiting for Kueue, or will have to once it is created.
 func needsKueue(pod *corev1.Pod) bool {
 	return pod.Labels[kueuepod.LabelQueue] != "" && !usesVolcano(pod) && (!isCreated(pod) || AwaitsKueue(pod))
+}
+
+// hasUnknownGate reports whether a Pod has a scheduling gate that neither Kueue's quota nor KueueCaveat accounts for.
+func hasUnknownGate(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Spec.SchedulingGates, func(gate corev1.PodSchedulingGate) bool {
+		return !needsKueue(pod) || !strings.HasPrefix(gate.Name, kueuepod.Prefix)
+	})
 }
 
 func (q *ClusterQueue) mayPreemptFor(pod *corev1.Pod) bool {

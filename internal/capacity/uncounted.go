@@ -32,7 +32,7 @@ var uncounted = []struct {
 			return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.HostPort != 0 || pod.Spec.HostNetwork })
 		})
 	}},
-	{"schedulingGates", func(pod *corev1.Pod) bool { return len(pod.Spec.SchedulingGates) > 0 }},
+	{"schedulingGates", hasUnknownGate},
 	{"RuntimeClass overhead and constraints", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
 }
 

@@ -174,7 +174,9 @@ func TestKueueQuota(t *testing.T) {
 - {metadata: {namespace: team, name: job-train, ownerReferences: [{kind: Job, name: train, controller: true}]}, status: {%[1]s}}
 - {metadata: {namespace: team, name: job-done}, status: {%[1]s, conditions: [{type: Finished, status: 'True'}]}}`, admission),
 		}
-		if got := c.explain(t, gpuPod("new", 1)); got != tc.want {
+		pod := gpuPod("new", 1)
+		pod.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.Gate}, {Name: kueuepod.Prefix + "topology"}}
+		if got := c.explain(t, pod); got != tc.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		}
 	}
