@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -171,18 +172,50 @@ func Timeouts(w *Workload) string {
 	return fmt.Sprintf("Kueue's waitForPodsReady has evicted the Pods %s because they were not Ready in time", words.Count(count, "time"))
 }
 
+// fixes match the messages of Explain and Timeouts, which quote Kueue. Obstacles that keep a Workload out of its queue come before
+// past evictions, because those remain in the message.
+var fixes = []struct {
+	cause *regexp.Regexp
+	fix   string
+}{
+	{
+		regexp.MustCompile(`LocalQueue \S+ (doesn't exist|is terminating or missing)`),
+		"create the LocalQueue, or change the label " + LabelQueue + " to a queue from kubectl get localqueues",
+	},
+	{
+		regexp.MustCompile(`LocalQueue \S+ is (inactive|stopped)`),
+		"set the LocalQueue's stopPolicy to None, or change the label " + LabelQueue + " to another queue",
+	},
+	{
+		regexp.MustCompile(`ClusterQueue \S+ (doesn't exist|not found|is terminating or missing)`),
+		"create the ClusterQueue, or change the label " + LabelQueue + " to another queue",
+	},
+	{
+		regexp.MustCompile(`ClusterQueue \S+ is (inactive|stopped)`),
+		"run kubectl describe clusterqueues to see why the queue is inactive; if it was stopped, set its stopPolicy to None",
+	},
+	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
+	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
+	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},
+	{regexp.MustCompile(`the Workload is deactivated`), "find out who deactivated the Workload, and then set its spec.active to true"},
+	{
+		regexp.MustCompile(`maximum capacity`),
+		"raise the ClusterQueue's quota or request fewer resources, because the request exceeds the whole quota",
+	},
+	{
+		regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`),
+		"add nodes, free some GPUs, or relax the Pods' topology annotations, because Kueue finds no nodes for them; to see the free GPUs, run kubectl gangway gpus",
+	},
+}
+
 // Advice returns the fix for a message of Explain or Timeouts, or "" if the message has no specific fix.
 func Advice(message string) string {
-	switch {
-	case strings.Contains(message, "Kueue's waitForPodsReady"):
-		return raiseTimeout
-	case strings.Contains(message, "LocalQueue") && strings.Contains(message, "doesn't exist"):
-		return "create the LocalQueue, or change the label " + LabelQueue + " to a queue from kubectl get localqueues"
-	case strings.Contains(message, "maximum capacity"):
-		return "raise the ClusterQueue's quota or request fewer resources, because the request exceeds the whole quota"
-	default:
-		return ""
+	for _, f := range fixes {
+		if f.cause.MatchString(message) {
+			return f.fix
+		}
 	}
+	return ""
 }
 
 // Diagnose implements gang.Scheduler.

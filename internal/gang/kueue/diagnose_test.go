@@ -41,7 +41,18 @@ func TestExplain(t *testing.T) {
 		"the quota is too small":      {workload: pending("request > maximum capacity (2 > 1)"), reason: waiting, advice: "raise the ClusterQueue's quota"},
 		"an eviction is in progress":  {workload: adopted("m-0", 1, conditionAdmitted, conditionEvicted), reason: waiting, message: "Kueue evicted it"},
 		"the Workload is deactivated": {
-			workload: with(pending(""), func(w *Workload) { w.Spec.Active = new(false) }), reason: waiting, message: "spec.active",
+			workload: with(pending(""), func(w *Workload) { w.Spec.Active = new(false) }), reason: waiting, message: "spec.active", advice: "spec.active",
+		},
+		"the LocalQueue is stopped":   {workload: pending("LocalQueue team is inactive"), reason: waiting, advice: "LocalQueue's stopPolicy"},
+		"the ClusterQueue is missing": {workload: pending("ClusterQueue gpus doesn't exist"), reason: waiting, advice: "create the ClusterQueue"},
+		"the namespace is excluded":   {workload: pending("workload namespace doesn't match ClusterQueue selector"), reason: waiting, advice: "namespaceSelector"},
+		"a resource is not covered":   {workload: pending("resource cpu unavailable in ClusterQueue"), reason: waiting, advice: "coveredResources"},
+		"no nodes fit":                {workload: pending(`topology "zones" doesn't allow to fit any of 1 pod(s)`), reason: waiting, advice: "add nodes"},
+		"the ClusterQueue is stopped after an earlier timeout": {
+			workload: with(pending("ClusterQueue gpus is inactive"), func(w *Workload) {
+				w.Status.SchedulingStats.Evictions = []Evictions{{kueuepod.ReasonPodsReadyTimeout, 1}}
+			}),
+			reason: waiting, advice: "stopPolicy",
 		},
 		"an admission check is pending": {
 			workload: with(adopted("m-0", 1, conditionQuotaReserved), func(w *Workload) {
