@@ -11,14 +11,31 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const stateOutsideQueue = "running outside its queue"
 
-const kueueQuotaAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
-	"with the label " + kueue.LabelPriorityClass + "; to see who holds the quota, run kubectl get workloads -A"
+const (
+	findQuotaHolders = "; to see who holds the quota, run kubectl get workloads -A"
+	kueueQuotaAdvice = "wait for other workloads to finish, or raise the ClusterQueue's quota" + findQuotaHolders
+	// kueuePriorityAdvice is kueueQuotaAdvice with one more option; see suggestPriority.
+	kueuePriorityAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
+		"with the label " + kueue.LabelPriorityClass + findQuotaHolders
+)
+
+// suggestPriority adds a higher priority to the advice, unless some of the model's Pods hold quota. Those Pods would keep their
+// lower priority, so Kueue could preempt them for the waiting ones, regardless of maxUnavailable.
+func suggestPriority(f *Finding, pods []*corev1.Pod) {
+	holdsQuota := func(pod *corev1.Pod) bool {
+		return pod.DeletionTimestamp == nil && kueuepod.IsManaged(pod) && !kueue.HasGate(&pod.Spec)
+	}
+	if f.Advice == kueueQuotaAdvice && !slices.ContainsFunc(pods, holdsQuota) {
+		f.Advice = kueuePriorityAdvice
+	}
+}
 
 // addKueue adds details that a ServingGroup's problem does not include: whether it is a rollout's surge replica that lacks quota,
 // and whether waitForPodsReady has evicted the group before.
@@ -41,6 +58,7 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	} else if g.Problem.Reason != workloadv1alpha1.ReasonWaitingForQuota {
 		return
 	}
+	suggestPriority(f, x.snapshot.Pods)
 	role := pods[first].Labels[names.LabelRole]
 	if x.replacedBy(g, role) != nil && !x.isShort(role) && f.Advice != "" {
 		addSurgeQuota(f)

@@ -37,6 +37,7 @@ func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 		}
 	}
 	f.Next = []Step{{WaitsFor: problems[reason].waitsFor}}
+	suggestPriority(&f, s.Pods)
 	if f.Why != nil && reason == workloadv1alpha1.ReasonWaitingForQuota && isSurge(s, gated[0]) {
 		addSurgeQuota(&f)
 	}

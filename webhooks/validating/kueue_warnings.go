@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
@@ -79,10 +80,24 @@ func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	}
 	if s.Kueue.Enabled && old != nil && !m.isBesideVolcano() && (queue != "" || kueue.QueueOf(old) != "" && !old.isBesideVolcano()) {
 		if key := kueue.ChangedLabel(m, old); key != "" {
-			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "to replace them now, run %s", kueue.RestartCommand(m.Object)))
+			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "%s", replaceRunningReplicas(m, old)))
 		}
 	}
 	return warnings
+}
+
+// replaceRunningReplicas says how to apply a change of Kueue's labels to the running replicas.
+func replaceRunningReplicas(m, old *queuedModel) string {
+	text := "to replace them now, run " + kueue.RestartCommand(m.Object)
+	_, isVLLMService := m.Object.(*aiinfrav1alpha1.VLLMService)
+	switch queue, class := kueue.QueueOf(m), m.GetLabels()[kueue.LabelPriorityClass]; {
+	case queue == "":
+	case isVLLMService && queue != kueue.QueueOf(old):
+		text += "; if the namespace has a LocalQueue named " + kueue.DefaultQueue + ", scale the model to 0 and back instead"
+	case kueue.QueueOf(old) != "" && class != old.GetLabels()[kueue.LabelPriorityClass]:
+		text += "; if the queue is full, a new replica with a higher priority can preempt an old one, regardless of maxUnavailable"
+	}
+	return text
 }
 
 func missingKueueObjects(m *queuedModel, s ClusterState) (warnings []Warning) {

@@ -79,6 +79,11 @@ func kueueMessages() []messageCase {
 		createdIn("Kueue: missing objects", inQueue("team").Label(kueue.LabelPriorityClass, "high").Obj(),
 			withKueue(kueue.ForAdmission{Enabled: true, LacksQueue: true, LacksPriorityClass: true})),
 		updatedIn("Kueue: another queue", inQueue("other").Obj(), inQueue("team").Obj(), kueueEnabled),
+		updatedIn("Kueue: another priority", inQueue("team").Label(kueue.LabelPriorityClass, "high").Obj(), inQueue("team").Obj(), kueueEnabled),
+		{"Kueue: a VLLMService in another queue", func() (field.ErrorList, []validating.Warning) {
+			moved := queuedQwen(func(v *aiinfrav1alpha1.VLLMService) { v.Labels[kueue.LabelQueue] = "other" })
+			return validating.VLLMServiceUpdate(moved, queuedQwen(func(*aiinfrav1alpha1.VLLMService) {}), kueueEnabled)
+		}},
 		{"Kueue: a VLLMService with Volcano", func() (field.ErrorList, []validating.Warning) {
 			return validating.VLLMService(queuedQwen(func(v *aiinfrav1alpha1.VLLMService) { v.Spec.SchedulerName = "volcano" }), kueueEnabled)
 		}},
