@@ -49,6 +49,7 @@ var checks = []check{
 	(*diagnoser).lacksWeights,
 	(*diagnoser).queueRefuses,
 	(*diagnoser).awaitsQuota,
+	(*diagnoser).gatedByKueue,
 	(*diagnoser).gangPending,
 	(*diagnoser).unschedulable,
 	eachPod(podFailed),

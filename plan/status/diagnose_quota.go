@@ -3,12 +3,14 @@ package status
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -39,6 +41,25 @@ func (d *diagnoser) awaitsQuota(g *Group) *problem {
 		}
 	}
 	return nil
+}
+
+// kueueAdmissionTime is how long Kueue can take to admit a Pod that fits before the Pod is reported as waiting.
+const kueueAdmissionTime = 5 * time.Second
+
+// gatedByKueue reports a Pod that Kueue has gated although Gangway did not submit it, for example because the namespace has a
+// default queue. Gangway does not read the Workloads of such Pods.
+func (d *diagnoser) gatedByKueue(g *Group) *problem {
+	return eachPod(func(p *state.Pod) *problem {
+		isGated := slices.Contains(p.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueuepod.Gate})
+		if !isGated || p.Spec.NodeName != "" || facts.AwaitsQuota(p) {
+			return nil
+		}
+		if at := p.CreationTimestamp.Add(kueueAdmissionTime); d.Now.Before(at) {
+			d.requeueAt(at)
+			return nil
+		}
+		return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: kueuepod.WhyGated(p)}
+	})(d, g)
 }
 
 // gated reports a Pod that is waiting for quota, for callers that do not have its gang.

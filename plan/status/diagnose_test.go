@@ -12,6 +12,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 func TestReadyReportsTheFirstProblem(t *testing.T) {
@@ -33,6 +34,20 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 				}}
 			},
 			want: summary{"False", "GangPending", `ServingGroup "ms-1": 0 of the 2 Pods that its gang requires are scheduled: Volcano reports insufficient capacity in the cluster or in the queue`},
+		},
+		"a Pod that Kueue has added to the default queue": {
+			change: func(s *fixture) {
+				p := s.pending("ms-1-prefill-0-0")
+				p.Namespace, p.Labels[kueuepod.LabelQueue] = "team", "default"
+				p.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.Gate}}
+			},
+			want: summary{"False", "WaitingForQuota", `Pod "ms-1-prefill-0-0" is waiting in Kueue's queue "default"; for Kueue's reason, run kubectl describe workloads -n team`},
+		},
+		"a Pod without a queue that Kueue has gated": {
+			change: func(s *fixture) {
+				s.pending("ms-1-prefill-0-0").Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.Gate}}
+			},
+			want: summary{"False", "WaitingForQuota", `Kueue has gated Pod "ms-1-prefill-0-0", which has no queue`},
 		},
 		"a gang that fits in no HyperNode": {
 			change: func(s *fixture) {

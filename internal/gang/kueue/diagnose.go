@@ -194,6 +194,10 @@ var fixes = []struct {
 		regexp.MustCompile(`ClusterQueue \S+ is (inactive|stopped)`),
 		"run kubectl describe clusterqueues to see why the queue is inactive; if it was stopped, set its stopPolicy to None",
 	},
+	{
+		regexp.MustCompile(`Kueue has gated Pod \S+ which has no queue`),
+		"add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model",
+	},
 	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
 	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
 	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},

@@ -44,6 +44,15 @@ const ReasonPodsReadyTimeout = "PodsReadyTimeout"
 // IsManaged reports whether Kueue's controller processes a Pod, or the Pods of a template.
 func IsManaged(pod metav1.Object) bool { return pod.GetLabels()[LabelManaged] != "" }
 
+// WhyGated describes a gated Pod without reading its Workload.
+func WhyGated(pod metav1.Object) string {
+	queue := pod.GetLabels()[LabelQueue]
+	if queue == "" {
+		return fmt.Sprintf("Kueue has gated Pod %q, which has no queue", pod.GetName())
+	}
+	return fmt.Sprintf("Pod %q is waiting in Kueue's queue %q; for Kueue's reason, run kubectl describe workloads -n %s", pod.GetName(), queue, pod.GetNamespace())
+}
+
 // Eviction returns why Kueue has deleted a Pod, whoever submitted it. It returns "" for any other Pod.
 func Eviction(pod *corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
