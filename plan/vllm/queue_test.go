@@ -340,6 +340,16 @@ func TestVolcanoKeepsAModelOutsideItsQueue(t *testing.T) {
 	c.expectQueue(workloadv1alpha1.ReasonOutsideQueue, `schedulerName is "volcano"`)
 }
 
+func TestKueuesReasonIsReportedAlthoughItSkipsAnEquivalentWorkload(t *testing.T) {
+	c := newKueueCluster(t, "a")
+	c.settle()
+	skipped, rejected := c.addPod(), c.addPod()
+	c.workloads = map[types.UID]*kueue.Workload{skipped.UID: {}, rejected.UID: {Status: kueue.WorkloadStatus{
+		Conditions: []metav1.Condition{{Type: "QuotaReserved", Status: metav1.ConditionFalse, Message: "insufficient unused quota"}},
+	}}}
+	c.expectQueue(workloadv1alpha1.ReasonWaitingForQuota, "insufficient unused quota")
+}
+
 func TestPreemptedPodWaitsWithKueuesReason(t *testing.T) {
 	for _, hasDefaultQueue := range []bool{false, true} {
 		c := newKueueCluster(t, "a")

@@ -2,10 +2,12 @@ package kueue
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -93,5 +95,20 @@ func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refu
 	// Explain considers only Gangway's Pods, and Kueue's Deployment webhook may have replaced the annotation that marks them.
 	marked := *pod
 	marked.Annotations = map[string]string{annotationParent: parentName}
-	return Explain(o.Workloads[pod.UID], []*corev1.Pod{&marked}, now)
+	return Explain(o.withReason(o.Workloads[pod.UID]), []*corev1.Pod{&marked}, now)
+}
+
+// withReason returns w, unless Kueue has not evaluated it and has rejected another of the Deployment's Workloads in the same queue.
+// Kueue skips Workloads that are equivalent to one that does not fit, so only that one has a reason.
+func (o *ForDeployment) withReason(w *Workload) *Workload {
+	if w == nil || len(w.Status.Conditions) > 0 {
+		return w
+	}
+	rejected := slices.DeleteFunc(slices.Collect(maps.Values(o.Workloads)), func(other *Workload) bool {
+		return other.Spec.QueueName != w.Spec.QueueName || other.DeletionTimestamp != nil || !meta.IsStatusConditionFalse(other.Status.Conditions, conditionQuotaReserved)
+	})
+	if len(rejected) == 0 {
+		return w
+	}
+	return slices.MinFunc(rejected, func(a, b *Workload) int { return cmp.Compare(a.Name, b.Name) })
 }
