@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/testing/manual"
 )
 
@@ -28,6 +29,11 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 		// The pages explain these.
 		"spec.plugins",
 		"a rollout that stops all replicas",
+	}
+	// These pages start with a prerequisite that the test's cluster lacks.
+	prerequisites := map[string][]string{
+		"recipes/kueue.md": {kueue.WarningDisabled},
+		"recipes/gb200.md": {"Volcano before 1.15 does not allocate resource claims"},
 	}
 	block := regexp.MustCompile("(?s)(?:\n```yaml|(?:apply|create) -f - <<'END')\n(.*?\n)(?:```|END\n)")
 	for _, page := range slices.DeleteFunc(manual.Pages(t), manual.Page.IsReference) {
@@ -49,7 +55,7 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 				}
 				for _, warning := range warnings.take() {
 					known := false
-					for _, part := range expected {
+					for _, part := range slices.Concat(expected, prerequisites[page.Path]) {
 						known = known || strings.Contains(warning, part)
 					}
 					if !known {

@@ -86,8 +86,10 @@ func checkQueue(s Snapshot) result {
 func whyOutsideQueue(s Snapshot) *gang.Refusal {
 	v, queue := s.VLLMService, s.admission.queue
 	outside := func(cause string, args ...any) *gang.Refusal {
-		return &gang.Refusal{Queue: queue, Reason: workloadv1alpha1.ReasonOutsideQueue,
-			Message: fmt.Sprintf("the model does not use Kueue's queue %q, because ", queue) + fmt.Sprintf(cause, args...)}
+		return &gang.Refusal{
+			Queue: queue, Reason: workloadv1alpha1.ReasonOutsideQueue,
+			Message: fmt.Sprintf("the model does not use Kueue's queue %q, because ", queue) + fmt.Sprintf(cause, args...),
+		}
 	}
 	if kueue.QueueOf(v) == "" {
 		isUnmanaged := func(pod *corev1.Pod) bool { return kueue.QueueOf(pod) != "" && !kueuepod.IsManaged(pod) }

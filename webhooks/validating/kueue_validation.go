@@ -60,16 +60,20 @@ type queuedModel struct {
 }
 
 func queuedModelServing(ms *workloadv1alpha1.ModelServing) *queuedModel {
-	return &queuedModel{Object: ms, schedulerName: ms.Spec.SchedulerName, normalize: modelServingPath(ms),
-		validatePods: func() field.ErrorList { return validateQueuedRoles(ms) }}
+	return &queuedModel{
+		Object: ms, schedulerName: ms.Spec.SchedulerName, normalize: modelServingPath(ms),
+		validatePods: func() field.ErrorList { return validateQueuedRoles(ms) },
+	}
 }
 
 func queuedVLLMService(v *aiinfrav1alpha1.VLLMService) *queuedModel {
-	return &queuedModel{Object: v, schedulerName: v.Spec.SchedulerName, normalize: samePath, podQueue: v.Spec.Labels[kueue.LabelQueue],
+	return &queuedModel{
+		Object: v, schedulerName: v.Spec.SchedulerName, normalize: samePath, podQueue: v.Spec.Labels[kueue.LabelQueue],
 		validatePods: func() field.ErrorList {
 			spec := field.NewPath("spec")
 			return append(reservedKueueLabels(v, v.Spec.Labels, spec.Child("labels")), reservedKueueAnnotations(v.Spec.PodAnnotations, spec.Child("podAnnotations"))...)
-		}}
+		},
+	}
 }
 
 func (m *queuedModel) isBesideVolcano() bool {

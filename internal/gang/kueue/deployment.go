@@ -89,8 +89,8 @@ type ForDeployment struct {
 
 // WhyGated is Explain for one gated Pod.
 func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
-	if why = cmp.Or(o.Recalled, o.Refusal()); why != nil {
-		return why, time.Time{}
+	if known := cmp.Or(o.Recalled, o.Refusal()); known != nil {
+		return known, time.Time{}
 	}
 	// Explain considers only Gangway's Pods, and Kueue's Deployment webhook may have replaced the annotation that marks them.
 	marked := *pod

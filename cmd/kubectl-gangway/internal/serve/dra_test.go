@@ -36,10 +36,15 @@ const (
 func newDRAWorld(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(t)
+	w.addDeviceClasses()
+	return w
+}
+
+func (w *world) addDeviceClasses() {
+	w.Helper()
 	for _, class := range nvidia.Classes() {
 		w.addForTest(&class)
 	}
-	return w
 }
 
 // addForTest creates an object that other tests must not see.

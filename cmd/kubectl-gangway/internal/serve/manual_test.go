@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
 // documentedCall matches the arguments of a command in a page, and the lines of its output up to the first omission.
@@ -28,6 +29,9 @@ func TestCommandsOfTheManual(t *testing.T) {
 				w.create(ownObjects)
 				w.serveAdapter("my-team/qwen3-sql", nil)
 				w.serveDrafts()
+				if strings.Contains(match[1], "--queue=") {
+					w.installKueue()
+				}
 				folder := qwenFolder(t)
 				t.Chdir(filepath.Dir(folder))
 				w.must(os.Symlink(folder, "qwen3-8b"))
@@ -35,7 +39,13 @@ func TestCommandsOfTheManual(t *testing.T) {
 				t.Setenv("HF_TOKEN", token)
 				// The namespace of the test stands for each namespace of the manual.
 				args := strings.NewReplacer("=default/", "="+w.namespace+"/", "-n team-support", "-n "+w.namespace).Replace(match[1])
-				w.serve(append([]string{"--wait=false"}, strings.Fields(args)...)...).succeeds(match[2])
+				flags := []string{"--wait=false"}
+				if strings.Contains(match[2], "Claim:") {
+					w.addDeviceClasses()
+					w.addDRANode(nvidia.Slice("l4", nvidia.L4, 1))
+					flags = append(flags, "--node-selector=test="+w.namespace)
+				}
+				w.serve(append(flags, strings.Fields(args)...)...).succeeds(match[2])
 			})
 		}
 	}

@@ -12,6 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
+// installKueue makes admission find Kueue until the test ends.
+func (w *world) installKueue() {
+	w.Helper()
+	server.InstallCRDs(w.T, kubetest.Kueue)
+	w.Cleanup(func() { server.DeleteCRD(w.T, kueue.WorkloadCRD) })
+	gangwaytesting.Eventually(w.T, "admission finds Kueue", func(context.Context) error {
+		return gangwaytesting.Equal(false, strings.Contains(w.serve(qwen, "--queue=team", "--dry-run").stderr.String(), kueue.WarningNotInstalled))
+	})
+}
+
 func TestQueueInTheManifest(t *testing.T) {
 	w := newWorld(t)
 	ms := w.serve(qwen, "--dry-run", "--queue=123", "--nodes=2").succeeds("grants quota and not nodes").lacks("individually", "gangPolicy").admitted()
@@ -35,11 +45,7 @@ func TestAModelEntersAndLeavesAQueue(t *testing.T) {
 	serve("--queue=team", "--dry-run").succeeds("note: --queue=team cannot be used")
 	w.wantNoModel()
 
-	server.InstallCRDs(t, kubetest.Kueue)
-	t.Cleanup(func() { server.DeleteCRD(t, kueue.WorkloadCRD) })
-	gangwaytesting.Eventually(t, "admission finds Kueue", func(context.Context) error {
-		return gangwaytesting.Equal(false, strings.Contains(serve("--queue=team", "--dry-run").stderr.String(), kueue.WarningNotInstalled))
-	})
+	w.installKueue()
 	serve("--queue=team").succeeds("Queue:    team", "Warning: metadata.labels["+kueue.LabelQueue+"]", "created")
 	if notes := serve().succeeds("Queue:    team", "unchanged").stderr.String(); !strings.Contains(notes, "LocalQueue") {
 		t.Errorf("no note says that the LocalQueue is missing:\n%s", notes)
