@@ -44,7 +44,7 @@ func given(edits ...string) []string { return edits }
 
 var entries = slices.Concat(modelServingEntries, rolloutEntries, evictionEntries, podEntries, gatewayEntries, prefillEntries,
 	engineEntries, rankEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries, guardEntries,
-	tokenPolicyEntries, surroundingsEntries, editEntries, choiceEntries, aliasEntries)
+	tokenPolicyEntries, surroundingsEntries, editEntries, choiceEntries, aliasEntries, kueueEntries)
 
 // withoutAdvice are the rules that find no fault in an object. They say that a check could not be made.
 var withoutAdvice = sets.New("gateway-unchecked", "pod-not-checked")
@@ -144,6 +144,7 @@ func TestTheBasesAreSound(t *testing.T) {
 		{modelServing, plugin},
 		{modelServing, twoRoles, plugin, prefillDecode},
 		{modelServing, weights},
+		{modelServing, queued},
 		{vllmService},
 		{vllmService, vllmWeights},
 	} {
@@ -151,7 +152,7 @@ func TestTheBasesAreSound(t *testing.T) {
 		if complaints := w.admit(); len(complaints) > 0 {
 			t.Errorf("%q: %s", base, complaints)
 		}
-		for _, check := range []harm{doesNotRun, requestFails(), handoverFails, rolloutStopsAll} {
+		for _, check := range []harm{doesNotRun, requestFails(), handoverFails, rolloutStopsAll, quotaFails} {
 			if err := check(w); err != nil {
 				t.Errorf("%q: %v", base, err)
 			}

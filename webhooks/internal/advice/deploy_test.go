@@ -14,6 +14,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -79,6 +81,9 @@ func (w *world) snapshotOf(ms *workloadv1alpha1.ModelServing, before *deployment
 	}
 	s.ModelServing, s.Gang, s.Route = ms, state.GangSupport(w.volcano(ms.Annotations)), w.routeInput(ms)
 	s.Route.Service, s.Route.HTTPRoute = before.route.Service, before.route.HTTPRoute
+	if k := w.settings().Kueue; k.Enabled {
+		s.Gang.Scheduler = schedulers.With(gang.Support(s.Gang), k.scheduler())
+	}
 	if ms.Spec.Weights != nil {
 		s.Weights.Claim = w.claim(ms.Spec.Weights.ClaimName)
 	}
@@ -115,6 +120,7 @@ func (w *world) deployVLLMService(v *aiinfrav1alpha1.VLLMService, before *deploy
 	for range 5 {
 		s := vllm.Snapshot{VLLMService: v, Deployment: d.workload, PVC: w.claim(v.Spec.Storage.PVCName), Route: w.routeInput(v)}
 		s.Route.Service, s.Route.HTTPRoute = d.route.Service, d.route.HTTPRoute
+		s.Kueue.Scheduler = w.settings().Kueue.scheduler()
 		if v.Spec.Weights != nil {
 			s.Weights.Claim = w.claim(v.Spec.Weights.ClaimName)
 		}
@@ -156,12 +162,7 @@ func (d *deployment) store(a action.Action) {
 // objects returns one object of each sort that Gangway has written. Of the Pods, the first and the last differ most.
 func (d *deployment) objects() (all []client.Object) {
 	if end := d.forecast.End; len(end.Pods) > 0 {
-		for _, pod := range []*corev1.Pod{d.pods[0].DeepCopy(), d.pods[len(d.pods)-1].DeepCopy()} {
-			if pod.Spec.NodeName == "node-0" { // The forecast has put it there.
-				pod.Spec.NodeName = ""
-			}
-			all = append(all, pod)
-		}
+		all = append(all, unscheduled(d.pods[0]), unscheduled(d.pods[len(d.pods)-1]))
 		for _, service := range end.Services {
 			all = append(all, service)
 		}
@@ -176,6 +177,15 @@ func (d *deployment) objects() (all []client.Object) {
 		all = append(all, d.route.HTTPRoute)
 	}
 	return all
+}
+
+// unscheduled returns a copy of a Pod without the node that the forecast has chosen.
+func unscheduled(pod *corev1.Pod) *corev1.Pod {
+	pod = pod.DeepCopy()
+	if pod.Spec.NodeName == "node-0" {
+		pod.Spec.NodeName = ""
+	}
+	return pod
 }
 
 // rollOut returns the world after a change of all images to a later version.

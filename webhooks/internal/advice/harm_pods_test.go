@@ -176,7 +176,7 @@ func lost(path string, written, actual any) (paths []string) {
 
 // templateIsLost compares the entry template of the first role, or the labels of a VLLMService, with a stored Pod.
 func templateIsLost(w *world) error {
-	result := w.dryRun(w.deploy("model").pods[0])
+	result := w.dryRun(unscheduled(w.deploy("model").pods[0]))
 	if result.err != nil {
 		return result.err
 	}

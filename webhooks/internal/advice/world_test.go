@@ -39,6 +39,8 @@ type settings struct {
 	// VolcanoActions and VolcanoPlugins are the configuration of its scheduler.
 	VolcanoActions string
 	VolcanoPlugins []string
+	// Kueue is neither installed nor enabled by default.
+	Kueue kueueSettings
 	// ManagerMiB is the memory of the manager.
 	ManagerMiB int64
 	// Scales says that spec.replicas is changed through the subresource scale.
