@@ -25,3 +25,8 @@
   differences:
     - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "7", is "9"'
     - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "8", is "10"'
+- release: 0.8.0
+  reason: The roles can read Kueue's queues and DRA devices. The manager writes only the Workloads and labelled templates of its models.
+  differences:
+    - 'chart-*: ClusterRole gangway*: rules: adds {"apiGroups":["kueue.x-k8s.io"],*'
+    - 'chart-*: ClusterRole gangway*: rules: adds {"apiGroups":["resource.k8s.io"],*'
