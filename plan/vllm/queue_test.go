@@ -344,7 +344,8 @@ func TestKueuesReasonIsReportedAlthoughItSkipsAnEquivalentWorkload(t *testing.T)
 	c := newKueueCluster(t, "a")
 	c.settle()
 	skipped, rejected := c.addPod(), c.addPod()
-	c.workloads = map[types.UID]*kueue.Workload{skipped.UID: {}, rejected.UID: {Status: kueue.WorkloadStatus{
+	unevaluated := kueue.WorkloadStatus{Conditions: []metav1.Condition{{Type: "PodsReady", Status: metav1.ConditionFalse}}}
+	c.workloads = map[types.UID]*kueue.Workload{skipped.UID: {Status: unevaluated}, rejected.UID: {Status: kueue.WorkloadStatus{
 		Conditions: []metav1.Condition{{Type: "QuotaReserved", Status: metav1.ConditionFalse, Message: "insufficient unused quota"}},
 	}}}
 	c.expectQueue(workloadv1alpha1.ReasonWaitingForQuota, "insufficient unused quota")

@@ -101,7 +101,7 @@ func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refu
 // withReason returns w, unless Kueue has not evaluated it and has rejected another of the Deployment's Workloads in the same queue.
 // Kueue skips Workloads that are equivalent to one that does not fit, so only that one has a reason.
 func (o *ForDeployment) withReason(w *Workload) *Workload {
-	if w == nil || len(w.Status.Conditions) > 0 {
+	if w == nil || w.isEvaluated() {
 		return w
 	}
 	rejected := slices.DeleteFunc(slices.Collect(maps.Values(o.Workloads)), func(other *Workload) bool {

@@ -23,7 +23,7 @@ import (
 // responseTime is how long Kueue may take to create a Workload or to remove a gate before it is reported as unavailable.
 const responseTime = 30 * time.Second
 
-// decisionTime is how long a new Workload can lack a status before it is reported as waiting. Without it, every startup would cause
+// decisionTime is how long a new Workload can lack a decision before it is reported as waiting. Without it, every startup would cause
 // a warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
 const decisionTime = 5 * time.Second
 
@@ -61,7 +61,7 @@ func (s Scheduler) WhyWaiting(gangs []gang.Object, pods []*corev1.Pod, now time.
 func Explain(w *Workload, pods []*corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
 	queue := QueueOf(pods[0])
 	if w != nil && w.DeletionTimestamp == nil && !w.isAdmitted() {
-		if at := w.CreationTimestamp.Add(decisionTime); len(w.Status.Conditions) == 0 && now.Before(at) {
+		if at := w.CreationTimestamp.Add(decisionTime); !w.isEvaluated() && now.Before(at) {
 			return nil, at
 		}
 		return &gang.Refusal{Queue: queue, Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: fmt.Sprintf(

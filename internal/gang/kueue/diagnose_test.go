@@ -54,6 +54,12 @@ func TestExplain(t *testing.T) {
 			}),
 			reason: waiting, advice: "stopPolicy",
 		},
+		"Kueue has not decided on a new Workload": {
+			workload: with(adopted("m-0", 1), func(w *Workload) {
+				w.CreationTimestamp, w.Status.Conditions = created, []metav1.Condition{{Type: "PodsReady", Status: metav1.ConditionFalse}}
+			}),
+			age: time.Second, rechecks: true,
+		},
 		"an admission check is pending": {
 			workload: with(adopted("m-0", 1, conditionQuotaReserved), func(w *Workload) {
 				w.Status.AdmissionChecks = []AdmissionCheck{{Name: "nodes", State: "Pending"}}

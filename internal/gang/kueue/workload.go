@@ -111,6 +111,11 @@ func (w *Workload) has(conditionType string) bool {
 
 func (w *Workload) isActive() bool { return w.Spec.Active == nil || *w.Spec.Active }
 
+// isEvaluated reports whether Kueue has decided on the Workload's quota. It sets other conditions, such as PodsReady, before that.
+func (w *Workload) isEvaluated() bool {
+	return meta.FindStatusCondition(w.Status.Conditions, conditionQuotaReserved) != nil
+}
+
 // isAdmitted reports whether Kueue would start a new Pod of the Workload at once. An evicted Workload keeps its Admitted condition
 // until its Pods have stopped.
 func (w *Workload) isAdmitted() bool {
