@@ -210,6 +210,19 @@ func (c *Cluster) release(gone func(*corev1.Pod) bool) {
 	}
 }
 
+// keepDevicesHeld undoes release on a cluster that before.Without has returned, so that only ordinary resources are freed.
+func (c *Cluster) keepDevicesHeld(before *Cluster) {
+	if len(c.pools) == 0 {
+		return
+	}
+	c.released = before.released
+	for i := range c.Nodes {
+		node := &c.Nodes[i]
+		node.Free = maps.Clone(node.Free)
+		c.countDevices(node.Name, c.heldOn(node.Name, c.released), node.Free)
+	}
+}
+
 // holdersOn adds who holds a resource on a node to amounts. It leaves out the Pods for which skip is true.
 func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(*corev1.Pod) bool, amounts map[modelinfo.ID]int64) {
 	pooled := c.pools[resource][node.Name]

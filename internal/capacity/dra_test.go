@@ -233,6 +233,31 @@ func TestExplainDRA(t *testing.T) {
 	}
 }
 
+func TestTheDefaultSchedulerDoesNotPreemptForDevices(t *testing.T) {
+	for name, tc := range map[string]struct {
+		scheduler string
+		gpus      int64
+		want      capacity.Verdict
+	}{
+		"the devices are held":    {corev1.DefaultSchedulerName, 2, capacity.DoesNotFit},
+		"only the CPUs are held":  {corev1.DefaultSchedulerName, 1, capacity.Unknown},
+		"another scheduler might": {"other", 2, capacity.Unknown},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newDRACluster(nvidia.Slice("node", nvidia.L4, 2))
+			c.template("new", nvidia.ClaimSpec(devices.ClassGPU, tc.gpus))
+			c.hold("low", "node", "gpu-0", "batch")
+			c.pods[0].Spec.Containers[0].Resources.Requests = resources("cpu=20")
+			pods := gang(1, "cpu=20", claiming("new"), func(pod *corev1.Pod) {
+				pod.Spec.SchedulerName, pod.Spec.Priority = tc.scheduler, new(int32(1000))
+			})
+			if got := c.view().Cluster.Estimate(pods); got.Verdict != tc.want {
+				t.Errorf("the verdict is %v, want %v; not counted: %q", got.Verdict, tc.want, got.NotCounted)
+			}
+		})
+	}
+}
+
 func TestAPlannedTemplateCountsAgainstNodesAndQuotas(t *testing.T) {
 	c := newDRACluster(nvidia.Slice("node", nvidia.L4, 4))
 	c.quota("gpu.nvidia.com.deviceclass.resource.k8s.io/devices=3")

@@ -186,5 +186,15 @@ func (c *Cluster) mayPreempt(q question, pods []*corev1.Pod) bool {
 				ptr.Deref(pod.Spec.PreemptionPolicy, "") != corev1.PreemptNever
 		})
 	}
-	return q.on(c.Without(isLower)).answer() != DoesNotFit
+	after := c.Without(isLower)
+	if !slices.ContainsFunc(pods, mayPreemptForDevices) {
+		after.keepDevicesHeld(c)
+	}
+	return q.on(after).answer() != DoesNotFit
+}
+
+// mayPreemptForDevices reports whether other Pods might be evicted to free DRA devices for a Pod. The default scheduler preempts
+// only for ordinary resources, but Kueue and other schedulers have rules of their own.
+func mayPreemptForDevices(pod *corev1.Pod) bool {
+	return needsKueue(pod) || cmp.Or(pod.Spec.SchedulerName, corev1.DefaultSchedulerName) != corev1.DefaultSchedulerName
 }
