@@ -31,6 +31,8 @@ type podDevices struct {
 	extended []deviceRequest
 	// pinnedTo is the node of a claim that is already allocated.
 	pinnedTo string
+	// isPinnedForGood means that this claim is shared, so it stays on its node for as long as any Pod uses it.
+	isPinnedForGood bool
 }
 
 func (p podDevices) equal(other podDevices) bool {
@@ -48,6 +50,7 @@ func (c *Cluster) devicesFor(pod *corev1.Pod, requests Amounts, seen sets.Set[ty
 		switch node, isAllocated := c.allocationOf(claim); {
 		case isAllocated:
 			p.pinnedTo = cmp.Or(p.pinnedTo, node)
+			p.isPinnedForGood = p.isPinnedForGood || claim.isShared && node != ""
 		case claim.isShared && seen.Has(claim.source):
 			notCounted = append(notCounted, "that Pods with the same ResourceClaim need the same node")
 		default:

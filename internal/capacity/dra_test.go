@@ -91,6 +91,7 @@ func TestExplainDRA(t *testing.T) {
 		fits  = " | the nodes have enough capacity, based on requests, selectors and taints | "
 		key   = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices"
 	)
+	const useTemplate = "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes"
 	wants := func(c *draCluster, count int64, selectors ...string) *resourcev1.DeviceRequest {
 		return c.template("new", nvidia.ClaimSpec(devices.ClassGPU, count, selectors...))
 	}
@@ -141,7 +142,17 @@ func TestExplainDRA(t *testing.T) {
 			edit: func(c *draCluster) { c.hold("one", "large", "gpu-0", "a") }, pods: gang(2, "cpu=20", sharing("one")),
 			want: "nodes | the only matching node has 32 cpu in total, but 40 are needed | " +
 				"a ResourceClaim that is already allocated on another node excludes 1 node that would be large enough | " +
-				"add nodes with 20 cpu that the Pods can be scheduled on, or lower the Pods' cpu requests to 16",
+				useTemplate + ", or lower the Pods' cpu requests to 16",
+		},
+		"other Pods fill the node of a shared claim": {
+			edit: func(c *draCluster) {
+				c.hold("one", "large", "gpu-0", "a")
+				c.pods[0].Spec.Containers[0].Resources.Requests = resources("cpu=20")
+			},
+			pods: gang(1, "cpu=20", sharing("one")),
+			want: "CPU | the only matching node has 12 of 32 cpu free, but 20 are needed | ms/a is using 20 | " +
+				"a ResourceClaim that is already allocated on another node excludes 1 node that would be large enough | " +
+				useTemplate + ", or scale down ms/a, or lower the Pods' cpu requests to 12",
 		},
 		"a claim whose Pod has gone": {
 			edit: func(c *draCluster) { wants(c, 4); c.hold("old", "large", "gpu-0", "a"); c.pods = nil },

@@ -41,6 +41,8 @@ type Shortage struct {
 	// Needed is how much of the resource the Pods need together, and NeededByOne how much the largest of them needs.
 	Needed, NeededByOne int64
 	largestPod          Amounts
+	// isPinned means that a shared ResourceClaim ties some of the Pods to one node, so new nodes are of no use to them.
+	isPinned bool
 
 	// matching are the nodes that the Pods may use, and that are large enough for one of the Pods.
 	matching []int
@@ -67,6 +69,7 @@ func (c *Cluster) shortage(q question) Shortage {
 	s.Cause, s.Resource = c.cause(q)
 	for _, sh := range q.shapes {
 		s.Needed += sh.requests[s.Resource] * int64(sh.count)
+		s.isPinned = s.isPinned || sh.devices.isPinnedForGood
 		if request := sh.requests[s.Resource]; request > s.NeededByOne {
 			s.NeededByOne, s.largestPod = request, sh.requests
 		}

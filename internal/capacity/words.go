@@ -87,7 +87,7 @@ func (s Shortage) Why(namespace string) []string {
 	if s.Cause >= Releasing && len(s.Holders) > 0 {
 		why = append(why, DescribeHolders(s.Holders, s.Resource, namespace))
 	}
-	if len(s.Barriers) > 0 && (s.Cause == Excluded || s.Cause == TooFewNodes || len(s.Lift) > 0) {
+	if len(s.Barriers) > 0 && (s.Cause == Excluded || s.Cause == TooFewNodes || len(s.Lift) > 0 || s.isPinned) {
 		why = append(why, s.barriers())
 	}
 	return why
@@ -202,6 +202,8 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	case s.Cause == Releasing:
 	case s.AddNodes > 0:
 		ways = append(ways, fmt.Sprintf("add %s like %s", words.Count(s.AddNodes, "node"), s.Example))
+	case s.isPinned && s.Cause > TooLarge:
+		ways = append(ways, "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes")
 	case s.Cause == NoResource && isDevice(s.Resource):
 		ways = append(ways, "add nodes with "+one, "start the device plugin on the nodes that have the hardware")
 	case s.Cause <= TooLarge:
