@@ -29,6 +29,25 @@ func TestAnErrorOfTheSchedulerIsShown(t *testing.T) {
 	}
 }
 
+func TestTheStatusMentionsClaimedDevices(t *testing.T) {
+	for want, requests := range map[string]corev1.ResourceList{
+		"it needs the devices in resourceClaims; cannot allocate all claims":             nil,
+		"it needs 1 cpu, plus the devices in resourceClaims; cannot allocate all claims": {corev1.ResourceCPU: resource.MustParse("1")},
+	} {
+		role := gangwaytesting.MakeRole("a").Obj()
+		role.EntryTemplate.Spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: new("gpus")}}
+		role.EntryTemplate.Spec.Containers[0].Resources.Requests = requests
+		f := fixture.New(t, gangwaytesting.MakeModelServing("ms").SchedulerName(corev1.DefaultSchedulerName).Role(role)).Converge()
+		pod := f.Pod("ms-0-a-0-0")
+		pod.Spec.NodeName, pod.Status = "", corev1.PodStatus{Phase: corev1.PodPending, Conditions: []corev1.PodCondition{
+			{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: "cannot allocate all claims"},
+		}}
+		if got := explain.ModelServing(f.Snapshot, f.Observed).Summary; !strings.Contains(got, want) {
+			t.Errorf("%q is missing: %s", want, got)
+		}
+	}
+}
+
 // A scheduler sets no condition on a Pod whose claim does not exist. That must not be reported as a scheduler that is down.
 func TestAPodWithoutItsClaim(t *testing.T) {
 	const key, name = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices", "ms-0-a-0-0"

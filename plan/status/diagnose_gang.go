@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -109,10 +110,23 @@ func claimsExist(p *state.Pod) string {
 
 // withNeed puts what Pods request before the scheduler's reason, which often names no resource.
 func withNeed(reason string, pods []*corev1.Pod) string {
-	if !slices.ContainsFunc(pods, capacity.HasRequests) {
+	return prependNeed(reason, capacity.Need(pods), pods...)
+}
+
+// prependNeed puts requests, which describes the Pods' resource requests, before a reason. It mentions claimed devices without a
+// number, because the status is computed without reading the claims.
+func prependNeed(reason, requests string, pods ...*corev1.Pod) string {
+	var needs []string
+	if slices.ContainsFunc(pods, capacity.HasRequests) {
+		needs = append(needs, requests)
+	}
+	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }) {
+		needs = append(needs, "the devices in resourceClaims")
+	}
+	if len(needs) == 0 {
 		return reason
 	}
-	return fmt.Sprintf("it needs %s; %s", capacity.Need(pods), reason)
+	return fmt.Sprintf("it needs %s; %s", strings.Join(needs, ", plus "), reason)
 }
 
 // isComplete reports whether a group has all of its desired role replicas.
@@ -183,9 +197,6 @@ func unschedulable(p *state.Pod) *problem {
 	if c == nil || c.Status != corev1.ConditionFalse || c.Reason != corev1.PodReasonUnschedulable {
 		return nil
 	}
-	message := volcano.Reason(c.Message)
-	if capacity.HasRequests(p.Pod) {
-		message = fmt.Sprintf("it needs %s; %s", capacity.Requests(p.Pod), message)
-	}
+	message := prependNeed(volcano.Reason(c.Message), capacity.Requests(p.Pod).String(), p.Pod)
 	return &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf("Pod %q: %s", p.Name, message)}
 }
