@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -23,6 +24,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	resourcev1 "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -33,8 +35,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/devices"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -294,6 +298,31 @@ func TestBundleHasTheDownloadWithoutItsToken(t *testing.T) {
 	for name, content := range files {
 		if strings.Contains(content, "planted") {
 			t.Errorf("%s contains a secret:\n%s", name, content)
+		}
+	}
+}
+
+func TestBundleHasTheDRAObjects(t *testing.T) {
+	kubetest.NeedsKubernetes(t, server.Config, "1.34")
+	namespace, spec := server.Namespace(t, nil), nvidia.ClaimSpec(devices.ClassGPU, 1)
+	create(t, gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj(),
+		nvidia.Template(namespace, "one-gpu", spec),
+		&resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "shared"}, Spec: spec})
+	for _, obj := range []client.Object{&nvidia.Classes()[0], nvidia.Slice("gpu-node", nvidia.L4, 1)} {
+		create(t, obj)
+		t.Cleanup(func() { _ = server.Client.Delete(context.Background(), obj) })
+	}
+
+	t.Chdir(t.TempDir())
+	if _, errOut, code := run(t, server.KubeConfig(t, "admin", "system:masters"), namespace, "ms/sample"); code != 0 {
+		t.Fatalf("exit code %d, stderr %q", code, errOut)
+	}
+	_, files := unpack(t, "gangway-debug-sample.tar.gz")
+	for name, want := range map[string]string{
+		"resourceclaimtemplates": "name: one-gpu", "resourceclaims": "name: shared", "deviceclasses": "name: " + devices.ClassGPU, "resourceslices": nvidia.L4.Name,
+	} {
+		if got := files["gangway-debug-sample/model/"+name+".yaml"]; !strings.Contains(got, want) {
+			t.Errorf("%s.yaml lacks %q:\n%s", name, want, got)
 		}
 	}
 }

@@ -30,6 +30,13 @@ func kindOf(group, version, name, file string) kind {
 	return kind{schema.GroupVersionKind{Group: group, Version: version, Kind: name}, file}
 }
 
+func (k kind) plural() string {
+	if strings.HasSuffix(k.Kind, "s") {
+		return k.Kind + "es"
+	}
+	return k.Kind + "s"
+}
+
 // owned are the kinds of objects that Gangway creates for a model, in the order of their owners.
 var owned = []kind{
 	kindOf("apps", "v1", "ControllerRevision", "controllerrevisions"),
@@ -61,6 +68,18 @@ var clusterKinds = []kind{
 	kindOf("", "v1", "Node", "nodes"),
 }
 
+// claimKinds are the kinds with which a namespace requests DRA devices, and deviceKinds describe those devices.
+var (
+	claimKinds = []kind{
+		kindOf("resource.k8s.io", "v1", "ResourceClaimTemplate", "resourceclaimtemplates"),
+		kindOf("resource.k8s.io", "v1", "ResourceClaim", "resourceclaims"),
+	}
+	deviceKinds = []kind{
+		kindOf("resource.k8s.io", "v1", "DeviceClass", "deviceclasses"),
+		kindOf("resource.k8s.io", "v1", "ResourceSlice", "resourceslices"),
+	}
+)
+
 // list returns the objects of a kind. Kinds that the cluster does not have are ignored, and errors are reported in the
 // bundle.
 func (b *bundle) list(ctx context.Context, k kind, opts ...client.ListOption) []unstructured.Unstructured {
@@ -68,7 +87,7 @@ func (b *bundle) list(ctx context.Context, k kind, opts ...client.ListOption) []
 	all.SetGroupVersionKind(k.GroupVersion().WithKind(k.Kind + "List"))
 	err := b.client.List(ctx, all, opts...)
 	if err != nil && !meta.IsNoMatchError(err) && !apierrors.IsNotFound(err) {
-		b.addUnreadable(k.Kind+"s", err)
+		b.addUnreadable(k.plural(), err)
 	}
 	return all.Items
 }
@@ -117,10 +136,28 @@ func (b *bundle) collectModel(ctx context.Context, obj client.Object) {
 		}
 		b.addObjects("model/"+k.file+".yaml", objects)
 	}
+	b.collectDevices(ctx, namespace)
 	b.addEvents(ctx, "model/events.txt", obj.GetNamespace(), func(e *corev1.Event) bool {
 		name := e.InvolvedObject.Name
 		return owners[e.InvolvedObject.UID] || name == obj.GetName() || strings.HasPrefix(name, obj.GetName()+"-")
 	})
+}
+
+// collectDevices adds the DRA objects if the namespace uses DRA. It includes the ResourceSlices of all nodes, because a Pending Pod
+// has no node yet.
+func (b *bundle) collectDevices(ctx context.Context, namespace client.InNamespace) {
+	usesDRA := false
+	for _, k := range claimKinds {
+		objects := b.list(ctx, k, namespace)
+		usesDRA = usesDRA || len(objects) > 0
+		b.addObjects("model/"+k.file+".yaml", objects)
+	}
+	if !usesDRA {
+		return
+	}
+	for _, k := range deviceKinds {
+		b.addObjects("model/"+k.file+".yaml", b.list(ctx, k))
+	}
 }
 
 // addEvents adds the Events of a namespace for which keep is true, oldest first.
