@@ -38,7 +38,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 	}
 	a.addGatewayProblems(m)
 	for _, add := range []func(context.Context, client.Reader, evidence.Model) error{
-		a.addStandIns, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
+		a.addDeletedTemplates, a.addStandIns, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
 	} {
 		if err := add(ctx, c, m); err != nil {
 			return a, err
