@@ -48,6 +48,30 @@ func TestTheStatusMentionsClaimedDevices(t *testing.T) {
 	}
 }
 
+func TestARecoveryDoesNotHideAMissingTemplate(t *testing.T) {
+	const name = "ms-0-a-0-0"
+	role := gangwaytesting.MakeRole("a").Workers(1).Obj()
+	role.EntryTemplate.Spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: new("deleted")}}
+	f := fixture.New(t, gangwaytesting.MakeModelServing("ms").SchedulerName(corev1.DefaultSchedulerName).Role(role)).Converge()
+	f.RemovePod(name)
+	for range 3 {
+		f.Reconcile()
+	}
+	objects := nvidia.Objects{Classes: nvidia.Classes()}
+	objects.Slices = append(objects.Slices, *nvidia.Slice("node", nvidia.L4, 2))
+	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
+	node.Status.Allocatable = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")}
+	pods := []corev1.Pod{*f.Pod(name).Obj()}
+	f.Capacity = new(capacity.NewView(&corev1.NodeList{Items: []corev1.Node{node}}, pods, capacity.Rules{DRA: capacity.NewDRA(objects.Read(), pods)}))
+
+	got := format(explain.ModelServing(f.Snapshot, f.Observed))
+	for _, want := range []string{"is being recreated after a failure", "ResourceClaimTemplate deleted does not exist"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing:\n%s", want, got)
+		}
+	}
+}
+
 // A scheduler sets no condition on a Pod whose claim does not exist. That must not be reported as a scheduler that is down.
 func TestAPodWithoutItsClaim(t *testing.T) {
 	const key, name = "gpu.nvidia.com.deviceclass.resource.k8s.io/devices", "ms-0-a-0-0"

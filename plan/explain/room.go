@@ -64,8 +64,10 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 		}
 	}
 	reason, message, _ := status.DiagnosePods(w.pods)
-	// No scheduler looks at a Pod until its claims exist, so the status can only report that the Pod is not scheduled or is ignored.
-	isUnexplained := g.Problem == nil || hasOtherProblem && (g.Problem.Reason == reason || unscheduled.IsIgnored(g.Problem.Message))
+	// No scheduler looks at a Pod until its claims exist, so the status can only report that the Pod is not scheduled,
+	// is ignored, or is part of a recovery.
+	isRecovering := g.Problem != nil && g.Problem.Reason == workloadv1alpha1.ReasonRecovering
+	isUnexplained := g.Problem == nil || isRecovering || hasOtherProblem && (g.Problem.Reason == reason || unscheduled.IsIgnored(g.Problem.Message))
 	switch {
 	case isUnexplained && x.blocksClaims(w.pods):
 		w.finding.Why, w.finding.Next = []string{claimsAreBlocked}, nil
