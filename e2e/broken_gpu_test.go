@@ -17,7 +17,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
+	"github.com/gangway-serving/gangway/internal/devices"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
 // fragileModel is a model whose engines the test runs, because the simulated nodes cannot tell one node from another.
@@ -35,7 +37,12 @@ func serveFragileModel(t *testing.T, scheduler string, size int32) *fragileModel
 	t.Helper()
 	p := newPool(t)
 	p.addNodes(3, "gpu=1")
-	m := &fragileModel{pool: p, ms: p.model("llm", size, p.spec("gpu=1")), broken: sets.New[string](), seen: sets.New[types.UID]()}
+	return serveFragileModelIn(t, p, scheduler, size, p.spec("gpu=1"))
+}
+
+func serveFragileModelIn(t *testing.T, p *pool, scheduler string, size int32, spec corev1.PodSpec) *fragileModel {
+	t.Helper()
+	m := &fragileModel{pool: p, ms: p.model("llm", size, spec), broken: sets.New[string](), seen: sets.New[types.UID]()}
 	m.ms.Spec.SchedulerName = scheduler
 	if size == 1 { // As kubectl gangway serve writes it.
 		m.ms.Spec.RecoveryPolicy, m.ms.Spec.Template.LeaveFailingNodes = workloadv1alpha1.RecoverNone, new(true)
@@ -119,6 +126,28 @@ func TestAModelLeavesABrokenGPU(t *testing.T) {
 				mustContain(t, pluginOutput(t, "why", "ms/llm", "-n", m.namespace), "replica moved after failed startups", node, "ECC error")
 			})
 		}
+	}
+}
+
+// The manager must count DRA devices with the permissions that it is installed with.
+func TestDRAModelLeavesABrokenGPUOnlyForAFreeDevice(t *testing.T) {
+	gangwaytesting.Variant(t)
+	for gpus, reason := range map[int]string{0: workloadv1alpha1.ReasonNoCapacity, 1: workloadv1alpha1.ReasonMoving} {
+		t.Run(reason, func(t *testing.T) {
+			p := newDRAPool(t)
+			p.addGPUNode(nvidia.L4, 1)
+			p.addGPUNode(nvidia.L4, gpus)
+			create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(devices.ClassGPU, 1)))
+			spec := p.spec("")
+			spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: new("gpu")}}
+			spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}
+			m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, spec)
+			m.broken.Insert(mustPods(t, m.ms, nil)[0].Spec.NodeName)
+			m.runUntil(workloadv1alpha1.ConditionStartsFailing, reason)
+			if gpus > 0 {
+				m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
+			}
+		})
 	}
 }
 

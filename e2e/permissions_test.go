@@ -73,8 +73,7 @@ func checkPermissions(ctx context.Context) error {
 		return err
 	}
 	unused := granted.Difference(used)
-	// Only make e2e-newest has that API, and it leaves out the variants.
-	maps.DeleteFunc(unused, func(p permission, _ sets.Empty) bool { return p.resource == "podgroups.scheduling.k8s.io" })
+	maps.DeleteFunc(unused, func(p permission, _ sets.Empty) bool { return isOfAbsentAPI(p.resource) })
 	var errs []error
 	// Only variants use some of the permissions.
 	if len(unused) > 0 && wholeSuite() && gangwaytesting.AllVariants() {
@@ -87,6 +86,12 @@ func checkPermissions(ctx context.Context) error {
 		fmt.Printf("%d of the %d permissions of Gangway were used, and no request was forbidden\n", len(granted)-len(unused), len(granted))
 	}
 	return errors.Join(errs...)
+}
+
+// isOfAbsentAPI reports whether the cluster of this suite lacks a resource. Only make e2e-kueue has Kueue, and only make e2e-newest
+// has the other APIs, but it leaves out the variants.
+func isOfAbsentAPI(resource string) bool {
+	return strings.HasSuffix(resource, ".kueue.x-k8s.io") || resource == "podgroups.scheduling.k8s.io" || resource == "devicetaintrules.resource.k8s.io"
 }
 
 func list[T interface {

@@ -96,7 +96,11 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 		"leaderworkersets.leaderworkerset.x-k8s.io": "lws/leaderworkerset.x-k8s.io_leaderworkersets.yaml",
 		"clusterqueues.kueue.x-k8s.io":              "kueue",
 	} {
-		crd = repositoryPath("bin/manifests/" + crd)
+		// kubectl does not follow a link to a directory.
+		crd, err := filepath.EvalSymlinks(repositoryPath("bin/manifests/" + crd))
+		if err != nil {
+			t.Fatal(err)
+		}
 		kubectl(t, "apply", "--server-side", "-f", crd)
 		t.Cleanup(func() {
 			if out, err := runKubectl(context.Background(), "delete", "-f", crd); err != nil {

@@ -51,5 +51,6 @@ func TestGPUsThatOnlyDRAOffers(t *testing.T) {
 	server.Store(t, realnodes.Node(t, "dra"))
 	server.Store(t, realnodes.Slice("dra"))
 	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir())
-	c.await(t, "/gpus", "the GPUs are allocated through DRA")
+	c.await(t, "/gpus", "1 of 1 GPU free")
+	c.await(t, "/gpus", "deviceclass/gpu.nvidia.com")
 }
