@@ -200,6 +200,11 @@ var fixes = []struct {
 	},
 	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
 	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
+	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},
+	{
+		regexp.MustCompile(`FirstAvailable device selection is not supported|AllocationMode 'All' is not supported|does not support use of resource claims`),
+		"use a ResourceClaimTemplate that requests an exact count of devices, because Kueue cannot count other claims",
+	},
 	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},
 	{regexp.MustCompile(`the Workload is deactivated`), "find out who deactivated the Workload, and then set its spec.active to true"},
 	{

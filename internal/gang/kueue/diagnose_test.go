@@ -39,6 +39,10 @@ func TestExplain(t *testing.T) {
 		"the quota is in use":         {workload: pending("insufficient unused quota"), reason: waiting, message: `queue "team": insufficient unused quota`},
 		"the queue is missing":        {workload: pending("LocalQueue team doesn't exist"), reason: waiting, advice: "create the LocalQueue"},
 		"the quota is too small":      {workload: pending("request > maximum capacity (2 > 1)"), reason: waiting, advice: "raise the ClusterQueue's quota"},
+		"a DeviceClass has no quota":  {workload: pending("DeviceClass gpu.nvidia.com is not mapped in DRA configuration"), reason: waiting, advice: "deviceClassMappings"},
+		"a claim has alternatives":    {workload: pending("FirstAvailable device selection is not supported"), reason: waiting, advice: "exact count"},
+		"a claim takes all devices":   {workload: pending("AllocationMode 'All' is not supported"), reason: waiting, advice: "exact count"},
+		"a claim is shared":           {workload: pending("KueueDRAIntegration feature does not support use of resource claims"), reason: waiting, advice: "exact count"},
 		"an eviction is in progress":  {workload: adopted("m-0", 1, conditionAdmitted, conditionEvicted), reason: waiting, message: "Kueue evicted it"},
 		"the Workload is deactivated": {
 			workload: with(pending(""), func(w *Workload) { w.Spec.Active = new(false) }), reason: waiting, message: "spec.active", advice: "spec.active",
