@@ -15,7 +15,8 @@ import (
 )
 
 // A model's Kueue queue is part of its Pod template, so joining, changing or leaving a queue would replace all Pods. The template
-// therefore keeps its queue until the Pods are replaced anyway: by an edit, a restart, or a scale-up from zero.
+// therefore keeps its queue until the Pods are replaced anyway: by an edit, a restart, or a scale-up from zero. It also changes its
+// queue while all Pods are gated, because replacing those Pods costs nothing and their queue may never admit them.
 //
 // The rest of the planner sees the Deployment without Kueue's metadata (withoutQueue), and setQueue adds it to the result.
 
@@ -71,7 +72,7 @@ func setQueue(updated *appsv1.Deployment, s Snapshot) {
 		metav1.SetMetaDataLabel(&updated.ObjectMeta, kueue.LabelQueue, own)
 	}
 	switch {
-	case isQueueOutdated(s) && !isQueuePinned(s) && replacesPods(updated, s):
+	case isQueueOutdated(s) && !isQueuePinned(s) && (replacesPods(updated, s) || areAllPodsGated(s)):
 		submit(updated, s)
 	case s.submitted != nil:
 		kueue.Restore(&updated.Spec.Template, &s.submitted.Spec.Template)
@@ -108,6 +109,12 @@ func replacesPods(updated *appsv1.Deployment, s Snapshot) bool {
 		return restart != "" && s.ownsPod(pod) && pod.Annotations[naming.AnnotationRestartedAt] != restart
 	})
 	return scalesFromZero || isRestarting || hasUnappliedEdit(s)
+}
+
+// areAllPodsGated reports whether the Deployment has Pods and Kueue has admitted none of them.
+func areAllPodsGated(s Snapshot) bool {
+	pods := activePods(s)
+	return len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !kueue.IsGated(pod) })
 }
 
 // hasUnappliedEdit reports whether the user has changed the Pod template, and the Deployment does not have that change yet. It

@@ -256,6 +256,37 @@ func TestQueueChangesOnlyWhenPodsAreReplacedAnyway(t *testing.T) {
 	}
 }
 
+func TestWaitingModelFollowsItsQueueLabel(t *testing.T) {
+	for name, test := range map[string]struct {
+		queue           string
+		hasDefaultQueue bool
+	}{
+		"the label is corrected":                      {queue: "serving"},
+		"the label is corrected with a default queue": {queue: "serving", hasDefaultQueue: true},
+		"the label is removed":                        {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newKueueCluster(t, "typo")
+			c.hasDefaultQueue = test.hasDefaultQueue
+			c.settle()
+			c.addPod()
+			c.expectTemplate("typo", 0)
+
+			c.label(test.queue)
+			c.expectTemplate(test.queue, 1)
+		})
+	}
+}
+
+func TestAdmittedPodKeepsTheQueueWhileAnotherPodWaits(t *testing.T) {
+	c := newKueueCluster(t, "a")
+	c.settle()
+	c.addPod().Spec.SchedulingGates = nil
+	c.addPod()
+	c.label("b")
+	c.expectTemplate("a", 0)
+}
+
 func TestLabelAndEditTogetherCauseOneRollout(t *testing.T) {
 	c := newKueueCluster(t, "")
 	c.run()
