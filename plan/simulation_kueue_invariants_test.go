@@ -66,7 +66,7 @@ func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	sim.kueue.history.latecomers[pod.UID] = sim.isLeftover(sim.workload(pod.Labels[kueueGroupLabel]))
 	group := originalLabel(pod, names.LabelGroup)
 	isStarted := func(other *corev1.Pod) bool { return groupOf(other) == groupOf(pod) && !isGated(other) }
-	hasQuota := func(w *kueue.Workload) bool { return holdsQuota(w) && strings.HasPrefix(w.Name+"-", group+"-") }
+	hasQuota := func(w *kueue.Workload) bool { return holdsQuota(w) && strings.HasPrefix(w.Name+".", group+".") }
 	if !slices.ContainsFunc(p.snapshot.Pods, isStarted) && !slices.ContainsFunc(p.workloads(), hasQuota) {
 		sim.kueue.history.required[pod.UID] = sim.requiredReplicas(p, pod)
 	}

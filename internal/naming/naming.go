@@ -55,10 +55,17 @@ func RoleReplica(role string, ordinal int) string { return role + "-" + strconv.
 // ReplicaGang returns the name of a gang that has only one role replica.
 func ReplicaGang(group, roleID string) string { return group + "-" + roleID }
 
+// ReplicaWorkload is ReplicaGang for Kueue. A model's name cannot contain a dot, so replica server-1 of ServingGroup llm-0 does not
+// share a name with ServingGroup 1 of the model llm-0-server. Kueue would merge the two Pod groups and delete the excess Pods.
+func ReplicaWorkload(group, roleID string) string { return group + "." + roleID }
+
 // GroupOfGang returns the ordinal of the ServingGroup to which the name of a gang belongs.
 func GroupOfGang(modelServing, gang string) (ordinal int, ok bool) {
 	rest, ok := strings.CutPrefix(gang, modelServing+"-")
-	digits, _, _ := strings.Cut(rest, "-")
+	digits := rest
+	if end := strings.IndexAny(rest, "-."); end >= 0 {
+		digits = rest[:end]
+	}
 	ordinal, err := strconv.Atoi(digits)
 	return ordinal, ok && err == nil && strconv.Itoa(ordinal) == digits
 }

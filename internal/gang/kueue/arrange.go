@@ -145,7 +145,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 	}
 	workloads.closeAbandoned()
 	for _, r := range unplaced {
-		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), naming.ReplicaGang(group, r.ID), group); name != "" {
+		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), naming.ReplicaWorkload(group, r.ID), group); name != "" {
 			a.assign(r, name)
 			workloads.count(r)
 		}
@@ -159,7 +159,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		if r.assigned != nil {
 			continue
 		}
-		own := workloads.nameFor(naming.ReplicaGang(group, r.ID))
+		own := workloads.nameFor(naming.ReplicaWorkload(group, r.ID))
 		r.waits = workloads.isInUse(own) || lacksQuota && !r.isRequired
 		if !r.waits {
 			a.assign(r, own)

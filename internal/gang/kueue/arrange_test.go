@@ -120,36 +120,36 @@ func TestArrange(t *testing.T) {
 		"optional replicas queue alone once the group is admitted": {
 			replicas:  []testReplica{required("a-0").running("m-0", 1), optional("a-1"), optional("a-2")},
 			workloads: []gang.Object{adopted("m-0", 1, admitted)},
-			want:      "a-1 joins m-0-a-1 of 1; a-2 joins m-0-a-2 of 1",
+			want:      "a-1 joins m-0.a-1 of 1; a-2 joins m-0.a-2 of 1",
 		},
 		"an optional replica waits while a required one lacks quota": {
 			replicas:  []testReplica{required("a-0").running("m-0", 1), required("a-1"), optional("a-2")},
 			workloads: []gang.Object{adopted("m-0", 1, admitted)},
-			want:      "a-1 joins m-0-a-1 of 1; a-2 waits",
+			want:      "a-1 joins m-0.a-1 of 1; a-2 waits",
 		},
 		"a group without Pods returns to its Workloads": {
 			replicas:  []testReplica{required("a-0"), required("a-1")},
-			workloads: []gang.Object{adopted("m-0", 1, admitted), adopted("m-0-a-1", 1, admitted)},
-			want:      "a-0 joins m-0 of 1; a-1 joins m-0-a-1 of 1",
+			workloads: []gang.Object{adopted("m-0", 1, admitted), adopted("m-0.a-1", 1, admitted)},
+			want:      "a-0 joins m-0 of 1; a-1 joins m-0.a-1 of 1",
 		},
 		"a replica with another ordinal takes the vacant Workload": {
 			replicas:  []testReplica{required("a-0")},
-			workloads: []gang.Object{adopted("m-0-a-1", 1, admitted)},
-			want:      "a-0 joins m-0-a-1 of 1",
+			workloads: []gang.Object{adopted("m-0.a-1", 1, admitted)},
+			want:      "a-0 joins m-0.a-1 of 1",
 		},
 		"a replica gets another name if its usual one is taken": {
-			replicas:  []testReplica{required("a-0").running("m-0-a-1", 1), required("a-1")},
-			workloads: []gang.Object{adopted("m-0-a-1", 1, admitted)},
-			want:      "a-1 joins m-0-a-1-1 of 1",
+			replicas:  []testReplica{required("a-0").running("m-0.a-1", 1), required("a-1")},
+			workloads: []gang.Object{adopted("m-0.a-1", 1, admitted)},
+			want:      "a-1 joins m-0.a-1-1 of 1",
 		},
 		"a terminating Pod keeps its place": {
 			replicas:  []testReplica{required("a-0").running("m-0", 2), unwanted("a-1").terminating("m-0", 2), required("a-2")},
 			workloads: []gang.Object{adopted("m-0", 2, admitted)},
-			want:      "a-2 joins m-0-a-2 of 1; a-0 gets the total 1",
+			want:      "a-2 joins m-0.a-2 of 1; a-0 gets the total 1",
 		},
 		"a waiting replica moves into a place that becomes vacant": {
-			replicas:  []testReplica{required("a-0").running("m-0", 2), required("a-2").queued("m-0-a-2", 1)},
-			workloads: []gang.Object{adopted("m-0", 2, admitted, lacksPods), adopted("m-0-a-2", 1)},
+			replicas:  []testReplica{required("a-0").running("m-0", 2), required("a-2").queued("m-0.a-2", 1)},
+			workloads: []gang.Object{adopted("m-0", 2, admitted, lacksPods), adopted("m-0.a-2", 1)},
 			want:      "a-2 is recreated",
 		},
 		"a Workload does not shrink before Kueue has noticed the missing Pod": {
@@ -161,8 +161,8 @@ func TestArrange(t *testing.T) {
 		},
 		"an unused Workload is deleted": {
 			replicas:  []testReplica{required("a-0").running("m-0", 1)},
-			workloads: []gang.Object{adopted("m-0", 1, admitted), adopted("m-0-a-1", 1, admitted)},
-			want:      "delete m-0-a-1",
+			workloads: []gang.Object{adopted("m-0", 1, admitted), adopted("m-0.a-1", 1, admitted)},
+			want:      "delete m-0.a-1",
 		},
 		"an evicted group keeps its Workload": {
 			replicas: []testReplica{required("a-0"), required("a-1")}, workloads: []gang.Object{adopted("m-0", 2, admitted, evicted)},
@@ -170,8 +170,8 @@ func TestArrange(t *testing.T) {
 		},
 		"an evicted group that had grown starts over": {
 			replicas:  []testReplica{required("a-0"), required("a-1")},
-			workloads: []gang.Object{adopted("m-0", 1, evicted), adopted("m-0-a-1", 1, evicted)},
-			want:      "a-0 waits; a-1 waits; delete m-0; delete m-0-a-1",
+			workloads: []gang.Object{adopted("m-0", 1, evicted), adopted("m-0.a-1", 1, evicted)},
+			want:      "a-0 waits; a-1 waits; delete m-0; delete m-0.a-1",
 		},
 		"a waiting group that grows starts over": {
 			replicas: []testReplica{required("a-0").queued("m-0", 1), required("a-1")}, workloads: []gang.Object{adopted("m-0", 1)},
@@ -187,11 +187,11 @@ func TestArrange(t *testing.T) {
 		},
 		"a replica from before Kueue stays outside": {
 			replicas: []testReplica{required("a-0").with(&corev1.Pod{}), required("a-1")},
-			want:     "a-1 joins m-0-a-1 of 1",
+			want:     "a-1 joins m-0.a-1 of 1",
 		},
 		"without the label, only waiting replicas leave Kueue": {
-			replicas:    []testReplica{unwanted("a-0").running("m-0", 1), unwanted("a-1").queued("m-0-a-1", 1)},
-			workloads:   []gang.Object{adopted("m-0", 1, admitted), adopted("m-0-a-1", 1)},
+			replicas:    []testReplica{unwanted("a-0").running("m-0", 1), unwanted("a-1").queued("m-0.a-1", 1)},
+			workloads:   []gang.Object{adopted("m-0", 1, admitted), adopted("m-0.a-1", 1)},
 			leavesKueue: true,
 			want:        "a-1 is recreated",
 		},

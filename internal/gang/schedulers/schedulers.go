@@ -176,16 +176,22 @@ func (s Set) OfGang(o gang.Object) gang.Scheduler {
 
 // OfGroup returns the gangs of a ServingGroup. podGroup is that of its view.
 func (s Set) OfGroup(group string, podGroup *volcano.PodGroup) []gang.Object {
-	// A dash sorts before all digits, so the names of m-1 are not mixed with those of m-10.
+	// Dashes and dots sort before all digits, so the names of m-1 are not mixed with those of m-10.
 	first, _ := slices.BinarySearchFunc(s.Others, group, func(o gang.Object, name string) int { return strings.Compare(o.GetName(), name) })
 	end := first
-	for end < len(s.Others) && strings.HasPrefix(s.Others[end].GetName()+"-", group+"-") {
+	for end < len(s.Others) && isOfGroup(s.Others[end].GetName(), group) {
 		end++
 	}
 	if podGroup == nil {
 		return s.Others[first:end:end]
 	}
 	return append([]gang.Object{podGroup}, s.Others[first:end]...)
+}
+
+// isOfGroup reports whether a gang has the name of a ServingGroup, or of one of its role replicas.
+func isOfGroup(name, group string) bool {
+	rest, hasPrefix := strings.CutPrefix(name, group)
+	return hasPrefix && (rest == "" || rest[0] == '-' || rest[0] == '.')
 }
 
 // Main returns the main gang of a ServingGroup; nil for none.
