@@ -26,6 +26,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -36,6 +37,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -324,5 +326,42 @@ func TestBundleHasTheDRAObjects(t *testing.T) {
 		if got := files["gangway-debug-sample/model/"+name+".yaml"]; !strings.Contains(got, want) {
 			t.Errorf("%s.yaml lacks %q:\n%s", name, want, got)
 		}
+	}
+}
+
+func TestBundleHasKueuesObjects(t *testing.T) {
+	server.InstallCRDs(t, kubetest.Kueue)
+	namespace := server.Namespace(t, nil)
+	ms := gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj()
+	create(t, ms)
+	object := func(kind, name string, spec map[string]any) *unstructured.Unstructured {
+		o := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
+		o.SetGroupVersionKind(kueue.GroupVersion.WithKind(kind))
+		o.SetNamespace(namespace)
+		o.SetName(name)
+		return o
+	}
+	container := map[string]any{"name": "engine", "env": []any{map[string]any{"name": "HF_TOKEN", "value": secret}}}
+	podSet := map[string]any{"name": "a", "count": int64(1), "template": map[string]any{"spec": map[string]any{"containers": []any{container}}}}
+	own := object("Workload", "sample-0", map[string]any{"podSets": []any{podSet}})
+	own.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: ms.Name, UID: ms.UID}})
+	create(t, own, object("Workload", "training", map[string]any{"podSets": []any{podSet}}),
+		object("LocalQueue", "inference", map[string]any{"clusterQueue": "gpus"}),
+		object("ClusterQueue", "gpus", map[string]any{}), object("ResourceFlavor", "h100", map[string]any{}))
+
+	t.Chdir(t.TempDir())
+	if _, errOut, code := run(t, server.KubeConfig(t, "admin", "system:masters"), namespace, "ms/sample"); code != 0 {
+		t.Fatalf("exit code %d, stderr %q", code, errOut)
+	}
+	_, files := unpack(t, "gangway-debug-sample.tar.gz")
+	for name, want := range map[string]string{
+		"workloads": "name: sample-0", "localqueues": "name: inference", "clusterqueues": "name: gpus", "resourceflavors": "name: h100",
+	} {
+		if got := files["gangway-debug-sample/model/"+name+".yaml"]; !strings.Contains(got, want) {
+			t.Errorf("%s.yaml lacks %q:\n%s", name, want, got)
+		}
+	}
+	if got := files["gangway-debug-sample/model/workloads.yaml"]; strings.Contains(got, "planted") || strings.Contains(got, "training") {
+		t.Errorf("workloads.yaml contains the token or another job's Workload:\n%s", got)
 	}
 }

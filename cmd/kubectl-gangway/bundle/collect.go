@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -30,6 +31,8 @@ func kindOf(group, version, name, file string) kind {
 	return kind{schema.GroupVersionKind{Group: group, Version: version, Kind: name}, file}
 }
 
+func kueueKind(name, file string) kind { return kind{kueue.GroupVersion.WithKind(name), file} }
+
 func (k kind) plural() string {
 	if strings.HasSuffix(k.Kind, "s") {
 		return k.Kind + "es"
@@ -37,7 +40,7 @@ func (k kind) plural() string {
 	return k.Kind + "s"
 }
 
-// owned are the kinds of objects that Gangway creates for a model, in the order of their owners.
+// owned are the kinds of objects that Gangway or Kueue creates for a model, in the order of their owners.
 var owned = []kind{
 	kindOf("apps", "v1", "ControllerRevision", "controllerrevisions"),
 	kindOf("apps", "v1", "Deployment", "deployments"),
@@ -47,6 +50,7 @@ var owned = []kind{
 	kindOf("", "v1", "Service", "services"),
 	kindOf("scheduling.volcano.sh", "v1beta1", "PodGroup", "podgroups"),
 	kindOf("scheduling.k8s.io", "v1beta1", "PodGroup", "podgroups.scheduling.k8s.io"),
+	kueueKind("Workload", "workloads"),
 	kindOf("gateway.networking.k8s.io", "v1", "HTTPRoute", "httproutes"),
 	kindOf("monitoring.coreos.com", "v1", "ServiceMonitor", "servicemonitors"),
 }
@@ -68,17 +72,31 @@ var clusterKinds = []kind{
 	kindOf("", "v1", "Node", "nodes"),
 }
 
-// claimKinds are the kinds with which a namespace requests DRA devices, and deviceKinds describe those devices.
-var (
-	claimKinds = []kind{
-		kindOf("resource.k8s.io", "v1", "ResourceClaimTemplate", "resourceclaimtemplates"),
-		kindOf("resource.k8s.io", "v1", "ResourceClaim", "resourceclaims"),
-	}
-	deviceKinds = []kind{
-		kindOf("resource.k8s.io", "v1", "DeviceClass", "deviceclasses"),
-		kindOf("resource.k8s.io", "v1", "ResourceSlice", "resourceslices"),
-	}
-)
+// feature is an optional part of a cluster. Its cluster-scoped objects matter only if the namespace has some of its namespaced ones.
+type feature struct{ namespaced, clusterScoped []kind }
+
+var features = []feature{
+	{
+		namespaced: []kind{
+			kindOf("resource.k8s.io", "v1", "ResourceClaimTemplate", "resourceclaimtemplates"),
+			kindOf("resource.k8s.io", "v1", "ResourceClaim", "resourceclaims"),
+		},
+		// The ResourceSlices of all nodes are included, because a Pending Pod has no node yet.
+		clusterScoped: []kind{
+			kindOf("resource.k8s.io", "v1", "DeviceClass", "deviceclasses"),
+			kindOf("resource.k8s.io", "v1", "ResourceSlice", "resourceslices"),
+		},
+	},
+	{
+		namespaced: []kind{kueueKind("LocalQueue", "localqueues")},
+		// All ClusterQueues are included, because the queues of a cohort borrow each other's quota.
+		clusterScoped: []kind{
+			kueueKind("ClusterQueue", "clusterqueues"),
+			kueueKind("ResourceFlavor", "resourceflavors"),
+			kueueKind("WorkloadPriorityClass", "workloadpriorityclasses"),
+		},
+	},
+}
 
 // list returns the objects of a kind. Kinds that the cluster does not have are ignored, and errors are reported in the
 // bundle.
@@ -136,26 +154,27 @@ func (b *bundle) collectModel(ctx context.Context, obj client.Object) {
 		}
 		b.addObjects("model/"+k.file+".yaml", objects)
 	}
-	b.collectDevices(ctx, namespace)
+	for _, f := range features {
+		b.collectFeature(ctx, f, namespace)
+	}
 	b.addEvents(ctx, "model/events.txt", obj.GetNamespace(), func(e *corev1.Event) bool {
 		name := e.InvolvedObject.Name
 		return owners[e.InvolvedObject.UID] || name == obj.GetName() || strings.HasPrefix(name, obj.GetName()+"-")
 	})
 }
 
-// collectDevices adds the DRA objects if the namespace uses DRA. It includes the ResourceSlices of all nodes, because a Pending Pod
-// has no node yet.
-func (b *bundle) collectDevices(ctx context.Context, namespace client.InNamespace) {
-	usesDRA := false
-	for _, k := range claimKinds {
+// collectFeature adds the objects of a feature if the namespace uses it.
+func (b *bundle) collectFeature(ctx context.Context, f feature, namespace client.InNamespace) {
+	isUsed := false
+	for _, k := range f.namespaced {
 		objects := b.list(ctx, k, namespace)
-		usesDRA = usesDRA || len(objects) > 0
+		isUsed = isUsed || len(objects) > 0
 		b.addObjects("model/"+k.file+".yaml", objects)
 	}
-	if !usesDRA {
+	if !isUsed {
 		return
 	}
-	for _, k := range deviceKinds {
+	for _, k := range f.clusterScoped {
 		b.addObjects("model/"+k.file+".yaml", b.list(ctx, k))
 	}
 }
