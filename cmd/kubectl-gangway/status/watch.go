@@ -84,7 +84,7 @@ func (r *runner) follow(ctx context.Context, args []string) error {
 	}
 }
 
-// states returns the state of each model, ServingGroup and role, by name.
+// states returns the state of each model, ServingGroup, role and Workload, by name.
 func (v view) states() map[string]string {
 	all := map[string]string{}
 	for i := range v.models {
@@ -100,7 +100,11 @@ func (v view) states() map[string]string {
 		for _, part := range m.Parts {
 			all[part.Kind+" "+part.Name] = string(part.State)
 			for _, below := range part.Parts {
-				if below.Kind != "PodGroup" {
+				switch below.Kind {
+				case "PodGroup":
+				case "Workload": // Its name already contains the ServingGroup's name.
+					all[below.Kind+" "+below.Name] = string(below.State)
+				default:
 					all[part.Name+" "+below.Name] = string(below.State)
 				}
 			}
