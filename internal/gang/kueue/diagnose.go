@@ -230,7 +230,8 @@ func Advice(message string) string {
 // Diagnose implements gang.Scheduler.
 func (Scheduler) Diagnose(_ gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
 	if slices.ContainsFunc(waiting, func(pod *corev1.Pod) bool { return IsSubmitted(pod) && !API.AwaitsQuota(pod) }) {
-		obstacles = []string{"Kueue has admitted the Pods, but it grants only quota and does not reserve nodes"}
+		obstacles = []string{"Kueue has admitted the Pods, but it grants only quota and does not reserve nodes; " +
+			"it also adds the nodeLabels of its ResourceFlavor to their nodeSelector"}
 	}
 	return "", obstacles
 }

@@ -45,12 +45,11 @@ func newShape(role string, workers int, queue, priorityClass string, pods []*cor
 	return shape{role, strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:hashLength])}
 }
 
-// resourcesOf leaves out containers without resources, so that adding a helper container keeps the quota.
+// resourcesOf includes containers without resources, because a LimitRange can give them requests that Kueue must count.
 func resourcesOf(containers []corev1.Container) (all []any) {
 	for i := range containers {
-		if c := &containers[i]; len(c.Resources.Requests)+len(c.Resources.Limits) > 0 {
-			all = append(all, c.Resources.Requests, c.Resources.Limits, c.RestartPolicy)
-		}
+		c := &containers[i]
+		all = append(all, c.Resources.Requests, c.Resources.Limits, c.RestartPolicy)
 	}
 	return all
 }

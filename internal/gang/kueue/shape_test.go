@@ -23,7 +23,7 @@ func TestShapeChangesOnlyWithWhatKueueAdmits(t *testing.T) {
 		"the image":                     {func(p *corev1.Pod) { p.Spec.Containers[0].Image = "llm:2" }, true},
 		"a flag":                        {func(p *corev1.Pod) { p.Spec.Containers[0].Args = []string{"--verbose"} }, true},
 		"a label":                       {func(p *corev1.Pod) { p.Labels = map[string]string{"app": "llm"} }, true},
-		"a container without resources": {func(p *corev1.Pod) { p.Spec.Containers = append(p.Spec.Containers, corev1.Container{}) }, true},
+		"a container without resources": {func(p *corev1.Pod) { p.Spec.Containers = append(p.Spec.Containers, corev1.Container{}) }, false},
 		"the number of GPUs":            {func(p *corev1.Pod) { p.Spec.Containers[0].Resources.Limits = gpus("2") }, false},
 		"the node selector":             {func(p *corev1.Pod) { p.Spec.NodeSelector = map[string]string{"gpu": "h100"} }, false},
 		"a toleration":                  {func(p *corev1.Pod) { p.Spec.Tolerations = []corev1.Toleration{{Key: "spot"}} }, false},
