@@ -291,6 +291,9 @@ func advice(reason, message string) string {
 	if unscheduled.IsIgnored(message) {
 		return "install and start that scheduler, or set schedulerName to another one"
 	}
+	if unscheduled.IsGated(message) {
+		return "check the controller that is responsible for the gate, or remove the gate from the Pod template"
+	}
 	text := cmp.Or(schedulers.Advice(message), problems[reason].advice)
 	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
 		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)

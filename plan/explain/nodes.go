@@ -9,10 +9,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -162,6 +164,10 @@ func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
 		if name := pod.Spec.NodeName; name != "" && x.downNode(x.node(name), []*corev1.Pod{pod}) != nil {
 			return []Step{{WaitsFor: fmt.Sprintf("node %s to be Ready again, or for Pod %s to be replaced", name, pod.Name)}}
 		}
+	}
+	isGated := func(pod *corev1.Pod) bool { return len(unscheduled.Gates(pod)) > 0 }
+	if reason == workloadv1alpha1.ReasonPodsNotReady && slices.ContainsFunc(pods, isGated) {
+		return []Step{{WaitsFor: "the scheduling gates to be removed"}}
 	}
 	if problems[reason].waitsFor == "" {
 		return nil

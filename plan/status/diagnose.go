@@ -14,9 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -318,6 +320,8 @@ func notReady(p *state.Pod) *problem {
 	message := "its containers have not started yet"
 	if c := p.Condition(corev1.PodScheduled); p.Spec.NodeName == "" && c != nil && c.Reason == corev1.PodReasonSchedulerError {
 		message = "the scheduler reports an error: " + c.Message
+	} else if gates := unscheduled.Gates(p.Pod); len(gates) > 0 {
+		message = unscheduled.Gated + words.Plural(len(gates), "gate ", "gates ") + strings.Join(gates, ", ")
 	} else if p.Spec.NodeName == "" {
 		message = "it is not scheduled yet"
 	} else if p.Updating {

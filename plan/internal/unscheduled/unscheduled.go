@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -51,3 +52,19 @@ const Ignored = " has not processed "
 
 // IsIgnored reports whether a message is about such Pods, which room would not help.
 func IsIgnored(message string) bool { return strings.Contains(message, `"`+Ignored) }
+
+// Gated precedes the names of the gates in the message about a Pod that has Gates.
+const Gated = "it cannot be scheduled while it has the scheduling "
+
+// IsGated reports whether a message is about such a Pod.
+func IsGated(message string) bool { return strings.Contains(message, Gated) }
+
+// Gates returns the names of a Pod's scheduling gates. It omits Kueue's gates, because a user who removed them would bypass the quota.
+func Gates(pod *corev1.Pod) (names []string) {
+	for _, gate := range pod.Spec.SchedulingGates {
+		if !strings.HasPrefix(gate.Name, kueuepod.Prefix) {
+			names = append(names, gate.Name)
+		}
+	}
+	return names
+}
