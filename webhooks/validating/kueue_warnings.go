@@ -7,6 +7,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const fieldQueueLabel = "metadata.labels[" + kueue.LabelQueue + "]"
@@ -79,11 +80,18 @@ func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 		warnings = missingKueueObjects(m, s)
 	}
 	if s.Kueue.Enabled && old != nil && !m.isBesideVolcano() && (queue != "" || kueue.QueueOf(old) != "" && !old.isBesideVolcano()) {
-		if key := kueue.ChangedLabel(m, old); key != "" {
+		if key := kueue.ChangedLabel(m, old); key != "" && !switchesFromOrToVolcano(m, old) {
 			warnings = append(warnings, warnKueueRunning.warn(labelPath(key), "%s", replaceRunningReplicas(m, old)))
 		}
 	}
 	return warnings
+}
+
+// switchesFromOrToVolcano reports whether a ModelServing moves from or to Volcano. That change already starts a rollout, so a restart
+// would only replace the replicas a second time.
+func switchesFromOrToVolcano(m, old *queuedModel) bool {
+	_, isModelServing := m.Object.(*workloadv1alpha1.ModelServing)
+	return isModelServing && (m.schedulerName == names.SchedulerVolcano) != (old.schedulerName == names.SchedulerVolcano)
 }
 
 // replaceRunningReplicas says how to apply a change of Kueue's labels to the running replicas.

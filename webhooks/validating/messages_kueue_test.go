@@ -110,6 +110,8 @@ func TestKueueAcceptsWithoutWarnings(t *testing.T) {
 			}
 		}), kueueEnabled),
 		updatedIn("an unrelated label while Kueue is disabled", inQueue("team").Label("a", "b").Obj(), inQueue("team").Obj(), withKueue(kueue.ForAdmission{})),
+		updatedIn("a switch from Volcano to a queue", inQueue("team").Obj(), valid("sample").SchedulerName("volcano").Obj(), kueueEnabled),
+		updatedIn("a switch from a queue to Volcano", valid("sample").SchedulerName("volcano").Obj(), inQueue("team").Obj(), kueueEnabled),
 		{"a queue in spec.labels", func() (field.ErrorList, []validating.Warning) { return validating.VLLMService(recipe, kueueEnabled) }},
 	} {
 		if errs, warnings := c.validate(); len(errs)+len(warnings) > 0 {
