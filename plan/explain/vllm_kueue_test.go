@@ -2,6 +2,7 @@ package explain_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -80,6 +81,10 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		v.Spec.Strategy = &appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: new(intstr.FromInt32(0))}}
 		s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v), Pods: c.pods}
 		s.Route.Service = route.Service(s.Route)
+		if template := &s.Deployment.Spec.Template; slices.ContainsFunc(c.pods, kueue.IsGated) {
+			// Gated Pods come from a template that is already in the queue. Otherwise, the planner would update the Deployment.
+			kueue.Submit(&template.ObjectMeta, &template.Spec, "serving", "")
+		}
 		s.Deployment.Status = appsv1.DeploymentStatus{Replicas: int32(len(c.pods)), UpdatedReplicas: 1, ReadyReplicas: c.ready, AvailableReplicas: c.ready}
 		s.Kueue = kueue.ForDeployment{Scheduler: kueue.Scheduler{Enabled: true, Served: true}, Workloads: map[types.UID]*kueue.Workload{"waits": waiting}}
 
