@@ -75,6 +75,11 @@ func TestAClaimThatNoContainerListsGetsAWarning(t *testing.T) {
 	if !warns(validating.ModelServing(ms, withClaimTemplates())) || !warns(validating.VLLMService(v, withClaimTemplates())) {
 		t.Error("want a warning for both kinds of model")
 	}
+	network := withClaimTemplates()
+	network.ResourceClaimTemplates["four"] = new(nvidia.ClaimSpec("rdma.example.com", 4))
+	if warns(validating.ModelServing(ms, network)) {
+		t.Error("want no warning for a claim that has no GPUs")
+	}
 	pod := &ms.Spec.Template.Roles[0].EntryTemplate.Spec
 	pod.InitContainers = []corev1.Container{{Name: "check", Image: "check", Resources: corev1.ResourceRequirements{Claims: []corev1.ResourceClaim{{Name: "four"}}}}}
 	if warns(validating.ModelServing(ms, withClaimTemplates())) {

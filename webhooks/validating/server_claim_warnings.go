@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/devices"
@@ -31,19 +30,29 @@ var warnClaimUnused = newRule(Rule{
 })
 
 // claimUseWarnings reports the first claim of a Pod that no container lists. Such a Pod holds devices that it cannot use.
-func claimUseWarnings(pod *corev1.PodSpec, path *field.Path) []Warning {
+func claimUseWarnings(s server, state ClusterState) []Warning {
 	used := map[string]bool{}
-	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {
+	for _, container := range slices.Concat(s.pod.InitContainers, s.pod.Containers) {
 		for _, claim := range container.Resources.Claims {
 			used[claim.Name] = true
 		}
 	}
-	for i, claim := range pod.ResourceClaims {
-		if !used[claim.Name] {
-			return []Warning{warnClaimUnused.warn(path.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
+	for i, claim := range s.pod.ResourceClaims {
+		// The Pods of a ModelServing can also claim network interfaces, which work without a container's reference.
+		if !used[claim.Name] && (s.service != nil || hasGPUs(claimSpec(s.pod, claim.Name, state))) {
+			return []Warning{warnClaimUnused.warn(s.podPath.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
 		}
 	}
 	return nil
+}
+
+// hasGPUs reports whether a claim is known to request GPUs.
+func hasGPUs(spec *resourcev1.ResourceClaimSpec) bool {
+	if spec == nil {
+		return false
+	}
+	count, _ := devices.GPUCount(spec, "")
+	return count > 0
 }
 
 // computeDomainClassPrefix begins the names of NVIDIA's classes for multi-node NVLink, whose devices are not GPUs.
@@ -132,7 +141,7 @@ func claimFaults(state ClusterState, servers ...server) (faults []startFault) {
 // claimedGPUWarnings reports servers that claim too few GPUs, or GPUs that they do not use.
 func claimedGPUWarnings(state ClusterState, servers ...server) (warnings []Warning) {
 	for _, s := range servers {
-		warnings = append(warnings, claimUseWarnings(s.pod, s.podPath)...)
+		warnings = append(warnings, claimUseWarnings(s, state)...)
 		for _, fault := range claimFaults(state, s) {
 			warnings = append(warnings, fault.Warning)
 		}
