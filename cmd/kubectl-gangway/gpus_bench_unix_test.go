@@ -48,11 +48,11 @@ func BenchmarkGPUs(b *testing.B) {
 				}
 			}
 			addWaitingModel(c)
-			if size.isDRA {
-				c.WithDRA()
-			}
 			for i := range c.Pods {
 				inflate(&c.Pods[i])
+			}
+			if size.isDRA {
+				c.WithDRA()
 			}
 			for _, obj := range c.Objects() {
 				server.Store(b, obj)
