@@ -77,10 +77,10 @@ func run(m *testing.M) (code int, err error) {
 	if *implementation != gangway && *implementation != traefik {
 		return 1, fmt.Errorf("-implementation is %q; it must be %s or %s", *implementation, gangway, traefik)
 	}
-	// Only Gangway's Gateway wakes models, and the benchmarks of weights send no requests.
+	// Only Gangway's Gateway wakes models, and the benchmarks of weights and Kueue send no requests.
 	benchmarks := flag.Lookup("test.bench").Value.String()
 	isAboutGangway := func(prefix string) bool { return strings.HasPrefix(benchmarks, prefix) }
-	compare := benchmarks != "" && !slices.ContainsFunc([]string{"Wake", "Weights", "Waiting"}, isAboutGangway)
+	compare := benchmarks != "" && !slices.ContainsFunc([]string{"Wake", "Weights", "Waiting", "Kueue"}, isAboutGangway)
 	options := node.Options{Traefik: *implementation == traefik || compare, Out: os.Stderr}
 	if err := node.Check(options); err != nil {
 		return 1, err
