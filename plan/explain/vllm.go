@@ -42,6 +42,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		meta.SetStatusCondition(&p.Status.Conditions, *ready)
 		p.Status.Message = ready.Message
 	}
+	keepFailedWrites(&p, v)
 	x := &explanation{Observed: o, nodes: s.Nodes}
 	a := Answer{Healthy: meta.IsStatusConditionTrue(p.Status.Conditions, aiinfrav1alpha1.ConditionReady)}
 	a.Summary = fmt.Sprintf("VLLMService %q is Ready: %s", v.Name, p.Status.Message)
@@ -85,6 +86,19 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	x.nameFaults(a.Findings, s.Pods)
 	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
+}
+
+// keepFailedWrites copies the conditions about rejected writes into a plan that still has writes, because a plan assumes that they succeed.
+func keepFailedWrites(p *vllm.Plan, v *aiinfrav1alpha1.VLLMService) {
+	for _, c := range v.Status.Conditions {
+		if c.Reason != aiinfrav1alpha1.ReasonCreateFailed || c.ObservedGeneration != v.Generation || len(p.Sequences) == 0 {
+			continue
+		}
+		meta.SetStatusCondition(&p.Status.Conditions, c)
+		if c.Type == aiinfrav1alpha1.ConditionReady {
+			p.Status.Message = c.Message
+		}
+	}
 }
 
 // deploymentPods explains the Pods of a VLLMService that are not Ready. cleanup is what happens to those that have ended.

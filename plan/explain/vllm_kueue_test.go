@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -99,4 +100,21 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		}
 	}
 	gangwaytesting.Golden(t, "testdata/vllmservice-kueue.golden", []byte(out.String()))
+}
+
+func TestWhyOfAVLLMServiceWhoseDeploymentIsRejected(t *testing.T) {
+	const rejection = `failed calling webhook "mdeployment.kb.io"`
+	v := &aiinfrav1alpha1.VLLMService{
+		ObjectMeta: metav1.ObjectMeta{Name: "qwen", Namespace: "team", UID: "qwen"},
+		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm", ModelName: "qwen", ModelPath: "Qwen/Qwen3-8B"},
+	}
+	in, _ := route.For(v)
+	s, now := vllm.Snapshot{VLLMService: v, Route: in}, time.Now()
+	fault := action.Fault{Action: action.Action{Verb: action.Create, Object: vllm.Deployment(v)}, Kind: action.Transient, Message: rejection}
+	v.Status, _ = vllm.Compute(s, now).StatusAfter(s, []action.Fault{fault}, now)
+
+	answer := explain.VLLMService(s, explain.Observed{Now: now})
+	if !strings.Contains(answer.Summary, rejection) || !strings.Contains(fmt.Sprint(answer.Findings), rejection) {
+		t.Errorf("the summary or the findings lack the API server's message: %+v", answer)
+	}
 }
