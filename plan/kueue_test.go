@@ -75,6 +75,25 @@ func TestKueue(t *testing.T) {
 	}
 }
 
+// Kueue deletes a worker together with its entry Pod, whose open requests still need it.
+func TestWorkersDrainOnlyIfKueueCanPreemptThem(t *testing.T) {
+	const spec = "roles=a:1:1 route=30"
+	for want, sim := range map[int]*simulation{
+		2: playInQueue(t, spec, "run"),
+		1: playSteps(t, "cluster volcano=none scheduler=default-scheduler "+spec+"; kueue queue team; run"),
+	} {
+		pods, draining := sim.ownedPods(), 0
+		for _, pod := range pods {
+			if pod.Spec.Containers[0].Lifecycle != nil {
+				draining++
+			}
+		}
+		if len(pods) != 2 || draining != want {
+			t.Errorf("%d of %d Pods have a drain hook, want %d of 2", draining, len(pods), want)
+		}
+	}
+}
+
 func TestWhyUnderKueue(t *testing.T) {
 	var out strings.Builder
 	for _, tc := range []struct{ name, spec, steps string }{

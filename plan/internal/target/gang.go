@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -81,6 +83,17 @@ func (g *Group) addLayout(l gang.Layout) {
 // WaitsForGang reports whether a role replica must wait until its gang can take new Pods.
 func (m *Model) WaitsForGang(g *Group, r *Replica) bool {
 	return g.target != nil && (m.Layout(g).Waits || m.Layout(g).Places[r.ID].Waits)
+}
+
+// ModelForPods returns the model from which a role replica's Pods are built. A scheduler that grants quota preempts all Pods of a
+// group at once, as a node drain does. Its Pods therefore need the drain hooks that an evictionStrategy adds.
+func (m *Model) ModelForPods(g *Group, r *Replica) *workloadv1alpha1.ModelServing {
+	if m.Layout(g).Places[r.ID].Membership == nil {
+		return m.ModelServing
+	}
+	evictable := *m.ModelServing
+	evictable.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{EvictionStrategy: &apiextensionsv1.JSON{}}
+	return &evictable
 }
 
 // Join adds a role replica's new Pod to the gang that the layout assigns to it.
