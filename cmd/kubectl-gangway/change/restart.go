@@ -1,20 +1,25 @@
 package change
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
@@ -159,6 +164,40 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 		if d.Spec.Paused {
 			return outcome{}, fmt.Errorf("it is paused, so nothing would restart: run kubectl rollout resume deployment/%s first", d.Name)
 		}
+		if annotated == client.Object(d) && canJoinQueue(v, d) {
+			if err := joinQueue(obj, v); err != nil {
+				return outcome{}, err
+			}
+		}
 		return result, unstructured.SetNestedField(obj.Object, r.now(), path...)
 	})
+}
+
+// canJoinQueue reports whether the manager would move a restarted Deployment into the model's Kueue queue. A Deployment with a queue
+// label of its own is left to the manager, because Kueue's webhook maintains its template.
+func canJoinQueue(v *aiinfrav1alpha1.VLLMService, d *appsv1.Deployment) bool {
+	c := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
+	return c != nil && c.Reason == workloadv1alpha1.ReasonOutsideQueue && kueue.QueueOf(v) != "" && kueue.QueueOf(d) == "" &&
+		v.Spec.SchedulerName != names.SchedulerVolcano && v.Spec.Labels[kueue.LabelQueue] == ""
+}
+
+// joinQueue adds the model's queue to the update of its Deployment. If the manager added it after the restart, the Deployment would
+// first start a Pod outside the quota.
+func joinQueue(update *unstructured.Unstructured, v *aiinfrav1alpha1.VLLMService) error {
+	var d appsv1.Deployment
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(update.Object, &d); err != nil {
+		return fmt.Errorf("decode the Deployment: %w", err)
+	}
+	// Only the changed fields are written back, because the conversion drops the fields of newer Kubernetes versions.
+	t := &d.Spec.Template
+	kueue.Submit(&t.ObjectMeta, &t.Spec, kueue.QueueOf(v), cmp.Or(v.Spec.Labels[kueue.LabelPriorityClass], v.Labels[kueue.LabelPriorityClass]))
+	var gates []any
+	for _, gate := range t.Spec.SchedulingGates {
+		gates = append(gates, map[string]any{"name": gate.Name})
+	}
+	return errors.Join(
+		unstructured.SetNestedStringMap(update.Object, t.Labels, "spec", "template", "metadata", "labels"),
+		unstructured.SetNestedStringMap(update.Object, t.Annotations, "spec", "template", "metadata", "annotations"),
+		unstructured.SetNestedSlice(update.Object, gates, "spec", "template", "spec", "schedulingGates"),
+	)
 }
