@@ -4,13 +4,12 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/plan/internal/drainhook"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -50,18 +49,7 @@ func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) 
 	getsRequests := id.Role == engine.RequestRole(ms) && (id.Index == 0 || engine.Read(&pod.Spec).Ranks().AreOnWorkers())
 	hasEvictionStrategy := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
 	needsHook := getsRequests || hasEvictionStrategy || isPrefill(ms, id.Role)
-	if !needsHook || Drains(ms, pod) {
-		return
+	if needsHook && !Drains(ms, pod) {
+		drainhook.Add(pod, seconds)
 	}
-	// Every container gets the hook, because the container with the port may be a proxy in front of the engine.
-	for i := range pod.Spec.Containers {
-		if c := &pod.Spec.Containers[i]; !hasPreStop(c) {
-			c.Lifecycle = ptr.To(ptr.Deref(c.Lifecycle, corev1.Lifecycle{}))
-			c.Lifecycle.PreStop = &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: seconds}}
-		}
-	}
-	// The containers keep the time that the template gives them after SIGTERM.
-	grace := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
-	pod.Spec.TerminationGracePeriodSeconds = ptr.To(seconds + max(0, grace))
-	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationDrainHook, "true")
 }

@@ -5,11 +5,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/drainhook"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -85,17 +84,6 @@ func (m *Model) WaitsForGang(g *Group, r *Replica) bool {
 	return g.target != nil && (m.Layout(g).Waits || m.Layout(g).Places[r.ID].Waits)
 }
 
-// ModelForPods returns the model from which a role replica's Pods are built. A scheduler that grants quota preempts all Pods of a
-// group at once, as a node drain does. Its Pods therefore need the drain hooks that an evictionStrategy adds.
-func (m *Model) ModelForPods(g *Group, r *Replica) *workloadv1alpha1.ModelServing {
-	if m.Layout(g).Places[r.ID].Membership == nil {
-		return m.ModelServing
-	}
-	evictable := *m.ModelServing
-	evictable.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{EvictionStrategy: &apiextensionsv1.JSON{}}
-	return &evictable
-}
-
 // Join adds a role replica's new Pod to the gang that the layout assigns to it.
 func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
 	place, scheduler := m.Layout(g).Places[r.ID], m.Schedulers.For(m.ModelServing, pod.Spec.SchedulerName)
@@ -103,6 +91,10 @@ func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
 	switch {
 	case place.Membership != nil:
 		place.Membership.Apply(pod, pod.Labels[names.LabelEntry] != "")
+		// A preemption deletes all Pods of the group at once, so the workers must outlast their entry Pod's open requests.
+		if !children.Drains(m.ModelServing, pod) {
+			drainhook.Add(pod, children.DrainSeconds(m.ModelServing))
+		}
 	case place.Gang != "" && !grantsQuota:
 		scheduler.Join(pod, place.Gang)
 	}

@@ -269,7 +269,7 @@ func (w *writer) createPods(r *target.Replica) {
 	}
 	for n := range r.MissingPods() {
 		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
-		pod := children.Pod(w.o.ModelForPods(w.g.Group, r), r.Target().Template, r.Target().Hash, id)
+		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
 		w.o.Join(w.g.Group, r, pod)
 		w.o.PlaceNearWeights(pod, r.Target())
 		w.o.Moves.AvoidNodes(pod, r)

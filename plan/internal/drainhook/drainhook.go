@@ -1,0 +1,28 @@
+// Package drainhook adds the preStop hook that gives a Pod's open requests time to finish.
+package drainhook
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Add delays SIGTERM by some seconds in each container that has no preStop hook of its own. It does nothing for 0 seconds.
+func Add(pod *corev1.Pod, seconds int64) {
+	if seconds == 0 {
+		return
+	}
+	// Every container gets the hook, because the container with the port may be a proxy in front of the engine.
+	for i := range pod.Spec.Containers {
+		if c := &pod.Spec.Containers[i]; c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
+			c.Lifecycle = ptr.To(ptr.Deref(c.Lifecycle, corev1.Lifecycle{}))
+			c.Lifecycle.PreStop = &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: seconds}}
+		}
+	}
+	// The containers keep the time that the template gives them after SIGTERM.
+	grace := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
+	pod.Spec.TerminationGracePeriodSeconds = ptr.To(seconds + max(0, grace))
+	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationDrainHook, "true")
+}
