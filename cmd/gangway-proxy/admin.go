@@ -17,12 +17,14 @@ import (
 )
 
 // ready returns the reason why the data plane should get no requests, or nil.
-func ready(ctx context.Context, client *ads.Client) error {
+func ready(ctx context.Context, client *ads.Client, hasPrompts bool) error {
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("the proxy is shutting down")
 	case !client.Configured():
 		return errors.New("the proxy has no configuration yet; check its log for the reason")
+	case !hasPrompts:
+		return errors.New("the proxy is copying the prefix cache index from another proxy Pod, which takes a few seconds at most")
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"sync/atomic"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -56,7 +57,15 @@ func runProxy(ctx context.Context, o options) error {
 		Node: o.node, Connection: connection, Apply: p.Apply, File: o.stateFile, Failures: p.Failures, Log: logger, Registry: registry,
 		Demand: p.Demand, DemandChanged: p.DemandChanged(),
 	}
-	admin, err := startAdmin(ctx, o.adminBindAddress, registry, p.ServeBacklogs, o.guardUsage(p.ServeUsage), func() error { return ready(ctx, client) })
+	var hasPrompts atomic.Bool
+	client.OnConfigured = func() {
+		go func() {
+			p.InheritPrompts(ctx)
+			hasPrompts.Store(true)
+		}()
+	}
+	isReady := func() error { return ready(ctx, client, hasPrompts.Load()) }
+	admin, err := startAdmin(ctx, o.adminBindAddress, registry, p.ServeBacklogs, o.guardUsage(p.ServeUsage), isReady)
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,9 @@ type Client struct {
 	// Demand returns the states of the models that scale to zero. They are reported at DemandChanged. Optional.
 	Demand        func() map[string]string
 	DemandChanged <-chan struct{}
-	Log           logr.Logger
+	// OnConfigured is called once, when Configured becomes true. It must not block. Optional.
+	OnConfigured func()
+	Log          logr.Logger
 	// Registry is optional.
 	Registry prometheus.Registerer
 
@@ -176,6 +178,14 @@ func (c *Client) accept(r *discoveryv3.DeltaDiscoveryResponse) error {
 	}
 	c.current = next
 	// The control plane responds to each type, also without resources.
-	c.configured.Store(c.configured.Load() || len(next) == len(types))
+	if len(next) == len(types) {
+		c.setConfigured()
+	}
 	return nil
+}
+
+func (c *Client) setConfigured() {
+	if !c.configured.Swap(true) && c.OnConfigured != nil {
+		c.OnConfigured()
+	}
 }

@@ -28,7 +28,7 @@ func (c *Client) load() {
 		c.Log.Error(err, "Cannot use the saved configuration; the data plane waits for the control plane", "file", c.File)
 	default:
 		c.current = saved
-		c.configured.Store(true)
+		c.setConfigured()
 		c.Log.Info("Uses the saved configuration until the control plane responds", "file", c.File)
 	}
 }

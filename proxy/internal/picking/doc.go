@@ -35,7 +35,7 @@
 //
 //   - pick.go has the steps, queued.go their form for a queue, and pairs.go their form for prefill and decode.
 //   - balancers.go has the types of load balancing, and prefix.go connects package prefix.
-//   - prompts.go and caches.go keep the picture of each server's cache up to date.
+//   - prompts.go and caches.go keep the picture of each server's cache up to date. handoff.go copies it to a new proxy Pod.
 //   - Package affinity has the hashes and tokens that tie a request to a server, and package ranks reads the rank of a request.
 //   - Package peers tells the other data planes which server has got a prompt.
 //   - Package prefix lies beside this folder, because the released package proxy/upstream has its Prompt in a field.

@@ -26,6 +26,8 @@ type Metrics struct {
 	MinWatchPeriod time.Duration
 	// Twin is zero outside of the simulation.
 	Twin twin.Settings
+	// Handoff copies the index of cached prefixes between proxy Pods.
+	Handoff *peers.Handoff
 
 	connectionFailures, resends prometheus.Counter
 	// clusters are the Clusters in force, including the Clusters of prefill.
@@ -46,6 +48,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	}
 	m.clusters.Store(new(map[string]*Cluster))
 	m.peers = peers.NewExchange(m)
+	m.Handoff = peers.NewHandoff(m.peers, index{m}, registry)
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_peers", Help: "Number of other proxy Pods with which this Pod shares prefix cache information.",
 	}, func() float64 { return float64(m.peers.Peers()) })

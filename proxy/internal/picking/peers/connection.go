@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	"github.com/gangway-serving/gangway/internal/wire/relay"
@@ -28,9 +29,11 @@ func (e *Exchange) Run(ctx context.Context, connect func() (*grpc.ClientConn, er
 	for ctx.Err() == nil {
 		joined, err := e.join(ctx, connect, node)
 		retry, failures = min(2*retry, maxRetry), failures+1
-		if joined {
+		if joined || e.isAwaited.Load() {
 			retry, failures = firstRetry, 0
 		}
+		e.isUnreachable.Store(!joined && status.Code(err) != codes.FailedPrecondition)
+		e.noteChange()
 		if failures == quietFailures {
 			log.Info("Picks servers without knowing the prompts of other data planes", "reason", status.Convert(err).Message())
 		}
@@ -38,6 +41,35 @@ func (e *Exchange) Run(ctx context.Context, connect func() (*grpc.ClientConn, er
 		case <-ctx.Done():
 		case <-time.After(rand.N(retry)):
 		}
+	}
+}
+
+// awaitRelay returns when the Exchange has joined or the control plane is down. While it waits, Run looks for the leader without
+// backing off.
+func (e *Exchange) awaitRelay(ctx context.Context) {
+	e.isAwaited.Store(true)
+	defer e.isAwaited.Store(false)
+	for !e.Joined() && !e.isUnreachable.Load() {
+		if !e.awaitChange(ctx) {
+			return
+		}
+	}
+}
+
+// awaitChange reports false if ctx is done first.
+func (e *Exchange) awaitChange(ctx context.Context) bool {
+	select {
+	case <-e.changed:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+func (e *Exchange) noteChange() {
+	select {
+	case e.changed <- struct{}{}:
+	default:
 	}
 }
 

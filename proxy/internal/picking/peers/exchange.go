@@ -2,6 +2,8 @@
 // picks nearly as well as a single one would.
 //
 // Notices are hints. No request waits for one, and they are dropped rather than queued without a limit.
+//
+// A new proxy Pod has missed all earlier notices, so it copies the index of a peer over the same stream (Handoff).
 package peers
 
 import (
@@ -46,6 +48,8 @@ type Notice struct {
 	Response uint64 `json:"response,omitempty"`
 	// Dropped comes alone, and says that the sender has dropped earlier notices.
 	Dropped bool `json:"dropped,omitempty"`
+	// Handoff comes alone, and does not reach the Listener.
+	Handoff *handoffMessage `json:"handoff,omitempty"`
 }
 
 // Listener gets the news of the other data planes.
@@ -69,11 +73,18 @@ type Exchange struct {
 	joined   atomic.Bool
 	// hasDropped says that the others have yet to learn of a notice that did not fit into the outbox.
 	hasDropped atomic.Bool
+
+	// handoff can be nil.
+	handoff *Handoff
+	// changed has an element after the Exchange has joined, gained a peer, or failed to reach the control plane.
+	changed chan struct{}
+	// isAwaited says that the Pod's readiness waits for the relay. isUnreachable says that the last attempt found no control plane.
+	isAwaited, isUnreachable atomic.Bool
 }
 
 // NewExchange returns an Exchange that has not joined yet.
 func NewExchange(l Listener) *Exchange {
-	return &Exchange{listener: l, outbox: make(chan Notice, outboxSize)}
+	return &Exchange{listener: l, outbox: make(chan Notice, outboxSize), changed: make(chan struct{}, 1)}
 }
 
 // Peers returns the number of the other data planes that it is in touch with. The Exchange can be nil.
@@ -112,8 +123,11 @@ func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ err
 		if err != nil {
 			return e.Joined(), err
 		}
-		e.joined.Store(true)
+		hasMorePeers := delivery.Peers > e.Peers()
 		e.setPeers(delivery.Peers)
+		if wasJoined := e.joined.Swap(true); !wasJoined || hasMorePeers {
+			e.noteChange()
+		}
 		for line := range bytes.Lines(delivery.Message) {
 			e.receive(line)
 		}
@@ -138,6 +152,8 @@ func (e *Exchange) receive(line []byte) {
 	case err != nil: // One that this release cannot read is as good as lost.
 	case n.Dropped:
 		e.listener.LosePeers()
+	case n.Handoff != nil:
+		e.handoff.receive(n.Handoff)
 	default:
 		e.listener.Hear(n)
 	}

@@ -1,0 +1,62 @@
+package picking
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+// IndexedServers returns the servers of this role whose caches a new proxy Pod copies from a peer. With data-parallel ranks, every
+// type of load balancing needs the index, because it also records which rank has a stored response.
+func (p *Picker) IndexedServers() (servers []peers.Server) {
+	if !p.IsPrefixAware() && p.config.Settings.Ranks == nil || len(p.config.Servers)+len(p.config.Unrouted) < 2 {
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(p.recordsByID())) {
+		servers = append(servers, peers.Server{Cluster: p.config.Name, ID: id})
+	}
+	return servers
+}
+
+// findInRoles returns a nil Record if neither role has the server.
+func (p *Picker) findInRoles(id uint64) (*Record, *Memory) {
+	r := p.recordsByID()[id]
+	if r == nil && p.config.Prefill != nil {
+		return p.config.Prefill.findInRoles(id)
+	}
+	return r, p.memory
+}
+
+// Export is peers.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
+func (p *Picker) Export(server uint64, number int) (peers.Segment, bool) {
+	r, m := p.findInRoles(server)
+	if r == nil {
+		return peers.Segment{}, false
+	}
+	m.mu.Lock()
+	if number < 0 || number >= r.history.Segments() {
+		m.mu.Unlock()
+		return peers.Segment{}, false
+	}
+	segment, output := r.history.Segment(number, &m.caches), r.port.watch.output
+	m.mu.Unlock()
+	return peers.Segment{Data: segment.Encode(), Output: output}, true
+}
+
+// Import is peers.Index.Import for a server of either role. It ignores a server that has been removed since the request.
+func (p *Picker) Import(server uint64, s peers.Segment) (prefixes int, _ error) {
+	segment, err := prefix.DecodeSegment(s.Data)
+	r, m := p.findInRoles(server)
+	if err != nil || r == nil {
+		return 0, err
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	// With the peer's count, this Pod's first question to the engine reveals a restart that the peer has not noticed.
+	if w := &r.port.watch; !w.hasAnswered {
+		w.output = s.Output
+	}
+	return r.history.Merge(segment, &m.caches), nil
+}

@@ -1,0 +1,199 @@
+package prefix
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+)
+
+// A new proxy Pod copies the Caches of a peer in segments. Each segment is valid on its own, and merging it twice changes nothing,
+// so a transfer can stop or start again anywhere. Generations are numbered differently in each Pod, so a segment has their ages.
+
+const (
+	// segmentBuckets limits how much of a table is copied while the caller holds the model's mutex.
+	segmentBuckets = 512
+	// MaxSegments is the number of segments in the largest table.
+	MaxSegments = maxTable / bucketBytes / segmentBuckets
+
+	// An encoded segment has a segmentHeader, the size of each generation, and then the tag and the age of each prefix.
+	encodedGeneration, encodedEntry = 4, 4 + 1
+	// maxSum exceeds every real sum of a Model, and keeps the sizes that are derived from these sums within an int.
+	maxSum = 1 << 40
+)
+
+// Segment is a part of the hashes in a Cache, with the statistics that determine which of them are still cached.
+type Segment struct {
+	header segmentHeader
+	// released has the size of each generation, indexed by age.
+	released []uint32
+	// entries have stamps that are relative to newest.
+	entries []entry
+	newest  stamp
+}
+
+// segmentHeader is a wire format. Changing it requires a new peers.handoffVersion.
+type segmentHeader struct {
+	Tokens, LastTokens, Held      uint32
+	KeepsNothing                  bool
+	Bytes, Input, Output, Answers float64
+	Surplus                       [depthClasses]float32
+	Classes                       int16
+	Generations                   uint16
+}
+
+// Segments returns the number of segments in the Cache, which is 0 before its first prompt.
+func (c *Cache) Segments() int { return len(c.table) / segmentBuckets }
+
+// Segment returns a copy of one segment, which the caller can encode after it has released the mutex.
+func (c *Cache) Segment(number int, m *Model) *Segment {
+	s := &Segment{newest: c.newest, entries: make([]entry, 0, segmentBuckets*len(bucket{})), header: segmentHeader{
+		Tokens: saturate(c.engine.Tokens), LastTokens: saturate(m.lastTokens), Held: saturate(c.held), KeepsNothing: c.engine.KeepsNothing,
+		Bytes: m.bytes, Input: m.input, Output: m.output, Answers: m.answers,
+		Classes: int16(m.correction.classes), Generations: uint16(min(c.newest, generations)),
+	}}
+	for class, surplus := range &m.correction.surplus {
+		s.header.Surplus[class] = float32(surplus)
+	}
+	s.released = make([]uint32, s.header.Generations)
+	for age := range s.released {
+		s.released[age] = saturate(c.released[(c.newest-stamp(age))%generations])
+	}
+	for i := range segmentBuckets {
+		s.entries = append(s.entries, c.table[number*segmentBuckets+i][:]...)
+	}
+	return s
+}
+
+func saturate(n int) uint32 { return uint32(min(max(0, int64(n)), math.MaxUint32)) }
+
+// Encode leaves out the prefixes that the Cache has forgotten. Prefixes of running sequences get the age 0, because the receiver
+// does not know these sequences and could never release them.
+func (s *Segment) Encode() []byte {
+	data, _ := binary.Append(nil, binary.BigEndian, &s.header) // Both values have a fixed size, so neither call can fail.
+	data, _ = binary.Append(data, binary.BigEndian, s.released)
+	for _, e := range s.entries {
+		if age := s.newest - min(e.used, s.newest); e.used != 0 && age < generations {
+			data = append(binary.BigEndian.AppendUint32(data, e.tag), byte(age))
+		}
+	}
+	return data
+}
+
+// DecodeSegment accepts only values that a Cache can have.
+func DecodeSegment(data []byte) (*Segment, error) {
+	s := &Segment{}
+	size, err := binary.Decode(data, binary.BigEndian, &s.header)
+	if err != nil {
+		return nil, fmt.Errorf("decode the header of a segment: %w", err)
+	}
+	if !s.header.isValid() {
+		return nil, errors.New("the header of a segment has a value that is out of range")
+	}
+	s.newest, s.released, data = stamp(s.header.Generations), make([]uint32, s.header.Generations), data[size:]
+	if _, err := binary.Decode(data, binary.BigEndian, s.released); err != nil {
+		return nil, fmt.Errorf("decode the generations of a segment: %w", err)
+	}
+	data = data[encodedGeneration*len(s.released):]
+	if most := segmentBuckets * len(bucket{}); len(data)%encodedEntry != 0 || len(data) > most*encodedEntry {
+		return nil, fmt.Errorf("a segment has %d bytes of hashes; it needs up to %d hashes of %d bytes", len(data), most, encodedEntry)
+	}
+	s.entries = make([]entry, 0, len(data)/encodedEntry)
+	for e := range slices.Chunk(data, encodedEntry) {
+		age := stamp(e[encodedEntry-1])
+		if age >= s.newest {
+			return nil, errors.New("a prefix is older than all generations of its segment")
+		}
+		s.entries = append(s.entries, entry{tag: binary.BigEndian.Uint32(e), used: s.newest - age})
+	}
+	return s, nil
+}
+
+func (h *segmentHeader) isValid() bool {
+	// Each comparison is false for NaN.
+	within := func(value, least, most float64) bool { return value >= least && value <= most }
+	isBadSum := func(sum float64) bool { return !within(sum, 0, maxSum) }
+	isBadSurplus := func(surplus float32) bool { return !within(float64(surplus), -maxSum, maxSum) }
+	// The factor of 2 allows for rounding in the sums.
+	hasValidRatio := h.Input == 0 || within(h.Bytes/h.Input, minBytesPerToken/2, maxBytesPerToken*2)
+	return hasValidRatio && !slices.ContainsFunc([]float64{h.Bytes, h.Input, h.Output, h.Answers}, isBadSum) &&
+		!slices.ContainsFunc(h.Surplus[:], isBadSurplus) &&
+		within(float64(h.Classes), -statedClass, depthClasses-statedClass) && within(float64(h.Generations), 1, generations)
+}
+
+// Merge adds a decoded Segment, and returns the number of its prefixes. The Cache keeps its own prefixes and sequences, and its
+// table does not grow beyond the usual limits.
+func (c *Cache) Merge(s *Segment, m *Model) (prefixes int) {
+	m.merge(&s.header)
+	if c.engine == (Engine{}) {
+		c.engine = Engine{Tokens: int(s.header.Tokens), KeepsNothing: s.header.KeepsNothing}
+	}
+	c.resize(m)
+	c.renumber(s.newest)
+	for age, encoded := range s.released {
+		size := int(encoded)
+		if age == 0 {
+			size += max(0, int(s.header.Held)-c.held)
+		}
+		// Both Pods have counted the prompts since this Pod started, so a sum would count those prompts twice.
+		own := &c.released[(c.newest-stamp(age))%generations]
+		*own = max(*own, size)
+	}
+	for _, e := range s.entries {
+		c.table.keepNewer(entry{tag: e.tag, used: c.newest - (s.newest - e.used)})
+	}
+	c.evict()
+	return len(s.entries)
+}
+
+// merge adopts the statistics of a peer that has seen more responses.
+func (m *Model) merge(h *segmentHeader) {
+	if m.lastTokens == 0 {
+		m.lastTokens = int(h.LastTokens)
+	}
+	if h.Answers <= m.answers {
+		return
+	}
+	m.bytes, m.input, m.output, m.answers, m.correction.classes = h.Bytes, h.Input, h.Output, h.Answers, int(h.Classes)
+	for class, surplus := range &h.Surplus {
+		m.correction.surplus[class] = float64(surplus)
+	}
+}
+
+// renumber raises the number of the present generation to at least newest, so that older generations fit below it.
+func (c *Cache) renumber(newest stamp) {
+	if c.newest >= newest {
+		return
+	}
+	shift, released := newest-c.newest, new([generations]int)
+	for g := stamp(1); g <= c.newest; g++ {
+		released[(g+shift)%generations] = c.released[g%generations]
+	}
+	for i := range c.table {
+		for j := range &c.table[i] {
+			if e := &c.table[i][j]; e.used != 0 && e.used < running {
+				e.used += shift
+			}
+		}
+	}
+	c.released, c.newest = released, newest
+}
+
+// keepNewer adds an entry, unless that would replace one that was used later.
+func (t table) keepNewer(added entry) {
+	b := t.bucketOf(added.tag)
+	replaced := &b[0]
+	for i := range b {
+		if b[i].tag == added.tag {
+			replaced = &b[i]
+			break
+		}
+		if b[i].used < replaced.used {
+			replaced = &b[i]
+		}
+	}
+	if replaced.used < added.used {
+		*replaced = added
+	}
+}

@@ -1,0 +1,33 @@
+package upstream
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+)
+
+// index is the peers.Index of the Clusters in force.
+type index struct{ *Metrics }
+
+func (x index) Servers() (servers []peers.Server) {
+	clusters := *x.clusters.Load()
+	for _, name := range slices.Sorted(maps.Keys(clusters)) {
+		servers = append(servers, clusters[name].picker.IndexedServers()...)
+	}
+	return servers
+}
+
+func (x index) Export(server peers.Server, number int) (peers.Segment, bool) {
+	if c := (*x.clusters.Load())[server.Cluster]; c != nil {
+		return c.picker.Export(server.ID, number)
+	}
+	return peers.Segment{}, false
+}
+
+func (x index) Import(server peers.Server, segment peers.Segment) (prefixes int, _ error) {
+	if c := (*x.clusters.Load())[server.Cluster]; c != nil {
+		return c.picker.Import(server.ID, segment)
+	}
+	return 0, nil
+}
