@@ -33,13 +33,13 @@ def render(runs: Runs, heading: str) -> str:
 
 
 def _figures(runs: Runs, means: Means) -> list[list[str]]:
-    titles = ["first token, s", "95th percentile, s", "later token, ms", "whole answer, s", "hits"]
+    titles = ["first token, s", "p95, s", "p99, s", "later token, ms", "whole answer, s", "hits"]
     table = [["scenario", "use", "traffic", "router", *titles, "first token of each seed, s"]]
     for row, routers in means.items():
         for name in (name for name in NAMES if name in routers):
             mean = routers[name]
-            cells = [f"{mean.first_token:.3f}", f"{mean.first_token_p95:.2f}", f"{1000 * mean.later_token:.1f}"]
-            cells += [f"{mean.whole_answer:.2f}", f"{mean.hits:.3f}"]
+            cells = [f"{mean.first_token:.3f}", f"{mean.first_token_p95:.2f}", f"{mean.first_token_p99:.2f}"]
+            cells += [f"{1000 * mean.later_token:.1f}", f"{mean.whole_answer:.2f}", f"{mean.hits:.3f}"]
             seeds = " ".join(f"{seed.first_token:.3f}" for seed in runs[row][name])
             table.append([*row.cells(), name, *cells, seeds])
     return table

@@ -11,6 +11,7 @@ class Figures(NamedTuple):
 
     first_token: float
     first_token_p95: float
+    first_token_p99: float
     later_token: float
     whole_answer: float
     hits: float

@@ -88,10 +88,12 @@ class Simulation:
         calls = self._workload.calls
         counted = [(calls[number], self._answers[number]) for number in range(self._workload.warm_up, len(calls))]
         waits = [answer.first_token - call.at for call, answer in counted]
+        percentiles = statistics.quantiles(waits, n=100, method="inclusive")
         later_tokens = sum(call.output_tokens - 1 for call, _ in counted)
         return Figures(
             first_token=statistics.fmean(waits),
-            first_token_p95=statistics.quantiles(waits, n=20, method="inclusive")[-1],
+            first_token_p95=percentiles[94],
+            first_token_p99=percentiles[98],
             later_token=sum(answer.end - answer.first_token for _, answer in counted) / max(1, later_tokens),
             whole_answer=statistics.fmean(answer.end - call.at for call, answer in counted),
             hits=sum(answer.cached_tokens for _, answer in counted) / sum(call.prompt_tokens for call, _ in counted),

@@ -119,7 +119,7 @@ class JobTest(unittest.TestCase):
 class ReportTest(unittest.TestCase):
     def test_ratios_are_to_the_best_peer_of_each_figure(self) -> None:
         def seeds(*times: tuple[float, float]) -> list[Figures]:
-            return [Figures(first_token, 0, 0, whole_answer, 0) for first_token, whole_answer in times]
+            return [Figures(first_token, 0, 0, 0, whole_answer, 0) for first_token, whole_answer in times]
 
         runs = {
             SMALL_CACHES: {GANGWAY: seeds((2, 8)), LAST_RELEASE: seeds((0.5, 1)), "smg": seeds((1, 8))},
