@@ -36,19 +36,18 @@ func withoutQueue(s Snapshot) Snapshot {
 // storedDeployment returns the Deployment as the cluster has it.
 func (s Snapshot) storedDeployment() *appsv1.Deployment { return cmp.Or(s.submitted, s.Deployment) }
 
-// wantedQueue returns the queue to which Gangway submits new templates, or "". Admission rejects a queue label together with
-// Volcano or with another queue in spec.labels, but a model can be older than that rule.
+// wantedQueue returns the queue to which Gangway submits new templates, or "".
 func (s Snapshot) wantedQueue() string {
-	v := s.VLLMService
-	queue := kueue.QueueOf(v)
-	if !s.Kueue.Enabled || v.Spec.SchedulerName == naming.SchedulerVolcano || cmp.Or(v.Spec.Labels[kueue.LabelQueue], queue) != queue {
+	if !s.Kueue.Enabled {
 		return ""
 	}
+	queue, _ := kueue.SubmissionOf(s.VLLMService)
 	return queue
 }
 
 func (s Snapshot) wantedPriorityClass() string {
-	return cmp.Or(s.VLLMService.Spec.Labels[kueue.LabelPriorityClass], s.VLLMService.Labels[kueue.LabelPriorityClass])
+	_, class := kueue.SubmissionOf(s.VLLMService)
+	return class
 }
 
 // submit adds the wanted queue to a Deployment that has none of Kueue's metadata in its template.

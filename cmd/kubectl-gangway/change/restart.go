@@ -1,7 +1,6 @@
 package change
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -177,8 +176,8 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 // label of its own is left to the manager, because Kueue's webhook maintains its template.
 func canJoinQueue(v *aiinfrav1alpha1.VLLMService, d *appsv1.Deployment) bool {
 	c := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
-	return c != nil && c.Reason == workloadv1alpha1.ReasonOutsideQueue && kueue.QueueOf(v) != "" && kueue.QueueOf(d) == "" &&
-		v.Spec.SchedulerName != names.SchedulerVolcano && v.Spec.Labels[kueue.LabelQueue] == ""
+	queue, _ := kueue.SubmissionOf(v)
+	return c != nil && c.Reason == workloadv1alpha1.ReasonOutsideQueue && queue != "" && kueue.QueueOf(d) == ""
 }
 
 // joinQueue adds the model's queue to the update of its Deployment. If the manager added it after the restart, the Deployment would
@@ -190,7 +189,8 @@ func joinQueue(update *unstructured.Unstructured, v *aiinfrav1alpha1.VLLMService
 	}
 	// Only the changed fields are written back, because the conversion drops the fields of newer Kubernetes versions.
 	t := &d.Spec.Template
-	kueue.Submit(&t.ObjectMeta, &t.Spec, kueue.QueueOf(v), cmp.Or(v.Spec.Labels[kueue.LabelPriorityClass], v.Labels[kueue.LabelPriorityClass]))
+	queue, priorityClass := kueue.SubmissionOf(v)
+	kueue.Submit(&t.ObjectMeta, &t.Spec, queue, priorityClass)
 	var gates []any
 	for _, gate := range t.Spec.SchedulingGates {
 		gates = append(gates, map[string]any{"name": gate.Name})
