@@ -22,11 +22,10 @@ func (o *Observer) assumeKueue(s *state.Snapshot) {
 	support := gang.Support(s.Gang)
 	observed := kueue.Scheduler{Served: slices.Contains(schedulers.ServedAPIs(support), gang.API(kueue.API))}
 	hasSubmittedPods := slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return kueue.IsSubmitted(pod) })
-	observed.Enabled = hasSubmittedPods || observed.Served && len(s.Pods) == 0
+	observed.Enabled = hasSubmittedPods || observed.Served && len(s.Pods) == 0 || kueue.InferSetting(s.ModelServing) == kueue.SettingOn
 
 	if c := meta.FindStatusCondition(s.ModelServing.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil {
 		isWaiting := c.Reason == workloadv1alpha1.ReasonWaitingForQuota || c.Reason == workloadv1alpha1.ReasonKueueUnavailable
-		observed.Enabled = observed.Enabled || isWaiting || c.Reason == workloadv1alpha1.ReasonOutsideQueue
 		hasWorkloads := slices.ContainsFunc(schedulers.Of(support).Others, func(o gang.Object) bool { return kueue.API.IsGang(o) })
 		if isWaiting && !hasWorkloads && (o.isFiles || len(o.missing.messages) > 0) {
 			observed.Recalled = &gang.Refusal{Queue: kueue.QueueOf(s.ModelServing), Reason: c.Reason, Message: c.Message}

@@ -12,20 +12,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// addKueue is assumeKueue for a VLLMService. The manager sets the condition GangSchedulingReady only if kueue.enabled is on.
+// addKueue is assumeKueue for a VLLMService.
 func (o *Observer) addKueue(ctx context.Context, s *vllm.Snapshot) error {
 	v := s.VLLMService
-	c := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
-	isNew := len(v.Status.Conditions) == 0 && kueue.QueueOf(v) != ""
-	if c == nil && !isNew {
+	setting := kueue.InferSetting(v)
+	if setting == kueue.SettingOff || setting == kueue.SettingUnknown && kueue.QueueOf(v) == "" {
 		return nil
 	}
 	isServed, err := o.source.HasKind(kueue.API.GangKind())
 	if err != nil {
 		return err
 	}
-	scheduler := kueue.Scheduler{Enabled: c != nil || isServed, Served: isServed}
+	scheduler := kueue.Scheduler{Enabled: setting == kueue.SettingOn || isServed, Served: isServed}
 	s.Kueue, err = kueueobjects.ForDeployment(ctx, o.vllmServices.Cache, o.vllmServices.Live, scheduler, v, s.Deployment, s.Pods)
+	c := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
 	isWaiting := c != nil && (c.Reason == workloadv1alpha1.ReasonWaitingForQuota || c.Reason == workloadv1alpha1.ReasonKueueUnavailable)
 	if isWaiting && len(s.Kueue.Workloads) == 0 && (o.isFiles || len(o.missing.messages) > 0) {
 		s.Kueue.Recalled = &gang.Refusal{Queue: kueue.QueueOf(v), Reason: c.Reason, Message: c.Message}

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -153,17 +153,10 @@ func (m modelServing) newPod(id children.PodID) *corev1.Pod {
 	if queue := m.Annotations[names.AnnotationQueue]; queue != "" && pod.Spec.SchedulerName == names.SchedulerVolcano {
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationQueue, queue)
 	}
-	if !m.isOutsideKueue() {
+	if kueue.InferSetting(m.ModelServing) != kueue.SettingOff {
 		pod.Labels = capacity.WithKueueLabels(pod.Labels, m.ModelServing)
 	}
 	return pod
-}
-
-// isOutsideKueue reports whether the manager ignores the model's queue label. Only the manager knows whether kueue.enabled is set,
-// and it never reports these reasons for a model that Kueue admits.
-func (m modelServing) isOutsideKueue() bool {
-	c := meta.FindStatusCondition(m.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
-	return c != nil && (c.Reason == workloadv1alpha1.ReasonSchedulerHasNoGangs || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed)
 }
 
 func isActive(pod *corev1.Pod) bool  { return pod.DeletionTimestamp == nil }

@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -71,8 +72,8 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
 	metadata := template.ObjectMeta
-	// The manager sets this condition only if kueue.enabled is set. Otherwise, it ignores the model's queue label.
-	if meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady) != nil {
+	// Without kueue.enabled, the manager ignores the model's queue label.
+	if kueue.InferSetting(v) == kueue.SettingOn {
 		metadata.Labels = capacity.WithKueueLabels(metadata.Labels, v)
 	}
 	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: metadata, Spec: template.Spec}} }
