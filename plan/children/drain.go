@@ -42,14 +42,10 @@ func hasPreStop(c *corev1.Container) bool { return c.Lifecycle != nil && c.Lifec
 // those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all Pods get the hook.
 // The workers of a prefill server always do: they hold parts of its hand-overs, and a decode engine can crash if these vanish.
 func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
-	seconds := DrainSeconds(ms)
-	if seconds == 0 {
-		return
-	}
 	getsRequests := id.Role == engine.RequestRole(ms) && (id.Index == 0 || engine.Read(&pod.Spec).Ranks().AreOnWorkers())
 	hasEvictionStrategy := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
 	needsHook := getsRequests || hasEvictionStrategy || isPrefill(ms, id.Role)
 	if needsHook && !Drains(ms, pod) {
-		drainhook.Add(pod, seconds)
+		drainhook.Add(pod, DrainSeconds(ms))
 	}
 }
