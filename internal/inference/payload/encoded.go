@@ -54,8 +54,10 @@ func sampleOf(text []byte) (header, content string) {
 	return header, content
 }
 
-// isNoBase64 is false for both alphabets, and for the line breaks that some encoders add.
-func isNoBase64(c rune) bool {
-	isAlphanumeric := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
-	return !isAlphanumeric && !strings.ContainsRune("+/-_=\r\n", c)
+// isNoBase64 is false for the line breaks that some encoders add.
+func isNoBase64(c rune) bool { return !IsBase64Character(c) && c != '\r' && c != '\n' }
+
+// IsBase64Character reports whether a character is padding or belongs to one of the two base64 alphabets.
+func IsBase64Character(c rune) bool {
+	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.ContainsRune("+/-_=", c)
 }

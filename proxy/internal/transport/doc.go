@@ -7,5 +7,6 @@
 //   - clientstream gives a client whole events, and ends a stream that breaks with an error event.
 //   - keepalive writes to a client whose stream is silent.
 //   - readahead takes an answer from its engine while the client is too slow for it.
+//   - retryafter reads how long a server asks its client to wait.
 //   - stack keeps the stacks of open streams small.
 package transport

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/retryafter"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
@@ -125,12 +126,7 @@ func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time
 	if err != nil {
 		return wait, true
 	}
-	asked := r.Header.Get("Retry-After")
-	if seconds, err := strconv.ParseFloat(asked, 64); err == nil && seconds > 0 {
-		wait = max(wait, time.Duration(min(seconds, 2*maxWait.Seconds())*float64(time.Second)))
-	} else if date, err := http.ParseTime(asked); err == nil {
-		wait = max(wait, date.Sub(now))
-	}
+	wait = max(wait, retryafter.Delay(r.Header, now))
 	return wait, wait <= maxWait
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/retryafter"
 )
 
 const maxResponseSize = 64 << 10
@@ -62,7 +62,7 @@ func readResponse(response *http.Response, body []byte) outcome {
 	cause, contentType := fmt.Errorf("the endpoint responded with status %d", response.StatusCode), response.Header.Get("Content-Type")
 	switch status := response.StatusCode; {
 	case status == http.StatusTooManyRequests, status == http.StatusBadGateway, status == http.StatusServiceUnavailable, status == http.StatusGatewayTimeout:
-		return outcome{failure: auditlog.Overloaded, cause: cause, retryAfter: retryAfter(response.Header.Get("Retry-After"))}
+		return outcome{failure: auditlog.Overloaded, cause: cause, retryAfter: retryafter.Delay(response.Header, time.Now())}
 	case status == http.StatusUnauthorized, status == http.StatusForbidden, status == http.StatusProxyAuthRequired:
 		return outcome{failure: auditlog.Unauthorized, cause: cause}
 	case status/100 != 2:
@@ -79,14 +79,4 @@ func readResponse(response *http.Response, body []byte) outcome {
 		_ = proto.Unmarshal(body, &result)
 	}
 	return accepted(&result)
-}
-
-func retryAfter(header string) time.Duration {
-	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
-		return time.Duration(seconds) * time.Second
-	}
-	if date, err := http.ParseTime(header); err == nil {
-		return time.Until(date)
-	}
-	return 0
 }

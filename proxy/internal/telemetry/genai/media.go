@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 // modalities maps the types of content parts that hold media to the conventions' modality.
@@ -71,10 +73,7 @@ func splitDataURL(text string) (mimeType, data string) {
 // isBase64 is false for short strings, which can be IDs or words.
 func isBase64(text string) bool {
 	const minSize = 256
-	return len(text) >= minSize && !strings.ContainsFunc(text, func(c rune) bool {
-		isAlphanumeric := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
-		return !isAlphanumeric && !strings.ContainsRune(`+/-_=\`, c)
-	})
+	return len(text) >= minSize && !strings.ContainsFunc(text, func(c rune) bool { return !payload.IsBase64Character(c) && c != '\\' })
 }
 
 // decodedSize allows for encoders that escape slashes or add line breaks.
