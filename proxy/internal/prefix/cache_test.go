@@ -239,3 +239,37 @@ func TestTheMemoryOfAModelIsBounded(t *testing.T) {
 		}
 	}
 }
+
+// With kubectl gangway serve --kv-offload=auto, an engine keeps four times as much as it states.
+func TestPromptsInHostMemoryAreNotForgotten(t *testing.T) {
+	const input, multiple = documentSize / 4, 4
+	// The smaller cache fits into the smallest table. For the larger one, the table has to grow while the size is corrected.
+	for _, stated := range []int{100, 400} {
+		c, random, kept := &testCache{t: t}, rand.New(rand.NewPCG(1, 2)), multiple*stated
+		c.Describe(Engine{Tokens: stated * input}, &c.Model)
+		var library []*Prompt
+		for range kept * 3 / 2 {
+			library = append(library, c.read(1))
+		}
+		var offloaded, expected int
+		for answer := range 3 * len(library) {
+			i := random.IntN(len(library))
+			p, u, depth := library[i], Usage{Input: input}, len(library)-i
+			if depth <= kept {
+				u.Cached = input
+			}
+			f := c.serve(p, &c.Model)
+			c.Learn(f, u, &c.Model)
+			if answer >= 2*len(library) && depth > stated && depth <= kept {
+				offloaded++
+				if f.Uncached < documentSize/2 {
+					expected++
+				}
+			}
+			library = append(append(library[:i], library[i+1:]...), p)
+		}
+		if offloaded == 0 || expected < offloaded*85/100 {
+			t.Errorf("with %d documents in GPU memory, %d of %d prompts in host memory were expected to be cached", stated, expected, offloaded)
+		}
+	}
+}
