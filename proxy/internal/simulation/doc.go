@@ -33,6 +33,7 @@
 //  15. No two clients ever share a salt. With cacheIsolation, a client or user has one salt on all data planes, servers, roles and
 //     models, which its own cache_salt can only divide. Providers never get that salt.
 //  16. Each request has one audit record, with the prompt that its client sent and the response that the client received.
+//  17. Conversations keep their server when the Gateway restarts, unless that server is busy.
 //
 // An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -44,7 +45,7 @@ type controlPlane struct {
 func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane {
 	c := &controlPlane{models: models}
 	for plane := range planes {
-		c.leases = append(c.leases, demand.Plane{Name: planeName(plane), Report: demand.Report{}, CanReport: true})
+		c.addLease(planeName(plane))
 	}
 	for _, m := range models {
 		if m.OldSize > 0 {
@@ -79,8 +80,26 @@ func (c *controlPlane) serve(_ context.Context, stream exchange.Stream) error {
 func (c *controlPlane) store(message *exchange.Message) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.leases, func(p demand.Plane) bool { return p.Name == message.Node })
-	c.leases[i].Report = message.Report
+	if i := c.indexOf(message.Node); i >= 0 {
+		c.leases[i].Report = message.Report
+	}
+}
+
+func (c *controlPlane) indexOf(node string) int {
+	return slices.IndexFunc(c.leases, func(p demand.Plane) bool { return p.Name == node })
+}
+
+func (c *controlPlane) addLease(node string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.leases = append(c.leases, demand.Plane{Name: node, Report: demand.Report{}, CanReport: true})
+}
+
+func (c *controlPlane) removeLease(node string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := c.indexOf(node)
+	c.leases = slices.Delete(c.leases, i, i+1)
 }
 
 func (c *controlPlane) advise(message *exchange.Message) demand.Advice {
@@ -107,14 +126,15 @@ func (c *controlPlane) total(m *model) demand.Total {
 type dataPlane struct {
 	*proxy.Proxy
 	slotMetrics
+	proxyPod
 }
 
 // startDataPlane starts a real data plane that reports to the control plane.
-func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
+func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	n, s := &w.network, w.scenario
 	metrics := slotMetrics{prometheus.NewRegistry()}
 	options := proxy.Options{
-		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
+		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(pod)), nil },
 		Registry:         metrics,
 		BodyBufferBudget: s.BodyBudget,
 		MaxConnections:   s.MaxConnections,
@@ -125,11 +145,11 @@ func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
 		t.Cleanup(options.AccessLog.Close)
 	}
 	if s.FollowsEjections {
-		options.Log = w.followEjections(plane)
+		options.Log = w.followEjections(pod % planes)
 	}
 	*twin.Of(&options) = twin.Settings{
 		LacksRules: s.WithoutRules,
-		Seed:       chance.Seed(w.order.placeOf(planeName(plane))),
+		Seed:       chance.Seed(w.order.placeOf(planeName(pod))),
 		BeforePick: func(r *http.Request, slotsAt uint64) {
 			w.order.pass(w.order.placeOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
 		},
@@ -138,7 +158,8 @@ func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
 		w.enableAuditLog(&options)
 	}
 	p := proxy.New(options)
-	t.Cleanup(p.Close)
+	closeProxy := sync.OnceFunc(p.Close)
+	t.Cleanup(closeProxy)
 	if err := p.Apply(resources(w.configuration())); err != nil {
 		t.Fatal(err)
 	}
@@ -147,11 +168,19 @@ func (w *world) startDataPlane(t *testing.T, plane int) dataPlane {
 	}
 	connection := must(connect())
 	t.Cleanup(func() { _ = connection.Close() })
-	go p.ReportLoad(t.Context(), connection, planeName(plane))
+	connected, disconnect := context.WithCancel(t.Context())
+	go p.ReportLoad(connected, connection, planeName(pod))
 	if s.SharesPrompts {
-		go p.SharePrompts(t.Context(), connect, planeName(plane))
+		go p.SharePrompts(connected, connect, planeName(pod))
 	}
-	return dataPlane{p, metrics}
+	hasStopped := new(atomic.Bool)
+	stop := func() {
+		closeProxy()
+		hasStopped.Store(true)
+		disconnect()
+		w.controlPlane.removeLease(planeName(pod))
+	}
+	return dataPlane{p, metrics, proxyPod{pod, stop, hasStopped}}
 }
 
 const usedSlotsMetric = "gangway_proxy_queue_used_slots"

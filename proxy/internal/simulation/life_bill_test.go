@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -39,7 +40,7 @@ func (l ledger) add(key ledgerKey, r spending.Row) {
 func (w *world) readLedger() ledger {
 	today, all := time.Now().UTC().Format(time.DateOnly), ledger{}
 	query := adminapi.UsageValues(spending.Query{Gateway: gatewayName, From: today, To: today, ByClient: true, ByUser: true, ByModel: true})
-	for _, p := range w.dataPlanes {
+	for _, p := range slices.Concat(w.dataPlanes[:], w.restart.replaced) {
 		response := httptest.NewRecorder()
 		p.ServeUsage(response, httptest.NewRequest(http.MethodGet, adminapi.UsagePath+"?"+query.Encode(), http.NoBody))
 		var usage adminapi.Usage

@@ -37,6 +37,7 @@ var lifePromises = []struct {
 	{"No two clients ever share a salt", []func(*judge){(*judge).saltsHaveOneOwner}},
 	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
 	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},
+	{"Conversations keep their server when the Gateway restarts", []func(*judge){(*judge).conversationsKeepTheirServer}},
 }
 
 const (

@@ -30,6 +30,8 @@ type setup struct {
 	bystanders, troubleClients []*client
 	// outageStep is empty, or says how a person takes down the model whose name is its argument.
 	outageStep string
+	// gatewayRestart is 0, or when the first proxy Pod is replaced.
+	gatewayRestart time.Duration
 }
 
 // setup returns a model with its ordinary clients, and then adds the trouble and the features.
@@ -116,6 +118,7 @@ type record struct {
 	lastRouted map[string]time.Duration
 	// oldVacancies has an entry for each step in which the rollout is held.
 	oldVacancies map[time.Duration]vacancy
+	wasBusy      map[serverStep]bool
 }
 
 // run is for a twin, of which nobody asks what is left afterwards.
@@ -124,7 +127,7 @@ func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *
 // runAndThen lets the clients begin their calls, and calls then when the bystanders have ended theirs.
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
-	r.lastRouted = map[string]time.Duration{}
+	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}
 	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w
@@ -133,12 +136,16 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 			if w.now%time.Second == 0 {
 				w.manage(t)
 			}
+			if r.gatewayRestart > 0 && w.now >= r.gatewayRestart {
+				w.continueRestart(t)
+			}
 			w.sendRequests(t)
 			w.settled(func() {
 				r.neglect.watch(w.deployments, w.now)
 				r.watchOldServers(d, w.now)
 				r.sharersWereServing[w.now] = w.sharersAreServing()
 				r.noteRoutedEngines(w)
+				r.noteBusyServers(w)
 				d.forgetChecked()
 				r.hanging = r.openCalls()
 			})

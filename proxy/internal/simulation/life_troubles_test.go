@@ -71,4 +71,5 @@ var troubles = []trouble{
 	}},
 	{name: "a new version that fails requests", cause: rollOutBadVersion},
 	{name: "a lost worker", cause: loseWorker},
+	{name: "a restart of the Gateway", cause: restartGateway},
 }

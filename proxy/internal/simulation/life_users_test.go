@@ -75,7 +75,7 @@ func (j *judge) namesReachNoEngine() {
 	}
 }
 
-// usersHaveTheirOwnBudgets judges each data plane alone, since they have no store.
+// usersHaveTheirOwnBudgets judges each proxy Pod alone, since they have no store.
 func (j *judge) usersHaveTheirOwnBudgets() {
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
@@ -95,10 +95,10 @@ func (j *judge) usersHaveTheirOwnBudgets() {
 	}
 }
 
-// spentByUser adds up the tokens of some requests that have the user and the data plane of r.
+// spentByUser adds up the tokens of some requests that have the user and the proxy Pod of r.
 func (j *judge) spentByUser(r *request, counts func(*request) bool) (tokens int) {
 	for o := range j.requests {
-		if o.Name == r.Name && o.plane == r.plane && o.sender().user == r.sender().user && counts(o) {
+		if o.Name == r.Name && o.pod == r.pod && o.sender().user == r.sender().user && counts(o) {
 			for _, line := range j.world.log.lines[o.number] {
 				tokens += int(line.InputTokens + line.OutputTokens)
 			}

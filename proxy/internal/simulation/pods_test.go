@@ -152,6 +152,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 		return jobs, abort
 	case isForPrefill(body): // The token of prefill is not the first token of the answer, so the jobs have no request.
 		jobs = spread(ranks, nil, readPrompts(body, 1))
+		r.notePrompt(jobs[0].engine, w.now)
 		r.atPrefill++
 		r.paired = w.now
 		return jobs, func() { abort(); r.atPrefill-- }
@@ -170,6 +171,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 		j.mayHaveMoved = d.hasJustEjected(r.plane, j.engine, w.now)
 	}
 	r.jobs = append(r.jobs, jobs...)
+	r.notePrompt(jobs[0].engine, w.now)
 	r.noteEngine(jobs[0].engine, w.now)
 	d.arrivals = append(d.arrivals, jobs...)
 	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, jobs[0].engine.name, len(prompts), r.sequences())

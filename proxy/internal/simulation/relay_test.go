@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -28,6 +29,7 @@ func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
 	h.mu.Lock()
 	h.inboxes = append(h.inboxes, inbox)
 	h.mu.Unlock()
+	defer h.remove(inbox)
 	go func() {
 		for {
 			select {
@@ -46,6 +48,13 @@ func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
 		}
 		time.AfterFunc(relayDelay, func() { h.deliver(message, inbox) })
 	}
+}
+
+func (h *relayHub) remove(inbox chan relay.Delivery) {
+	h.mu.Lock()
+	h.inboxes = slices.DeleteFunc(h.inboxes, func(other chan relay.Delivery) bool { return other == inbox })
+	h.mu.Unlock()
+	h.deliver(nil, nil)
 }
 
 // deliver sends a message to all but its sender. Like the real relay, it drops what a data plane does not read.

@@ -30,9 +30,9 @@ const (
 // request is one try of a call, on a connection of its own.
 type request struct {
 	*call
-	number, plane int
-	sent, closed  time.Duration
-	conn          net.Conn
+	number, plane, pod int
+	sent, closed       time.Duration
+	conn               net.Conn
 	// delivered is the number of its sequences that have reached an engine.
 	delivered int
 	// jobs are what engines have got of it, apart from prefill.
@@ -46,6 +46,9 @@ type request struct {
 	// engines have got some of its sequences. spread is when the second of them did.
 	engines []*engine
 	spread  time.Duration
+	// promptAt is the first server that has got its prompt, and promptArrived is when.
+	promptAt      *engine
+	promptArrived time.Duration
 	// seenBy are the Pods that have got any of it, also for prefill.
 	seenBy []*engine
 	told   told

@@ -28,6 +28,7 @@ type world struct {
 	network      network
 	controlPlane *controlPlane
 	dataPlanes   [planes]dataPlane
+	restart      restart
 	callers      []*caller
 	log          accessLog
 	audit        otlptest.Receiver
@@ -140,7 +141,7 @@ func (w *world) startEngine(t *testing.T, e *engine) {
 
 // wake gives a model that sleeps its engines, if a data plane has had a request for it.
 func (w *world) wake(d *deployment) {
-	for _, p := range w.dataPlanes {
+	for _, p := range w.runningPods() {
 		if d.Sleeps && p.Demand()[d.key()] == demand.Active {
 			d.wanted = max(d.wanted, d.Engines)
 		}
@@ -183,7 +184,7 @@ func (w *world) publish(t *testing.T) {
 		return
 	}
 	w.order.settle()
-	for _, p := range w.dataPlanes {
+	for _, p := range w.runningPods() {
 		if err := p.Apply(resources(w.configuration())); err != nil {
 			t.Fatal(err)
 		}
@@ -216,7 +217,8 @@ func (w *world) sendRequests(t *testing.T) {
 
 func (w *world) send(t *testing.T, c *call) {
 	plane := c.pickPlane()
-	r := &request{call: c, number: len(w.requests) + 1, plane: plane, sent: w.now, conn: must(w.network.dial(t.Context(), planeAddress(plane)))}
+	pod := w.dataPlanes[plane].pod
+	r := &request{call: c, number: len(w.requests) + 1, plane: plane, pod: pod, sent: w.now, conn: must(w.network.dial(t.Context(), planeAddress(pod)))}
 	d := c.deployment
 	w.locked(func() {
 		c.tries++

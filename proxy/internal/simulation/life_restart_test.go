@@ -1,0 +1,138 @@
+package simulation
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// This file has the trouble of a rolling restart of the Gateway. Each data plane's Pod is replaced in turn, with a surge of one.
+
+const (
+	// preStop is how long a deleted proxy Pod keeps its connections. It is shorter than the default, so that the old Pods have
+	// exited while the clients still send.
+	preStop = 5 * time.Second
+	// conversationClient has long conversations, each of which pauses between its turns.
+	conversationClient = "writer"
+)
+
+func restartGateway(s *setup, _ *rand.Rand) {
+	s.troubleBegins, s.gatewayRestart = 8*time.Second, 8*time.Second
+	s.add(&client{Name: conversationClient, AtOnce: 6, PerSecond: 0.4, Turns: 10, PromptBytes: 6000})
+	s.at(s.gatewayRestart, "kubectl rollout restart deployment/llm-gangway")
+}
+
+// proxyPod is the place of a dataPlane in a restart.
+type proxyPod struct {
+	// pod is unique. Modulo planes, it is the number of the data plane.
+	pod int
+	// stop drains the Pod, and then disconnects it from the control plane.
+	stop       func()
+	hasStopped *atomic.Bool
+}
+
+// restart is the state of the rolling restart in a world.
+type restart struct {
+	// starting is the new Pod that gets no requests yet, or nil. isReady is for that Pod.
+	starting *dataPlane
+	isReady  atomic.Bool
+	replaced []dataPlane
+}
+
+// runningPods returns the Pods that get configuration, including those that start or drain.
+func (w *world) runningPods() []dataPlane {
+	pods := slices.Concat(w.dataPlanes[:], w.restart.replaced)
+	if w.restart.starting != nil {
+		pods = append(pods, *w.restart.starting)
+	}
+	return slices.DeleteFunc(pods, func(p dataPlane) bool { return p.hasStopped.Load() })
+}
+
+// continueRestart is for each step from the start of the restart on.
+func (w *world) continueRestart(t *testing.T) {
+	r := &w.restart
+	switch plane := len(r.replaced); {
+	case plane == planes:
+	case r.starting == nil:
+		w.controlPlane.addLease(planeName(planes + plane))
+		next := w.startDataPlane(t, planes+plane)
+		r.starting = &next
+		go func() {
+			next.InheritPrompts(t.Context())
+			r.isReady.Store(true)
+		}()
+	case r.isReady.Swap(false):
+		old := w.dataPlanes[plane]
+		w.dataPlanes[plane], r.starting, r.replaced = *r.starting, nil, append(r.replaced, old)
+		time.AfterFunc(preStop, old.stop)
+	}
+	w.order.settle()
+}
+
+// serverStep is a server at one step.
+type serverStep struct {
+	server *engine
+	time   time.Duration
+}
+
+// noteBusyServers is for each step. It notes the servers at which a request might have to wait, for prefill or for decode.
+func (r *record) noteBusyServers(w *world) {
+	if r.gatewayRestart == 0 {
+		return
+	}
+	for _, d := range w.deployments {
+		for _, e := range d.engines {
+			for _, server := range e.servers() {
+				r.wasBusy[serverStep{server, w.now}] = !server.couldBeginAtOnce() || !e.couldBeginAtOnce()
+			}
+		}
+	}
+}
+
+// conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
+// knows only of a first token that it has received, so the server must also have been free a moment earlier.
+func (j *judge) conversationsKeepTheirServer() {
+	if j.gatewayRestart == 0 {
+		return
+	}
+	latest, afterRestart := map[string]*request{}, 0
+	for r := range j.requests {
+		if r.Name != conversationClient || r.result.outcome != answered || r.promptAt == nil {
+			continue
+		}
+		earlier := latest[r.topic]
+		latest[r.topic] = r
+		if earlier == nil || earlier.promptAt.model != r.promptAt.model { // Another promise judges the choice of a model.
+			continue
+		}
+		if earlier.pod < planes && r.pod >= planes {
+			afterRestart++
+		}
+		if !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && r.promptAt != earlier.promptAt {
+			detail := fmt.Sprintf("%v reaches %s, and its previous turn reached %s", r, r.promptAt.name, earlier.promptAt.name)
+			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
+		}
+	}
+	if afterRestart == 0 {
+		j.violate(violation{kind: "no conversation continues through a new proxy Pod"}, nil)
+	}
+}
+
+func (j *judge) wasBusyFor(r *request, server *engine) bool {
+	for at := r.sent - step; at <= r.promptArrived; at += step {
+		if j.wasBusy[serverStep{server, at}] {
+			return true
+		}
+	}
+	return false
+}
+
+// notePrompt is for each call that an engine gets for a request. With prefill and decode, the first call is that to prefill.
+func (r *request) notePrompt(at *engine, now time.Duration) {
+	if r.promptAt == nil {
+		r.promptAt, r.promptArrived = at, now
+	}
+}
