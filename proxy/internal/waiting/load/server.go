@@ -28,16 +28,16 @@ type Server struct {
 	rank, ranks int
 
 	// The mutex of the Backend guards these. slots has one entry for each priority.
-	requests, sequences, handOvers int
-	slots                          []Slots
-	isBusy                         bool
+	requests, sequences, unsent, handOvers int
+	slots                                  []Slots
+	isBusy                                 bool
 	// progress is when it last freed a slot, or got work after it had none.
 	progress time.Time
 	prompts  promptLine
 	window   window
 
 	// published has copies that need no mutex, since each pick reads the sums of all servers.
-	published struct{ sequences, slots, unreserved, fullUpTo atomic.Int64 }
+	published struct{ sequences, unsent, slots, unreserved, fullUpTo atomic.Int64 }
 }
 
 // Server returns the Server at an address. One that returns to the backend still has the work that was left on it.
@@ -75,6 +75,9 @@ func (s *Server) PartOf(slots int) int { return (slots + s.ranks - 1 - s.rank) /
 // Sequences returns the number of sequences of all work at the server.
 func (s *Server) Sequences() int { return int(s.published.sequences.Load()) }
 
+// Unsent returns how many of the Sequences have slots at the server, but have not been sent to it.
+func (s *Server) Unsent() int { return int(s.published.unsent.Load()) }
+
 // Slots returns how many slots are held.
 func (s *Server) Slots() int { return int(s.published.slots.Load()) }
 
@@ -84,6 +87,9 @@ func (s *Server) UnreservedSlots() int { return int(s.published.unreserved.Load(
 func (s *Server) count(w *Work, sign int) {
 	s.requests += sign
 	s.sequences += sign * w.weight.Sequences
+	if w.called.IsZero() {
+		s.unsent += sign * w.weight.Sequences
+	}
 	if w.slots.Count == 0 {
 		return
 	}
@@ -113,6 +119,7 @@ func (b *Backend) publish(s *Server, now time.Time) {
 		}
 	}
 	s.published.sequences.Store(int64(s.sequences))
+	s.published.unsent.Store(int64(s.unsent))
 	s.published.slots.Store(int64(slots))
 	s.published.unreserved.Store(int64(unreserved))
 
