@@ -62,6 +62,8 @@ type Request struct {
 	// HasStandIn says that another backend can take the request if its own is down: a fallback, another model of its alias, or
 	// the model from which it has come.
 	HasStandIn bool
+	// MissedFallback is for a part of a list. It says that another backend could have taken the list, but its response has begun.
+	MissedFallback bool
 	// IsProbe says that the request goes to a backend that is down, to see whether the backend works again.
 	IsProbe bool
 	// Err says why the response is incomplete, or not that of a server.

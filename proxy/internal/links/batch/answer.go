@@ -76,6 +76,7 @@ func join(all *parts) (response *http.Response, err error) {
 	case err != nil:
 		return nil, err
 	}
+	all.missedFallback = all.req.HasFallback || all.req.HasStandIn || all.req.WasRerouted()
 	response = a.head
 	response.ContentLength, response.Body = -1, a
 	if a.streams == nil && errors.Is(a.err, io.EOF) {

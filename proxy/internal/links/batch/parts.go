@@ -39,6 +39,8 @@ type parts struct {
 	started bool
 	// isSetBack says that no part is sent until one has ended.
 	isSetBack bool
+	// missedFallback is request.Request.MissedFallback for the further parts.
+	missedFallback bool
 }
 
 // part is a request with some of the prompts.
@@ -128,6 +130,7 @@ func (all *parts) sendNext() {
 
 func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 	req := all.req.NewPart(all.whole, admitted)
+	req.MissedFallback = all.missedFallback
 	attempt, l := req.Attempt, all.list
 	attempt.Sequences = weight(p.prompts * l.perPrompt)
 	attempt.LaterSequences = min(weight(l.rest.count*l.perPrompt), maxWeight-attempt.Sequences)

@@ -20,6 +20,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
+// timeoutWithoutFallback is the default timeout of a queue. Users set a shorter one to make requests fail over, which is impossible
+// for a list whose response has begun. That timeout would only break the response and discard the finished parts.
+const timeoutWithoutFallback = 5 * time.Minute
+
 // Link connects requests with the queues of their backends.
 type Link struct {
 	queues   *queue.Queues
@@ -111,6 +115,9 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
 		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasStandIn && !req.IsProbe,
+	}
+	if req.MissedFallback {
+		wanted.MinTimeout = timeoutWithoutFallback
 	}
 	if wanted.LeavesIfDown {
 		wanted.Alternatives = req.Model.SleepingPeers

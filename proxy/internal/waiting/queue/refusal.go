@@ -167,15 +167,16 @@ func (q *queue) countWaiting(t *Ticket, sign int) {
 // deadline returns when a request has waited for too long. The time for a slot begins when the model has woken.
 func (t *Ticket) deadline() time.Time {
 	q, began := t.queue, t.since.Add(-t.waited)
+	timeout := max(q.Queue.Timeout, t.MinTimeout)
 	switch {
 	case q.onlyWaitsToWake(), q.isAsleepFor(t):
 		return began.Add(q.Sleep.Hold)
 	case t.woke.After(began) && t.woke.After(q.woke):
-		return t.woke.Add(q.Queue.Timeout)
+		return t.woke.Add(timeout)
 	case q.woke.After(began):
-		return q.woke.Add(q.Queue.Timeout)
+		return q.woke.Add(timeout)
 	}
-	return began.Add(q.Queue.Timeout)
+	return began.Add(timeout)
 }
 
 // setAlarm must follow each change that can bring the deadline forward.
