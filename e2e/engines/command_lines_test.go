@@ -118,7 +118,7 @@ func serveCommandLines(t *testing.T) (lines []commandLine) {
 		e := map[string]*engine{"vllm": vllm, "sglang": sglang}[words[0]]
 		lines = append(lines, commandLine{Args: append([]string{"/model"}, words[1:]...), engine: e, source: serveCommands})
 	}
-	for _, name := range []string{"cpu.yaml", "one-gpu.yaml", "two-nodes.yaml", "experts.yaml", "experts-sglang.yaml"} {
+	for _, name := range []string{"cpu.yaml", "one-gpu.yaml", "two-nodes.yaml", "experts.yaml", "experts-sglang.yaml", "kv-offload.yaml"} {
 		file := path.Join(path.Dir(serveCommands), name)
 		lines = append(lines, inManifests(t, file, readFile(t, file))...)
 	}

@@ -21,7 +21,8 @@ func TestVLLMPromptsReturnToAnOffloadedCache(t *testing.T) {
 	t.Parallel()
 	const prompts, rounds, tokens, tokensInWholeBlocks = 24, 3, 400, 384
 	page := string(readRepositoryFile(t, "docs/load-balancing.md"))
-	flag := regexp.MustCompile(`--kv-\S+=`).FindString(codeUnder(t, page, "Offload the KV cache to host memory")[0])
+	manifest := readRepositoryFile(t, "cmd/kubectl-gangway/internal/serve/testdata/kv-offload.yaml")
+	flag := string(regexp.MustCompile(`--kv-\S+=`).Find(manifest)) // This is what serve writes for --kv-offload.
 	m := newModel(t, engine{role: vllmRole("serve")})
 	m.Spec.Replicas = new(int32(2))
 	f := m.fleet()

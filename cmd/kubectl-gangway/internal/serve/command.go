@@ -56,6 +56,9 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
   # Cache the weights on the nodes, and pass a flag to the engine
   kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8
 
+  # Keep more conversations cached by offloading the KV cache to host memory
+  kubectl gangway serve Qwen/Qwen3-32B --kv-offload=auto
+
   # Serve your own fine-tuned model from a bucket
   kubectl gangway serve s3://models/support-8b --like=Qwen/Qwen3-8B --secret=s3
 

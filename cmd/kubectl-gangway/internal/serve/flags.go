@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -46,6 +47,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringVar(&w.ToolParser, "tool-parser", "", "The engine's tool-call parser, or none. Default: the parser for the model family.")
 	flags.StringVar(&w.ReasoningParser, "reasoning-parser", "", "The engine's reasoning parser, or none. Default: the parser for the model family.")
 	flags.IntVar(&w.Size.Context, "context-length", 0, "Size of the context window, in tokens. Default: the largest size that fits in memory.")
+	offload := flags.String("kv-offload", "", "Offload the KV cache to host memory (RAM): auto, or a size per replica or data-parallel rank, such as 200Gi. "+
+		"Default: no offloading.")
 	env := flags.StringArray("env", nil, "Environment variable for the engine, as NAME=VALUE. Can be repeated.")
 
 	flags.BoolVar(&w.CPU, "cpu", false, "Run vLLM without a GPU.")
@@ -99,11 +102,13 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 			w.Queue = queue
 		}
 		w.Hardware.Resource = map[string]corev1.ResourceName{"nvidia": sizing.NVIDIA, "amd": sizing.AMD}[vendor]
-		if *memory != "" {
-			w.Hardware.GPUMemory, err = sizing.ParseMemory(*memory)
-			if err != nil {
-				return fmt.Errorf("--gpu-memory=%+q is invalid: %w", *memory, err)
-			}
+		w.Hardware.GPUMemory, err = parseGPUMemory(*memory)
+		if err != nil {
+			return err
+		}
+		w.Offload, err = parseOffload(*offload, flags.Changed("kv-offload"))
+		if err != nil {
+			return err
 		}
 		w.Env, err = parseEnv(*env)
 		if err != nil {
@@ -126,6 +131,26 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		}
 		return r.checkFlags()
 	}
+}
+
+func parseGPUMemory(text string) (float64, error) {
+	bytes, isValid := sizing.ParseMemory(text)
+	if text != "" && !isValid {
+		return 0, fmt.Errorf("--gpu-memory=%+q is invalid: use the memory of one GPU, such as 24Gi or 80Gi", text)
+	}
+	return bytes, nil
+}
+
+func parseOffload(text string, isSet bool) (manifest.Offload, error) {
+	if !isSet || text == "auto" {
+		return manifest.Offload{IsAuto: isSet}, nil
+	}
+	bytes, isValid := sizing.ParseMemory(text)
+	if !isValid {
+		return manifest.Offload{}, fmt.Errorf("--kv-offload=%+.100q is invalid: use auto or a size from 1Gi to %dGi, such as 200Gi, or omit the flag to turn off offloading",
+			text, sizing.MaxMemoryGiB)
+	}
+	return manifest.Offload{Bytes: bytes}, nil
 }
 
 func (r *runner) checkSharing() error {

@@ -45,6 +45,10 @@ func TestCommandsOfTheManual(t *testing.T) {
 					w.addDRANode(nvidia.Slice("l4", nvidia.L4, 1))
 					flags = append(flags, "--node-selector=test="+w.namespace)
 				}
+				if strings.Contains(match[1], "--kv-offload") {
+					w.addH100s("dgx", "2000Gi")
+					flags = append(flags, "--node-selector=test="+w.namespace)
+				}
 				w.serve(append(flags, strings.Fields(args)...)...).succeeds(match[2])
 			})
 		}

@@ -39,6 +39,9 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	if p := c.Layout.Pool; p.UsesDRA() {
 		row("Claim", "%s, through the DeviceClass %s", cmp.Or(p.GPU.Product, "any GPU with enough memory"), p.Claim.Class)
 	}
+	if c.OffloadReason != "" {
+		row("Offload", "%s", c.OffloadReason)
+	}
 	if c.ShareGPUs {
 		row("GPUs", "shared: the model is swapped out when it is idle and another model needs the GPUs, and a request swaps it back in")
 	}

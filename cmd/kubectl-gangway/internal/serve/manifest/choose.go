@@ -50,6 +50,8 @@ type Wish struct {
 	Restricted bool
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
 	ShareGPUs bool
+	// Offload extends the KV cache into host memory.
+	Offload Offload
 	// AllowDowntime does without a surge.
 	AllowDowntime bool
 
@@ -111,6 +113,8 @@ type Choices struct {
 
 	// These explain choices.
 	SizeReason, SchedulerReason, WeightsReason string
+	// OffloadReason describes the KV cache in host memory. It is empty if there is none.
+	OffloadReason string
 	// Tools and Reasoning are the parsers in effect.
 	Tools, Reasoning string
 	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.

@@ -15,7 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-const sequencesFlag = "--max-num-seqs"
+const (
+	sequencesFlag = "--max-num-seqs"
+	// maxGiB is more than any node has, so a larger number was probably meant as bytes.
+	maxGiB = 1 << 20
+)
 
 // settingsReader reads the user's flags of the engine, and collects what is wrong with them.
 type settingsReader struct {
@@ -54,15 +58,16 @@ func (r *settingsReader) vllm() sizing.Settings {
 		Precision:   model.Precision{State: cmp.Or(r.numberBytes("--mamba-ssm-cache-dtype"), r.numberBytes("--mamba-cache-dtype"))},
 		SkipsVision: r.Has("--language-model-only"),
 		Sequences:   r.count(sequencesFlag), BatchTokens: r.count("--max-num-batched-tokens"),
-		HostCacheBytes: r.hostCacheBytes() / float64(contextParts),
+		HostCacheBytes: r.hostCacheBytes(), ContextParts: contextParts,
 	}
 }
 
 func (r *settingsReader) hostCacheBytes() float64 {
-	if r.text("--kv-offloading-backend") == "lmcache" {
+	if r.text(offloadBackendFlag) == "lmcache" {
 		return 0 // A separate server keeps that cache.
 	}
-	return r.gibibytes(engine.VLLMOffloadFlag)
+	const rule = "a number of GiB without a unit, such as 200, or put --kv-offload=auto before --"
+	return r.number(0, maxGiB, rule, engine.VLLMOffloadFlag) * sizing.GiB
 }
 
 func (r *settingsReader) sglang() sizing.Settings {
@@ -112,7 +117,7 @@ func (r *settingsReader) count(names ...string) int {
 
 // gibibytes returns the bytes of a flag that counts in GiB.
 func (r *settingsReader) gibibytes(name string) float64 {
-	return r.number(0, 1<<20, "a number of GiB, such as 10", name) * sizing.GiB
+	return r.number(0, maxGiB, "a number of GiB, such as 10", name) * sizing.GiB
 }
 
 func (r *settingsReader) share(names ...string) float64 {

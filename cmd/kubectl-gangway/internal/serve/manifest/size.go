@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math"
 	"strconv"
 	"strings"
 
@@ -20,8 +19,6 @@ import (
 const (
 	// agentContext is the least with which coding agents work well.
 	agentContext = 32768
-	// hostGiBOfGPU is the ordinary memory for the processes that drive one GPU.
-	hostGiBOfGPU = 6
 	// cpuCacheVariable has the GiB of vLLM's cache on the CPU. It overrides the engine's flag.
 	cpuCacheVariable = "VLLM_CPU_KVCACHE_SPACE"
 
@@ -37,6 +34,9 @@ func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	size.Context = c.context()
 	size.Settings, err = c.readSettings()
 	if err != nil {
+		return err
+	}
+	if err := c.checkOffload(); err != nil {
 		return err
 	}
 	if err := c.checkParallelSizes(size.Settings); err != nil {
@@ -76,9 +76,12 @@ func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
 		return err
 	}
 	c.Layout, c.SizeReason = l, "Estimate: "+l.Arithmetic(m, size.Context)+"."
-	offloadedByGPU := size.Settings.OffloadedBytes + size.Settings.HostCacheBytes/float64(l.Tensor*l.Pipeline)
-	hostGiB := hostGiBOfGPU + int(math.Ceil(offloadedByGPU/sizing.GiB))
-	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod()+c.reserveTables(tablesOnHost))
+	memory := sizing.HostMemory{Layout: l, OtherGiB: c.reserveTables(tablesOnHost)}
+	offloaded, err := c.chooseOffload(memory, cluster)
+	if err != nil {
+		return err
+	}
+	c.addRequests(c.GPUsOfPod(), memory.PodGiB(offloaded))
 	c.sequences = l.Sequences(m)
 	c.explainEstimate(size)
 	return nil

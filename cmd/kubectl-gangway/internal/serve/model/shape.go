@@ -48,6 +48,15 @@ type Shape struct {
 // IsKnown reports whether the configuration states the layers and the heads.
 func (s Shape) IsKnown() bool { return s.Layers > 0 && s.heads > 0 }
 
+// CachesPrefixes is false for encoders and encoder-decoder models, which cannot reuse any part of an earlier request.
+func (s Shape) CachesPrefixes() bool { return !s.Support.isEncoder && !s.readsEncoder }
+
+// HasOnlyLatentAttention reports whether all layers use multi-head latent attention (MLA). Tensor parallelism does not divide such a
+// cache, so every GPU holds the same copy.
+func (s Shape) HasOnlyLatentAttention() bool {
+	return s.full.isLatent && s.sliding.layers == 0 && s.state.layers == 0 && !s.compresses && !s.IsGuess
+}
+
 // Divides reports whether the engines accept a size of tensor parallelism.
 func (s Shape) Divides(tensorSize int) bool {
 	if tensorSize == 1 {

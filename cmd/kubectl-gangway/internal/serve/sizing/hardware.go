@@ -1,7 +1,6 @@
 package sizing
 
 import (
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -97,14 +96,14 @@ func isOpen(node *corev1.Node) bool {
 	return (&capacity.Node{Node: node}).IsUsable() && !slices.ContainsFunc(node.Spec.Taints, isClosing)
 }
 
-// ParseMemory reads the memory of a GPU, such as 80, 80GB, 80Gi or 81559Mi.
-func ParseMemory(text string) (bytes float64, err error) {
-	digits := strings.TrimRight(text, "GMiBgmb ")
-	units := map[string]float64{"": GiB, "g": GiB, "m": mib}
+// MaxMemoryGiB is the most that ParseMemory accepts.
+const MaxMemoryGiB = 4096
+
+// ParseMemory reads a size of at least 1 GiB, such as 80, 80GB, 80Gi, 81559Mi or 1Ti. All units are binary.
+func ParseMemory(text string) (bytes float64, isValid bool) {
+	digits := strings.TrimRight(text, "TGMiBtgmb ")
+	units := map[string]float64{"": GiB, "g": GiB, "m": mib, "t": 1024 * GiB}
 	n, err := strconv.ParseFloat(digits, 64)
 	bytes = n * units[strings.Trim(strings.ToLower(text[len(digits):]), "ib ")]
-	if isPlausible := bytes >= GiB && bytes <= 4096*GiB; err != nil || !isPlausible {
-		return 0, errors.New("use the memory of one GPU, such as 24Gi or 80Gi")
-	}
-	return bytes, nil
+	return bytes, err == nil && bytes >= GiB && bytes <= MaxMemoryGiB*GiB
 }

@@ -31,6 +31,8 @@ type Settings struct {
 	CopiesExperts bool
 	// CacheParts is the number of GPUs among which the tokens of a request are divided.
 	CacheParts int
+	// ContextParts is the number of GPUs among which a prompt is divided for prefill. Data includes this factor.
+	ContextParts int
 
 	// Share is the part of a GPU's memory that the engine takes. With SparesEngine, it is only for the weights and the cache.
 	Share        float64

@@ -43,7 +43,7 @@ func (w Wish) flaws(l Layout) [6]bool {
 func (l Layout) Replicas() int {
 	pods := 0
 	for _, gpus := range l.Pool.open {
-		pods += gpus / (l.GPUs / l.Nodes)
+		pods += gpus / l.gpusOfPod()
 	}
 	return pods / l.Nodes
 }

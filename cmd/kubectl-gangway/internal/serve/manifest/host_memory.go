@@ -1,0 +1,95 @@
+package manifest
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/devices"
+)
+
+// modelsShare is the part of a node's allocatable memory that is divided among its GPUs. The rest is for DaemonSets and sidecars.
+const modelsShare = 0.9
+
+// nodeMemory describes the host memory of the nodes that a Pod can be scheduled to. It is zero if no such node is known.
+type nodeMemory struct {
+	// share is the Pod's part of a node's memory, in proportion to its part of the GPUs. If every Pod stays within its share, a lack
+	// of memory never leaves GPUs idle. It is calculated for the node on which it is smallest.
+	share        float64
+	node         string
+	hasOtherGPUs bool
+	// largest is the allocatable memory of the largest node.
+	largest float64
+}
+
+func (n nodeMemory) describeShare() string {
+	return fmt.Sprintf("a Pod's share of the memory on node %s is %s", n.node, sizing.Size(n.share))
+}
+
+func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
+	p, nodes := c.Layout.Pool, cluster.Nodes
+	switch {
+	case p.IsAssumed:
+		return n
+	case p.UsesDRA():
+		nodes = p.Members()
+	}
+	for _, s := range c.sites(nodes) {
+		memory, gpus := s.Status.Allocatable.Memory().AsApproximateFloat64(), c.gpusOn(s, cluster.Devices)
+		share := modelsShare * memory * float64(c.GPUsOfPod()) / float64(gpus)
+		if memory > 0 && (n.node == "" || share < n.share) {
+			n.share, n.node, n.hasOtherGPUs = share, s.Name, gpus > c.GPUsOfPod()
+		}
+		n.largest = max(n.largest, memory)
+	}
+	return n
+}
+
+// gpusOn also counts GPUs and slices of other types, because their Pods need memory too.
+func (c *Choices) gpusOn(s site, catalog *devices.Catalog) int {
+	var allocatable, claimable int
+	for name, units := range s.Status.Allocatable {
+		if sizing.VendorOf(name) != "" {
+			allocatable += int(units.Value())
+		}
+	}
+	if p := c.Layout.Pool; p.UsesDRA() {
+		for _, d := range catalog.Devices {
+			if d.Node == s.Name && sizing.ClassOf(d) == p.Claim.Class {
+				claimable++
+			}
+		}
+	}
+	return max(allocatable, claimable)
+}
+
+// memoryBudget is the host memory that a Pod may use. It is zero if that is unknown.
+type memoryBudget struct {
+	bytes float64
+	// reason says where the number comes from, and fix says how to raise it.
+	reason, fix string
+}
+
+// memoryBudget lets the user's request replace the Pod's share of a node. A limit can only lower the budget.
+func (c *Choices) memoryBudget(n nodeMemory) memoryBudget {
+	if request, has := memoryIn(c.Requests); has {
+		return memoryBudget{request, "--requests=memory is " + sizing.Size(request), "raise the request"}
+	}
+	if limit, has := memoryIn(c.Limits); has && (n.node == "" || limit < n.share) {
+		return memoryBudget{limit, "--limits=memory is " + sizing.Size(limit), "raise the limit"}
+	}
+	if n.node == "" {
+		return memoryBudget{}
+	}
+	fix := "select nodes with more memory with --node-selector"
+	if n.hasOtherGPUs {
+		fix += ", take a larger share with --requests=memory"
+	}
+	return memoryBudget{n.share, n.describeShare(), fix}
+}
+
+func memoryIn(resources map[string]string) (bytes float64, has bool) {
+	quantity, err := resource.ParseQuantity(resources["memory"])
+	return quantity.AsApproximateFloat64(), err == nil
+}

@@ -1,0 +1,72 @@
+package sizing
+
+import (
+	"math"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+)
+
+// vLLM copies every prompt to host memory as soon as it is computed, so the newest part of the offloaded cache only repeats what the
+// GPUs still have. Its size is therefore measured in multiples of the GPUs' cache. make bench-offload compares the multiples.
+const (
+	// LeastOffloadMultiple is the smallest one that is worth its memory.
+	LeastOffloadMultiple = 1.5
+	// BestOffloadMultiple is the one beyond which more memory gains little.
+	BestOffloadMultiple = 4
+)
+
+// HostMemory calculates the host memory of a Pod. All sizes of an offloaded cache are for one data-parallel rank.
+type HostMemory struct {
+	Layout Layout
+	// OtherGiB is what the Pod needs regardless of its number of GPUs.
+	OtherGiB int
+}
+
+// hostGiBOfGPU is the host memory for the processes that drive one GPU.
+const hostGiBOfGPU = 6
+
+// PodGiB returns the memory that a Pod needs if the offloaded cache has the given size.
+func (h HostMemory) PodGiB(cacheBytes float64) int {
+	l := h.Layout
+	offloadedByGPU := l.Settings.OffloadedBytes + cacheBytes/l.gpusOfEngine()
+	return (hostGiBOfGPU+int(math.Ceil(offloadedByGPU/GiB)))*l.gpusOfPod() + h.OtherGiB
+}
+
+// CacheOfPod returns the part of an offloaded cache that each Pod allocates. A Pod with several data-parallel ranks has several caches.
+func (h HostMemory) CacheOfPod(cacheBytes float64) float64 {
+	return cacheBytes / h.Layout.gpusOfEngine() * float64(h.Layout.gpusOfPod())
+}
+
+// LargestCache returns the largest offloaded cache, in whole GiB per GPU, that is no larger than wanted and fits into a Pod's memory.
+func (h HostMemory) LargestCache(wanted, podBytes float64) float64 {
+	l := h.Layout
+	free := (podBytes - float64(h.PodGiB(0))*GiB) / float64(l.gpusOfPod())
+	return max(0, math.Floor(min(wanted/l.gpusOfEngine(), free)/GiB)) * GiB * l.gpusOfEngine()
+}
+
+// RoundUp returns the smallest offloaded cache, in whole GiB per GPU, that has at least the given size.
+func (h HostMemory) RoundUp(cacheBytes float64) float64 {
+	gpus := h.Layout.gpusOfEngine()
+	return math.Ceil(cacheBytes/gpus/GiB) * GiB * gpus
+}
+
+// GPUCache returns the size of an offloaded cache that holds as many tokens as the GPUs do. It is not positive if the model does
+// not fit. sharesCopies says that the engine stores a cache that is identical on all GPUs only once per node.
+func (l Layout) GPUCache(m *model.Model, sharesCopies bool) float64 {
+	s := l.Settings
+	isIdentical := m.Shape.HasOnlyLatentAttention() && m.Draft == nil && l.Pipeline == 1 && s.ContextParts <= 1 && s.CacheParts <= 1
+	if sharesCopies && isIdentical {
+		return l.room(m) * math.Ceil(float64(l.Tensor)/float64(l.gpusOfPod()))
+	}
+	return l.room(m) * l.gpusOfEngine()
+}
+
+// Engines returns the number of data-parallel ranks, each of which offloads its own cache.
+func (l Layout) Engines() int { return max(l.Data/max(l.Settings.ContextParts, 1), 1) }
+
+// gpusOfEngine returns the number of GPUs among which vLLM divides one offloaded cache.
+func (l Layout) gpusOfEngine() float64 {
+	return float64(l.Tensor * l.Pipeline * max(l.Settings.ContextParts, 1))
+}
+
+func (l Layout) gpusOfPod() int { return l.GPUs / l.Nodes }

@@ -1,0 +1,64 @@
+# Qwen/QwQ-32B, for chat. Written by kubectl gangway serve.
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata:
+  name: qwq-32b
+  namespace: team
+spec:
+  # Volcano is installed in the cluster.
+  schedulerName: volcano
+  # The Pod plugin adds the engine's command, port, and probes.
+  plugins: [{name: vllm}]
+  # 61 GiB, downloaded once to the claim models.
+  weights:
+    model: Qwen/QwQ-32B
+    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the current commit of main.
+    claimName: models
+  # Requests do not need an API key. The Gateway's Service has the type ClusterIP.
+  gatewayRef:
+    name: llm
+    sectionName: http
+    host: llm.team.internal
+    models: [Qwen/QwQ-32B]
+    paths: [/v1] # The engine's other paths are not exposed.
+  # After a crash, the kubelet restarts the engine in the same Pod, which keeps its files.
+  recoveryPolicy: None
+  # In a rolling update, old Pods serve until new ones are Ready. This needs capacity for one more replica.
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
+  # Each new replica must serve for this long before a rollout continues, which gives failures time to appear.
+  minReadySeconds: 60
+  template:
+    leaveFailingNodes: true # A replica that keeps failing to start on a node moves to another node.
+    roles:
+    - name: server
+      entryTemplate:
+        spec:
+          # The memory estimate applies to these nodes.
+          nodeSelector:
+            nvidia.com/gpu.memory: "81559"
+            test: team
+          containers:
+          - name: vllm
+            image: vllm/vllm-openai:v0.36.0
+            args:
+            # Offloads the KV cache to 332 GiB of host memory, 4.0 times the 82.5 GiB in GPU memory.
+            - --kv-offloading-size=332
+            # Tensor parallelism splits each layer across the GPUs of one node.
+            - --tensor-parallel-size=2
+            # vLLM uses the largest context window that fits in memory.
+            - --max-model-len=auto
+            # The parsers for Qwen3 Thinking and QwQ.
+            - --enable-auto-tool-choice
+            - --tool-call-parser=hermes
+            - --reasoning-parser=deepseek_r1
+            env:
+            - {name: HF_ENDPOINT, value: https://mirror.example.com} # Also used to download the weights.
+            # Estimate: 61 GiB of weights + 4 GiB of KV cache for 16384 tokens + 3 GiB for the engine = 68 GiB, where 2
+            # x 79.6 GiB provide 146.6 GiB.
+            resources:
+              requests:
+                cpu: "2"
+                memory: 344Gi
+              limits:
+                nvidia.com/gpu: 2
