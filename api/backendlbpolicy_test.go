@@ -14,6 +14,10 @@ func TestBackendLBPolicyValidation(t *testing.T) {
 	// Each case replaces fields of the sample.
 	for change, want := range map[string]string{
 		"{}": "",
+		"loadBalancing: {shortPromptsFirst: true}":                                                            "",
+		"loadBalancing: {type: PrefixAware, shortPromptsFirst: true}":                                         "",
+		"loadBalancing: {type: RoundRobin, shortPromptsFirst: false}":                                         "",
+		"loadBalancing: {type: RoundRobin, shortPromptsFirst: true}":                                          "spec.loadBalancing.shortPromptsFirst",
 		"sessionPersistence: {type: Header, sessionName: X-Chat}":                                             "",
 		"loadBalancing: {slowStart: {window: 1m30s}}":                                                         "",
 		"targetRefs: [{group: '', kind: Service, name: a, sectionName: http}]":                                "",

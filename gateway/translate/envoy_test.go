@@ -32,6 +32,7 @@ func checkOnlyWithEnvoy(t *testing.T, r *Resources, want string) {
 func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 	for spec, want := range map[string]string{
 		"loadBalancing: {type: PrefixAware}":                     "does not support spec.loadBalancing.type",
+		"loadBalancing: {shortPromptsFirst: true}":               "does not support spec.loadBalancing.shortPromptsFirst",
 		"timeouts: {firstToken: 1s}":                             "does not support spec.timeouts",
 		"queue: {requestsPerServer: 1}":                          "does not support spec.queue",
 		"loadBalancing: {type: Random, slowStart: {window: 1m}}": "does not support spec.loadBalancing.slowStart",

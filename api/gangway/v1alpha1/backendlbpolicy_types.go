@@ -183,6 +183,7 @@ type PositiveDuration string
 //
 // +kubebuilder:validation:XValidation:rule="has(self.consistentHash) == (has(self.type) && self.type == 'ConsistentHash')",message="is required for the type ConsistentHash, and only for it: set both or neither",fieldPath=".consistentHash"
 // +kubebuilder:validation:XValidation:rule="!has(self.slowStart) || !has(self.consistentHash)",message="would move keys between servers: remove it, or use a type other than ConsistentHash",fieldPath=".slowStart"
+// +kubebuilder:validation:XValidation:rule="!has(self.shortPromptsFirst) || !self.shortPromptsFirst || !has(self.type) || self.type == 'PrefixAware'",message="requires the type PrefixAware, which measures the uncached part of each prompt: set the type to PrefixAware, or remove this field",fieldPath=".shortPromptsFirst"
 type LoadBalancing struct {
 	// Type is the load balancing algorithm. If unset, the backend's default algorithm applies.
 	// +optional
@@ -196,6 +197,13 @@ type LoadBalancing struct {
 	// SlowStart gradually increases traffic to new servers.
 	// +optional
 	SlowStart *SlowStart `json:"slowStart,omitempty"`
+
+	// ShortPromptsFirst lets short prompts overtake long prompts while every server is busy with prefill, which lowers the
+	// mean time to first token (TTFT). Long prompts then wait in the proxy Pods instead of in the engines. If `type` is
+	// unset, this field selects `PrefixAware`.
+	// Since: Gangway 0.8.0.
+	// +optional
+	ShortPromptsFirst bool `json:"shortPromptsFirst,omitempty"`
 }
 
 // ConsistentHash sends requests with the same key to the same server.

@@ -256,6 +256,13 @@ spec:
                       message: 'is required for the keyType Header, and only for it:
                         set both or neither'
                       rule: has(self.headerName) == (self.keyType == 'Header')
+                  shortPromptsFirst:
+                    description: 'ShortPromptsFirst lets short prompts overtake long
+                      prompts while every server is busy with prefill, which lowers
+                      the mean time to first token (TTFT). Long prompts then wait
+                      in the proxy Pods instead of in the engines. If `type` is unset,
+                      this field selects `PrefixAware`. Since: Gangway 0.8.0.'
+                    type: boolean
                   slowStart:
                     description: SlowStart gradually increases traffic to new servers.
                     properties:
@@ -295,6 +302,12 @@ spec:
                   message: 'would move keys between servers: remove it, or use a type
                     other than ConsistentHash'
                   rule: '!has(self.slowStart) || !has(self.consistentHash)'
+                - fieldPath: .shortPromptsFirst
+                  message: 'requires the type PrefixAware, which measures the uncached
+                    part of each prompt: set the type to PrefixAware, or remove this
+                    field'
+                  rule: '!has(self.shortPromptsFirst) || !self.shortPromptsFirst ||
+                    !has(self.type) || self.type == ''PrefixAware'''
               outlierDetection:
                 description: OutlierDetection controls when a failing server is ejected.
                 properties:

@@ -40,6 +40,8 @@ type Settings struct {
 	HashKey    string        `json:"hashKey,omitzero"`
 	HashHeader string        `json:"hashHeader,omitzero"`
 	SlowStart  time.Duration `json:"slowStart,omitzero"`
+	// ShortPromptsFirst is set only with the Type PrefixAware. Proxy Pods before 0.8.0 ignore it.
+	ShortPromptsFirst bool `json:"shortPromptsFirst,omitzero"`
 
 	Session     Session     `json:"session,omitzero"`
 	MaxInflight int         `json:"maxInflight,omitzero"`

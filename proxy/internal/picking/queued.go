@@ -57,6 +57,9 @@ func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 	return list
 }
 
+// AnyServer is the ID that makes Uncached answer for the server that has the most of a prompt.
+const AnyServer = 0
+
 // Uncached returns the size of the part of a prompt that the server with an ID is not expected to have in its cache. With prefill
 // and decode, it answers for the prefill server that has the most of the prompt.
 func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
@@ -65,7 +68,7 @@ func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
 	defer reader.memory.mu.Unlock()
 	least := prompt.Size()
 	for _, s := range reader.config.Servers {
-		if s.ID == id || reader != p {
+		if s.ID == id || id == AnyServer || reader != p {
 			least = min(least, s.history.Uncached(prompt))
 		}
 	}

@@ -91,7 +91,7 @@ func (d *deployment) withPods(b ir.Backend) ir.Backend {
 }
 
 func (m *model) backend(withoutRules bool) ir.Backend {
-	settings := &balancing.Settings{Type: balancing.LeastRequest, KeepAlive: m.KeepAlive}
+	settings := &balancing.Settings{Type: balancing.LeastRequest, KeepAlive: m.KeepAlive, ShortPromptsFirst: m.ShortPromptsFirst}
 	if m.PrefixAware {
 		settings.Type = balancing.PrefixAware
 	}

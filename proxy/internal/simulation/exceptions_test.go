@@ -13,6 +13,8 @@ var (
 	reportedTooLate       = exceptions.New("bad version: evidence arrived in the last seconds of a life")
 	onlyEmptyOldServers   = exceptions.New("bad version: with a queue, ranks or two data planes, only an empty old server has room")
 
+	waitedForSeveralModels = exceptions.New("starvation: a request has waited for more than one model")
+
 	failedUnnoticed       = exceptions.New("failed call: it met an outage that the data plane had not yet detected")
 	failedWithoutStandIn  = exceptions.New("failed call: its model is down, and the provider lacks its API")
 	failedAfterEffects    = exceptions.New("failed call: it has side effects, and an engine returned an error")

@@ -115,6 +115,7 @@ var features = []feature{
 	{"users", addUsers},
 	{"audit-log", addAuditLog},
 	{"cache-isolation", isolateCaches},
+	{"short-prompts-first", func(s *setup, _ *rand.Rand) { s.ShortPromptsFirst = true }},
 	// A feature that changes the model belongs above, so that the further models get it too.
 	{sharedAliasFeature, shareAlias},
 	{ownFallbackFeature, fallBackToOwnModel},

@@ -20,6 +20,7 @@ var lifePromises = []struct {
 	{"An answer is whole, or its client can tell that it is not", []func(*judge){(*judge).answersHaveNoFlaws}},
 	{"The bill is what the engines did", []func(*judge){(*judge).usageIsBilledExactly, (*judge).ledgerHasEachRequestOnce}},
 	{"Within a priority, nobody starves", []func(*judge){(*judge).bystandersGetTheirTurn, (*judge).noServerIsNeglected}},
+	{"No request starves", []func(*judge){(*judge).noRequestStarves}},
 	{"A client that sends nothing changes nothing", []func(*judge){(*judge).idleClientChangesNothing}},
 	{"A private model exists only for its clients", []func(*judge){(*judge).onlyOutsidersFindNoModel, (*judge).outsidersReachNoPrivateModel}},
 	{"Who has answered is never hidden", []func(*judge){(*judge).answersNameTheirModel, (*judge).bodiesNameTheirModel}},

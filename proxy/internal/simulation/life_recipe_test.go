@@ -95,7 +95,8 @@ func (s *setup) manifests() []string {
 }
 
 func (s *setup) manifestsOf(m *model) []string {
-	balancing := "spec:\n  targetRefs: [" + m.reference() + "]\n  loadBalancing: {type: PrefixAware}\n" + s.fields[backendPolicy]
+	balancing := "spec:\n  targetRefs: [" + m.reference() + "]\n" + s.fields[backendPolicy]
+	balancing += fmt.Sprintf("  loadBalancing: {type: PrefixAware, shortPromptsFirst: %v}\n", m.ShortPromptsFirst)
 	if !m.NoQueue {
 		balancing += fmt.Sprintf("  queue: {timeout: %v, reservedPercent: %d, maxWaiting: %d}\n", m.QueueTimeout, m.ReservedPercent, m.maxWaiting())
 	}

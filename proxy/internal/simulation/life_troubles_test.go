@@ -61,6 +61,8 @@ var troubles = []trouble{
 		// A few workers keep the engines busy, and many also take all their slots.
 		workers := pick(random, 24*s.Engines, 100)
 		s.addTroubleClient(&client{Name: "job", Workers: workers, PromptBytes: 8000, Tokens: 1, Forms: chats()})
+		// An order by size alone would never reach this document.
+		s.addTroubleClient(&client{Name: "job", From: s.troubleBegins + 5*time.Second, AtOnce: 1, PromptBytes: 40_000, Tokens: 1})
 	}},
 	{name: "a rollout", cause: func(s *setup, random *rand.Rand) {
 		s.Rollout = s.troubleBegins

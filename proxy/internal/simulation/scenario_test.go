@@ -84,13 +84,14 @@ type model struct {
 	FlakyShare  float64
 	FlakyClient string
 
-	NoQueue         bool
-	ReservedPercent int
-	MaxWaiting      int
-	QueueTimeout    time.Duration
-	PrefixAware     bool
-	HealthCheck     bool
-	KeepAlive       time.Duration
+	NoQueue           bool
+	ReservedPercent   int
+	MaxWaiting        int
+	QueueTimeout      time.Duration
+	PrefixAware       bool
+	ShortPromptsFirst bool
+	HealthCheck       bool
+	KeepAlive         time.Duration
 	// Alias is the name that the clients ask for. Fallback adds a route with a provider in reserve.
 	Alias    string
 	Fallback bool

@@ -26,7 +26,8 @@ func wrap(policies *account.Policies, t link.Target, next link.Handler) link.Han
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		// One server or none leaves no choice. There can be more at the turn of a request that waits, so the queue reads its prompt.
 		picker := attempt.Cluster.Picker()
-		needsPrefix := picksServer && (picker.UsesPrompts() || picker.QueueCountsPrompts() || cacheHasPrice && picker.IsPrefixAware())
+		queueUsesPrompts := picker.QueueCountsPrompts() || t.Cluster.Balancing.ShortPromptsFirst
+		needsPrefix := picksServer && (picker.UsesPrompts() || queueUsesPrompts || cacheHasPrice && picker.IsPrefixAware())
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
 		mayEject := (attempt.Cluster.CanEjectSilent() || req.HasStandIn) && isLoaded(body.Of(r))
 		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())

@@ -10,7 +10,8 @@ import (
 
 // noteDemand lets the autoscaler know of a request whose wait has ended without slots. err is the result of the wait.
 func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request, err error) {
-	if !attempt.RunsModel() {
+	// A buffered request has counted as running, and a running request adds no demand when its client leaves.
+	if !attempt.RunsModel() || attempt.Ticket.Buffered() {
 		return
 	}
 	refusal, refused := errors.AsType[*queue.Refusal](err)

@@ -47,7 +47,7 @@ func sleeps(c *routing.Cluster) bool { return c.ScaleToZero.Model != "" }
 func (l *Link) Configure(c *request.Config) link.Func {
 	sleeping, queued := map[string]hold.Backend{}, map[string]queue.Backend{}
 	for name, cluster := range c.Table.Clusters {
-		if !sleeps(cluster) && !hasQueue(cluster) {
+		if !sleeps(cluster) && !hasQueue(cluster) && !cluster.Balancing.ShortPromptsFirst {
 			continue
 		}
 		ready := c.HasReadyServer(name)
@@ -57,7 +57,8 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
 			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
-			IsDown: c.Clusters[name].IsSurelyDown,
+			IsDown:            c.Clusters[name].IsSurelyDown,
+			ShortPromptsFirst: cluster.Balancing.ShortPromptsFirst, HasPrefill: cluster.Balancing.PrefillDecode != nil,
 		}
 	}
 	l.sleepers.Configure(sleeping)
@@ -67,7 +68,8 @@ func (l *Link) Configure(c *request.Config) link.Func {
 
 func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	cluster, isPinned := t.Cluster, t.Kind != link.Balanced
-	if !t.IsQueued() {
+	ordersPrompts := cluster.Balancing.ShortPromptsFirst && !isPinned
+	if !t.IsQueued() && !ordersPrompts {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (response *http.Response, _ error) {

@@ -68,7 +68,7 @@ func New(registry prometheus.Registerer) *Metrics {
 			[]float64{0.001, 0.005, 0.01, 0.015, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2.5}),
 		Duration: histogram("gen_ai_server_request_duration_seconds", "Time between receiving a model request's headers and completing the response, "+
 			"by error: `none`, `429`, `499` (client disconnected), `4xx`, `5xx`, or `incomplete`.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
-		QueueWait: histogram("gangway_proxy_queue_wait_seconds", "Time that a request waited for a slot or a cold start, by priority.",
+		QueueWait: histogram("gangway_proxy_queue_wait_seconds", "Time that a request was queued or buffered in the proxy Pod, by priority.",
 			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),
 		Requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, including waiting requests."),
 		Waiting:  gauge("gangway_proxy_model_waiting_requests", "Number of requests to a model that are queued or buffered in the proxy Pod."),

@@ -38,6 +38,8 @@ type Backend struct {
 	slotTime time.Duration
 	claims   []*claim
 	backlog  backlog
+	// onPromptChange is the pending argument of OnNextPromptChange, or nil.
+	onPromptChange func()
 	// reported has the claims of the last reports, the latest first.
 	reported [3][]demand.Claim
 

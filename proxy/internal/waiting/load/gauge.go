@@ -13,6 +13,11 @@ type role struct {
 	speed               promptSpeed
 }
 
+func (r *role) open(requests, sequences int, now time.Time) {
+	r.requests.open.add(requests, now)
+	r.sequences.open.add(sequences, now)
+}
+
 func (r *role) finish(sequences int) {
 	r.requests.finished++
 	r.sequences.finished += sequences

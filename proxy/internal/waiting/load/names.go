@@ -37,7 +37,7 @@ func (n *names) count(w *Work, sign int, now time.Time) {
 	if w.weight.RestrictedTo == "" {
 		return
 	}
-	if s := w.location(); w.waiting || s != nil && s.role == demand.Main {
+	if s := w.location(); w.waiting || w.buffered || s != nil && s.role == demand.Main {
 		n.of(w.weight.RestrictedTo).present.add(sign*(w.weight.Sequences+w.weight.LaterSequences), now)
 	}
 }

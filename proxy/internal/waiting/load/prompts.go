@@ -3,6 +3,8 @@ package load
 import (
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // An engine computes prompts in turn, so a request waits for those that have reached its server earlier. Their sizes are in
@@ -27,6 +29,7 @@ func (w *Work) BeginPrompt(p Prompt, now time.Time) {
 	defer w.backend.mu.Unlock()
 	w.prompt, w.promptSent = p, now
 	w.server.prompts.add(p, w.backend.speedOf(w.server).bytesPerSecond(), now)
+	w.backend.notePromptChange()
 }
 
 // EndPrompt ends what BeginPrompt has begun. computed says that the first output has come, which shows how fast the model is.
@@ -55,6 +58,7 @@ func (w *Work) dropPrompt() {
 	if w.prompt.ID != 0 {
 		w.server.prompts.remove(w.prompt.ID, time.Now())
 		w.prompt = Prompt{}
+		w.backend.notePromptChange()
 	}
 }
 
@@ -144,6 +148,51 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 	defer b.mu.Unlock()
 	speed := b.speedOf(s).bytesPerSecond()
 	return s.prompts.left(speed, now) + slotWait.Seconds()*speed
+}
+
+// StreamedBacklog returns how many bytes a server still has to process of this proxy's prompts that are longer than minSize. It
+// counts only streams, because only their first tokens show that the server is still busy with them. For the same reason, an
+// overdue prompt counts as nearly done. A wrong estimate therefore cannot leave the server idle.
+func (b *Backend) StreamedBacklog(s *Server, minSize int, now time.Time) (bytes float64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	speed, line := b.speedOf(s).bytesPerSecond(), &s.prompts
+	line.dropUnstreamed(speed, now)
+	for i, p := range line.waiting {
+		if !p.Streamed || p.Uncached <= minSize {
+			continue
+		}
+		left := float64(p.Uncached)
+		if i == 0 {
+			left = max(0, left-speed*now.Sub(line.since).Seconds())
+		}
+		bytes += left
+	}
+	return bytes
+}
+
+// PrefillSpeed returns how many bytes of prompts a server of a role processes per second, or 0 before the first response. Until a
+// long prompt has been streamed, isMeasured is false and the speed is only a lower bound.
+func (b *Backend) PrefillSpeed(role demand.Role) (bytesPerSecond float64, isMeasured bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	speed := &b.roles[role].speed
+	return speed.bytesPerSecond(), speed.knowsLongPrompts()
+}
+
+// OnNextPromptChange calls f once, when this proxy next sends a prompt or sees one finish. It replaces any pending function. The
+// call runs in a new goroutine, because the change happens under mutexes that f may need.
+func (b *Backend) OnNextPromptChange(f func()) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.onPromptChange = f
+}
+
+func (b *Backend) notePromptChange() {
+	if b.onPromptChange != nil {
+		go b.onPromptChange()
+		b.onPromptChange = nil
+	}
 }
 
 // UsualAnswer returns how long a whole answer takes, and how many bytes of prompts a server computes in that time. Each is 0 while

@@ -3,6 +3,8 @@ package load
 import (
 	"sync/atomic"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // Work is the record of what one request asks of a backend, from its arrival until the engine is done with it. All numbers of
@@ -16,6 +18,9 @@ type Work struct {
 
 	// The mutex of the backend guards the rest.
 	waiting, answered bool
+	// buffered says that the work counts as open although it has no server yet. bufferedFor is the role that processes its prompt.
+	buffered    bool
+	bufferedFor demand.Role
 	// slots are those that it waits for or holds.
 	slots  Slots
 	calls  int
@@ -61,7 +66,13 @@ func (w *Work) BelongsTo(b *Backend) bool { return w != nil && w.backend == b }
 
 // Wait notes that the work waits for slots, or without any for its model to wake.
 func (w *Work) Wait(slots Slots) {
-	w.update(func() { w.waiting, w.slots = true, slots })
+	w.update(func() { w.waiting, w.buffered, w.slots = true, false, slots })
+}
+
+// Buffer notes that the work waits in the proxy instead of in an engine of the given role. Load reports count it as they would
+// count it in that engine, so buffering does not change autoscaling.
+func (w *Work) Buffer(role demand.Role) {
+	w.update(func() { w.buffered, w.bufferedFor = true, role })
 }
 
 // Hold notes that the work has got slots. If the server is nil, they are on the server of the first call.
@@ -69,9 +80,9 @@ func (w *Work) Hold(slots Slots, s *Server) {
 	w.update(func() { w.waiting, w.slots, w.server, w.started = false, slots, s, time.Now() })
 }
 
-// Release ends what Wait or Hold has begun, if the work has not run.
+// Release ends what Wait, Buffer or Hold has begun, if the work has not run.
 func (w *Work) Release() {
-	w.update(func() { w.waiting, w.slots = false, Slots{} })
+	w.update(func() { w.waiting, w.buffered, w.slots = false, false, Slots{} })
 }
 
 // Finish frees the slots of work that has run.
@@ -168,9 +179,15 @@ func (b *Backend) count(w *Work, sign int, now time.Time) {
 		b.main().requests.waiting.add(sign, now)
 		b.main().sequences.waiting.add(sequences+later, now)
 	}
+	if w.buffered {
+		b.main().open(sign, sequences, now)
+		b.main().sequences.waiting.add(later, now)
+		if w.bufferedFor != demand.Main {
+			b.roles[w.bufferedFor].open(sign, sequences, now)
+		}
+	}
 	if s := w.location(); s != nil {
-		b.roles[s.role].requests.open.add(sign, now)
-		b.roles[s.role].sequences.open.add(sequences, now)
+		b.roles[s.role].open(sign, sequences, now)
 		b.main().sequences.waiting.add(later, now)
 		b.roles[s.role].calls += sign * w.calls
 		s.count(w, sign)

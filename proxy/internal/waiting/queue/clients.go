@@ -137,7 +137,7 @@ func (all *clients) leave(c *client) {
 func (all *clients) addWaiting(t *Ticket) {
 	c := t.client
 	c.bytes += t.size
-	t.inClient = insertByArrival(&c.waiting, t)
+	t.inClient = insert(&c.waiting, t, byArrival)
 	if c.waiting.Len() == 1 {
 		heap.Push(&all.backlogged, c)
 	} else {

@@ -18,6 +18,10 @@ type restriction struct {
 // lineFor returns the line of a request that waits for no particular server.
 func (q *queue) lineFor(t *Ticket) *line {
 	switch {
+	case t.buffering == behindLongPrompts:
+		return &q.buffer.long
+	case t.buffering == behindHigherPriority:
+		return &q.buffer.short
 	case t.servers == nil && t.Slot:
 		return &q.main
 	case t.servers == nil:

@@ -10,10 +10,14 @@ import (
 // before is the order in which requests are served.
 func (t *Ticket) before(other *Ticket) bool {
 	if t.client == other.client && t.client.isNewestFirst() {
-		return t.arrival > other.arrival
+		return byDueTime(t, other) > 0
 	}
-	return cmp.Or(t.client.compare(other.client), cmp.Compare(t.arrival, other.arrival)) < 0
+	return cmp.Or(t.client.compare(other.client), byDueTime(t, other)) < 0
 }
+
+func byArrival(a, b *Ticket) int { return cmp.Compare(a.arrival, b.arrival) }
+
+func byDueTime(a, b *Ticket) int { return cmp.Or(a.due.Compare(b.due), byArrival(a, b)) }
 
 // isWellBefore is before for more than chance: by a higher priority, by fewer prompts while those are scarce, or by at least two
 // slots fewer.
@@ -39,7 +43,7 @@ type line struct {
 	sequences int
 }
 
-// backlog has the requests of one client in one line, in the order of arrival.
+// backlog has the requests of one client in one line, sorted by byDueTime.
 type backlog struct {
 	line    *line
 	client  *client
@@ -71,7 +75,7 @@ func (l *line) add(t *Ticket) {
 	c := t.client
 	if i := slices.IndexFunc(c.backlogs, func(b *backlog) bool { return b.line == l }); i >= 0 {
 		t.backlog = c.backlogs[i]
-		t.inBacklog = insertByArrival(&t.backlog.tickets, t)
+		t.inBacklog = insert(&t.backlog.tickets, t, byDueTime)
 		heap.Fix(&l.backlogs, t.backlog.index)
 		return
 	}
@@ -100,13 +104,13 @@ func (t *Ticket) leaveLine() {
 
 func ticketOf(e *list.Element) *Ticket { return e.Value.(*Ticket) }
 
-// insertByArrival searches from both ends, since a request is nearly always among the newest or the oldest.
-func insertByArrival(tickets *list.List, t *Ticket) *list.Element {
+// insert keeps a list sorted. It searches from both ends, since a request is nearly always among the newest or the oldest.
+func insert(tickets *list.List, t *Ticket, compare func(a, b *Ticket) int) *list.Element {
 	for front, back := tickets.Front(), tickets.Back(); front != nil; front, back = front.Next(), back.Prev() {
-		if ticketOf(back).arrival < t.arrival {
+		if compare(ticketOf(back), t) < 0 {
 			return tickets.InsertAfter(t, back)
 		}
-		if t.arrival < ticketOf(front).arrival {
+		if compare(t, ticketOf(front)) < 0 {
 			return tickets.InsertBefore(t, front)
 		}
 	}

@@ -24,6 +24,7 @@ type queue struct {
 	main, slotless line
 	// restricted takes the place of both for the requests that only some servers can answer.
 	restricted map[restriction]*line
+	buffer     buffer
 	// waiting and bytes are for all lines.
 	waiting int
 	bytes   int64
@@ -38,6 +39,8 @@ type queue struct {
 	backlogUpTo      int
 	// usable is the result of the last survey, and scratch the room for the next.
 	usable, scratch []picking.Usable
+	// prefillers is kept only to save allocations in isBacklogged.
+	prefillers []*load.Server
 
 	tickets int
 	// onEmpty is called when the last of its tickets has left. Optional.
@@ -66,6 +69,9 @@ func (q *queue) configure(b Backend) {
 		q.resetServers()
 	}
 	q.survey()
+	if !q.buffer.isEmpty() && !q.buffersPrompts() {
+		q.emptyBuffer()
+	}
 	q.dispatch()
 	if sleepChanged || last.Sleep.Hold != b.Sleep.Hold || last.Queue.Timeout != b.Queue.Timeout {
 		for t := range q.clients.waiting {
@@ -119,9 +125,12 @@ func (q *queue) enter(r Request) *Ticket {
 	if t.Slot {
 		q.survey()
 	}
-	if !q.needsSlots(t) {
+	t.buffering = q.bufferingFor(t)
+	switch {
+	case t.Buffered():
+	case !q.needsSlots(t):
 		t.state = admitted
-	} else if q.waiting == 0 {
+	case q.waiting == 0:
 		q.tryToStart(t)
 	}
 	t.atOnce = t.state == admitted
@@ -145,22 +154,39 @@ func (q *queue) tryToStart(t *Ticket) {
 
 // add lets a request wait, unless it can begin. It then refuses what is beyond the limits, which need not be this request.
 func (q *queue) add(t *Ticket) {
-	t.state, t.since, t.model = waiting, time.Now(), q.Sleep.Model
+	t.state, t.since = waiting, time.Now()
+	if !q.buffersPrompts() {
+		t.buffering = notBuffered // The configuration can have changed since Enter.
+	}
+	if t.due.IsZero() { // After Yield, the request returns to its old place.
+		t.due = q.yieldUntil(t)
+	}
 	t.client = q.clients.join(&t.Request)
 	q.nextParts.arrive(t)
-	t.work.Wait(q.slots.neededBy(t))
 	q.clients.addWaiting(t)
 	t.servers = q.serversFor(t)
 	if t.chosen != nil && (t.servers != nil || !slices.Contains(q.slots.servers, t.chosen)) {
 		t.chosen = nil
 	}
-	q.lineFor(t).add(t)
-	q.countWaiting(t, 1)
-	t.setAlarm()
+	q.lineUp(t)
 	q.dispatch()
 	if t.state == waiting {
 		q.enforceLimits(t)
 	}
+}
+
+// lineUp puts a waiting request into its line, counts it, and starts its timer.
+func (q *queue) lineUp(t *Ticket) {
+	if t.Buffered() {
+		t.model = "" // It does not count against the limit for cold starts.
+		t.work.Buffer(q.prefillRole())
+	} else {
+		t.model = q.Sleep.Model
+		t.work.Wait(q.slots.neededBy(t))
+	}
+	q.lineFor(t).add(t)
+	q.countWaiting(t, 1)
+	t.setAlarm()
 }
 
 // dispatch admits the requests that can begin. It must follow each change that can make room.
@@ -174,6 +200,7 @@ func (q *queue) dispatch() {
 			q.admitWithoutSlots(l)
 		}
 		q.placeAll()
+		q.releaseBuffered()
 	}
 	q.reviewWindows()
 	if q.waiting > 0 && q.review == nil && !q.isAsleep() {
@@ -184,6 +211,13 @@ func (q *queue) dispatch() {
 			q.dispatch()
 		})
 	}
+}
+
+// lockAndDispatch is dispatch for a caller that does not hold the mutex.
+func (q *queue) lockAndDispatch() {
+	q.all.mu.Lock()
+	defer q.all.mu.Unlock()
+	q.dispatch()
 }
 
 // admitWithoutSlots empties a line whose requests have nothing to wait for.

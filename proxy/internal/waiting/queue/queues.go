@@ -6,6 +6,8 @@
 // takes from the others, whatever its engine counts as a token. A client that returns starts level with those that are being
 // served, so it cannot save up. While a window is full, the client with the fewest bytes of prompts read goes first (prompts.go).
 //
+// A client's own requests keep their order, unless the backend sends short prompts first (shortfirst.go).
+//
 // The server is picked when it is a request's turn. If that server is full but has the prompt in its cache, the request steps
 // into a line for that server, and the next one has its turn. After a short time it takes another server, if that would
 // otherwise stay idle or serve a client that should come later.
@@ -38,6 +40,8 @@ type Backend struct {
 	// Sleep is zero if its model never sleeps. Ready says that it has a server that is not terminating.
 	Sleep demand.Settings
 	Ready bool
+	// ShortPromptsFirst reorders requests by the size of their prompts. HasPrefill says that separate servers process the prompts.
+	ShortPromptsFirst, HasPrefill bool
 
 	Servers Servers
 	// Names is nil unless the servers differ in their names.

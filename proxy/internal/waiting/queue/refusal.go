@@ -103,19 +103,29 @@ func (q *queue) enforceLimits(t *Ticket) {
 		q.release(t)
 	case t.size > all.maxBytes:
 		q.refuse(t, Full)
-	case q.isOverfull():
+	case !t.Buffered() && q.isOverfull():
 		q.refuse(q.clients.withMostRequests().newest(), Full)
 	}
-	// All models share these two limits. Whoever holds the most is refused, so that no flood locks out another team, another
-	// model or another client.
+	// All models share the next two limits. Buffered requests go to their servers first, so that they never cause a rejection.
+	for all.bytes > all.maxBytes || all.hasTooManyWaiting() {
+		hasReleased := all.releaseAnyBuffered()
+		if !hasReleased {
+			break
+		}
+	}
+	// Whoever holds the most is refused, so that no flood locks out another team, another model or another client.
 	for all.bytes > all.maxBytes {
 		largest := all.largest(q, func(q *queue) int64 { return q.bytes })
 		largest.refuse(largest.clients.withMostBytes().newest(), Full)
 	}
-	if all.MaxWaiting > 0 && all.waiting > all.MaxWaiting {
+	if all.hasTooManyWaiting() {
 		largest := all.largest(q, func(q *queue) int64 { return int64(q.waiting) })
 		largest.refuse(largest.clients.withMostRequests().newest(), Full)
 	}
+}
+
+func (all *Queues) hasTooManyWaiting() bool {
+	return all.MaxWaiting > 0 && all.waiting > all.MaxWaiting
 }
 
 func (q *queue) isOverfull() bool {
@@ -169,6 +179,8 @@ func (t *Ticket) deadline() time.Time {
 	q, began := t.queue, t.since.Add(-t.waited)
 	timeout := max(q.Queue.Timeout, t.MinTimeout)
 	switch {
+	case t.Buffered():
+		return began.Add(maxBuffering)
 	case q.onlyWaitsToWake(), q.isAsleepFor(t):
 		return began.Add(q.Sleep.Hold)
 	case t.woke.After(began) && t.woke.After(q.woke):

@@ -12,7 +12,8 @@ type Servers interface {
 	AppendUsable(list []picking.Usable) []picking.Usable
 	// AppendPrefill appends the prefill servers that should get requests now.
 	AppendPrefill(list []*load.Server) []*load.Server
-	// Uncached returns the size of what has to be read of a prompt if the request gets its slots on a server.
+	// Uncached returns the size of what has to be read of a prompt if the request gets its slots on a server. With
+	// picking.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
 	// Choose returns the ID of the server for a request, or 0 if any will do. only says that no other server will do, whatever
 	// its Offer. Otherwise the server is one of those that are offered.

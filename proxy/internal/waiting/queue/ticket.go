@@ -61,6 +61,7 @@ type Ticket struct {
 	state  state
 	// atOnce and waking are the result of Enter.
 	atOnce, waking bool
+	buffering      buffering
 	// ignoresWindows says that it needs nothing but slots.
 	ignoresWindows bool
 	// wholePrompt is the Prompt, also after the request has given up the server with its cache.
@@ -84,6 +85,8 @@ type Ticket struct {
 type wait struct {
 	size  int64
 	model string
+	// due orders it within a line before its arrival does. It is zero unless short prompts go first.
+	due time.Time
 	// turn is when it began to wait for the chosen server.
 	turn time.Time
 	// woke is when the first server for its name came, if the model had others before.
@@ -175,7 +178,7 @@ func (t *Ticket) Yield() {
 			t.work.Release()
 			t.queue.finish(t, 0)
 		}
-		t.state, t.atOnce, t.waking, t.server = outside, false, false, 0
+		t.state, t.atOnce, t.waking, t.buffering, t.server = outside, false, false, notBuffered, 0
 		t.queue.dispatch()
 	})
 }

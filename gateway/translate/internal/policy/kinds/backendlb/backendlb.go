@@ -36,7 +36,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 	own := c.settings
 	if b.Protocol == ir.TCP || b.Protocol == ir.UDP {
 		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
-		own.KeepAlive = 0
+		own.KeepAlive, own.ShortPromptsFirst = 0, false
 	} else if c.session != nil {
 		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // It is valid.
 	}
@@ -87,6 +87,8 @@ func describeOnEnvoy(spec *gangwayv1alpha1.BackendLBPolicySpec) string {
 // beyondEnvoy returns a field that Envoy has no configuration for, or "".
 func beyondEnvoy(s *balancing.Settings) string {
 	switch {
+	case s.ShortPromptsFirst:
+		return "spec.loadBalancing.shortPromptsFirst"
 	case s.Type == balancing.PrefixAware:
 		return "spec.loadBalancing.type PrefixAware"
 	case s.Type == balancing.Random && s.SlowStart > 0:

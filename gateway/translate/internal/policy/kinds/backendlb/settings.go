@@ -15,7 +15,10 @@ import (
 func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	var s balancing.Settings
 	if lb := spec.LoadBalancing; lb != nil {
-		s.Type = lb.Type
+		s.Type, s.ShortPromptsFirst = lb.Type, lb.ShortPromptsFirst
+		if s.ShortPromptsFirst {
+			s.Type = balancing.PrefixAware // The CRD allows no other type, and a plain Service has a different default.
+		}
 		if h := lb.ConsistentHash; h != nil {
 			s.HashKey, s.HashHeader = h.KeyType, strings.ToLower(h.HeaderName)
 			if s.HashHeader == "host" {

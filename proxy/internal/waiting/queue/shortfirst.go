@@ -1,0 +1,177 @@
+package queue
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+)
+
+// An engine prefills prompts in their order of arrival, so a short prompt waits for every long prompt that the engine has already
+// received. Backend.ShortPromptsFirst changes that order in two ways:
+//
+//   - Among one client's waiting requests, a prompt is ordered as if it had arrived later, in proportion to its prefill time.
+//   - A backend without a queue has no waiting requests to reorder. It therefore buffers long prompts while every server has a
+//     prefill backlog. Short prompts go straight to a server, where they wait only for the prompt that is being processed.
+//
+// A buffered request takes no slot and is never rejected. It also counts as running in load reports, as it would in an engine.
+//
+// The constants were tuned on the first halves of the router benchmark's traces.
+const (
+	// A prompt is short if its prefill takes at most shortPrefill, or if it has at most shortSize uncached bytes.
+	shortPrefill = 50 * time.Millisecond
+	shortSize    = 4 << 10
+	// maxBacklog is the remaining prefill time below which a server can receive its next long prompt. It is longer than
+	// reviewInterval, so the prompt arrives before the engine runs out of work.
+	maxBacklog = 200 * time.Millisecond
+	// A prompt yields to later prompts for yieldFactor times its own prefill time, and for at most maxYield.
+	yieldFactor = 8
+	maxYield    = 10 * time.Second
+	// maxBuffering also covers an overload that outlasts maxYield, and servers that do not prefill one prompt at a time.
+	maxBuffering = 30 * time.Second
+)
+
+// buffer has the requests that wait only for the servers' prefill backlog.
+type buffer struct {
+	// short is needed only while a long prompt of a higher priority is buffered, which short prompts must not overtake.
+	long, short line
+}
+
+func (b *buffer) isEmpty() bool { return b.long.isEmpty() && b.short.isEmpty() }
+
+// outranks reports whether a long prompt with a higher priority is buffered.
+func (b *buffer) outranks(t *Ticket) bool {
+	first := b.long.first()
+	return first != nil && first.Priority > t.Priority
+}
+
+// buffering is why a request is in the buffer.
+type buffering uint8
+
+const (
+	notBuffered buffering = iota
+	behindLongPrompts
+	behindHigherPriority
+)
+
+// Buffered reports whether the request waits, or has waited, only so that other prompts can go first.
+func (t *Ticket) Buffered() bool { return t.buffering != notBuffered }
+
+func (q *queue) buffersPrompts() bool {
+	return q.ShortPromptsFirst && q.Queue.RequestsPerServer == 0 && !q.isAsleep()
+}
+
+// bufferingFor decides whether a request that needs no slots has to wait.
+func (q *queue) bufferingFor(t *Ticket) buffering {
+	if !q.buffersPrompts() || !t.Slot {
+		return notBuffered
+	}
+	// The cheap conditions come first, because uncachedSize compares the prompt with the cache of every server.
+	hasToWaitIfLong := !q.buffer.long.isEmpty() || t.Prompt != nil && q.isBacklogged()
+	switch {
+	case hasToWaitIfLong && q.uncachedSize(t) > q.longestShortPrompt():
+		return behindLongPrompts
+	case q.buffer.outranks(t):
+		return behindHigherPriority
+	default:
+		return notBuffered
+	}
+}
+
+// releaseBuffered admits the buffered requests that can go on. It stops after one long prompt, because that prompt has no place
+// in a server's backlog until its request has selected a server. That selection triggers the next dispatch.
+func (q *queue) releaseBuffered() {
+	if t := q.buffer.long.first(); t != nil {
+		q.Load.OnNextPromptChange(q.lockAndDispatch)
+		if !q.isBacklogged() {
+			q.clients.charge(t.client, q.uncachedSize(t))
+			q.admit(t, nil)
+			return
+		}
+	}
+	for t := q.buffer.short.first(); t != nil && !q.buffer.outranks(t); t = q.buffer.short.first() {
+		q.admit(t, nil)
+	}
+}
+
+// emptyBuffer turns the buffered requests into ordinary waiting requests. It is for a backend that no longer buffers, because
+// it now has a queue, has scaled to zero, or has lost the setting.
+func (q *queue) emptyBuffer() {
+	for t := range q.clients.waiting {
+		if !t.Buffered() {
+			continue
+		}
+		t.leaveLine()
+		q.countWaiting(t, -1)
+		t.buffering = notBuffered
+		q.lineUp(t)
+	}
+}
+
+// releaseAnyBuffered frees memory without rejecting a request, and reports whether any backend had a buffered request.
+func (all *Queues) releaseAnyBuffered() bool {
+	for q := range all.backlogged {
+		if !q.buffer.isEmpty() {
+			q.admit(earlier(q.buffer.long.first(), q.buffer.short.first()), nil)
+			return true
+		}
+	}
+	return false
+}
+
+// isBacklogged reports whether every usable server has enough long prompts to stay busy. Short prompts do not count, so that a
+// flood of them cannot keep a long prompt in the buffer.
+func (q *queue) isBacklogged() bool {
+	speed, isMeasured := q.Load.PrefillSpeed(q.prefillRole())
+	if !isMeasured {
+		return false
+	}
+	q.prefillers = q.Servers.AppendPrefill(q.prefillers[:0])
+	if !q.HasPrefill {
+		q.scratch = q.Servers.AppendUsable(q.scratch[:0])
+		for _, s := range q.scratch {
+			q.prefillers = append(q.prefillers, s.Server)
+		}
+	}
+	short, now := q.longestShortPrompt(), time.Now()
+	hasRoom := func(s *load.Server) bool { return q.Load.StreamedBacklog(s, short, now) < speed*maxBacklog.Seconds() }
+	return len(q.prefillers) > 0 && !slices.ContainsFunc(q.prefillers, hasRoom)
+}
+
+// yieldUntil returns the time that orders a request among its client's waiting requests. It is zero without the setting.
+func (q *queue) yieldUntil(t *Ticket) time.Time {
+	if !q.ShortPromptsFirst {
+		return time.Time{}
+	}
+	speed, _ := q.Load.PrefillSpeed(q.prefillRole())
+	if speed == 0 {
+		return t.since
+	}
+	limit := maxYield
+	if q.Queue.RequestsPerServer > 0 {
+		limit = min(limit, q.Queue.Timeout/4) // Otherwise, a short timeout would reject only the long prompts.
+	}
+	seconds := min(yieldFactor*float64(q.uncachedSize(t))/speed, limit.Seconds())
+	return t.since.Add(time.Duration(seconds * float64(time.Second)))
+}
+
+func (q *queue) uncachedSize(t *Ticket) int {
+	if t.Prompt == nil {
+		return 0
+	}
+	return q.Servers.Uncached(picking.AnyServer, t.Prompt)
+}
+
+func (q *queue) longestShortPrompt() int {
+	speed, _ := q.Load.PrefillSpeed(q.prefillRole())
+	return max(shortSize, int(speed*shortPrefill.Seconds()))
+}
+
+func (q *queue) prefillRole() demand.Role {
+	if q.HasPrefill {
+		return demand.Prefill
+	}
+	return demand.Main
+}
