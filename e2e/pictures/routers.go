@@ -100,7 +100,7 @@ func (t firstToken) draw(d *drawing, router string, x, y, scale float64) {
 		return
 	}
 	color := "old"
-	if router == "Gangway" {
+	if strings.HasPrefix(router, "Gangway") {
 		color = "new"
 	}
 	d.rect(color, x, y, scale*t.mean, routersBar, 2)

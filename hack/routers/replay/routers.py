@@ -32,6 +32,8 @@ class Replica:
     environment: dict[str, str] = field(default_factory=dict)
     files: dict[str, str] = field(default_factory=dict)
     """By name, for its working directory."""
+    metrics: str = ""
+    """The URL that shows how many requests it has buffered."""
 
 
 class Pace(NamedTuple):
@@ -47,6 +49,8 @@ class Router(abc.ABC):
     protocol: Literal["proxy", "picker", "selector"] = "proxy"
     awaits_scrapes = False
     """The replay stands still until the router has read each change of the metrics."""
+    short_prompts_first = False
+    """Gangway's setting, with which the router can buffer a call."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -79,8 +83,9 @@ class Gangway(Router):
     It measures how fast prompts are computed, so a faster replay does not change its choices. Its timers stay.
     """
 
-    def __init__(self, name: str, release: str | None, simulated_clock: bool) -> None:
+    def __init__(self, name: str, release: str | None, simulated_clock: bool, short_prompts_first: bool = False) -> None:
         super().__init__(name)
+        self.short_prompts_first = short_prompts_first
         self._release, self._simulated_clock = release, simulated_clock
 
     def version(self) -> str:
@@ -92,9 +97,11 @@ class Gangway(Router):
     def replica(self, number: int, site: Site, speed: float) -> Replica:
         host = f"127.0.0.{number + 1}"
         flags = [f"--control-plane={CONTROL_PLANE}", f"--node=ai/llm/pod-{number}", f"--address={host}"]
-        has_peers = Check(f"http://{host}:9090/metrics", f"\ngangway_proxy_peers {site.layout.replicas - 1}\n", 1)
+        metrics = f"http://{host}:9090/metrics"
+        has_peers = Check(metrics, f"\ngangway_proxy_peers {site.layout.replicas - 1}\n", 1)
         checks = [Check(f"http://{host}:9090/readyz"), has_peers]
-        return Replica(f"{host}:8080", [*flags, f"--admin-bind-address={host}:9090", "--access-log=off"], checks)
+        flags += [f"--admin-bind-address={host}:9090", "--access-log=off"]
+        return Replica(f"{host}:8080", flags, checks, metrics=metrics)
 
     def layout(self, layout: Layout) -> Layout:
         return layout
@@ -218,6 +225,7 @@ class Dynamo(_FromPyPI):
 
 
 GANGWAY, LAST_RELEASE = "Gangway", "Gangway " + programs.last_release("version")
+SHORT_FIRST = "Gangway, short first"
 PEERS: list[Router] = [
     LLMD("llm-d configured", configured=True),
     Dynamo("Dynamo configured", configured=True),
@@ -227,9 +235,11 @@ PEERS: list[Router] = [
     CacheAware("sglang-router"),
     CacheAware("vllm-router"),
 ]
-NAMES = [GANGWAY, LAST_RELEASE, *(peer.name for peer in PEERS)]
+NAMES = [GANGWAY, SHORT_FIRST, LAST_RELEASE, *(peer.name for peer in PEERS)]
 
 
 def all_routers(simulated_clock: bool) -> list[Router]:
     released = Gangway(LAST_RELEASE, programs.last_release("commit"), simulated_clock)
-    return [Gangway(GANGWAY, None, simulated_clock), released, *PEERS]
+    # This setting depends on timers, so a replay that is faster than real time would distort it.
+    short_first = Gangway(SHORT_FIRST, None, simulated_clock=True, short_prompts_first=True)
+    return [Gangway(GANGWAY, None, simulated_clock), short_first, released, *PEERS]

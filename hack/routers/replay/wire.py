@@ -38,6 +38,7 @@ class Wire:
         self._workload, self._engines, self._router, self._site, self._seed = workload, engines, router, site, seed
         self.late = 0.0
         """The share of all events that has been late."""
+        self._unplaced = len(workload.calls)
         self._chance = random.Random(seed)
         self._process = subprocess.Popen([install()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self._input, self._output = cast(IO[str], self._process.stdin), cast(IO[str], self._process.stdout)
@@ -51,6 +52,7 @@ class Wire:
             protocol=router.protocol,
             replicas=[{**vars(r), "checks": [check._asdict() for check in r.checks]} for r in replicas],
             awaits_scrapes=router.awaits_scrapes,
+            short_prompts_first=router.short_prompts_first,
             pace=pace and pace._asdict(),
             control_plane=CONTROL_PLANE,
             seed=self._seed,
@@ -81,7 +83,14 @@ class Wire:
         self.late = choice["late"] / (EVENTS_OF_A_CALL * len(self._workload.calls))
         if self.late > MAX_LATE:
             raise SlippedError
-        return list(choice["engines"])
+        self._unplaced -= bool(choice["engines"])
+        return list(choice["engines"] or [])
+
+    def released(self, now: float) -> list[tuple[int, list[int]]]:
+        self._write(op="collect", at=now)
+        releases = self._read()
+        self._unplaced -= len(releases)
+        return [(release["call"], release["engines"]) for release in releases]
 
     def first_token(self, now: float, call: int) -> None:
         self._tell(now, op="first_token", call=call)
@@ -100,7 +109,7 @@ class Wire:
         self._process.wait()
 
     def _tell(self, now: float, **command: object) -> None:
-        if now <= self._workload.calls[-1].at:  # After that, the router has nothing left to choose.
+        if self._unplaced:  # After that, the router has nothing left to choose.
             self._write(at=now, **command)
 
     def _write(self, **message: object) -> None:
@@ -109,8 +118,8 @@ class Wire:
         except BrokenPipeError:
             raise WireError from None
 
-    def _read(self) -> dict[str, Any]:
+    def _read(self) -> Any:
         line = self._output.readline()
         if not line:
             raise WireError
-        return dict(json.loads(line))
+        return json.loads(line)

@@ -11,6 +11,8 @@ type setup struct {
 	Replicas []replicaSetup
 	// AwaitsScrapes makes the command publish last until each replica has read the metrics of each engine.
 	AwaitsScrapes bool `json:"awaits_scrapes"`
+	// ShortPromptsFirst is the setting of Gangway's backend. The router can then buffer requests.
+	ShortPromptsFirst bool `json:"short_prompts_first"`
 	// Pace is nil for lockstep.
 	Pace         *pace
 	ControlPlane string `json:"control_plane"`
@@ -24,6 +26,8 @@ type replicaSetup struct {
 	Arguments          []string
 	Environment, Files map[string]string
 	Checks             []check
+	// Metrics is the URL that shows how many requests the replica has buffered.
+	Metrics string
 }
 
 // check passes when the answer of the URL has the text at least so many times.
@@ -46,7 +50,8 @@ type engineSetup struct {
 }
 
 type command struct {
-	// Op is send, first_token, end or publish. Only send has an answer, which is a choice.
+	// Op is send, first_token, end, publish or collect. The answer to send is a choice, and the answer to collect is the list of
+	// the buffered calls that the router has released. The other commands have no answer.
 	Op string
 	// At is the simulated time in seconds.
 	At   float64
@@ -63,10 +68,16 @@ type command struct {
 }
 
 type choice struct {
-	// Engines are those that may compute the call.
+	// Engines are those that may compute the call. There are none if the router has buffered it.
 	Engines []int `json:"engines"`
 	// Late is the number of commands so far that were later than the pace tolerates.
 	Late int `json:"late"`
+}
+
+// release is a buffered call that has reached a port.
+type release struct {
+	Call    int   `json:"call"`
+	Engines []int `json:"engines"`
 }
 
 // block is a part of a prompt.

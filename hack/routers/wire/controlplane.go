@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// serveControlPlane gives Gangway's data planes a model without any policy, and relays their notices. Other routers ignore it.
+// serveControlPlane gives Gangway's data planes one model, and relays their notices. Other routers ignore it.
 func serveControlPlane(s setup) error {
 	resources, err := xds.Build(snapshotOf(s))
 	if err != nil {
@@ -43,8 +43,9 @@ func snapshotOf(s setup) *ir.Snapshot {
 		endpoints.Addresses = append(endpoints.Addresses, ir.Endpoint{Address: address.Addr().String(), Port: int32(address.Port())})
 		ranks.Ports[port] = balancing.PortRanks{Engine: balancing.VLLM, Count: s.Engines.Ranks, Replica: port}
 	}
+	backend.Balancing = &balancing.Settings{ShortPromptsFirst: s.ShortPromptsFirst}
 	if s.Engines.Ranks > 1 {
-		backend.Balancing = &balancing.Settings{Ranks: ranks}
+		backend.Balancing.Ranks = ranks
 	}
 	route := &ir.Route{
 		Name: "ai/llm/0/0", Match: ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}},

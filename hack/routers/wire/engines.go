@@ -20,7 +20,7 @@ import (
 type engines struct {
 	setup       engineSetup
 	cacheLabels string
-	// arrivals has the request that was sent last, once it has reached a port.
+	// arrivals has the requests that have reached a port.
 	arrivals chan arrival
 	// scraped wakes awaitScrapes.
 	scraped chan struct{}
@@ -31,8 +31,12 @@ type engines struct {
 	scrapers []map[string]bool
 }
 
+// callParameter is the query parameter that identifies a call. Only the requests to a router that can reorder them have it.
+const callParameter = "call"
+
 // arrival is a request at a port. Its response has what is sent to the channel, and ends when that is closed.
 type arrival struct {
+	call     int
 	engines  []int
 	response chan<- []byte
 }
@@ -65,6 +69,7 @@ func (e *engines) api(port int) http.Handler {
 // chat sends the headers at once, as vLLM does.
 func (e *engines) chat(w http.ResponseWriter, r *http.Request, port int) {
 	_, _ = io.Copy(io.Discard, r.Body) // The client notices a request that was cut.
+	call, _ := strconv.Atoi(r.URL.Query().Get(callParameter))
 	var ranks []int
 	named := r.Header.Get(balancing.RankHeader)
 	for rank := range e.setup.Ranks {
@@ -79,7 +84,7 @@ func (e *engines) chat(w http.ResponseWriter, r *http.Request, port int) {
 	w.Header().Set("Content-Type", "text/event-stream; charset=utf-8")
 	w.(http.Flusher).Flush()
 	response := make(chan []byte, 2)
-	e.arrivals <- arrival{ranks, response}
+	e.arrivals <- arrival{call, ranks, response}
 	for events := range response {
 		_, _ = w.Write(events)
 		w.(http.Flusher).Flush()

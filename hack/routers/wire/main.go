@@ -52,6 +52,7 @@ func run(in *json.Decoder, out *json.Encoder) error {
 	}
 	defer replicas.stop()
 	r := &replay{setup: s, engines: engines, replicas: replicas, open: map[int]stream{}}
+	r.buffered = &buffered{engines: engines, replicas: replicas, waiting: map[int]*proxied{}}
 	if err := r.connect(ctx); err != nil {
 		return replicas.withLogs(err)
 	}
@@ -77,7 +78,7 @@ func await(condition func() error) error {
 	deadline := time.Now().Add(patience)
 	for pause := shortestPause; ; pause = min(2*pause, longestPause) {
 		err := condition()
-		if err == nil || errors.Is(err, errExited) || time.Now().After(deadline) {
+		if err == nil || errors.Is(err, errExited) || errors.Is(err, errNotForwarded) || time.Now().After(deadline) {
 			return err
 		}
 		time.Sleep(pause)

@@ -12,6 +12,8 @@ import (
 	"time"
 )
 
+var errNotForwarded = errors.New("the router has answered without an engine")
+
 // proxy is the client of a router that forwards requests itself.
 type proxy struct {
 	address string
@@ -23,17 +25,22 @@ func (p *proxy) send(ctx context.Context, _ int, prompt []block) ([]int, stream,
 	if len(p.engines.arrivals) > 0 {
 		return nil, nil, errors.New("the router has sent an earlier request twice")
 	}
-	s := &proxied{seen: make(chan error, 2), withCachedTokens: p.engines.setup.CachedTokens}
-	go func() { s.seen <- s.read(ctx, "http://"+p.address+chatPath, p.chats.body(prompt)) }()
+	s := p.start(ctx, chatPath, prompt)
 	select {
 	case a := <-p.engines.arrivals:
 		s.response = a.response
 		return a.engines, s, nil
 	case err := <-s.seen:
-		return nil, nil, errors.Join(errors.New("the router has answered without an engine"), err)
+		return nil, nil, errors.Join(errNotForwarded, err)
 	case <-time.After(patience):
 		return nil, nil, errors.New("the request has reached no engine")
 	}
+}
+
+func (p *proxy) start(ctx context.Context, path string, prompt []block) *proxied {
+	s := &proxied{seen: make(chan error, 2), withCachedTokens: p.engines.setup.CachedTokens}
+	go func() { s.seen <- s.read(ctx, "http://"+p.address+path, p.chats.body(prompt)) }()
+	return s
 }
 
 // proxied has both ends of an answer.

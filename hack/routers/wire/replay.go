@@ -10,7 +10,8 @@ import (
 
 // client talks to one replica of a router.
 type client interface {
-	// send returns when the router has chosen. The engines are all ranks of a port, if it has named none.
+	// send returns when the router has chosen a port or buffered the call. The engines are all ranks of that port, if the router
+	// has named none.
 	send(ctx context.Context, call int, prompt []block) (engines []int, _ stream, _ error)
 }
 
@@ -28,6 +29,7 @@ type replay struct {
 	clients  []client
 	clock    clock
 	open     map[int]stream
+	buffered *buffered
 }
 
 func (r *replay) connect(ctx context.Context) error {
@@ -49,7 +51,11 @@ func (r *replay) newClient(ctx context.Context, address string) (client, error) 
 	chats := newChats(r.setup.Seed)
 	switch r.setup.Protocol {
 	case "proxy":
-		return &proxy{address: address, chats: chats, engines: r.engines}, nil
+		p := proxy{address: address, chats: chats, engines: r.engines}
+		if r.setup.ShortPromptsFirst {
+			return &bufferingProxy{p, r.buffered}, nil
+		}
+		return &p, nil
 	case "picker":
 		// It knows an engine once it has read its metrics.
 		if err := r.engines.awaitScrapes(len(r.setup.Replicas)); err != nil {
@@ -75,6 +81,12 @@ func (r *replay) do(ctx context.Context, c command, out *json.Encoder) error {
 			return err
 		}
 		return out.Encode(choice{engines, r.clock.late})
+	case "collect":
+		released, err := r.buffered.collect(ctx)
+		if err != nil {
+			return err
+		}
+		return out.Encode(released)
 	case "first_token":
 		return r.open[c.Call].firstToken()
 	case "end":
