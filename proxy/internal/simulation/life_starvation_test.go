@@ -31,7 +31,9 @@ func (j *judge) noRequestStarves() {
 
 // lastToOvertake returns the latest request of the same client that reached a model while a request was still waiting for it.
 func (j *judge) lastToOvertake(r *request, m *model) (last *request) {
-	waitedUntil := cmp.Or(r.reached, r.closed)
+	// A list logs the sum of the waits of its parts, so the arrival of its first part limits the time.
+	queued := time.Duration(j.world.log.lines[r.number][0].QueueDuration * float64(time.Second))
+	waitedUntil := min(r.sent+queued, cmp.Or(r.reached, r.closed))
 	for other := range j.requests {
 		isLater := other.Name == r.Name && other.plane == r.plane && other.sent > r.sent
 		if isLater && len(other.engines) > 0 && other.engines[0].model == m && other.reached < waitedUntil {
