@@ -73,6 +73,10 @@ ifneq ($(PART),first-token)
 	go test -vet=off -run='^$$' -bench='Routers/$(PART)' -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) -routers='$(value ROUTERS)'
 endif
 
+bench-offload: vllm ## Time to first token with KV cache offloading; optional: TRACE='FILE.jsonl FILE.jsonl.xz', SIZES='0 16 auto' in GiB, USE=tuning or held, SEEDS=3, RESULTS=FOLDER
+	@PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m replay.offload --results='$(or $(RESULTS),bin/bench-routers/results)' \
+	  $(if $(SIZES),--sizes='$(SIZES)') $(if $(USE),--use='$(USE)') $(if $(SEEDS),--seeds='$(SEEDS)') --trace $(TRACE)
+
 bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 

@@ -17,7 +17,7 @@ from vllm.v1.outputs import ModelRunnerOutput
 from vllm.v1.request import Request
 from vllm.v1.structured_output import StructuredOutputManager
 
-from replay import site
+from replay import host_cache, site
 from replay.gpus import CHUNK_TOKENS, GPU, Batch
 from replay.site import PAGE_TOKENS
 from replay.trace import BLOCK_TOKENS, MAX_TOKENS, Call
@@ -44,11 +44,13 @@ def model_config() -> ModelConfig:
 
 def _new_scheduler(gpu: GPU, events_address: str | None) -> Scheduler:
     events = events_address and KVEventsConfig(enable_kv_cache_events=True, publisher="zmq", endpoint=events_address)
+    host_gib, token_bytes = (gpu.host_cache.gib, gpu.host_cache.token_bytes) if gpu.host_cache else (None, 8)
     config = VllmConfig(
         model_config=model_config(),
         device_config=DeviceConfig("cpu"),
         kv_events_config=events,
-        cache_config=CacheConfig(block_size=PAGE_TOKENS, enable_prefix_caching=True),
+        kv_transfer_config=host_cache.connector_config() if gpu.host_cache else None,
+        cache_config=CacheConfig(block_size=PAGE_TOKENS, enable_prefix_caching=True, kv_offloading_size=host_gib),
         scheduler_config=SchedulerConfig(
             max_num_seqs=1024,
             max_num_batched_tokens=CHUNK_TOKENS,
@@ -60,9 +62,11 @@ def _new_scheduler(gpu: GPU, events_address: str | None) -> Scheduler:
     )
     pages = gpu.cache_tokens // PAGE_TOKENS
     config.cache_config.num_gpu_blocks, config.cache_config.kv_cache_size_tokens = pages, gpu.cache_tokens
-    layer = kv.AttentionSpec(block_size=PAGE_TOKENS, num_kv_heads=1, head_size=1, dtype=torch.float32)
+    layer = kv.AttentionSpec(block_size=PAGE_TOKENS, num_kv_heads=1, head_size=token_bytes // 8, dtype=torch.float32)
     manager = kv.ManagerConfig(FullAttentionManager, FullAttentionManager.Params())
     cache = kv.KVCacheConfig(pages, [], [kv.KVCacheGroup({"layer": layer}, manager, PAGE_TOKENS)])
+    cache.pipeline_stages = (kv.KVCacheStage(layer.page_size_bytes, frozenset({"layer"})),)
+    cache.global_kv_cache_groups = tuple(cache.kv_cache_groups)
     return Scheduler(config, cache, StructuredOutputManager(config), PAGE_TOKENS)
 
 
@@ -104,6 +108,7 @@ class Engine:
     def __init__(self, gpu: GPU, events_address: str | None = None, max_repeats: int = PAGE_TOKENS) -> None:
         self._gpu, self._max_repeats = gpu, max_repeats
         self._scheduler = _new_scheduler(gpu, events_address)
+        self._copier = host_cache.Worker(gpu.host_cache) if gpu.host_cache else None
         self._arrived: list[Request] = []
         self._scheduled: Any = None
         self._context = self._repeats = self._possible_repeats = 0
@@ -133,11 +138,14 @@ class Engine:
         """Returns its seconds, or None if there is nothing to do."""
         scheduler = self._scheduler
         if self._scheduled is not None:
-            return self._gpu.seconds(Batch(context=self._context + self._repeats * len(scheduler.running)))
+            seconds = self._gpu.seconds(Batch(context=self._context + self._repeats * len(scheduler.running)))
+            if self._copier:
+                self._copier.repeat_pass(seconds)
+            return seconds
         for request in self._arrived:
             scheduler.add_request(request)
         self._arrived.clear()
-        if not scheduler.has_unfinished_requests():
+        if not (scheduler.has_requests() if self._copier else scheduler.has_unfinished_requests()):
             return None
         self._scheduled = scheduler.schedule()
         self.stats.preemptions += len(self._scheduled.preempted_req_ids or ())
@@ -146,7 +154,8 @@ class Engine:
         if batch.context and not batch.prefill and not scheduler.get_request_counts()[1]:
             tokens_left = min(request.max_tokens - request.num_output_tokens for request in scheduler.running)
             self._possible_repeats = min(self._max_repeats, tokens_left - 1)
-        return max(1e-3, self._gpu.seconds(batch))
+        seconds = max(1e-3, self._gpu.seconds(batch) if any(batch) else 0)  # An empty pass only polls for copies.
+        return self._copier.begin_pass(self._scheduled.kv_connector_metadata, seconds) if self._copier else seconds
 
     def _batch(self) -> Batch:
         prefill, attended, context = 0, 0.0, 0
@@ -170,7 +179,8 @@ class Engine:
                 request.append_output_token_ids([_OUTPUT_TOKEN] * self._repeats)
                 request.num_computed_tokens += self._repeats
             sampled.append([_OUTPUT_TOKEN] if request.num_computed_tokens >= request.num_tokens else [])
-        result = ModelRunnerOutput(req_ids=names, sampled_token_ids=sampled)
+        copies = self._copier.end_pass() if self._copier else None
+        result = ModelRunnerOutput(req_ids=names, sampled_token_ids=sampled, kv_connector_output=copies)
         outputs = self._scheduler.update_from_output(self._scheduled, result)
         self._scheduled = None
 

@@ -16,10 +16,21 @@ class Batch(NamedTuple):
     """The tokens so far of the sequences that it decodes."""
 
 
+class HostCache(NamedTuple):
+    """The KV cache that an engine offloads to host memory."""
+
+    gib: float
+    """vLLM's --kv-offloading-size."""
+    token_bytes: int
+    bytes_per_second: float
+    """The speed of copies in each direction, for all GPUs of the engine together."""
+
+
 class GPU(NamedTuple):
     name: str
     cache_tokens: int
     seconds: Callable[[Batch], float]
+    host_cache: HostCache | None = None
 
     def prefill_speed(self) -> float:
         """In tokens a second, for a full chunk at the start of a prompt."""

@@ -37,7 +37,8 @@ class Job:
 
     @property
     def site(self) -> Site:
-        return Site(self.scenario.traffic.gpu, self.router.layout(self.scenario.layout))
+        traffic = self.scenario.traffic
+        return Site(traffic.gpu, self.router.layout(self.scenario.layout), traffic.engines)
 
     @property
     def pace(self) -> Pace | None:

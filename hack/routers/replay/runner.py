@@ -16,7 +16,6 @@ from replay.jobs import Job
 from replay.results import Figures, Results
 from replay.routers import Pace
 from replay.simulation import Simulation
-from replay.workload import ENGINES
 
 TRIES = 3
 
@@ -78,7 +77,8 @@ def _replay_in_time(job: Job, title: str) -> tuple[Figures, Pace | None, float]:
 def _replay(job: Job, pace: Pace | None) -> tuple[Figures, float]:
     gc.disable()  # A collection would stop the replay for longer than a pace tolerates.
     publishes = job.router.protocol == "selector"
-    engines = [Engine(job.site.gpu, f"tcp://*:{site.events_port(i)}" if publishes else None) for i in range(ENGINES)]
+    addresses = [f"tcp://*:{site.events_port(i)}" if publishes else None for i in range(job.site.engines)]
+    engines = [Engine(job.site.gpu, address) for address in addresses]
     with contextlib.closing(wire.Wire(job.workload, engines, job.router, job.site, job.seed)) as network:
         network.start(pace)
         return Simulation(job.workload, engines, network).run(), network.late

@@ -33,10 +33,11 @@ class Stats:
 class Site:
     gpu: GPU
     layout: Layout
+    engines: int = ENGINES
 
     @property
     def ports(self) -> list[str]:
-        return [f"127.0.1.{number + 1}:8000" for number in range(ENGINES // self.layout.ranks)]
+        return [f"127.0.1.{number + 1}:8000" for number in range(self.engines // self.layout.ranks)]
 
 
 def events_port(engine: int) -> int:

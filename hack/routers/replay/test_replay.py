@@ -11,8 +11,9 @@ from pathlib import Path
 
 from replay import report, trace, workload
 from replay.engine import Engine
-from replay.gpus import LARGE_CACHE, SMALL_CACHE
+from replay.gpus import DENSE_32B, LARGE_CACHE, SMALL_CACHE
 from replay.jobs import Job
+from replay.offload import BYTES_PER_SECOND, TOKEN_BYTES, with_host_cache
 from replay.results import Figures
 from replay.routers import GANGWAY, LAST_RELEASE, PEERS
 from replay.scenarios import CHAT, SCENARIOS, SMALL_CACHES, TWO_REPLICAS
@@ -58,6 +59,23 @@ class EngineTest(unittest.TestCase):
         )
         for name, value in exact._asdict().items():
             self.assertAlmostEqual(getattr(quick, name) / value, 1, delta=0.01, msg=name)
+
+
+class HostCacheTest(unittest.TestCase):
+    def repeat_prompts(self, host_gib: int) -> Figures:
+        """Sends four prompts of 5 GiB to a GPU cache of 8 GiB, and then repeats them. Only the repetitions count."""
+        prompts = [tuple(range(40 * i, 40 * i + 40)) for i in range(4)] * 6
+        calls = [Call(10 * i, blocks, 20_480, 5) for i, blocks in enumerate(prompts)]
+        engine = Engine(with_host_cache(DENSE_32B._replace(cache_tokens=32_768), host_gib))
+        return Simulation(Workload(calls, {}), [engine], OneEngine()).run()
+
+    def test_an_evicted_prompt_returns_in_the_time_of_its_copy(self) -> None:
+        figures, copy_seconds = self.repeat_prompts(host_gib=32), 20_480 * TOKEN_BYTES / BYTES_PER_SECOND
+        self.assertGreater(figures.hits, 0.99)
+        self.assertAlmostEqual(figures.first_token, copy_seconds + 0.012, delta=0.003)
+
+    def test_a_cache_no_larger_than_that_of_the_gpus_gains_nothing(self) -> None:
+        self.assertEqual(self.repeat_prompts(host_gib=8).hits, 0)
 
 
 class TraceTest(unittest.TestCase):

@@ -26,6 +26,8 @@ class Traffic:
     """The share of the engines' time that it needs with full batches and one common cache."""
     mixed_text: bool = False
     """A token has 2 to 6 bytes, depending on the conversation, instead of 4."""
+    engines: int = ENGINES
+    """With fewer engines, the run has proportionally fewer requests."""
 
 
 @dataclass(frozen=True)
@@ -50,20 +52,21 @@ _read_once = functools.cache(trace.read)
 
 @functools.cache
 def prepare(traffic: Traffic, file: Path | None, seed: int) -> Workload:
+    requests = REQUESTS * traffic.engines // ENGINES
     if traffic.kind == "chat" and file:
         whole = _read_once(file)
         half = whole[len(whole) // 2 :] if traffic.held_out else whole[: len(whole) // 2]
-        calls = trace.spread_over_ticks(half[:REQUESTS], seed)
+        calls = trace.spread_over_ticks(half[:requests], seed)
     else:
         kind = generated.Users.chat if traffic.kind == "chat" else generated.Users.sharing
-        calls = generated.generate(kind, f"{seed} {traffic.held_out}", REQUESTS)
-    duration = _least_seconds(calls, traffic.gpu) / ENGINES / traffic.load
+        calls = generated.generate(kind, f"{seed} {traffic.held_out}", requests)
+    duration = _least_seconds(calls, traffic.gpu, traffic.engines) / traffic.engines / traffic.load
     start, stretch = calls[0].at, duration / (calls[-1].at - calls[0].at)
     calls = [replace(call, at=(call.at - start) * stretch) for call in calls]
     return Workload(calls, _bytes_per_token(calls, (2, 6) if traffic.mixed_text else (4, 4), seed))
 
 
-def _least_seconds(calls: list[Call], gpu: GPU) -> float:
+def _least_seconds(calls: list[Call], gpu: GPU, engines: int) -> float:
     """Estimates the time of all engines together, so that any trace can be replayed at the same load."""
     cache: OrderedDict[int, None] = OrderedDict()
     uncached = context = 0
@@ -72,7 +75,7 @@ def _least_seconds(calls: list[Call], gpu: GPU) -> float:
         context += call.prompt_tokens * call.output_tokens
         for block in reversed(call.blocks):
             cache[block] = cache.pop(block, None)
-        while len(cache) * BLOCK_TOKENS > ENGINES * gpu.cache_tokens:
+        while len(cache) * BLOCK_TOKENS > engines * gpu.cache_tokens:
             cache.popitem(last=False)
     return uncached / gpu.prefill_speed() + context / gpu.cache_tokens * gpu.seconds(Batch(context=gpu.cache_tokens))
 
