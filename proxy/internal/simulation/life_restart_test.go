@@ -86,10 +86,23 @@ func (r *record) noteBusyServers(w *world) {
 	for _, d := range w.deployments {
 		for _, e := range d.engines {
 			for _, server := range e.servers() {
-				r.wasBusy[serverStep{server, w.now}] = !server.couldBeginAtOnce() || !e.couldBeginAtOnce()
+				r.wasBusy[serverStep{server, w.now}] = !server.couldBeginAtOnce() || !e.couldBeginAtOnce() || e.spreadsList()
 			}
 		}
 	}
+}
+
+// spreadsList reports whether the engine has spread an open list over its ranks. A proxy Pod cannot see which ranks are done with it.
+func (e *engine) spreadsList() bool {
+	return slices.ContainsFunc(e.ranks(), func(rank *engine) bool {
+		return slices.ContainsFunc(rank.jobs, func(j *job) bool { return j.isSpread && j.request != nil && j.request.Prompts > 0 })
+	})
+}
+
+// waitedForShare is an exception that docs/queue.md states. While the old Pods still claim slots, a new Pod's queue can have no
+// slot on a server that has room. A request waits for that server only briefly.
+func (j *judge) waitedForShare(r *request) bool {
+	return !j.NoQueue && r.promptArrived > r.sent && r.sent >= j.gatewayRestart && r.sent < j.gatewayRestart+preStop+sharesMove
 }
 
 // conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
@@ -111,7 +124,8 @@ func (j *judge) conversationsKeepTheirServer() {
 		if earlier.pod < planes && r.pod >= planes {
 			afterRestart++
 		}
-		if !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && r.promptAt != earlier.promptAt {
+		hasMoved := r.promptAt != earlier.promptAt
+		if hasMoved && !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && !leavesSmallShare.Applies(j.waitedForShare(r)) {
 			detail := fmt.Sprintf("%v reaches %s, and its previous turn reached %s", r, r.promptAt.name, earlier.promptAt.name)
 			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
 		}
