@@ -99,10 +99,18 @@ func (e *engine) spreadsList() bool {
 	})
 }
 
-// waitedForShare is an exception that docs/queue.md states. While the old Pods still claim slots, a new Pod's queue can have no
-// slot on a server that has room. A request waits for that server only briefly.
-func (j *judge) waitedForShare(r *request) bool {
-	return !j.NoQueue && r.promptArrived > r.sent && r.sent >= j.gatewayRestart && r.sent < j.gatewayRestart+preStop+sharesMove
+// mayLackShare is an exception that docs/queue.md states. While the old Pods still claim slots, a new Pod's queue has few slots on
+// each server. The request has either waited for one, or found an earlier request of its Pod at the server.
+func (j *judge) mayLackShare(r *request, server *engine) bool {
+	if j.NoQueue || r.sent < j.gatewayRestart || r.sent >= j.gatewayRestart+preStop+sharesMove {
+		return false
+	}
+	for other := range j.requests {
+		if other.number < r.number && other.pod == r.pod && other.closed >= r.sent && other.promptAt == server {
+			return true
+		}
+	}
+	return r.promptArrived > r.sent
 }
 
 // conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
@@ -125,7 +133,7 @@ func (j *judge) conversationsKeepTheirServer() {
 			afterRestart++
 		}
 		hasMoved := r.promptAt != earlier.promptAt
-		if hasMoved && !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && !leavesSmallShare.Applies(j.waitedForShare(r)) {
+		if hasMoved && !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && !leavesSmallShare.Applies(j.mayLackShare(r, earlier.promptAt)) {
 			detail := fmt.Sprintf("%v reaches %s, and its previous turn reached %s", r, r.promptAt.name, earlier.promptAt.name)
 			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
 		}
