@@ -55,7 +55,7 @@ var (
 	namedWithoutTrailers = exceptions.New("model name: keep-alives sent the headers first, and HTTP/1.0 has no trailers")
 	conversationMayMove  = exceptions.New("conversation: a model of the alias failed or was not serving")
 	leavesBusyServer     = exceptions.New("conversation: its server had no free slot, or was computing another prompt")
-	leavesSmallShare     = exceptions.New("conversation: its queue had few slots while the old proxy Pods still claimed theirs")
+	leavesSmallShare     = exceptions.New("conversation: its proxy Pod had used its share of the server's slots")
 	billOfPartialAnswer  = exceptions.New("bill: an incomplete or background response is estimated")
 	billOfListCache      = exceptions.New("bill: the cached tokens of a list are estimated")
 	billOfPairCache      = exceptions.New("bill: the cached tokens of a pair are those of prefill")

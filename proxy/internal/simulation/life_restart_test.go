@@ -99,14 +99,15 @@ func (e *engine) spreadsList() bool {
 	})
 }
 
-// mayLackShare is an exception that docs/queue.md states. While the old Pods still claim slots, a new Pod's queue has few slots on
-// each server. The request has either waited for one, or found an earlier request of its Pod at the server.
+// mayLackShare is an exception that docs/queue.md states. A Pod's queue has only its share of a server's slots, and a request waits
+// for one of them only briefly. While the old Pods still claim slots, one earlier request can use up a new Pod's share.
 func (j *judge) mayLackShare(r *request, server *engine) bool {
-	if j.NoQueue || r.sent < j.gatewayRestart || r.sent >= j.gatewayRestart+preStop+sharesMove {
+	if j.NoQueue {
 		return false
 	}
+	hasSmallShare := r.sent >= j.gatewayRestart && r.sent < j.gatewayRestart+preStop+sharesMove
 	for other := range j.requests {
-		if other.number < r.number && other.pod == r.pod && other.closed >= r.sent && other.promptAt == server {
+		if hasSmallShare && other.number < r.number && other.pod == r.pod && other.closed >= r.sent && other.promptAt == server {
 			return true
 		}
 	}
