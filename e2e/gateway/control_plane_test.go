@@ -169,7 +169,7 @@ func restart(t *testing.T, d *appsv1.Deployment) {
 }
 
 // awaitRollout waits until a Deployment has only the Pods of its template.
-func awaitRollout(t *testing.T, d *appsv1.Deployment) {
+func awaitRollout(t testing.TB, d *appsv1.Deployment) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the restart", func(ctx context.Context) error {
 		if err := k8s.Get(ctx, client.ObjectKeyFromObject(d), d); err != nil {

@@ -205,18 +205,22 @@ func TestDrainEndsByItsTimerBehindOldDataPlanes(t *testing.T) {
 // classOfRelease creates a GatewayClass whose data planes are those of an earlier commit.
 func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
 	t.Helper()
-	return classWith(t, name, map[string]string{"image": dataPlaneImage(t, commit)})
+	return classWith(t, name, map[string]string{"image": releaseImage(t, commit, "gangway-proxy")})
 }
 
-// dataPlaneImage gives the node the data plane of an earlier commit, and returns the name of its image.
-func dataPlaneImage(t *testing.T, commit string) string {
+// releaseImage gives the node programs of an earlier commit, and returns the name of their image.
+func releaseImage(t testing.TB, commit string, programs ...string) string {
 	t.Helper()
-	lines := strings.Split(strings.TrimSpace(command(t, "hack/build-release.sh", commit, "gangway-proxy")), "\n")
-	program, err := os.ReadFile(filepath.Join(lines[len(lines)-1], "gangway-proxy"))
 	tag := "release-" + commit
 	dir := filepath.Join(root, "bin", tag)
-	if err := errors.Join(err, os.RemoveAll(dir), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "gangway-proxy"), program, 0o755)); err != nil {
+	if err := errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o755)); err != nil {
 		t.Fatal(err)
+	}
+	for _, name := range programs {
+		program, err := os.ReadFile(filepath.Join(lastLine(command(t, "hack/build-release.sh", commit, name)), name))
+		if err := errors.Join(err, os.WriteFile(filepath.Join(dir, name), program, 0o755)); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return "gangway:" + tag
 }

@@ -31,7 +31,7 @@ type halfUpgraded struct {
 }
 
 func newHalfUpgraded(t *testing.T) *halfUpgraded {
-	image := dataPlaneImage(t, "8633e0fe")
+	image := releaseImage(t, "8633e0fe", "gangway-proxy")
 	h := &halfUpgraded{guarded: newGuardedModel(t, newModel(t, withWorker(0)))}
 	kubectl(t, "patch", "-n", h.Namespace, "configmap/store", "-p", `{"data": {"replicas": "1"}}`)
 	h.awaitDataPlanes(t, "one data plane is left", func(_ context.Context, addresses []string) error {

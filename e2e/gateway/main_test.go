@@ -194,7 +194,7 @@ func remove(t testing.TB, o client.Object) {
 }
 
 // edit reads an object, changes it, and sends a patch.
-func edit[T client.Object](t *testing.T, o T, change func(T)) {
+func edit[T client.Object](t testing.TB, o T, change func(T)) {
 	t.Helper()
 	if err := k8s.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
 		t.Fatalf("get %T %q: %v", o, o.GetName(), err)
@@ -216,6 +216,12 @@ func command(t testing.TB, program string, args ...string) string {
 		t.Fatalf("%s: %v\n%s", cmd, err, out)
 	}
 	return string(out)
+}
+
+// lastLine returns the result of a script. Go reports its downloads before it.
+func lastLine(output string) string {
+	lines := strings.Split(strings.TrimSpace(output), "\n")
+	return lines[len(lines)-1]
 }
 
 func kubectl(t testing.TB, args ...string) string {

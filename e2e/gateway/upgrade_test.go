@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -18,6 +17,13 @@ import (
 // firstRelease is the commit of Gangway 0.1.0, whose Services select all entry Pods.
 const firstRelease = "cf839e0"
 
+// managerOf builds the manager of an earlier commit.
+func managerOf(t testing.TB, commit string) cluster.GangwayOptions {
+	t.Helper()
+	release := lastLine(command(t, "hack/build-release.sh", commit))
+	return cluster.GangwayOptions{Manager: filepath.Join(release, "gangway"), ConfigDir: filepath.Join(release, "config/default")}
+}
+
 // installManagerOf replaces the manager with that of an earlier commit, until the test calls upgrade.
 func installManagerOf(t *testing.T, commit string) (upgrade func()) {
 	t.Helper()
@@ -28,10 +34,7 @@ func installManagerOf(t *testing.T, commit string) (upgrade func()) {
 			}
 		}
 	})
-	lines := strings.Split(strings.TrimSpace(command(t, "hack/build-release.sh", commit)), "\n")
-	release := lines[len(lines)-1] // Go reports its downloads before it.
-	old := cluster.GangwayOptions{Manager: filepath.Join(release, "gangway"), ConfigDir: filepath.Join(release, "config/default")}
-	if err := local.InstallGangway(t.Context(), old); err != nil {
+	if err := local.InstallGangway(t.Context(), managerOf(t, commit)); err != nil {
 		t.Fatal(err)
 	}
 	return func() {

@@ -294,7 +294,7 @@ func (m *downloadedModel) chat(ctx context.Context) error {
 }
 
 // waitAnswers waits until the model answers through all data planes. New connections go to each of them in turn.
-func (m *downloadedModel) waitAnswers(t *testing.T) {
+func (m *downloadedModel) waitAnswers(t testing.TB) {
 	t.Helper()
 	gangwaytesting.EventuallyWithin(t, engineWaitLimit, "the model answers", func(ctx context.Context) error {
 		return errors.Join(m.chat(ctx), m.chat(ctx), m.chat(ctx), m.chat(ctx))

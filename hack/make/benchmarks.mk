@@ -28,7 +28,7 @@ bench-proxy-short: ## The same in a few minutes: the CPU time of a request and o
 
 bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
 	go test -run='^$$' -bench=RouteIsServed -benchtime=50x -timeout=60m ./e2e/gateway
-	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway
+	go test -run='^$$' -bench='Wake(InTurn)?$$' -benchtime=20x ./e2e/gateway
 	go test -run='^$$' -bench=WaitingModels -benchtime=3x -timeout=30m ./e2e/gateway
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
 
@@ -45,6 +45,9 @@ bench-weights: need-root vllm programs build need-iproute ## The time from a dow
 	@hack/need.sh g++ g++
 	go test -vet=off -run='^$$' -bench='WeightsFirstPod|WeightsStartOnANode' -benchtime=9x ./e2e/gateway
 	go test -vet=off -run='^$$' -bench=WeightsSecondStart -benchtime=1x -timeout=30m ./e2e/gateway
+
+bench-cold-start: need-root vllm programs build need-iproute ## Compare the time from a request to vLLM's first token after scaling to zero with the last release; optional: ROUNDS=4; requires root
+	go test -vet=off -run='^$$' -bench=WakeToFirstToken -benchtime=$(or $(ROUNDS),4)x -timeout=90m ./e2e/gateway
 
 bench-autoscaling: ## Replicas and waiting under the autoscaler, an HPA and Knative, with their picture; TRACE=FILE.jsonl adds a day
 	@mkdir -p bin

@@ -36,6 +36,8 @@ type container struct {
 	// initContainers run before this container, in their order.
 	initContainers []*container
 	isInit         bool
+	// admitted is when the node first saw the Pod.
+	admitted time.Time
 
 	// deleted is done when the Pod terminates, expired when its grace period is over, and killed when the process must
 	// end at once. Each implies those before it.
@@ -64,7 +66,7 @@ func (p *pods) newContainer(pod *corev1.Pod, image image) (*container, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &container{pods: p, pod: pod, image: image, output: output, ended: make(chan struct{})}
+	c := &container{pods: p, pod: pod, image: image, output: output, admitted: time.Now(), ended: make(chan struct{})}
 	c.imageName.Store(&pod.Spec.Containers[0].Image)
 	if len(pod.Status.ContainerStatuses) > 0 {
 		c.status = pod.Status.ContainerStatuses[0]

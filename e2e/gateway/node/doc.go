@@ -20,7 +20,9 @@
 //     containers reach only the cluster.
 //   - It reads variables only for the first start, and runs no hook but preStop: a sleep, python3, or a real engine's command.
 //   - It ends that hook early if a second deletion lowers the grace period.
-//   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only beside a real engine.
+//   - It probes every 200 ms until a probe passes, unless the Pod has KubeletProbesAnnotation. Probes over HTTPS always pass, and
+//     commands run only beside a real engine.
+//   - All containers of a real engine write to the same installation, unless the Pod has ImageAnnotation.
 //   - It restarts a container after one second, or after ten if it fails again before it is Ready.
 //   - It enforces only CPU limits below one core, and only once the Pod has been Ready.
 //   - Its logs include the output before restarts.

@@ -20,6 +20,11 @@ import (
 // startPeriod replaces the period of a probe until it passes, so that tests do not wait for it.
 const startPeriod = 200 * time.Millisecond
 
+// KubeletProbesAnnotation on a Pod turns that shortcut off, so that its probes have the timing of pkg/kubelet/prober:
+//   - The startup probe runs at multiples of its period from the time when the kubelet admitted the Pod.
+//   - The readiness probe runs as soon as the startup probe has passed, and then once per period.
+const KubeletProbesAnnotation = "test.gangway.dev/kubelet-probes"
+
 var probeTransport = &http.Transport{DisableKeepAlives: true}
 
 // awaitStartup reports whether the startup probe has passed. If it fails for too long, the process is stopped.
@@ -30,7 +35,9 @@ func (c *container) awaitStartup(p *process) bool {
 	}
 	ctx, cancel := context.WithTimeout(p.exited, seconds(probe.InitialDelaySeconds)+seconds(probe.PeriodSeconds)*time.Duration(probe.FailureThreshold))
 	defer cancel()
-	if sleep(ctx, seconds(probe.InitialDelaySeconds)) && awaitPass(ctx, func() bool { return c.passes(ctx, p, probe) }) {
+	pause := func() time.Duration { return c.untilNextProbe(probe, c.admitted) }
+	isDue := sleep(ctx, seconds(probe.InitialDelaySeconds)) && (!c.hasKubeletProbes() || sleep(ctx, pause()))
+	if isDue && awaitPass(ctx, pause, func() bool { return c.passes(ctx, p, probe) }) {
 		return true
 	}
 	c.stopUnhealthy(p, "startup", probe)
@@ -57,7 +64,8 @@ func (c *container) watchReadiness(p *process, started time.Time, changed func(r
 	}
 	passes := func() bool { return !p.failProbes.Load() && c.passes(p.exited, p, probe) }
 	sleep(p.exited, seconds(probe.InitialDelaySeconds)-time.Since(started))
-	for awaitPass(p.exited, passes) {
+	first := time.Now()
+	for awaitPass(p.exited, func() time.Duration { return c.untilNextProbe(probe, first) }, passes) {
 		changed(true)
 		if awaitFailure(p.exited, probe, passes) {
 			changed(false)
@@ -77,13 +85,24 @@ func (c *container) stopUnhealthy(p *process, kind string, probe *corev1.Probe) 
 	c.stop(expired, p)
 }
 
+func (c *container) hasKubeletProbes() bool { return c.pod.Annotations[KubeletProbesAnnotation] != "" }
+
+// untilNextProbe returns the pause after a failure of a probe whose schedule began at some time.
+func (c *container) untilNextProbe(probe *corev1.Probe, began time.Time) time.Duration {
+	if !c.hasKubeletProbes() {
+		return startPeriod
+	}
+	period := seconds(probe.PeriodSeconds)
+	return period - time.Since(began)%period
+}
+
 // awaitPass returns false if ctx is done first.
-func awaitPass(ctx context.Context, passes func() bool) bool {
+func awaitPass(ctx context.Context, pause func() time.Duration, passes func() bool) bool {
 	for ctx.Err() == nil {
 		if passes() {
 			return true
 		}
-		sleep(ctx, startPeriod)
+		sleep(ctx, pause())
 	}
 	return false
 }

@@ -65,7 +65,7 @@ func (c *container) startIn(engine *realengine.Engine) (*process, error) {
 	if err != nil {
 		return nil, fmt.Errorf("prepare the root directory: %w", err)
 	}
-	installation, err := c.engineMounts(engine)
+	installation, mountImage, err := c.engineMounts(engine)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (c *container) startIn(engine *realengine.Engine) (*process, error) {
 		command = append(command, m.from, m.to, mountOption(m.readOnly))
 	}
 	run := filepath.Join(repositoryInPod, "e2e", engine.Name, "run.sh")
-	command = slices.Concat(command, []string{"--"}, c.chrootArguments(), []string{"env", "--chdir=" + cmp.Or(c.pod.Spec.Containers[0].WorkingDir, "/"), run}, commandOf(c.pod, engine.Entrypoint...))
+	command = slices.Concat(mountImage, command, []string{"--"}, c.chrootArguments(), []string{"env", "--chdir=" + cmp.Or(c.pod.Spec.Containers[0].WorkingDir, "/"), run}, commandOf(c.pod, engine.Entrypoint...))
 	p, err := c.execWith(asProcessOne(), env, command)
 	if err != nil {
 		return nil, err
@@ -148,17 +148,20 @@ func (c *container) systemMounts() ([]mount, error) {
 	)...)
 }
 
-// engineMounts returns the mounts of an engine's installation, of its scripts and of its models.
-func (c *container) engineMounts(engine *realengine.Engine) ([]mount, error) {
+// engineMounts returns the mounts of an engine's installation, of its scripts and of its models, and the command of imageLayer.
+func (c *container) engineMounts(engine *realengine.Engine) (mounts []mount, mountImage []string, err error) {
 	installation, err := engine.Installation(c.options.Programs)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	if installation, mountImage, err = c.imageLayer(installation); err != nil {
+		return nil, nil, fmt.Errorf("prepare the container's layer: %w", err)
 	}
 	repository, err := cluster.RepositoryRoot()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	mounts := []mount{
+	mounts = []mount{
 		{filepath.Join(repository, "e2e/python"), filepath.Join(repositoryInPod, "e2e/python"), true},
 		{filepath.Join(repository, "e2e", engine.Name), filepath.Join(repositoryInPod, "e2e", engine.Name), true},
 		{installation, filepath.Join(repositoryInPod, "bin", engine.Name), false}, // Python keeps its bytecode there.
@@ -168,7 +171,7 @@ func (c *container) engineMounts(engine *realengine.Engine) ([]mount, error) {
 	if !slices.ContainsFunc(c.pod.Spec.Containers[0].VolumeMounts, isAmongModels) {
 		mounts = append(mounts, mount{filepath.Join(installation, "models"), realengine.Models, true})
 	}
-	return mounts, nil
+	return mounts, mountImage, nil
 }
 
 // writeFile creates or replaces a file of the container that every user can write.
