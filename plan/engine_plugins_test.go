@@ -2,7 +2,9 @@ package plan_test
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -78,6 +80,26 @@ func TestARevisionKeepsWhatAnotherVersionOfAPluginAdded(t *testing.T) {
 	f.setImage(0, "vllm/vllm-openai:v0.36.0")
 	f.expectRecreated("the rollback", 4)
 	f.expectArgument("ms-1-a-0-1", earlier, true)
+}
+
+func TestARevisionOfAnEarlierReleaseKeepsItsStartupProbe(t *testing.T) {
+	f := newReadyFixture(t, withDerivedWorker())
+	stored := f.Revisions[0].DeepCopy()
+	// A revision omits the period of 10 seconds, which is the API server's default.
+	earlier := strings.NewReplacer(`"periodSeconds":1,`, "", `"failureThreshold":3600`, `"failureThreshold":360`)
+	stored.Data.Raw = []byte(earlier.Replace(string(stored.Data.Raw)))
+	f.Revisions[0], f.Pods, f.ModelServing.Status = stored, nil, workloadv1alpha1.ModelServingStatus{}
+	expectPeriod := func(after string, recreated int, want int32) {
+		t.Helper()
+		f.expectRecreated(after, recreated)
+		p := f.pod("ms-0-a-0-0").Spec.Containers[0].StartupProbe
+		if period := cmp.Or(p.PeriodSeconds, 10); period != want || period*p.FailureThreshold != 3600 {
+			t.Errorf("after %s, the startup probe allows %d periods of %d s, want an hour with %d s", after, p.FailureThreshold, period, want)
+		}
+	}
+	expectPeriod("the upgrade", 0, 10)
+	f.setImage(0, "vllm/vllm-openai:v0.37.0")
+	expectPeriod("a new image", 2, 1)
 }
 
 func TestOnlyAGatewayRefThatChangesACommandStartsARollout(t *testing.T) {

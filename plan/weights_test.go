@@ -159,3 +159,30 @@ func TestOnlyNewRevisionsMountTheCompileCacheWithoutASubPath(t *testing.T) {
 	f.setImage(0, "example/vllm:2")
 	expectCache("its next rollout", folder+"/caches", "")
 }
+
+func TestOnlyNewRevisionsCacheBytecodeAndFlashInferKernels(t *testing.T) {
+	f := newReadyFixture(t, withDerivedWorker())
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model", HostPath: "/var/lib/models"}
+	})
+	expectCaches := func(after string, want bool, pods ...string) {
+		t.Helper()
+		f.settle()
+		for _, pod := range pods {
+			for _, name := range []string{"PYTHONPYCACHEPREFIX", "FLASHINFER_WORKSPACE_BASE"} {
+				if got := slices.ContainsFunc(f.pod(pod).Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == name }); got != want {
+					t.Errorf("after %s, Pod %s sets %s: %t, want %t", after, pod, name, got, want)
+				}
+			}
+		}
+	}
+	expectCaches("the first download", true, "ms-0-a-0-0", "ms-0-a-0-1")
+
+	for _, r := range f.Revisions {
+		delete(r.Annotations, "gangway.dev/weights-extended-caches")
+	}
+	f.set("replicas", "2")
+	expectCaches("scaling a revision of an earlier release", false, "ms-1-a-0-0", "ms-1-a-0-1")
+	f.setImage(0, "vllm/vllm-openai:v0.37.0")
+	expectCaches("its next rollout", true, "ms-1-a-0-0", "ms-1-a-0-1")
+}

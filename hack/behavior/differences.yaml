@@ -30,3 +30,12 @@
   differences:
     - 'chart-*: ClusterRole gangway*: rules: adds {"apiGroups":["kueue.x-k8s.io"],*'
     - 'chart-*: ClusterRole gangway*: rules: adds {"apiGroups":["resource.k8s.io"],*'
+- release: 0.8.0
+  reason: New Pod templates probe every second for the same total time, and keep FlashInfer's kernels. Existing models keep their templates.
+  differences:
+    - '*: objects: *: startupProbe: periodSeconds: was 10, is 1'
+    - '*: objects: *: startupProbe: failureThreshold: was 180, is 1800'
+    - '*: objects: *: startupProbe: failureThreshold: was 360, is 3600'
+    - '*: objects: *: env: adds {"name":"FLASHINFER_WORKSPACE_BASE",*'
+    - '*: objects: Pod*: labels: modelserving.volcano.sh/revision: was *'
+    - '*: objects: Pod *: labels: modelserving.volcano.sh/role-template-hash: was *'

@@ -15,6 +15,13 @@ import (
 // StartupSeconds is how long a large model may take to load.
 const StartupSeconds int32 = 30 * 60
 
+// StartupPeriodSeconds is the period of the startup probe. A cold start waits half a period on average after the engine is ready.
+// The readiness probe adds no delay, because the kubelet runs it as soon as the startup probe succeeds.
+//
+// Frequent probes are cheap. vLLM refuses connections until it is ready, SGLang returns 503 without generating a token, and the
+// kubelet rate-limits the Events.
+const StartupPeriodSeconds int32 = 1
+
 // The defaults of a probe.
 const (
 	HealthPath                  = "/health"

@@ -72,15 +72,15 @@ func (s *Server) AddVariables(c *corev1.Container) {
 		return
 	}
 	for _, v := range s.Engine.variables(s, c) {
-		if !maySet(c, v.Name) {
+		if !MaySet(c, v.Name) {
 			c.Env = append(c.Env, v)
 		}
 	}
 }
 
-// maySet reports whether the user may have given a variable a value, which one in env would override. Nobody here can look into
+// MaySet reports whether the user may have given a variable a value, which one in env would override. Nobody here can look into
 // envFrom. A ConfigMap there has settings, whereas a Secret is taken to have only credentials.
-func maySet(c *corev1.Container, name string) bool {
+func MaySet(c *corev1.Container, name string) bool {
 	mayHaveIt := func(from corev1.EnvFromSource) bool {
 		return from.ConfigMapRef != nil && strings.HasPrefix(name, from.Prefix)
 	}

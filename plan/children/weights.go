@@ -43,4 +43,7 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	if t.Choice.WithoutSubPath {
 		weightsmount.AvoidSubPaths(&pod.Spec)
 	}
+	if t.Choice.ExtendedCaches {
+		compilecache.Extend(&pod.Spec, t.Weights.Model)
+	}
 }

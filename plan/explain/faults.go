@@ -102,6 +102,11 @@ var faults = []fault{
 		advice:  "set VLLM_CACHE_ROOT, TRITON_CACHE_DIR and TORCHINDUCTOR_CACHE_DIR to directories under /tmp, or store the weights on another volume",
 	},
 	{
+		message: anyOf(`EOFError: marshal data too short`, `ValueError: bad marshal data`), // Python
+		cause:   "a Python bytecode file is damaged, probably because the node's disk was full when the engine cached it",
+		advice:  "free up disk space, and delete NAMESPACE/caches/*/bytecode under weights.hostPath on that node",
+	},
+	{
 		message: anyOf( // OpenSSL, with X509_V_FLAG_X509_STRICT
 			`CA cert does not include key usage extension`, `Basic Constraints of CA cert not marked critical`, `Missing (Authority|Subject) Key Identifier`,
 		),

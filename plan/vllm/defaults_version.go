@@ -46,6 +46,7 @@ const (
 	// defaultsNoShellOpenRequests is defaultsNoShell with the delay of defaultsOpenRequests.
 	defaultsNoShellOpenRequests
 	// defaultsNoSubPath is defaultsNoShell without subPath mounts of the weights' hostPath, which do not work on Talos.
+	// It also starts faster: the startup probe runs every second, and the caches include bytecode and FlashInfer's kernels.
 	defaultsNoSubPath
 	// defaultsNoSubPathOpenRequests is defaultsNoSubPath with the delay of defaultsOpenRequests.
 	defaultsNoSubPathOpenRequests

@@ -172,3 +172,17 @@ func TestOnlyNewTemplatesAvoidSubPathsOfAHostPath(t *testing.T) {
 		t.Errorf("got %d subPaths in %v and then %d in %v, want 2 and then 0 for the same directories", releasedSubPaths, released, latestSubPaths, latest)
 	}
 }
+
+func TestOnlyNewTemplatesCacheBytecodeAndFlashInferKernels(t *testing.T) {
+	v := downloadedSnapshot().VLLMService
+	v.Spec.Image, v.Spec.Weights = "vllm/vllm-openai:v0.36.0", &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", HostPath: "/var/lib/models"}
+	mountWeights(v, &weights.Output{Commit: strings.Repeat("a", 40)})
+	for version, want := range map[defaultsVersion]bool{defaultsNoShellOpenRequests: false, latestDefaults: true} {
+		env := podSpec(v, version).Containers[0].Env
+		for _, name := range []string{"PYTHONPYCACHEPREFIX", "FLASHINFER_WORKSPACE_BASE"} {
+			if got := slices.ContainsFunc(env, func(v corev1.EnvVar) bool { return v.Name == name }); got != want {
+				t.Errorf("version %d sets %s: %t, want %t", version, name, got, want)
+			}
+		}
+	}
+}

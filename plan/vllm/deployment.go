@@ -170,6 +170,7 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 	}
 	if version >= defaultsNoSubPath && s.Weights != nil {
 		weightsmount.AvoidSubPaths(&pod)
+		compilecache.Extend(&pod, s.Weights.Model)
 	}
 	return pod
 }
@@ -192,7 +193,7 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		EnvFrom:                  s.EnvFrom,
 		Resources:                defaultResources(s.Resources),
 		VolumeMounts:             s.VolumeMounts,
-		StartupProbe:             startupProbe(v),
+		StartupProbe:             startupProbe(v, version),
 		LivenessProbe:            livenessProbe(v),
 		ReadinessProbe:           readinessProbe(v),
 		Lifecycle:                end.lifecycle(port(v)),

@@ -14,16 +14,18 @@ import (
 )
 
 // startupProbe returns the startup probe, which is enabled by default.
-func startupProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
+func startupProbe(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *corev1.Probe {
 	p := v.Spec.StartupProbe
 	if !enabled(p, true) {
 		return nil
 	}
-	period := engine.ProbePeriodSeconds
-	if p != nil {
-		period = ptr.Deref(p.PeriodSeconds, period)
+	own, period := ptr.Deref(p, aiinfrav1alpha1.Probe{}), engine.ProbePeriodSeconds
+	// With a shorter period, the user's failureThreshold would allow less time.
+	if version >= defaultsNoSubPath && own.FailureThreshold == nil {
+		period = engine.StartupPeriodSeconds
 	}
-	return probe(p, 0, engine.StartupFailures(period))
+	own.PeriodSeconds = cmp.Or(own.PeriodSeconds, &period)
+	return probe(&own, 0, engine.StartupFailures(*own.PeriodSeconds))
 }
 
 // readinessProbe returns the readiness probe, which is enabled by default.
@@ -71,7 +73,7 @@ func probe(p *aiinfrav1alpha1.Probe, initialDelay, failureThreshold int32) *core
 // and ten minutes for scheduling and pulling the image.
 func progressDeadlineSeconds(v *aiinfrav1alpha1.VLLMService) int32 {
 	const beforeStart = 10 * 60
-	p := startupProbe(v)
+	p := startupProbe(v, latestDefaults) // All versions allow the same time.
 	if p == nil {
 		return engine.StartupSeconds + beforeStart
 	}

@@ -44,7 +44,7 @@ func giveHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage str
 	}
 	cache := corev1.VolumeMount{Name: hubCacheVolume, MountPath: hubCachePath}
 	linker.Command = []string{"python3", "-c", linkScript, hubCachePath, linksArgument(files)}
-	linker.Env, linker.VolumeMounts = []corev1.EnvVar{noGPUs}, []corev1.VolumeMount{cache}
+	linker.Env, linker.VolumeMounts = []corev1.EnvVar{NoGPUs}, []corev1.VolumeMount{cache}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{linker})
 
 	weightsmount.AddVolume(pod, corev1.Volume{Name: hubCacheVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})

@@ -21,8 +21,8 @@ var (
 	certificateVariables = []string{"SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}
 )
 
-// noGPUs replaces the value "all" of CUDA images, which gives a container that requests no GPU every GPU of its node.
-var noGPUs = corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"}
+// NoGPUs replaces the value "all" of CUDA images, which gives a container that requests no GPU every GPU of its node.
+var NoGPUs = corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"}
 
 // NewDownload returns the container of a download, for a Job or a Pod, without a command. It has the engine's image and user, the
 // engine's variables for the hub with the mounts that they name, and the keys of a Secret, whose name can be empty.
@@ -33,7 +33,7 @@ func NewDownload(name string, pod *corev1.PodSpec, secretName string) corev1.Con
 	kept := slices.DeleteFunc(slices.Clone(server.Env), func(v corev1.EnvVar) bool {
 		return v.Name == "HF_HUB_OFFLINE" || v.Name == tokenVariable && secretName != ""
 	})
-	c.Env = append(withReferences(kept, configuresClient), corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}, noGPUs)
+	c.Env = append(withReferences(kept, configuresClient), corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}, NoGPUs)
 	c.EnvFrom = server.EnvFrom
 	if secretName != "" {
 		c.EnvFrom = append(c.EnvFrom, keysOf(secretName, ""))

@@ -45,6 +45,10 @@ func (s *Server) addProbes(c *corev1.Container, port int32) {
 		readiness.HTTPGet.Scheme = corev1.URISchemeHTTPS
 	}
 	startup := readiness.DeepCopy()
+	// The startup probe inherits the user's readiness check below, and a command can be too expensive to run every second.
+	if c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil {
+		startup.PeriodSeconds = engine.StartupPeriodSeconds
+	}
 	startup.FailureThreshold = engine.StartupFailures(startup.PeriodSeconds)
 	if s.Pods > 1 {
 		startup.FailureThreshold *= 2 // A Pod can wait as long for the others as it then loads.

@@ -103,6 +103,22 @@ func TestDataParallelRanksHaveAsLongAsTheProbe(t *testing.T) {
 	}
 }
 
+func TestTheStartupProbeRunsEverySecondUnlessTheUserHasDecided(t *testing.T) {
+	for container, want := range map[string]struct{ period, failures int32 }{
+		"": {1, 3600},
+		"readinessProbe: {httpGet: {path: /ping, port: 8000}}":    {1, 3600},
+		"readinessProbe: {exec: {command: [check]}}":              {10, 360},
+		"startupProbe: {periodSeconds: 30, failureThreshold: 20}": {30, 20},
+	} {
+		for _, plugin := range []string{"vllm", "sglang"} {
+			got := podsOf(t, plugin, "", "args: [m], "+container)[0].Containers[0].StartupProbe
+			if got.PeriodSeconds != want.period || got.FailureThreshold != want.failures {
+				t.Errorf("%s with %q: got %v, want %v", plugin, container, got, want)
+			}
+		}
+	}
+}
+
 func TestPodsOnTheNetworkOfTheHostFindTheirEntry(t *testing.T) {
 	for fields, want := range map[string]corev1.DNSPolicy{
 		"":                                      "",

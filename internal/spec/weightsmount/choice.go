@@ -17,6 +17,9 @@ const annotationWithoutShell = "gangway.dev/weights-without-shell"
 // annotationWithoutSubPath records Choice.WithoutSubPath on a ControllerRevision.
 const annotationWithoutSubPath = "gangway.dev/weights-without-subpath"
 
+// annotationExtendedCaches records Choice.ExtendedCaches on a ControllerRevision.
+const annotationExtendedCaches = "gangway.dev/weights-extended-caches"
+
 // annotationAdditional has Choice.Additional, beside annotationChoice.
 const annotationAdditional = "gangway.dev/weights-additional"
 
@@ -35,6 +38,9 @@ type Choice struct {
 	// WithoutSubPath reports whether AvoidSubPaths is applied to the Pods. It is false in revisions from before Gangway 0.8.0, and in
 	// those without a hostPath. A Deployment records this in the version of its defaults instead.
 	WithoutSubPath bool
+	// ExtendedCaches reports whether the Pods can also cache Python's bytecode and FlashInfer's kernels. It is false in revisions from
+	// before Gangway 0.8.0, and in those that store the weights in each Pod. A Deployment records this in the version of its defaults.
+	ExtendedCaches bool
 }
 
 // RecordedChoice returns the Choice of a ControllerRevision or a Deployment.
@@ -45,6 +51,7 @@ func RecordedChoice(o metav1.Object) Choice {
 		Additional:     Commits(o.GetAnnotations()[annotationAdditional]),
 		WithoutShell:   o.GetAnnotations()[annotationWithoutShell] != "",
 		WithoutSubPath: o.GetAnnotations()[annotationWithoutSubPath] != "",
+		ExtendedCaches: o.GetAnnotations()[annotationExtendedCaches] != "",
 	}
 }
 
@@ -63,5 +70,8 @@ func (c Choice) Record(o *metav1.ObjectMeta) {
 	}
 	if c.WithoutSubPath {
 		metav1.SetMetaDataAnnotation(o, annotationWithoutSubPath, "true")
+	}
+	if c.ExtendedCaches {
+		metav1.SetMetaDataAnnotation(o, annotationExtendedCaches, "true")
 	}
 }

@@ -59,6 +59,10 @@ var Faults = map[string]Fault{
 		"Error", "ImportError: /gangway/caches/Qwen--Qwen3-8B/triton/A/cuda_utils.so: failed to map segment from shared object\n",
 		"that disk is mounted with noexec", "TRITON_CACHE_DIR",
 	},
+	"python-truncated-bytecode": {
+		"Error", "  File \"<frozen importlib._bootstrap_external>\", line 729, in _compile_bytecode\nEOFError: marshal data too short\n",
+		"bytecode file is damaged", "caches/*/bytecode",
+	},
 	"containerd-no-runtime": {
 		"FailedCreatePodSandBox", `Failed to create pod sandbox: rpc error: code = Unknown desc = no runtime for "nvidia" is configured`,
 		"RuntimeClass is not configured", "install that runtime",

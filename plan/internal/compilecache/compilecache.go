@@ -1,4 +1,5 @@
-// Package compilecache gives each node its own folder for what engines compile to a claim.
+// Package compilecache extends the caches that weightsmount gives an engine, and gives each node its own folder for what engines
+// compile to a claim.
 //
 // Triton and DeepGEMM replace files that another process may have open. On a network file system, a process on another
 // node then gets "stale file handle" and crashes. So nodes share their kernels by copying them before an engine starts.
@@ -39,7 +40,7 @@ func SeparateNodes(pod *corev1.PodSpec, model string, scripts weightsfetch.Scrip
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		mount := slices.IndexFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == weightsmount.CachesPath })
-		if mount < 0 || !isClaim(pod, c.VolumeMounts[mount].Name) {
+		if mount < 0 || sourceOf(pod, c.VolumeMounts[mount]).PersistentVolumeClaim == nil {
 			continue
 		}
 		folder := weightsmount.CacheFolder(pod, c, model)
@@ -49,10 +50,6 @@ func SeparateNodes(pod *corev1.PodSpec, model string, scripts weightsfetch.Scrip
 			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder, scripts)})
 		}
 	}
-}
-
-func isClaim(pod *corev1.PodSpec, volume string) bool {
-	return slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volume && v.PersistentVolumeClaim != nil })
 }
 
 // moveToNode reports whether the container had any cache in the folder. The user may have put them all elsewhere.

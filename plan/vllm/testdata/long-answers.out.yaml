@@ -125,12 +125,12 @@ spec:
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: http
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         terminationMessagePath: /dev/termination-log

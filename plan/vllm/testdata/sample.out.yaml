@@ -81,12 +81,12 @@ spec:
             volcano.sh/vgpu-memory: "6144"
             volcano.sh/vgpu-number: "1"
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: http
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         terminationMessagePath: /dev/termination-log

@@ -69,12 +69,12 @@ spec:
           limits:
             nvidia.com/gpu: "1"
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: http
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         terminationMessagePath: /dev/termination-log

@@ -77,6 +77,8 @@ spec:
           value: /var/cache/vllm
         - name: HOME
           value: /var/cache/vllm
+        - name: FLASHINFER_WORKSPACE_BASE
+          value: /gangway/caches/Qwen--Qwen3-8B--1000/nodes/$(GANGWAY_NODE_NAME)/flashinfer/9c2c676be323
         image: vllm/vllm-openai:v0.36.0
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -104,12 +106,12 @@ spec:
           readOnlyRootFilesystem: true
           runAsUser: 1000
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: http
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         terminationMessagePath: /dev/termination-log

@@ -34,12 +34,12 @@
           timeoutSeconds: 10
         resources: {}
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: 30000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 10
         volumeMounts:
@@ -93,12 +93,12 @@
           limits:
             rdma/ib: "1"
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 30000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 10
         volumeMounts:

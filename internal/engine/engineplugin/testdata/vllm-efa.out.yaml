@@ -34,12 +34,12 @@
           limits:
             vpc.amazonaws.com/efa: "4"
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: 8000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:
@@ -102,12 +102,12 @@
           limits:
             vpc.amazonaws.com/efa: "4"
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 1800
           httpGet:
             path: /health
             port: 8000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:

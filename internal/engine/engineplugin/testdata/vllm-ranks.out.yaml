@@ -46,12 +46,12 @@
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 9000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:
@@ -114,12 +114,12 @@
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 9000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:
@@ -181,12 +181,12 @@
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 9256
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:
@@ -250,12 +250,12 @@
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 9256
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:

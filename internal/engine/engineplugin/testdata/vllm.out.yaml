@@ -40,12 +40,12 @@
           timeoutSeconds: 5
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /health
             port: 8000
             scheme: HTTP
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
         volumeMounts:
@@ -148,11 +148,11 @@
             port: 8200
         resources: {}
         startupProbe:
-          failureThreshold: 360
+          failureThreshold: 3600
           httpGet:
             path: /v1/models
             port: 8200
-          periodSeconds: 10
+          periodSeconds: 1
           successThreshold: 1
           timeoutSeconds: 5
       enableServiceLinks: false
