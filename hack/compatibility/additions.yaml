@@ -14,5 +14,5 @@
   - webhooks/validating.ClusterState.ResourceClaimTemplates
   - webhooks/validating.ClusterState.ResourceClaims
   reason: Validation is a pure function of ClusterState, so the webhook must pass in the queues and claims that it has read.
-- names: [proxy.Proxy.InheritPrompts, proxy/ads.Client.OnConfigured]
+- names: [proxy.(*Proxy).InheritPrompts, proxy/ads.Client.OnConfigured]
   reason: The gangway-proxy command copies a peer's prefix cache index after the first complete configuration, and before it reports Ready.
