@@ -17,7 +17,7 @@ from replay.offload import BYTES_PER_SECOND, TOKEN_BYTES, with_host_cache
 from replay.results import Figures
 from replay.routers import GANGWAY, LAST_RELEASE, PEERS
 from replay.scenarios import CHAT, SCENARIOS, SMALL_CACHES, TWO_REPLICAS
-from replay.simulation import Simulation
+from replay.simulation import TICK, Simulation
 from replay.site import Stats
 from replay.trace import Call
 from replay.workload import Workload
@@ -29,6 +29,9 @@ class OneEngine:
     def send(self, now: float, call: int) -> list[int]:
         return [0]
 
+    def released(self, now: float) -> list[tuple[int, list[int]]]:
+        return []
+
     def first_token(self, now: float, call: int) -> None:
         pass
 
@@ -39,7 +42,22 @@ class OneEngine:
         pass
 
 
+class SlowRouter(OneEngine):
+    """Buffers the first call until 2 s."""
+
+    def send(self, now: float, call: int) -> list[int]:
+        return [0] if call else []
+
+    def released(self, now: float) -> list[tuple[int, list[int]]]:
+        return [(0, [0])] if now >= 2 else []
+
+
 class EngineTest(unittest.TestCase):
+    def test_the_wait_in_a_router_counts(self) -> None:
+        calls = [Call(0, (0,), 500, 2), Call(1, (1,), 500, 2)]
+        figures = Simulation(Workload(calls, {}), [Engine(SMALL_CACHE)], SlowRouter()).run()
+        self.assertAlmostEqual(figures.first_token, (2.05 + 0.05) / 2, delta=TICK)
+
     def test_a_later_turn_finds_the_earlier_one_in_the_cache(self) -> None:
         engine = Engine(SMALL_CACHE)
         calls = [Call(0, (0, 1, 2), 1500, 11), Call(10, (0, 1, 3, 4), 2024, 11)]

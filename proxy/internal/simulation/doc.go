@@ -34,6 +34,7 @@
 //     models, which its own cache_salt can only divide. Providers never get that salt.
 //  16. Each request has one audit record, with the prompt that its client sent and the response that the client received.
 //  17. Conversations keep their server when the Gateway restarts, unless that server is busy.
+//  18. No request starves. A later request of the same client overtakes it only if the two were sent close together.
 //
 // An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //

@@ -33,7 +33,7 @@ func (j *judge) noRequestStarves() {
 func (j *judge) lastToOvertake(r *request, m *model) (last *request) {
 	// A list logs the sum of the waits of its parts, so the arrival of its first part limits the time.
 	queued := time.Duration(j.world.log.lines[r.number][0].QueueDuration * float64(time.Second))
-	waitedUntil := min(r.sent+queued, cmp.Or(r.reached, r.closed))
+	waitedUntil := min(r.sent+queued, r.closed, cmp.Or(r.reached, r.closed))
 	for other := range j.requests {
 		isLater := other.Name == r.Name && other.plane == r.plane && other.sent > r.sent
 		if isLater && len(other.engines) > 0 && other.engines[0].model == m && other.reached < waitedUntil {
