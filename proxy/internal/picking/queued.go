@@ -57,6 +57,21 @@ func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 	return list
 }
 
+// AppendPromptServers appends the servers of either role that process new prompts. During a held rollout, the servers of the failed
+// version are idle because requests avoid them, so they count only if there are no others.
+func (p *Picker) AppendPromptServers(list []*load.Server) []*load.Server {
+	reader := cmp.Or(p.config.Prefill, p)
+	reader.memory.mu.Lock()
+	defer reader.memory.mu.Unlock()
+	now := time.Now()
+	for _, s := range without(reader.candidates(scope{}, nil, now), hasFailedVersion) {
+		if reader == p || s.tier(now) == 0 { // Without a healthy prefill server, the decode servers may process the prompts.
+			list = append(list, s.Load)
+		}
+	}
+	return list
+}
+
 // AnyServer is the ID that makes Uncached answer for the server that has the most of a prompt.
 const AnyServer = 0
 

@@ -340,6 +340,9 @@ func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
 			if w.now == from {
 				countTokens(w, -1)
 			}
+			if m.Rollout > 0 && w.now%time.Second == 0 {
+				w.manage(t)
+			}
 			w.sendRequests(t)
 			w.generate()
 		}

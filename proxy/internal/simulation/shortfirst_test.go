@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"net/http"
 	"testing"
 	"time"
 )
@@ -13,6 +14,13 @@ func TestShortPromptsFirst(t *testing.T) {
 		"one server":         func(m *model, c *client) { m.Engines, c.Workers = 1, c.Workers/2 },
 		"two proxy Pods":     func(_ *model, c *client) { c.Planes = bothPlanes },
 		"prefill and decode": func(m *model, _ *client) { m.PrefillDecode = true },
+		"a held rollout": func(m *model, _ *client) {
+			m.Rollout, m.MinReady, m.Defect = time.Second, time.Hour, defect{Status: http.StatusInternalServerError}
+		},
+		"a held rollout of prefill and decode": func(m *model, _ *client) {
+			m.Rollout, m.MinReady, m.Defect = time.Second, time.Hour, defect{Status: http.StatusInternalServerError}
+			m.PrefillDecode = true
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			run := func(isOn bool) jobFigures {

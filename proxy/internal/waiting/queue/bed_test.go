@@ -77,6 +77,16 @@ func (c *cluster) AppendPrefill(list []*load.Server) []*load.Server {
 	return append(list, c.prefill...)
 }
 
+func (c *cluster) AppendPromptServers(list []*load.Server) []*load.Server {
+	if len(c.prefill) > 0 {
+		return c.AppendPrefill(list)
+	}
+	for _, s := range c.AppendUsable(nil) {
+		list = append(list, s.Server)
+	}
+	return list
+}
+
 func (*cluster) Uncached(_ uint64, p *prefix.Prompt) int { return p.Size() }
 
 func (c *cluster) Choose(a picking.Affinity, offer func(uint64) picking.Offer) (best uint64, only bool) {

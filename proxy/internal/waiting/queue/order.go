@@ -5,12 +5,13 @@ import (
 	"container/heap"
 	"container/list"
 	"slices"
+	"time"
 )
 
 // before is the order in which requests are served.
 func (t *Ticket) before(other *Ticket) bool {
 	if t.client == other.client && t.client.isNewestFirst() {
-		return byDueTime(t, other) > 0
+		return byFreshness(t, other) > 0
 	}
 	return cmp.Or(t.client.compare(other.client), byDueTime(t, other)) < 0
 }
@@ -18,6 +19,14 @@ func (t *Ticket) before(other *Ticket) bool {
 func byArrival(a, b *Ticket) int { return cmp.Compare(a.arrival, b.arrival) }
 
 func byDueTime(a, b *Ticket) int { return cmp.Or(a.due.Compare(b.due), byArrival(a, b)) }
+
+// byFreshness orders a client's requests while its newest go first. A long prompt yields in that order too, so it counts as older
+// than it is.
+func byFreshness(a, b *Ticket) int {
+	return cmp.Or(a.freshness().Compare(b.freshness()), byArrival(a, b))
+}
+
+func (t *Ticket) freshness() time.Time { return t.due.Add(-2 * t.yields) }
 
 // isWellBefore is before for more than chance: by a higher priority, by fewer prompts while those are scarce, or by at least two
 // slots fewer.
@@ -65,9 +74,20 @@ func (l *line) first() *Ticket {
 	}
 	b := l.backlogs[0]
 	if b.client.isNewestFirst() {
-		return ticketOf(b.tickets.Back())
+		return b.freshest()
 	}
 	return ticketOf(b.tickets.Front())
+}
+
+// freshest can stop early, because no request is fresher than its due time.
+func (b *backlog) freshest() *Ticket {
+	best := ticketOf(b.tickets.Back())
+	for e := b.tickets.Back().Prev(); e != nil && ticketOf(e).due.After(best.freshness()); e = e.Prev() {
+		if t := ticketOf(e); byFreshness(t, best) > 0 {
+			best = t
+		}
+	}
+	return best
 }
 
 func (l *line) add(t *Ticket) {

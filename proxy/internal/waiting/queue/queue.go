@@ -158,8 +158,9 @@ func (q *queue) add(t *Ticket) {
 	if !q.buffersPrompts() {
 		t.buffering = notBuffered // The configuration can have changed since Enter.
 	}
-	if t.due.IsZero() { // After Yield, the request returns to its old place.
-		t.due = q.yieldUntil(t)
+	if q.ShortPromptsFirst && t.due.IsZero() { // After Yield, the request returns to its old place.
+		t.yields = q.yieldTime(t)
+		t.due = t.since.Add(t.yields)
 	}
 	t.client = q.clients.join(&t.Request)
 	q.nextParts.arrive(t)

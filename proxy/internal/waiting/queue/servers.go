@@ -12,6 +12,8 @@ type Servers interface {
 	AppendUsable(list []picking.Usable) []picking.Usable
 	// AppendPrefill appends the prefill servers that should get requests now.
 	AppendPrefill(list []*load.Server) []*load.Server
+	// AppendPromptServers appends the servers that should process new prompts now. These are prefill servers if the backend has any.
+	AppendPromptServers(list []*load.Server) []*load.Server
 	// Uncached returns the size of what has to be read of a prompt if the request gets its slots on a server. With
 	// picking.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
@@ -28,6 +30,8 @@ func (s oneServer) AppendUsable(list []picking.Usable) []picking.Usable {
 }
 
 func (oneServer) AppendPrefill(list []*load.Server) []*load.Server { return list }
+
+func (oneServer) AppendPromptServers(list []*load.Server) []*load.Server { return list }
 
 func (oneServer) Uncached(uint64, *prefix.Prompt) int { return 0 }
 

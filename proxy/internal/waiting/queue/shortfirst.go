@@ -128,33 +128,24 @@ func (q *queue) isBacklogged() bool {
 	if !isMeasured {
 		return false
 	}
-	q.prefillers = q.Servers.AppendPrefill(q.prefillers[:0])
-	if !q.HasPrefill {
-		q.scratch = q.Servers.AppendUsable(q.scratch[:0])
-		for _, s := range q.scratch {
-			q.prefillers = append(q.prefillers, s.Server)
-		}
-	}
+	q.prefillers = q.Servers.AppendPromptServers(q.prefillers[:0])
 	short, now := q.longestShortPrompt(), time.Now()
 	hasRoom := func(s *load.Server) bool { return q.Load.StreamedBacklog(s, short, now) < speed*maxBacklog.Seconds() }
 	return len(q.prefillers) > 0 && !slices.ContainsFunc(q.prefillers, hasRoom)
 }
 
-// yieldUntil returns the time that orders a request among its client's waiting requests. It is zero without the setting.
-func (q *queue) yieldUntil(t *Ticket) time.Time {
-	if !q.ShortPromptsFirst {
-		return time.Time{}
-	}
+// yieldTime returns for how long a request lets its client's later requests with shorter prompts go first.
+func (q *queue) yieldTime(t *Ticket) time.Duration {
 	speed, _ := q.Load.PrefillSpeed(q.prefillRole())
 	if speed == 0 {
-		return t.since
+		return 0
 	}
 	limit := maxYield
 	if q.Queue.RequestsPerServer > 0 {
 		limit = min(limit, q.Queue.Timeout/4) // Otherwise, a short timeout would reject only the long prompts.
 	}
 	seconds := min(yieldFactor*float64(q.uncachedSize(t))/speed, limit.Seconds())
-	return t.since.Add(time.Duration(seconds * float64(time.Second)))
+	return time.Duration(seconds * float64(time.Second))
 }
 
 func (q *queue) uncachedSize(t *Ticket) int {

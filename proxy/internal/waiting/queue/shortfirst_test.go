@@ -161,6 +161,24 @@ func TestALongPromptYieldsOnlyForALimitedTime(t *testing.T) {
 	})
 }
 
+// A client that gives up its long waits gets its newest requests served first. That must not put its longest prompts first.
+func TestShorterPromptsGoFirstWhileTheOrderIsReversed(t *testing.T) {
+	withAndWithoutQueue(t, func(b *prefillBed) {
+		b.ask(promptCall{name: "a", client: "other", prefill: 7 * second})
+		for range giveUpsToReverse {
+			b.ask(promptCall{prefill: second, leaves: 6 * second})
+		}
+		time.Sleep(5 * second)
+		for _, c := range []promptCall{
+			{name: "c", prefill: second / 4}, {name: "b", prefill: second / 4}, {name: "e", prefill: second}, {name: "d", prefill: second / 2},
+		} {
+			b.ask(c)
+			time.Sleep(shortTime)
+		}
+		b.expectOrder("abcde")
+	})
+}
+
 func TestPriorityAndFairnessComeBeforeTheSize(t *testing.T) {
 	withAndWithoutQueue(t, func(b *prefillBed) {
 		b.ask(promptCall{name: "a", client: "job", prefill: second})

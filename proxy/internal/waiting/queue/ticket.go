@@ -87,6 +87,8 @@ type wait struct {
 	model string
 	// due orders it within a line before its arrival does. It is zero unless short prompts go first.
 	due time.Time
+	// yields is how long after its arrival it is due.
+	yields time.Duration
 	// turn is when it began to wait for the chosen server.
 	turn time.Time
 	// woke is when the first server for its name came, if the model had others before.
