@@ -11,7 +11,10 @@ import (
 // IndexedServers returns the servers of this role whose caches a new proxy Pod copies from a peer. With data-parallel ranks, every
 // type of load balancing needs the index, because it also records which rank has a stored response.
 func (p *Picker) IndexedServers() (servers []peers.Server) {
-	if !p.IsPrefixAware() && p.config.Settings.Ranks == nil || len(p.config.Servers)+len(p.config.Unrouted) < 2 {
+	hasChoice := len(p.config.Servers)+len(p.config.Unrouted) > 1
+	// Even with a single server, the index decides whether a prompt is short enough to go ahead of the waiting requests.
+	sizesPrompts := p.config.Settings.ShortPromptsFirst || p.QueueCountsPrompts()
+	if !p.IsPrefixAware() && p.config.Settings.Ranks == nil || !hasChoice && !sizesPrompts {
 		return nil
 	}
 	for _, id := range slices.Sorted(maps.Keys(p.recordsByID())) {
@@ -42,7 +45,7 @@ func (p *Picker) Export(server uint64, number int) (peers.Segment, bool) {
 	}
 	segment, output := r.history.Segment(number, &m.caches), r.port.watch.output
 	m.mu.Unlock()
-	return peers.Segment{Data: segment.Encode(), Output: output}, true
+	return peers.Segment{Data: segment.Encode(), Output: output, Speed: m.load.MeasuredSpeed(r.Load)}, true
 }
 
 // Import is peers.Index.Import for a server of either role. It ignores a server that has been removed since the request.
@@ -52,6 +55,7 @@ func (p *Picker) Import(server uint64, s peers.Segment) (prefixes int, _ error) 
 	if err != nil || r == nil {
 		return 0, err
 	}
+	m.load.InheritSpeed(r.Load, s.Speed)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	// With the peer's count, this Pod's first question to the engine reveals a restart that the peer has not noticed.

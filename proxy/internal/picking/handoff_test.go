@@ -1,12 +1,14 @@
 package picking
 
 import (
+	"math"
 	"net/http"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
@@ -51,6 +53,37 @@ func TestANewPodNoticesARestartThatItsPeerHasMissed(t *testing.T) {
 	}
 }
 
+// Without the speed, a new Pod would not buffer the long prompts of its first burst, and short prompts would wait behind all of them.
+func TestANewPodInheritsThePrefillSpeed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		prompt := longPrompt(t, "first ")
+		measured := func(took time.Duration) Target {
+			at := oneServer(new(countingEngine))
+			var sent SentPrompt
+			at.Work.BeginCall(at.Server.Load)
+			sent.Begin(at, prompt, AfterPrompt, time.Now())
+			time.Sleep(took)
+			sent.Computed(at)
+			sent.End(at)
+			at.Work.EndCall(true)
+			return at
+		}
+		old := measured(time.Second)
+		for name, tc := range map[string]struct {
+			next Target
+			want int
+		}{
+			"a Pod without a measurement":    {oneServer(new(countingEngine)), prompt.Size()},
+			"a Pod with its own measurement": {measured(time.Second / 2), 2 * prompt.Size()},
+		} {
+			copyIndex(t, old.Picker, tc.next.Picker, old.Server.ID)
+			if speed, isMeasured := tc.next.Picker.memory.load.PrefillSpeed(demand.Main); !isMeasured || math.Abs(speed-float64(tc.want)) > 1 {
+				t.Errorf("%s: the speed is %g (measured: %t), want %d", name, speed, isMeasured, tc.want)
+			}
+		}
+	})
+}
+
 func TestOnlyBackendsThatUseTheIndexCopyIt(t *testing.T) {
 	for name, tc := range map[string]struct {
 		settings      balancing.Settings
@@ -59,6 +92,8 @@ func TestOnlyBackendsThatUseTheIndexCopyIt(t *testing.T) {
 		"a model":           {balancing.Settings{}, 3, 3},
 		"a single server":   {balancing.Settings{}, 1, 0},
 		"another algorithm": {balancing.Settings{Type: balancing.RoundRobin}, 3, 0},
+
+		"a single server with short prompts first": {balancing.Settings{ShortPromptsFirst: true}, 1, 1},
 	} {
 		if got := isolatedPlanes(t, 1, tc.servers, tc.settings)[0].IndexedServers(); len(got) != tc.want {
 			t.Errorf("%s: %d servers are copied, want %d", name, len(got), tc.want)

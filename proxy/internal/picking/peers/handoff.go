@@ -45,6 +45,8 @@ type Segment struct {
 	Data []byte `json:"data"`
 	// Output is the number of tokens that the engine had generated when it was last asked. A lower number reveals a restart.
 	Output float64 `json:"output,omitempty"`
+	// Speed is how many bytes of prompts the server processes per second, or 0 if the sender has not measured that.
+	Speed int64 `json:"speed,omitempty"`
 }
 
 // Index is a proxy Pod's index of the prefixes that its servers have cached.

@@ -32,7 +32,7 @@ const (
 	incomplete result = "incomplete"
 	// notOffered means that no peer has responded, as with peers of release 0.7.0.
 	notOffered result = "not_offered"
-	// notNeeded means that no model has servers to choose from, or that no peer has an older index.
+	// notNeeded means that no model uses the index, or that no peer has an older index.
 	notNeeded      result = "not_needed"
 	noPeers        result = "no_peers"
 	noControlPlane result = "no_control_plane"

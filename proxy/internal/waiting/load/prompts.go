@@ -180,6 +180,23 @@ func (b *Backend) PrefillSpeed(role demand.Role) (bytesPerSecond float64, isMeas
 	return speed.bytesPerSecond(), speed.knowsLongPrompts()
 }
 
+// MeasuredSpeed returns the speed that a new proxy Pod can inherit for a server, or 0 until a long prompt has been streamed.
+func (b *Backend) MeasuredSpeed(s *Server) (bytesPerSecond int64) {
+	if speed, isMeasured := b.PrefillSpeed(s.role); isMeasured {
+		return int64(speed)
+	}
+	return 0
+}
+
+// InheritSpeed adopts a peer's MeasuredSpeed as if it were one sample, unless this proxy has already measured the speed itself.
+func (b *Backend) InheritSpeed(s *Server, bytesPerSecond int64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if speed := b.speedOf(s); bytesPerSecond > 0 && !speed.knowsLongPrompts() {
+		speed.addFirstToken(inheritedPrompt, max(1, inheritedPrompt*time.Second/time.Duration(bytesPerSecond)))
+	}
+}
+
 // OnNextPromptChange calls f once, when this proxy next sends a prompt or sees one finish. It replaces any pending function. The
 // call runs in a new goroutine, because the change happens under mutexes that f may need.
 func (b *Backend) OnNextPromptChange(f func()) {

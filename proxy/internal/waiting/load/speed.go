@@ -9,6 +9,9 @@ const (
 	fasterSamples = 4
 	// longPrompt is the size from which computing a prompt takes most of the time to its first token.
 	longPrompt = 4 << 10
+	// inheritedPrompt is the weight of a peer's speed, as the size of one prompt. It outlasts the short prompts that a new Pod may
+	// receive first, while a few long prompts correct it.
+	inheritedPrompt = 32 << 10
 )
 
 // promptSpeed measures how fast the servers of one role compute prompts.
