@@ -125,6 +125,31 @@ func TestOffloadWithDRA(t *testing.T) {
 	w.must(gangwaytesting.Equal("135Gi", engineOf(ms).Resources.Requests.Memory().String()))
 }
 
+// The Pods on a node's MIG devices need host memory too, as they do with the device plugin.
+func TestOffloadWithDRALeavesMemoryForMIGDevices(t *testing.T) {
+	w := newDRAWorld(t)
+	slice := nvidia.Slice("dra", nvidia.H100, 2)
+	slice.Spec.Devices = append(slice.Spec.Devices, nvidia.MIGSlice("dra", nvidia.H100, "1g.10gb", "1g.10gb").Spec.Devices...)
+	w.setMemory(w.addDRANode(slice), "600Gi")
+	w.onOwnNodes(autoQwen).succeeds("- --kv-offloading-size=129")
+}
+
+// A surge replica that has GPUs but no host memory would stay Pending, and no rollout could finish.
+func TestOffloadOmitsASurgeThatDoesNotFitIntoHostMemory(t *testing.T) {
+	const surge, note = "maxSurge: 1", "no host memory for an additional replica"
+	w := newWorld(t)
+	w.addH100s("a", "2000Gi")
+	w.onOwnNodes(autoQwen + "--replicas=7").succeeds(surge).lacks(note)
+	w.onOwnNodes(autoQwen + "--kv-offload=900Gi").succeeds(surge).lacks(note)
+	w.onOwnNodes(autoQwen + "--kv-offload=1200Gi").succeeds(note).lacks(surge)
+	w.onOwnNodes(autoQwen + "--kv-offload=900Gi --replicas=2").succeeds(note).lacks(surge)
+	w.onOwnNodes(autoQwen + "--requests=memory=1200Gi").succeeds(note).lacks(surge)
+
+	w.addH100s("b", "2000Gi")
+	w.onOwnNodes(autoQwen + "--kv-offload=1200Gi").succeeds(surge).lacks(note)
+	w.onOwnNodes(autoQwen + "--kv-offload=2400Gi --gpus=2 --nodes=2").succeeds().lacks(surge)
+}
+
 func TestOffloadOnPartsOfGPUs(t *testing.T) {
 	w := newWorld(t)
 	node := w.addNode("mig", "nvidia.com/mig-3g.40gb", 2, "nvidia.com/mig-3g.40gb.memory=40192")

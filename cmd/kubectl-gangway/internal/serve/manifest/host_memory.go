@@ -21,6 +21,21 @@ type nodeMemory struct {
 	hasOtherGPUs bool
 	// largest is the allocatable memory of the largest node.
 	largest float64
+	all     []nodeCapacity
+}
+
+// nodeCapacity is a node's allocatable memory, and the number of Pods that its GPUs can run.
+type nodeCapacity struct {
+	memory float64
+	pods   int
+}
+
+// podsThatFit returns how many Pods with a memory request the nodes can run if they are empty.
+func (n nodeMemory) podsThatFit(request float64) (pods int) {
+	for _, node := range n.all {
+		pods += min(node.pods, int(node.memory/request))
+	}
+	return pods
 }
 
 func (n nodeMemory) describeShare() string {
@@ -42,6 +57,7 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 			n.share, n.node, n.hasOtherGPUs = share, s.Name, gpus > c.GPUsOfPod()
 		}
 		n.largest = max(n.largest, memory)
+		n.all = append(n.all, nodeCapacity{memory, gpus / c.GPUsOfPod()})
 	}
 	return n
 }
@@ -56,7 +72,10 @@ func (c *Choices) gpusOn(s site, catalog *devices.Catalog) int {
 	}
 	if p := c.Layout.Pool; p.UsesDRA() {
 		for _, d := range catalog.Devices {
-			if d.Node == s.Name && sizing.ClassOf(d) == p.Claim.Class {
+			// A device that consumes shared counters is only another way to partition the same GPUs.
+			class := sizing.ClassOf(d)
+			isSeparate := class != "" && len(d.Spec.ConsumesCounters) == 0
+			if d.Node == s.Name && (class == p.Claim.Class || isSeparate) {
 				claimable++
 			}
 		}

@@ -66,8 +66,25 @@ func (c *Choices) chooseOffload(memory sizing.HostMemory, cluster Cluster) (byte
 	c.OffloadReason = describeOffload(p, bytes)
 	if c.Offload.IsSet() {
 		c.add("Offloads the KV cache to "+c.OffloadReason+".", engine.VLLMOffloadFlag+"="+formatGiB(bytes))
+		c.omitSurgeWithoutMemory(p, bytes)
 	}
 	return bytes, nil
+}
+
+// omitSurgeWithoutMemory is needed because chooseNodes counts only GPUs, while a large cache can use up a node's memory first.
+func (c *Choices) omitSurgeWithoutMemory(p offloadPlan, bytes float64) {
+	request, has := memoryIn(c.Requests)
+	if !has {
+		request = float64(p.PodGiB(bytes)) * sizing.GiB
+	}
+	if !c.HasSurge || c.AllowDowntime || p.nodes.largest == 0 || request <= 0 {
+		return
+	}
+	if p.nodes.podsThatFit(request)/c.Layout.Nodes <= c.replicas() {
+		c.HasSurge = false
+		c.note("the nodes have no host memory for an additional replica with %s per Pod, so an update stops an old replica "+
+			"before the new one starts; to avoid that, use a smaller cache or add a node", sizing.Size(request))
+	}
 }
 
 func describeOffload(p offloadPlan, bytes float64) string {
