@@ -26,7 +26,10 @@ func byFreshness(a, b *Ticket) int {
 	return cmp.Or(a.freshness().Compare(b.freshness()), byArrival(a, b))
 }
 
-func (t *Ticket) freshness() time.Time { return t.due.Add(-2 * t.yields) }
+func (t *Ticket) freshness() time.Time {
+	arrived := t.due.Add(-t.yields)
+	return arrived.Add(-t.yields)
+}
 
 // isWellBefore is before for more than chance: by a higher priority, by fewer prompts while those are scarce, or by at least two
 // slots fewer.

@@ -12,23 +12,23 @@ import (
 // An engine prefills prompts in their order of arrival, so a short prompt waits for every long prompt that the engine has already
 // received. Backend.ShortPromptsFirst changes that order in two ways:
 //
-//   - Among one client's waiting requests, a prompt is ordered as if it had arrived later, in proportion to its prefill time.
+//   - Among one client's waiting requests, a prompt is ordered as if it had arrived later by its prefill time.
 //   - A backend without a queue has no waiting requests to reorder. It therefore buffers long prompts while every server has a
 //     prefill backlog. Short prompts go straight to a server, where they wait only for the prompt that is being processed.
 //
 // A buffered request takes no slot and is never rejected. It also counts as running in load reports, as it would in an engine.
 //
-// The constants were tuned on the first halves of the router benchmark's traces.
+// Use make bench-routers with USE=tuning to evaluate a change to these constants.
 const (
 	// A prompt is short if its prefill takes at most shortPrefill, or if it has at most shortSize uncached bytes.
 	shortPrefill = 50 * time.Millisecond
 	shortSize    = 4 << 10
 	// maxBacklog is the remaining prefill time below which a server can receive its next long prompt. It is longer than
 	// reviewInterval, so the prompt arrives before the engine runs out of work.
-	maxBacklog = 200 * time.Millisecond
-	// A prompt yields to later prompts for yieldFactor times its own prefill time, and for at most maxYield.
-	yieldFactor = 8
-	maxYield    = 10 * time.Second
+	maxBacklog = 400 * time.Millisecond
+	// A prompt yields to later prompts for its own prefill time, and for at most maxYield. Yielding for longer would lower the mean
+	// time to first token a little more, but would raise the 99th percentile by much more.
+	maxYield = 10 * time.Second
 	// maxBuffering also covers an overload that outlasts maxYield, and servers that do not prefill one prompt at a time.
 	maxBuffering = 30 * time.Second
 )
@@ -144,7 +144,7 @@ func (q *queue) yieldTime(t *Ticket) time.Duration {
 	if q.Queue.RequestsPerServer > 0 {
 		limit = min(limit, q.Queue.Timeout/4) // Otherwise, a short timeout would reject only the long prompts.
 	}
-	seconds := min(yieldFactor*float64(q.uncachedSize(t))/speed, limit.Seconds())
+	seconds := min(float64(q.uncachedSize(t))/speed, limit.Seconds())
 	return time.Duration(seconds * float64(time.Second))
 }
 

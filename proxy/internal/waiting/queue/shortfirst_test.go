@@ -308,6 +308,7 @@ func TestBufferingDoesNotChangeTheLoadReport(t *testing.T) {
 		simulatePrefill(t, balancing.Queue{}, func(b *prefillBed) {
 			b.ShortPromptsFirst = isOn
 			b.apply()
+			b.counts.Sample() // This ends the period of the request that measured the speed.
 			for range 12 {
 				b.ask(promptCall{prefill: 1010 * time.Millisecond})
 			}

@@ -85,10 +85,10 @@ type Ticket struct {
 type wait struct {
 	size  int64
 	model string
-	// due orders it within a line before its arrival does. It is zero unless short prompts go first.
-	due time.Time
-	// yields is how long after its arrival it is due.
+	// yields is how long the request lets shorter prompts go first, and due is when that time ends. Lines are sorted by due, which
+	// is zero unless the backend sends short prompts first.
 	yields time.Duration
+	due    time.Time
 	// turn is when it began to wait for the chosen server.
 	turn time.Time
 	// woke is when the first server for its name came, if the model had others before.
