@@ -243,8 +243,8 @@ func (p *Proxy) SharePrompts(ctx context.Context, connect func() (*grpc.ClientCo
 	p.upstream.Peers().Run(ctx, connect, node, p.options.Log)
 }
 
-// InheritPrompts copies another proxy Pod's index of cached prefixes, so that conversations keep their servers. Call it once, when
-// the configuration is complete and SharePrompts runs. It returns within a few seconds, when the Pod should become Ready.
+// InheritPrompts copies another proxy Pod's index of cached prefixes, so that conversations keep their servers. Call it once, after
+// the configuration is complete and SharePrompts has started. It returns within a few seconds, when the Pod should become Ready.
 func (p *Proxy) InheritPrompts(ctx context.Context) { p.upstream.Handoff.Inherit(ctx, p.options.Log) }
 
 // storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.

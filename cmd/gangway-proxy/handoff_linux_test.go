@@ -21,7 +21,7 @@ type fleet struct {
 	control *controlPlane
 	port    uint16
 	started int
-	// conversations has the text so far, and servers the server of the last turn.
+	// conversations holds the text of each conversation so far, and servers holds the server that handled its last turn.
 	conversations, servers [32]string
 }
 
@@ -128,7 +128,7 @@ func TestAHandoffWorksBesideRelease070(t *testing.T) {
 	released, first := f.startPod(programs[0]), f.startPod(programs[1])
 	gangwaytesting.Eventually(t, "the Pods meet", released.hasMetric("gangway_proxy_peers 1"))
 	f.takeTurns(released)
-	// A Pod of the release sees the whole transfer between two new Pods.
+	// A Pod that runs 0.7.0 sees the whole transfer between two new Pods.
 	second := f.startPod(programs[1])
 	second.expectHandoff(t, "complete")
 	if err := released.hasMetric("gangway_proxy_peers 2")(t.Context()); err != nil {

@@ -84,7 +84,7 @@ func newColdModel(b *testing.B, imageDirectory string) *downloadedModel {
 	ms.Spec.Weights.ClaimName, ms.Spec.Weights.HostPath = "", onNode
 	ms.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{IdleSeconds: 1}
 	template := &ms.Spec.Template.Roles[0].EntryTemplate
-	// A mock engine causes the download. Its empty variable leaves the bytecode cache untouched.
+	// A mock engine triggers the download. Its PYTHONPYCACHEPREFIX is empty, so it does not fill the bytecode cache.
 	template.Spec.Containers[0].Image = fakeEngineImage
 	template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "PYTHONPYCACHEPREFIX"}}
 	template.Spec.NodeSelector = map[string]string{corev1.LabelHostname: cluster.NodeName(0)}
@@ -104,7 +104,7 @@ func newColdModel(b *testing.B, imageDirectory string) *downloadedModel {
 	return m
 }
 
-// coldStart has the time from the request to each step.
+// coldStart records the time from the request to each step.
 type coldStart struct {
 	created, running, listens, probed, ready, firstToken time.Duration
 	// period is the startup probe's period.

@@ -208,7 +208,7 @@ func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
 	return classWith(t, name, map[string]string{"image": releaseImage(t, commit, "gangway-proxy")})
 }
 
-// releaseImage gives the node programs of an earlier commit, and returns the name of their image.
+// releaseImage makes the binaries from an earlier commit available to the node, and returns their image name.
 func releaseImage(t testing.TB, commit string, programs ...string) string {
 	t.Helper()
 	tag := "release-" + commit

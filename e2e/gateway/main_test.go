@@ -218,7 +218,7 @@ func command(t testing.TB, program string, args ...string) string {
 	return string(out)
 }
 
-// lastLine returns the result of a script. Go reports its downloads before it.
+// lastLine returns a script's result, without the download messages that Go prints first.
 func lastLine(output string) string {
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	return lines[len(lines)-1]

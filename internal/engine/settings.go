@@ -78,7 +78,7 @@ func (s *Server) AddVariables(c *corev1.Container) {
 	}
 }
 
-// MaySet reports whether the user may have given a variable a value, which one in env would override. Nobody here can look into
+// MaySet reports whether the user might have set a variable, in which case a new env entry would override it. Gangway cannot read
 // envFrom. A ConfigMap there has settings, whereas a Secret is taken to have only credentials.
 func MaySet(c *corev1.Container, name string) bool {
 	mayHaveIt := func(from corev1.EnvFromSource) bool {

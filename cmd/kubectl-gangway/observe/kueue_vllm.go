@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// addKueue is assumeKueue for a VLLMService.
+// addKueue adds Kueue's state to the snapshot of a VLLMService, as assumeKueue does for a ModelServing.
 func (o *Observer) addKueue(ctx context.Context, s *vllm.Snapshot) error {
 	v := s.VLLMService
 	setting := kueue.InferSetting(v)

@@ -20,7 +20,7 @@ import (
 // startPeriod replaces the period of a probe until it passes, so that tests do not wait for it.
 const startPeriod = 200 * time.Millisecond
 
-// KubeletProbesAnnotation on a Pod turns that shortcut off, so that its probes have the timing of pkg/kubelet/prober:
+// KubeletProbesAnnotation on a Pod disables startPeriod, so that the Pod's probes follow the timing of pkg/kubelet/prober:
 //   - The startup probe runs at multiples of its period from the time when the kubelet admitted the Pod.
 //   - The readiness probe runs as soon as the startup probe has passed, and then once per period.
 const KubeletProbesAnnotation = "test.gangway.dev/kubelet-probes"
@@ -87,7 +87,7 @@ func (c *container) stopUnhealthy(p *process, kind string, probe *corev1.Probe) 
 
 func (c *container) hasKubeletProbes() bool { return c.pod.Annotations[KubeletProbesAnnotation] != "" }
 
-// untilNextProbe returns the pause after a failure of a probe whose schedule began at some time.
+// untilNextProbe returns how long to wait after a failed probe. began is the start of the probe's schedule.
 func (c *container) untilNextProbe(probe *corev1.Probe, began time.Time) time.Duration {
 	if !c.hasKubeletProbes() {
 		return startPeriod

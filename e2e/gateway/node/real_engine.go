@@ -148,7 +148,7 @@ func (c *container) systemMounts() ([]mount, error) {
 	)...)
 }
 
-// engineMounts returns the mounts of an engine's installation, of its scripts and of its models, and the command of imageLayer.
+// engineMounts returns the mounts for an engine's installation, scripts and models. It also returns imageLayer's mount command.
 func (c *container) engineMounts(engine *realengine.Engine) (mounts []mount, mountImage []string, err error) {
 	installation, err := engine.Installation(c.options.Programs)
 	if err != nil {

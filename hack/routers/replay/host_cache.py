@@ -1,4 +1,4 @@
-"""Simulates the worker side of vLLM's OffloadingConnector. Its real scheduler side decides what is copied, and when."""
+"""Simulates the worker side of vLLM's OffloadingConnector. The real scheduler side decides what to copy and when."""
 
 from typing import NamedTuple
 
@@ -23,7 +23,7 @@ class _Copy(NamedTuple):
 
 
 class Worker:
-    """Copies run beside the forward passes, one at a time in each direction. Its clock is the sum of all passes."""
+    """Runs copies during the forward passes, one at a time in each direction. Time advances only with the passes."""
 
     def __init__(self, cache: HostCache) -> None:
         self._page_seconds = PAGE_TOKENS * cache.token_bytes / cache.bytes_per_second

@@ -33,7 +33,7 @@ class Replica:
     files: dict[str, str] = field(default_factory=dict)
     """By name, for its working directory."""
     metrics: str = ""
-    """The URL that shows how many requests it has buffered."""
+    """The URL that shows how many requests the replica has buffered."""
 
 
 class Pace(NamedTuple):
@@ -50,7 +50,7 @@ class Router(abc.ABC):
     awaits_scrapes = False
     """The replay stands still until the router has read each change of the metrics."""
     short_prompts_first = False
-    """Gangway's setting, with which the router can buffer a call."""
+    """Whether Gangway's shortPromptsFirst setting is on, which lets the router buffer calls."""
 
     def __init__(self, name: str) -> None:
         self.name = name

@@ -53,7 +53,7 @@ func (p *bufferingProxy) send(ctx context.Context, call int, prompt []block) ([]
 	return engines, s, nil
 }
 
-// collect returns the calls that have reached an engine since the last call.
+// collect returns the calls that have reached an engine since collect last ran.
 func (b *buffered) collect(ctx context.Context) ([]release, error) {
 	err := b.settle(ctx)
 	released := append([]release{}, b.released...) // An empty list must not become null.

@@ -50,8 +50,8 @@ type engineSetup struct {
 }
 
 type command struct {
-	// Op is send, first_token, end, publish or collect. The answer to send is a choice, and the answer to collect is the list of
-	// the buffered calls that the router has released. The other commands have no answer.
+	// Op is send, first_token, end, publish or collect. The response to send is a choice, and the response to collect lists the
+	// buffered calls that the router has released. The other commands have no response.
 	Op string
 	// At is the simulated time in seconds.
 	At   float64
@@ -68,7 +68,7 @@ type command struct {
 }
 
 type choice struct {
-	// Engines are those that may compute the call. There are none if the router has buffered it.
+	// Engines lists the engines that may process the call. The list is empty if the router has buffered the call.
 	Engines []int `json:"engines"`
 	// Late is the number of commands so far that were later than the pace tolerates.
 	Late int `json:"late"`

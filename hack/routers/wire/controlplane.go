@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// serveControlPlane gives Gangway's data planes one model, and relays their notices. Other routers ignore it.
+// serveControlPlane configures Gangway's proxies with one model, and relays their notices. Other routers do not use it.
 func serveControlPlane(s setup) error {
 	resources, err := xds.Build(snapshotOf(s))
 	if err != nil {

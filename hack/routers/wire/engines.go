@@ -20,7 +20,7 @@ import (
 type engines struct {
 	setup       engineSetup
 	cacheLabels string
-	// arrivals has the requests that have reached a port.
+	// arrivals receives the requests that have reached a port.
 	arrivals chan arrival
 	// scraped wakes awaitScrapes.
 	scraped chan struct{}
@@ -31,7 +31,7 @@ type engines struct {
 	scrapers []map[string]bool
 }
 
-// callParameter is the query parameter that identifies a call. Only the requests to a router that can reorder them have it.
+// callParameter is the query parameter that identifies a call. It is set only if the router can reorder requests.
 const callParameter = "call"
 
 // arrival is a request at a port. Its response has what is sent to the channel, and ends when that is closed.

@@ -10,8 +10,8 @@ import (
 
 // client talks to one replica of a router.
 type client interface {
-	// send returns when the router has chosen a port or buffered the call. The engines are all ranks of that port, if the router
-	// has named none.
+	// send returns when the router has chosen a port or buffered the call. If the router has not named a rank, engines lists all ranks
+	// of that port.
 	send(ctx context.Context, call int, prompt []block) (engines []int, _ stream, _ error)
 }
 

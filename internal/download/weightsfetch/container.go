@@ -21,7 +21,8 @@ var (
 	certificateVariables = []string{"SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}
 )
 
-// NoGPUs replaces the value "all" of CUDA images, which gives a container that requests no GPU every GPU of its node.
+// NoGPUs overrides the value "all" that CUDA images set. With that value, a container that does not request a GPU would see every GPU
+// on its node.
 var NoGPUs = corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"}
 
 // NewDownload returns the container of a download, for a Job or a Pod, without a command. It has the engine's image and user, the

@@ -8,17 +8,19 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Setting is what a model's status shows of the chart value kueue.enabled.
+// Setting is the chart value kueue.enabled, as inferred from a model's status.
 type Setting int
 
-// The status of a new model shows nothing yet. An admitted ModelServing has the same status as one in any other gang.
+// The setting is unknown for a new model, which has no status yet. It is also unknown for an admitted ModelServing, whose status is
+// the same with every gang scheduler.
 const (
 	SettingUnknown Setting = iota
 	SettingOn
 	SettingOff
 )
 
-// InferSetting is for programs that cannot read the manager's flags. model is a ModelServing or a VLLMService with a queue label.
+// InferSetting infers kueue.enabled for programs that cannot read the manager's flags. model is a ModelServing or a VLLMService with a
+// queue label.
 func InferSetting(model metav1.Object) Setting {
 	switch model := model.(type) {
 	case *aiinfrav1alpha1.VLLMService:

@@ -54,7 +54,7 @@ func sampleOf(text []byte) (header, content string) {
 	return header, content
 }
 
-// isNoBase64 is false for the line breaks that some encoders add.
+// isNoBase64 reports whether a character cannot occur in base64 text. It allows the line breaks that some encoders add.
 func isNoBase64(c rune) bool { return !IsBase64Character(c) && c != '\r' && c != '\n' }
 
 // IsBase64Character reports whether a character is padding or belongs to one of the two base64 alphabets.

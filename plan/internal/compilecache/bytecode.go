@@ -19,13 +19,14 @@ const envBytecode = "PYTHONPYCACHEPREFIX"
 // keepBytecode makes Python store its bytecode on the node. The official images contain no bytecode for their packages, so
 // every new container would otherwise compile thousands of modules.
 //
-// A claim does not get this cache, because reading that many small files over a network can take longer than compiling them.
+// A PersistentVolumeClaim does not get this cache, because reading that many small files over a network can take longer than compiling
+// them.
 func keepBytecode(pod *corev1.PodSpec, c *corev1.Container, model string) {
 	i := slices.IndexFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == weightsmount.CachesPath })
 	if i < 0 || maySet(c, envBytecode, "PYTHONDONTWRITEBYTECODE") {
 		return
 	}
-	// Gangway's own hostPath is private to the namespace, whereas a volume of the user might not be.
+	// Gangway's own hostPath is private to the namespace, whereas a user's own volume might not be.
 	caches := c.VolumeMounts[i]
 	if !strings.HasPrefix(caches.Name, weightsmount.ClaimVolume) || sourceOf(pod, caches).HostPath == nil {
 		return

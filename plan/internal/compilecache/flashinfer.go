@@ -28,7 +28,7 @@ func keepFlashInferKernels(pod *corev1.PodSpec, c *corev1.Container, model strin
 		return
 	}
 	home := cmp.Or(valueOf(c, "HOME"), "/root")
-	// The user might already keep the workspace, which is under SGLANG_CACHE_DIR for SGLang and otherwise in the home directory.
+	// The user might already persist the workspace, which is under SGLANG_CACHE_DIR for SGLang and otherwise in the home directory.
 	if !hasEmptyWorkspace.MatchString(c.Image) || maySet(c, envFlashInfer, "SGLANG_CACHE_DIR") || outlivesPod(pod, c, path.Join(home, ".cache")) {
 		return
 	}

@@ -32,7 +32,7 @@ func (p *Picker) findInRoles(id uint64) (*Record, *Memory) {
 	return r, p.memory
 }
 
-// Export is peers.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
+// Export implements peers.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
 func (p *Picker) Export(server uint64, number int) (peers.Segment, bool) {
 	r, m := p.findInRoles(server)
 	if r == nil {
@@ -48,7 +48,7 @@ func (p *Picker) Export(server uint64, number int) (peers.Segment, bool) {
 	return peers.Segment{Data: segment.Encode(), Output: output, Speed: m.load.MeasuredSpeed(r.Load)}, true
 }
 
-// Import is peers.Index.Import for a server of either role. It ignores a server that has been removed since the request.
+// Import implements peers.Index.Import for a server of either role. It ignores a server that has been removed since the request.
 func (p *Picker) Import(server uint64, s peers.Segment) (prefixes int, _ error) {
 	segment, err := prefix.DecodeSegment(s.Data)
 	r, m := p.findInRoles(server)
@@ -58,7 +58,7 @@ func (p *Picker) Import(server uint64, s peers.Segment) (prefixes int, _ error) 
 	m.load.InheritSpeed(r.Load, s.Speed)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	// With the peer's count, this Pod's first question to the engine reveals a restart that the peer has not noticed.
+	// With the peer's token count, this Pod's first poll of the engine can detect a restart that the peer has not noticed.
 	if w := &r.port.watch; !w.hasAnswered {
 		w.output = s.Output
 	}

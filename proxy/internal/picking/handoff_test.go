@@ -34,7 +34,7 @@ func TestANewPodNoticesARestartThatItsPeerHasMissed(t *testing.T) {
 				at.Work.BeginCall(at.Server.Load)
 				sent.Begin(at, p, WithAnswer, time.Now())
 				sent.Responded(at, http.StatusOK)
-				synctest.Wait() // The engine has responded to the question about its cache.
+				synctest.Wait() // The engine has reported the state of its cache.
 				sent.End(at)
 				at.Work.EndCall(true)
 			}

@@ -72,7 +72,7 @@ func (p *Picker) AppendPromptServers(list []*load.Server) []*load.Server {
 	return list
 }
 
-// AnyServer is the ID that makes Uncached answer for the server that has the most of a prompt.
+// AnyServer is the ID that makes Uncached use the server that has cached the largest part of a prompt.
 const AnyServer = 0
 
 // Uncached returns the size of the part of a prompt that the server with an ID is not expected to have in its cache. With prefill

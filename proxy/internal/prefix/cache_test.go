@@ -240,7 +240,7 @@ func TestTheMemoryOfAModelIsBounded(t *testing.T) {
 	}
 }
 
-// With kubectl gangway serve --kv-offload=auto, an engine keeps four times as much as it states.
+// With kubectl gangway serve --kv-offload=auto, an engine caches four times as much as it reports.
 func TestPromptsInHostMemoryAreNotForgotten(t *testing.T) {
 	const input, multiple = documentSize / 4, 4
 	// The smaller cache fits into the smallest table. For the larger one, the table has to grow while the size is corrected.

@@ -9,7 +9,8 @@ import (
 )
 
 // A new proxy Pod copies the Caches of a peer in segments. Each segment is valid on its own, and merging it twice changes nothing,
-// so a transfer can stop or start again anywhere. Generations are numbered differently in each Pod, so a segment has their ages.
+// so a transfer can stop or start again anywhere. Generations are numbered differently in each Pod, so a segment stores their ages
+// instead of their numbers.
 
 const (
 	// segmentBuckets limits how much of a table is copied while the caller holds the model's mutex.
@@ -19,7 +20,7 @@ const (
 
 	// An encoded segment has a segmentHeader, the size of each generation, and then the tag and the age of each prefix.
 	encodedGeneration, encodedEntry = 4, 4 + 1
-	// maxSum exceeds every real sum of a Model, and keeps the sizes that are derived from these sums within an int.
+	// maxSum is larger than any real total in a Model, but small enough that the sizes derived from a total fit in an int.
 	maxSum = 1 << 40
 )
 

@@ -62,7 +62,7 @@ type Request struct {
 	// HasStandIn says that another backend can take the request if its own is down: a fallback, another model of its alias, or
 	// the model from which it has come.
 	HasStandIn bool
-	// MissedFallback is for a part of a list. It says that another backend could have taken the list, but its response has begun.
+	// MissedFallback is set on a part of a list if the list can no longer move to another backend because the response has begun.
 	MissedFallback bool
 	// IsProbe says that the request goes to a backend that is down, to see whether the backend works again.
 	IsProbe bool

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// This file has the trouble of a rolling restart of the Gateway. Each data plane's Pod is replaced in turn, with a surge of one.
+// This file simulates a rolling restart of the Gateway. The proxy Pods are replaced one at a time, with a surge of one.
 
 const (
 	// preStop is how long a deleted proxy Pod keeps its connections. It is shorter than the default, so that the old Pods have
@@ -25,9 +25,9 @@ func restartGateway(s *setup, _ *rand.Rand) {
 	s.at(s.gatewayRestart, "kubectl rollout restart deployment/llm-gangway")
 }
 
-// proxyPod is the place of a dataPlane in a restart.
+// proxyPod is the state of one dataPlane during a restart.
 type proxyPod struct {
-	// pod is unique. Modulo planes, it is the number of the data plane.
+	// pod is a unique number. A Pod and its replacement have the same value of pod % planes.
 	pod int
 	// stop drains the Pod, and then disconnects it from the control plane.
 	stop       func()
@@ -36,7 +36,7 @@ type proxyPod struct {
 
 // restart is the state of the rolling restart in a world.
 type restart struct {
-	// starting is the new Pod that gets no requests yet, or nil. isReady is for that Pod.
+	// starting is the new Pod that gets no requests yet, or nil. isReady reports whether that Pod is Ready.
 	starting *dataPlane
 	isReady  atomic.Bool
 	replaced []dataPlane
@@ -51,7 +51,7 @@ func (w *world) runningPods() []dataPlane {
 	return slices.DeleteFunc(pods, func(p dataPlane) bool { return p.hasStopped.Load() })
 }
 
-// continueRestart is for each step from the start of the restart on.
+// continueRestart advances the restart. It is called at each step after the restart has begun.
 func (w *world) continueRestart(t *testing.T) {
 	r := &w.restart
 	switch plane := len(r.replaced); {
@@ -78,7 +78,7 @@ type serverStep struct {
 	time   time.Duration
 }
 
-// noteBusyServers is for each step. It notes the servers at which a request might have to wait, for prefill or for decode.
+// noteBusyServers is called at each step. It records the servers at which a request might have to wait, for prefill or for decode.
 func (r *record) noteBusyServers(w *world) {
 	if r.gatewayRestart == 0 {
 		return
@@ -115,7 +115,7 @@ func (j *judge) mayLackShare(r *request, server *engine) bool {
 }
 
 // conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
-// knows only of a first token that it has received, so the server must also have been free a moment earlier.
+// learns that a prefill has finished only when it receives the first token, so the server must also have been free a moment earlier.
 func (j *judge) conversationsKeepTheirServer() {
 	if j.gatewayRestart == 0 {
 		return
@@ -127,7 +127,7 @@ func (j *judge) conversationsKeepTheirServer() {
 		}
 		earlier := latest[r.topic]
 		latest[r.topic] = r
-		if earlier == nil || earlier.promptAt.model != r.promptAt.model { // Another promise judges the choice of a model.
+		if earlier == nil || earlier.promptAt.model != r.promptAt.model { // Another check covers the choice of a model.
 			continue
 		}
 		if earlier.pod < planes && r.pod >= planes {
@@ -153,7 +153,7 @@ func (j *judge) wasBusyFor(r *request, server *engine) bool {
 	return false
 }
 
-// notePrompt is for each call that an engine gets for a request. With prefill and decode, the first call is that to prefill.
+// notePrompt records the first server that receives a request's prompt. With prefill and decode, that is the prefill server.
 func (r *request) notePrompt(at *engine, now time.Duration) {
 	if r.promptAt == nil {
 		r.promptAt, r.promptArrived = at, now

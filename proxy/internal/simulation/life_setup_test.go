@@ -30,7 +30,7 @@ type setup struct {
 	bystanders, troubleClients []*client
 	// outageStep is empty, or says how a person takes down the model whose name is its argument.
 	outageStep string
-	// gatewayRestart is 0, or when the first proxy Pod is replaced.
+	// gatewayRestart is when the first proxy Pod is replaced, or 0 if the Gateway does not restart.
 	gatewayRestart time.Duration
 }
 

@@ -75,7 +75,7 @@ func (j *judge) namesReachNoEngine() {
 	}
 }
 
-// usersHaveTheirOwnBudgets judges each proxy Pod alone, since they have no store.
+// usersHaveTheirOwnBudgets checks each proxy Pod separately, because the Pods do not share usage through Valkey.
 func (j *judge) usersHaveTheirOwnBudgets() {
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
@@ -95,7 +95,7 @@ func (j *judge) usersHaveTheirOwnBudgets() {
 	}
 }
 
-// spentByUser adds up the tokens of some requests that have the user and the proxy Pod of r.
+// spentByUser adds up the tokens of the selected requests that have the same user and proxy Pod as r.
 func (j *judge) spentByUser(r *request, counts func(*request) bool) (tokens int) {
 	for o := range j.requests {
 		if o.Name == r.Name && o.pod == r.pod && o.sender().user == r.sender().user && counts(o) {

@@ -46,7 +46,7 @@ type request struct {
 	// engines have got some of its sequences. spread is when the second of them did.
 	engines []*engine
 	spread  time.Duration
-	// promptAt is the first server that has got its prompt, and promptArrived is when.
+	// promptAt is the first server that received the prompt, and promptArrived is the time of arrival.
 	promptAt      *engine
 	promptArrived time.Duration
 	// seenBy are the Pods that have got any of it, also for prefill.

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 )
 
-// index is the peers.Index of the Clusters in force.
+// index implements peers.Index for the current Clusters.
 type index struct{ *Metrics }
 
 func (x index) Servers() (servers []peers.Server) {

@@ -30,9 +30,9 @@
 //     wait takes at most 1.5 seconds (queue/placement.go).
 //   - The model has just woken, and its servers are not yet known to stay (queue/queue.go).
 //
-// A request also waits for reasons that have nothing to do with slots: for its client's tokens (package clients/quota), so that short
-// prompts can go first (queue/shortfirst.go), or for a trial of the quarantine, as a suspect or as a part of a new list, which keeps
-// its slot meanwhile (package health/quarantine).
+// A request can also wait for reasons that are unrelated to slots. It can wait for its client's token quota (package clients/quota),
+// or so that short prompts can go first (queue/shortfirst.go). A suspect request or a part of a new list can wait for a quarantine
+// trial, and keeps its slot meanwhile (package health/quarantine).
 //
 // # Where to look
 //

@@ -24,7 +24,7 @@ func (w *world) setMemory(node *corev1.Node, memory string) {
 	w.must(server.Client.Status().Update(w.Context(), node))
 }
 
-// addH100s adds a node with eight H100s. Qwen3-8B leaves 56.5 GiB of each for the KV cache.
+// addH100s adds a node with eight H100s. Qwen3-8B leaves 56.5 GiB of each GPU for the KV cache.
 func (w *world) addH100s(name, memory string) *corev1.Node {
 	w.Helper()
 	node := w.addNode(name, "nvidia.com/gpu", 8, h100Labels)
@@ -69,7 +69,7 @@ func TestAutomaticOffloadFitsThePodsShareOfTheNode(t *testing.T) {
 	w.onOwnNodes(autoQwen+"--limits=memory=64Gi").fails("no useful size", "--limits=memory is 64 GiB; raise the limit")
 	w.onOwnNodes(autoQwen+"--requests=memory=32Gi").fails("no useful size", "--requests=memory is 32 GiB; raise the request")
 
-	// A Pod can land on either node, so the smaller one decides.
+	// A Pod can land on either node, so the smaller node determines the size.
 	w.addH100s("small", "600Gi")
 	w.onOwnNodes(autoQwen).fails("the KV cache in GPU memory is about 56.5 GiB", "at least 85 GiB, or 91 GiB per Pod",
 		"a Pod's share of the memory on node small is 67.5 GiB", "--node-selector", "--requests=memory")

@@ -39,7 +39,7 @@ type parts struct {
 	started bool
 	// isSetBack says that no part is sent until one has ended.
 	isSetBack bool
-	// missedFallback is request.Request.MissedFallback for the further parts.
+	// missedFallback is copied to request.Request.MissedFallback for each remaining part.
 	missedFallback bool
 }
 

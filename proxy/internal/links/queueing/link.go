@@ -21,7 +21,7 @@ import (
 )
 
 // timeoutWithoutFallback is the default timeout of a queue. Users set a shorter one to make requests fail over, which is impossible
-// for a list whose response has begun. That timeout would only break the response and discard the finished parts.
+// for a list whose response has begun. The shorter timeout would only break the response and discard the finished parts.
 const timeoutWithoutFallback = 5 * time.Minute
 
 // Link connects requests with the queues of their backends.

@@ -48,7 +48,7 @@ type Notice struct {
 	Response uint64 `json:"response,omitempty"`
 	// Dropped comes alone, and says that the sender has dropped earlier notices.
 	Dropped bool `json:"dropped,omitempty"`
-	// Handoff comes alone, and does not reach the Listener.
+	// If Handoff is set, all other fields are empty, and the notice is not passed to the Listener.
 	Handoff *handoffMessage `json:"handoff,omitempty"`
 }
 
@@ -76,7 +76,7 @@ type Exchange struct {
 
 	// handoff can be nil.
 	handoff *Handoff
-	// changed has an element after the Exchange has joined, gained a peer, or failed to reach the control plane.
+	// changed is signaled after the Exchange has joined, gained a peer, or failed to reach the control plane.
 	changed chan struct{}
 	// isAwaited says that the Pod's readiness waits for the relay. isUnreachable says that the last attempt found no control plane.
 	isAwaited, isUnreachable atomic.Bool

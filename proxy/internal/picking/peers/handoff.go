@@ -43,7 +43,7 @@ type Server struct {
 type Segment struct {
 	// Data is an encoded prefix.Segment.
 	Data []byte `json:"data"`
-	// Output is the number of tokens that the engine had generated when it was last asked. A lower number reveals a restart.
+	// Output is the number of tokens that the engine had generated when it was last polled. A lower number reveals a restart.
 	Output float64 `json:"output,omitempty"`
 	// Speed is how many bytes of prompts the server processes per second, or 0 if the sender has not measured that.
 	Speed int64 `json:"speed,omitempty"`
@@ -74,7 +74,8 @@ type handoffMessage struct {
 	// Servers are the requested servers. The request begins at the segment First of the first server.
 	Servers []Server `json:"servers,omitempty"`
 	First   int      `json:"first,omitempty"`
-	// Segments has the consecutive segments of each server that the response covers. The first Complete servers have no others.
+	// Segments holds consecutive segments for each server that the response covers. Complete is the number of those servers, counted
+	// from the first, that have no segments left to send.
 	Segments [][]Segment `json:"segments,omitempty"`
 	Complete int         `json:"complete,omitempty"`
 }
@@ -84,7 +85,7 @@ type Handoff struct {
 	exchange *Exchange
 	index    Index
 	id       uint64
-	// since is when this Pod started, or the since of the peer whose index it has copied.
+	// since is when the index began. It is this Pod's start time until a handoff replaces it with the peer's value.
 	since     atomic.Int64
 	responses chan *handoffMessage
 	results   *prometheus.CounterVec
@@ -113,7 +114,7 @@ func (h *Handoff) send(m *handoffMessage) {
 	h.exchange.Tell(Notice{Handoff: m})
 }
 
-// receive never blocks, because the notices of all peers wait for it. The Handoff can be nil.
+// receive never blocks, because that would delay the notices from all peers. The Handoff can be nil.
 func (h *Handoff) receive(m *handoffMessage) {
 	switch {
 	case h == nil, m.Version != handoffVersion, m.To != 0 && m.To != h.id:

@@ -76,7 +76,7 @@ func (x *memoryIndex) equals(other *memoryIndex) bool {
 	return reflect.DeepEqual(x.segments, other.segments)
 }
 
-// hub is a relay for the clock of synctest.
+// hub is an in-memory relay that works with synctest's clock.
 type hub struct {
 	t    *testing.T
 	mu   sync.Mutex
@@ -89,7 +89,7 @@ type pod struct {
 	*listener
 	hub   *hub
 	inbox chan relay.Delivery
-	// lost is how many of its next messages the relay loses.
+	// lost is the number of this Pod's next messages that the relay drops.
 	lost atomic.Int64
 }
 

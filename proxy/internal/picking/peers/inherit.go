@@ -17,7 +17,7 @@ const (
 	maxDelay = 5 * time.Second
 	// responseTimeout is how long a Pod waits for offers or for one response.
 	responseTimeout = time.Second
-	// tries is how often a request is sent to one peer, because the relay can lose messages.
+	// tries is how many times a request is sent to one peer, because the relay can lose messages.
 	tries = 2
 	// handoffPeriod is how long a handoff can continue or begin after the Pod is Ready. In an upgrade, the control plane has just
 	// elected a new leader, and a new Pod can reach that leader before the old Pods have reconnected.
@@ -45,10 +45,10 @@ var (
 
 // transfer is the progress of one attempt.
 type transfer struct {
-	// left are the servers that are not complete, and next is the next segment of the first of them.
+	// left lists the servers that are not fully copied yet, and next is the next segment to request for left[0].
 	left []Server
 	next int
-	// prefixes is the number that have been imported.
+	// prefixes is the number of imported prefixes.
 	prefixes int
 	// err is why the last peer has failed.
 	err error
@@ -117,7 +117,7 @@ func (h *Handoff) attempt(ctx context.Context) (result, transfer) {
 			h.since.Store(offer.Since)
 			return complete, t
 		}
-		t.next = 0 // The next peer's table can have another size, and so other segments.
+		t.next = 0 // The next peer's table can have a different size, so its segments can differ.
 	}
 	return incomplete, t
 }

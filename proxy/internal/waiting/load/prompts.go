@@ -150,7 +150,7 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 	return s.prompts.left(speed, now) + slotWait.Seconds()*speed
 }
 
-// StreamedBacklog returns how many bytes a server still has to process of this proxy's prompts that are longer than minSize. It
+// StreamedBacklog returns the bytes that a server has yet to process, counting this proxy's prompts that are longer than minSize. It
 // counts only streams, because only their first tokens show that the server is still busy with them. For the same reason, an
 // overdue prompt counts as nearly done. A wrong estimate therefore cannot leave the server idle.
 func (b *Backend) StreamedBacklog(s *Server, minSize int, now time.Time) (bytes float64) {

@@ -9,8 +9,8 @@ const (
 	fasterSamples = 4
 	// longPrompt is the size from which computing a prompt takes most of the time to its first token.
 	longPrompt = 4 << 10
-	// inheritedPrompt is the weight of a peer's speed, as the size of one prompt. It outlasts the short prompts that a new Pod may
-	// receive first, while a few long prompts correct it.
+	// A speed that is inherited from a peer counts as one measured prompt of inheritedPrompt bytes. That weight is large enough that a
+	// new Pod's first short prompts barely change the speed, and small enough that a few long prompts correct it.
 	inheritedPrompt = 32 << 10
 )
 

@@ -20,8 +20,8 @@ func byArrival(a, b *Ticket) int { return cmp.Compare(a.arrival, b.arrival) }
 
 func byDueTime(a, b *Ticket) int { return cmp.Or(a.due.Compare(b.due), byArrival(a, b)) }
 
-// byFreshness orders a client's requests while its newest go first. A long prompt yields in that order too, so it counts as older
-// than it is.
+// byFreshness orders the requests of a client that is served newest first. A long prompt must yield in that order too, so it is
+// treated as if it had arrived earlier.
 func byFreshness(a, b *Ticket) int {
 	return cmp.Or(a.freshness().Compare(b.freshness()), byArrival(a, b))
 }
@@ -55,7 +55,7 @@ type line struct {
 	sequences int
 }
 
-// backlog has the requests of one client in one line, sorted by byDueTime.
+// backlog holds the requests of one client in one line, sorted by byDueTime.
 type backlog struct {
 	line    *line
 	client  *client

@@ -14,7 +14,7 @@ type Servers interface {
 	AppendPrefill(list []*load.Server) []*load.Server
 	// AppendPromptServers appends the servers that should process new prompts now. These are prefill servers if the backend has any.
 	AppendPromptServers(list []*load.Server) []*load.Server
-	// Uncached returns the size of what has to be read of a prompt if the request gets its slots on a server. With
+	// Uncached returns the size of the part of a prompt that must be prefilled if the request gets its slots on the given server. With
 	// picking.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
 	// Choose returns the ID of the server for a request, or 0 if any will do. only says that no other server will do, whatever

@@ -29,11 +29,11 @@ const (
 	// A prompt yields to later prompts for its own prefill time, and for at most maxYield. Yielding for longer would lower the mean
 	// time to first token a little more, but would raise the 99th percentile by much more.
 	maxYield = 10 * time.Second
-	// maxBuffering also covers an overload that outlasts maxYield, and servers that do not prefill one prompt at a time.
+	// maxBuffering limits the time in the buffer, even during a long overload or if servers prefill several prompts at a time.
 	maxBuffering = 30 * time.Second
 )
 
-// buffer has the requests that wait only for the servers' prefill backlog.
+// buffer holds the requests that wait only for the servers' prefill backlog.
 type buffer struct {
 	// short is needed only while a long prompt of a higher priority is buffered, which short prompts must not overtake.
 	long, short line
@@ -80,8 +80,8 @@ func (q *queue) bufferingFor(t *Ticket) buffering {
 	}
 }
 
-// releaseBuffered admits the buffered requests that can go on. It stops after one long prompt, because that prompt has no place
-// in a server's backlog until its request has selected a server. That selection triggers the next dispatch.
+// releaseBuffered admits the buffered requests that can go on. It stops after one long prompt, because that prompt is not counted in a
+// server's backlog until its request has selected a server. That selection triggers the next dispatch.
 func (q *queue) releaseBuffered() {
 	if t := q.buffer.long.first(); t != nil {
 		q.Load.OnNextPromptChange(q.lockAndDispatch)

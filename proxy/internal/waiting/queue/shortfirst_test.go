@@ -161,7 +161,7 @@ func TestALongPromptYieldsOnlyForALimitedTime(t *testing.T) {
 	})
 }
 
-// A client that gives up its long waits gets its newest requests served first. That must not put its longest prompts first.
+// If a client cancels requests that wait for long, its newest requests are served first. That order must not favor long prompts.
 func TestShorterPromptsGoFirstWhileTheOrderIsReversed(t *testing.T) {
 	withAndWithoutQueue(t, func(b *prefillBed) {
 		b.ask(promptCall{name: "a", client: "other", prefill: 7 * second})

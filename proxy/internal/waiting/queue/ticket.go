@@ -27,7 +27,7 @@ type Request struct {
 	// Overflows says that it can fall back to another model, or has come from one. A short queue is how users ask for that, so
 	// a full queue does not push it into a server that is busy with prompts, where all other clients would wait behind it.
 	Overflows bool
-	// MinTimeout replaces a shorter timeout of the queue.
+	// MinTimeout applies instead of the queue's timeout if that timeout is shorter.
 	MinTimeout time.Duration
 	// LeavesIfDown says that another model gets the request if this model goes down while the request waits.
 	LeavesIfDown bool

@@ -14,8 +14,8 @@ const modelsShare = 0.9
 
 // nodeMemory describes the host memory of the nodes that a Pod can be scheduled to. It is zero if no such node is known.
 type nodeMemory struct {
-	// share is the Pod's part of a node's memory, in proportion to its part of the GPUs. If every Pod stays within its share, a lack
-	// of memory never leaves GPUs idle. It is calculated for the node on which it is smallest.
+	// share is the Pod's part of a node's memory, in proportion to the GPUs that the Pod uses. If every Pod stays within its share, a
+	// lack of memory never leaves GPUs idle. If the nodes differ, this is the smallest share.
 	share        float64
 	node         string
 	hasOtherGPUs bool
@@ -30,7 +30,7 @@ type nodeCapacity struct {
 	pods   int
 }
 
-// podsThatFit returns how many Pods with a memory request the nodes can run if they are empty.
+// podsThatFit returns how many Pods with the given memory request fit on the nodes when the nodes are empty.
 func (n nodeMemory) podsThatFit(request float64) (pods int) {
 	for _, node := range n.all {
 		pods += min(node.pods, int(node.memory/request))
@@ -83,7 +83,7 @@ func (c *Choices) gpusOn(s site, catalog *devices.Catalog) int {
 	return max(allocatable, claimable)
 }
 
-// memoryBudget is the host memory that a Pod may use. It is zero if that is unknown.
+// memoryBudget is the host memory that a Pod may use. It is zero if the amount is unknown.
 type memoryBudget struct {
 	bytes float64
 	// reason says where the number comes from, and fix says how to raise it.

@@ -28,10 +28,10 @@ func (o Offload) String() string {
 
 func formatGiB(bytes float64) string { return strconv.FormatFloat(bytes/sizing.GiB, 'f', -1, 64) }
 
-// offloadPlan is what the size of an offloaded cache is compared with.
+// offloadPlan holds the GPU cache size and the node memory, which together determine a suitable size for the offloaded cache.
 type offloadPlan struct {
 	sizing.HostMemory
-	// gpuCache is the size at which it holds as many tokens as the GPUs do.
+	// gpuCache is the size at which the offloaded cache holds as many tokens as the GPUs do.
 	gpuCache float64
 	nodes    nodeMemory
 }
@@ -40,7 +40,8 @@ func (p offloadPlan) leastUseful() float64 {
 	return p.RoundUp(sizing.LeastOffloadMultiple * p.gpuCache)
 }
 
-// chooseOffload returns the size of the KV cache in host memory, whichever flag has set it, or 0.
+// chooseOffload returns the size of the KV cache in host memory, from --kv-offload or vLLM's own flag. It returns 0 without
+// offloading.
 func (c *Choices) chooseOffload(memory sizing.HostMemory, cluster Cluster) (bytes float64, err error) {
 	l := c.Layout
 	bytes = max(c.Offload.Bytes, l.Settings.HostCacheBytes)
@@ -137,7 +138,7 @@ func (c *Choices) checkOffloadFits(p offloadPlan, bytes float64) error {
 
 func (c *Choices) noteOffload(p offloadPlan, bytes float64) {
 	needed := float64(p.PodGiB(bytes)) * sizing.GiB
-	// Without a prefix cache on the GPUs, the offloaded cache repeats nothing.
+	// Without a prefix cache on the GPUs, the offloaded cache holds no duplicates, so even a small one helps.
 	if bytes < sizing.LeastOffloadMultiple*p.gpuCache && !c.written.Has(noPrefixCacheFlag) {
 		c.note("%s is too little for KV cache offloading to help, because it mostly repeats the %s in GPU memory; "+
 			"use at least %s, or let --kv-offload=auto choose the size", sizing.Size(bytes), sizing.Size(p.gpuCache), sizing.Size(p.leastUseful()))

@@ -16,7 +16,8 @@ const (
 	allocatorVariable  = "PYTORCH_CUDA_ALLOC_CONF"
 )
 
-// checkOffload rejects --kv-offload where it cannot work. The engine's own flag only gets a note, because the user may know better.
+// checkOffload rejects --kv-offload where it cannot work. A conflict with vLLM's own flag only causes a note, because the user might
+// have set that flag deliberately.
 func (c *Choices) checkOffload() error {
 	if c.Offload.IsSet() {
 		if err := c.offloadFlagConflict(); err != nil {

@@ -96,7 +96,7 @@ func isOpen(node *corev1.Node) bool {
 	return (&capacity.Node{Node: node}).IsUsable() && !slices.ContainsFunc(node.Spec.Taints, isClosing)
 }
 
-// MaxMemoryGiB is the most that ParseMemory accepts.
+// MaxMemoryGiB is the largest size that ParseMemory accepts.
 const MaxMemoryGiB = 4096
 
 // ParseMemory reads a size of at least 1 GiB, such as 80, 80GB, 80Gi, 81559Mi or 1Ti. All units are binary.

@@ -6,12 +6,12 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
-// vLLM copies every prompt to host memory as soon as it is computed, so the newest part of the offloaded cache only repeats what the
-// GPUs still have. Its size is therefore measured in multiples of the GPUs' cache. make bench-offload compares the multiples.
+// vLLM copies every prompt to host memory as soon as it is computed, so the newest part of the offloaded cache only duplicates what is
+// still in GPU memory. The size is therefore measured in multiples of the GPU cache. To compare multiples, run make bench-offload.
 const (
-	// LeastOffloadMultiple is the smallest one that is worth its memory.
+	// LeastOffloadMultiple is the smallest multiple that is worth the memory.
 	LeastOffloadMultiple = 1.5
-	// BestOffloadMultiple is the one beyond which more memory gains little.
+	// BestOffloadMultiple is the multiple beyond which more memory helps little.
 	BestOffloadMultiple = 4
 )
 
@@ -50,8 +50,8 @@ func (h HostMemory) RoundUp(cacheBytes float64) float64 {
 	return math.Ceil(cacheBytes/gpus/GiB) * GiB * gpus
 }
 
-// GPUCache returns the size of an offloaded cache that holds as many tokens as the GPUs do. It is not positive if the model does
-// not fit. sharesCopies says that the engine stores a cache that is identical on all GPUs only once per node.
+// GPUCache returns the size of an offloaded cache that holds as many tokens as the GPUs do. The result is zero or negative if the
+// model does not fit. If sharesCopies is true and all GPUs hold the same cache, the engine stores only one copy per node.
 func (l Layout) GPUCache(m *model.Model, sharesCopies bool) float64 {
 	s := l.Settings
 	isIdentical := m.Shape.HasOnlyLatentAttention() && m.Draft == nil && l.Pipeline == 1 && s.ContextParts <= 1 && s.CacheParts <= 1
