@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-var errNotForwarded = errors.New("the router has answered without an engine")
+var errNotForwarded = errors.New("the router responded without forwarding the request")
 
 // proxy is the client of a router that forwards requests itself.
 type proxy struct {

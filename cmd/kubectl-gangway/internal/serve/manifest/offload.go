@@ -83,7 +83,7 @@ func (c *Choices) omitSurgeWithoutMemory(p offloadPlan, bytes float64) {
 	}
 	if p.nodes.podsThatFit(request)/c.Layout.Nodes <= c.replicas() {
 		c.HasSurge = false
-		c.note("the nodes have no host memory for an additional replica with %s per Pod, so an update stops an old replica "+
+		c.note("the nodes do not have enough host memory for an additional replica with %s per Pod, so an update stops an old replica "+
 			"before the new one starts; to avoid that, use a smaller cache or add a node", sizing.Size(request))
 	}
 }
