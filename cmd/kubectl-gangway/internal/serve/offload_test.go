@@ -136,7 +136,7 @@ func TestOffloadWithDRALeavesMemoryForMIGDevices(t *testing.T) {
 
 // A surge replica that has GPUs but no host memory would stay Pending, and no rollout could finish.
 func TestOffloadOmitsASurgeThatDoesNotFitIntoHostMemory(t *testing.T) {
-	const surge, note = "maxSurge: 1", "no host memory for an additional replica"
+	const surge, note = "maxSurge: 1", "enough host memory for an additional replica"
 	w := newWorld(t)
 	w.addH100s("a", "2000Gi")
 	w.onOwnNodes(autoQwen + "--replicas=7").succeeds(surge).lacks(note)
