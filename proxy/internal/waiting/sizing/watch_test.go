@@ -61,7 +61,10 @@ func (s *stub) HasDemand() (has bool) {
 
 func (s *stub) WantsMore() bool { return false }
 
-func (s *stub) Inherited() demand.Size { return s.inherited }
+func (s *stub) Inherited() (size demand.Size) {
+	s.locked(func() { size = s.inherited })
+	return size
+}
 
 func (s *stub) FullWindows() <-chan struct{} { return s.fullWindows }
 
