@@ -3,9 +3,8 @@ package picking
 import "time"
 
 // aheadOfUnsent selects a server for a request when the slots of all engines are taken. Some slots can belong to requests that have
-// not been
-// sent, such as the parts of a list that wait for their trial to end. The request uses such a slot if its own engine is really
-// full. Otherwise the first part of a list would wait in a full engine while the later parts keep the other engines idle.
+// not been sent, such as the parts of a list that wait for their trial to end. The request uses such a slot if its own engine is
+// really full. Otherwise the first part of a list would wait in a full engine while the later parts keep the other engines idle.
 func (p *Picker) aheadOfUnsent(given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	freeSlots := func(c *Candidate) int {
