@@ -16,3 +16,5 @@
   reason: Validation is a pure function of ClusterState, so the webhook must pass in the queues and claims that it has read.
 - names: [proxy.(*Proxy).InheritPrompts, proxy/ads.Client.OnConfigured]
   reason: The gangway-proxy command copies a peer's prefix cache index after the first complete configuration, and before it reports Ready.
+- names: [plan/vllm.StableTemplate]
+  reason: The control plane stores a hash of the Pod template with each swap backoff, and new defaults must not change that hash.

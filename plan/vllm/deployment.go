@@ -35,6 +35,12 @@ func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
 	return newDeployment(v, latestDefaults)
 }
 
+// StableTemplate returns a Pod template that depends only on the spec, and not on the release. Use it for hashes that are stored,
+// because the template in Deployment changes whenever Gangway gets a new default.
+func StableTemplate(v *aiinfrav1alpha1.VLLMService) corev1.PodTemplateSpec {
+	return newDeployment(v, defaultsNoShell).Spec.Template
+}
+
 func newDeployment(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *appsv1.Deployment {
 	d := &appsv1.Deployment{
 		TypeMeta:   metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"},

@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -35,7 +36,7 @@ type Workload struct {
 	// Additional contains those that it can withhold. For a model at zero, these are all replicas except the first. Existing Pods
 	// are not copied, so they can be compared by pointer with the caller's Pods.
 	Urgent, Additional [][]*corev1.Pod
-	// Template changes when the model's Pods are edited or restarted, but not when the model is scaled.
+	// Template changes when the model's Pods are edited or restarted, but not when the model is scaled or Gangway is upgraded.
 	Template string
 }
 
@@ -49,7 +50,7 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	required, _ := m.unscheduled(slices.DeleteFunc(m.newGroups("0", false), isOptional), nil)
 	w := newWorkload(slices.Concat(required...), ms.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
-	w.Template = turn.HashOfTemplate(m.template.RoleHashes)
+	w.Template = turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
 
 	switch status := ptr.Deref(ms.Status.Turn, workloadv1alpha1.TurnStatus{}); {
 	case w.Replicas == 0:
@@ -71,20 +72,14 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes []schedulingv1.PriorityClass) Workload {
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
-	metadata := template.ObjectMeta
 	// Without kueue.enabled, the manager ignores the model's queue label.
 	if kueue.InferSetting(v) == kueue.SettingOn {
-		metadata.Labels = capacity.WithKueueLabels(metadata.Labels, v)
+		template.Labels = capacity.WithKueueLabels(template.Labels, v)
 	}
-	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: metadata, Spec: template.Spec}} }
+	newReplica := func() []*corev1.Pod { return []*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}} }
 	w := newWorkload(newReplica(), v.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights), v.Status.ReadyReplicas > 0
-	hashed := []any{template, v.Spec.Weights}
-	// Backoffs are stored with this hash, so it must not change for a model that was never restarted.
-	if v.Status.RestartedAt != "" {
-		hashed = append(hashed, v.Status.RestartedAt)
-	}
-	w.Template = turn.HashOfTemplate(hashed)
+	w.Template = templateHash(v)
 	if w.Replicas == 0 {
 		return w
 	}
@@ -115,6 +110,17 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 		}
 	}
 	return w
+}
+
+// templateHash is stored with backoffs, so an upgrade must not change it.
+func templateHash(v *aiinfrav1alpha1.VLLMService) string {
+	template := vllm.StableTemplate(v)
+	template.Namespace = v.Namespace
+	hashed := []any{template, v.Spec.Weights}
+	if v.Status.RestartedAt != "" {
+		hashed = append(hashed, v.Status.RestartedAt)
+	}
+	return turn.HashOfTemplate(hashed)
 }
 
 // replicasAfterScaleUp is 0 for a model that is being deleted, or whose first download has not finished. During a later

@@ -24,6 +24,9 @@ type Source struct {
 	// WeightsModel is spec.weights.model.
 	WeightsModel string       `json:"weightsModel,omitempty"`
 	Route        engine.Route `json:"route,omitzero"`
+
+	// isStable leaves out the defaults that are newer than Gangway 0.7.0; see ExpandStable.
+	isStable bool
 }
 
 // SourceOf returns nil for a model without these plugins. The result shares memory with ms.
@@ -48,10 +51,21 @@ func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 // Expand returns a ModelServing with completed templates, and without the plugins that have completed them. The result is
 // read-only, because it shares memory with ms.
 func Expand(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
+	return expand(ms, false)
+}
+
+// ExpandStable is Expand with a result that depends only on the spec, and not on the release. Use it for hashes that are stored
+// outside a revision. Every new default must therefore check isStable.
+func ExpandStable(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
+	return expand(ms, true)
+}
+
+func expand(ms *workloadv1alpha1.ModelServing, isStable bool) *workloadv1alpha1.ModelServing {
 	source := SourceOf(ms)
 	if source == nil {
 		return ms
 	}
+	source.isStable = isStable
 	expanded := *WithoutPlugins(ms)
 	expanded.Spec.Template.Roles = make([]workloadv1alpha1.Role, len(ms.Spec.Template.Roles))
 	for i, role := range ms.Spec.Template.Roles {

@@ -46,7 +46,7 @@ func (s *Server) addProbes(c *corev1.Container, port int32) {
 	}
 	startup := readiness.DeepCopy()
 	// The startup probe inherits the user's readiness check below, and a command can be too expensive to run every second.
-	if c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil {
+	if isCheap := c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil; isCheap && !s.source.isStable {
 		startup.PeriodSeconds = engine.StartupPeriodSeconds
 	}
 	startup.FailureThreshold = engine.StartupFailures(startup.PeriodSeconds)

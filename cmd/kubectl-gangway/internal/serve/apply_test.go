@@ -18,6 +18,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/naming"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
@@ -137,7 +138,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 
 	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
 	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
-	failure := turn.Failure{Cause: "the engine exits", Template: turn.HashOfTemplate(revision.TemplateOf(w.model()).RoleHashes)}
+	failure := turn.Failure{Cause: "the engine exits", Template: turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(w.model())).RoleHashes)}
 	meta.SetStatusCondition(&parent.Conditions, *turn.Turn{Phase: turn.GaveWay, Failure: failure}.Condition())
 	route.Status.Parents = append(route.Status.Parents, parent)
 	w.must(server.Client.Status().Update(t.Context(), route))

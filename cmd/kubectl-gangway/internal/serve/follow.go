@@ -20,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -81,7 +82,8 @@ func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServi
 		return step{} // A user who may not read routes sees the failure in the message of Ready.
 	}
 	failure := turn.Of(route).Failure
-	if failure.Template != turn.HashOfTemplate(revision.TemplateOf(ms).RoleHashes) { // The route learns of an edit a moment later.
+	template := turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	if failure.Template != template { // The route learns of an edit a moment later.
 		return step{}
 	}
 	return step{message: "it is scaled to zero because its last startup failed: " + failure.Cause, needsUser: true}
