@@ -83,7 +83,9 @@ class Gangway(Router):
     It measures how fast prompts are computed, so a faster replay does not change its choices. Its timers stay.
     """
 
-    def __init__(self, name: str, release: str | None, simulated_clock: bool, short_prompts_first: bool = False) -> None:
+    def __init__(
+        self, name: str, release: str | None, simulated_clock: bool, short_prompts_first: bool = False
+    ) -> None:
         super().__init__(name)
         self.short_prompts_first = short_prompts_first
         self._release, self._simulated_clock = release, simulated_clock

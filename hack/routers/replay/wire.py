@@ -5,7 +5,7 @@ import json
 import random
 import subprocess
 from pathlib import Path
-from typing import IO, Any, cast
+from typing import IO, cast
 
 from replay.engine import Engine
 from replay.gpus import CHUNK_TOKENS
@@ -67,7 +67,7 @@ class Wire:
                 "events": [f"tcp://127.0.0.1:{events_port(index)}" for index in range(len(self._engines))],
             },
         )
-        self._read()
+        json.loads(self._read_line())
 
     def send(self, now: float, call: int) -> list[int]:
         if self._router.protocol == "selector":
@@ -79,7 +79,7 @@ class Wire:
             blocks.append((block, tokens, round(tokens * self._workload.bytes_per_token[block])))
         replica = self._chance.randrange(self._site.layout.replicas)
         self._write(op="send", at=now, call=call, replica=replica, blocks=blocks)
-        choice = self._read()
+        choice = json.loads(self._read_line())
         self.late = choice["late"] / (EVENTS_OF_A_CALL * len(self._workload.calls))
         if self.late > MAX_LATE:
             raise SlippedError
@@ -88,7 +88,7 @@ class Wire:
 
     def released(self, now: float) -> list[tuple[int, list[int]]]:
         self._write(op="collect", at=now)
-        releases = self._read()
+        releases = json.loads(self._read_line())
         self._unplaced -= len(releases)
         return [(release["call"], release["engines"]) for release in releases]
 
@@ -118,8 +118,8 @@ class Wire:
         except BrokenPipeError:
             raise WireError from None
 
-    def _read(self) -> Any:
+    def _read_line(self) -> str:
         line = self._output.readline()
         if not line:
             raise WireError
-        return json.loads(line)
+        return line
