@@ -312,8 +312,11 @@ func TestBufferingDoesNotChangeTheLoadReport(t *testing.T) {
 			for range 12 {
 				b.ask(promptCall{prefill: 1010 * time.Millisecond})
 			}
-			if isOn != (b.waiting > 0) {
-				t.Errorf("with the setting %v, %d requests are buffered", isOn, b.waiting)
+			b.Queues.mu.Lock()
+			buffered := b.waiting
+			b.Queues.mu.Unlock()
+			if isOn != (buffered > 0) {
+				t.Errorf("with the setting %v, %d requests are buffered", isOn, buffered)
 			}
 			for range 12 {
 				time.Sleep(second)
