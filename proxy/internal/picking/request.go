@@ -36,6 +36,8 @@ type Request struct {
 	Tried, TriedPrefill []*Record
 	// AvoidsFailing says that the request has failed at a server for an unknown reason, and so has only one more try.
 	AvoidsFailing bool
+	// IsPart says that the request is a part of a list of prompts whose later parts can be held back by a quarantine trial.
+	IsPart bool
 	// SlotsAt is the ID of the server on which the queue has given the request slots, or 0. Work holds these slots.
 	SlotsAt uint64
 	Work    *load.Work

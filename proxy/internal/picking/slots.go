@@ -78,7 +78,10 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 	full := *given // withRoom overwrites the candidates.
 	choices := p.withRoom(candidates, 1, now)
 	if len(choices) == len(candidates) {
-		return p.aheadOfUnsent(given, candidates, now)
+		if r.IsPart {
+			return p.aheadOfUnsent(given, candidates, now)
+		}
+		return given
 	}
 	// If no engine has room for all sequences of the request, one free slot at least lets its answer begin.
 	choices = p.withRoom(choices, full.own, now)

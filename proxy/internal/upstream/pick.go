@@ -13,7 +13,7 @@ import (
 func (d *Delivery) pickRequest(first uint64) picking.Request {
 	return picking.Request{
 		Affinity: &d.request.Affinity, Preferred: d.request.Preferred, First: first,
-		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.doubts) > 0,
+		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.doubts) > 0, IsPart: d.standing().IsPart,
 		SlotsAt: d.request.Ticket.Server(), Work: d.request.Ticket.Work(),
 	}
 }
