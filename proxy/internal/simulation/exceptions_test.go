@@ -34,19 +34,20 @@ var (
 
 // These exceptions excuse a wait.
 var (
-	noTurnWithoutQueue  = exceptions.New("load: without a queue, an engine serves in order of arrival")
-	tooFewCallsToJudge  = exceptions.New("idle client: a bystander has too few calls for a median")
-	orderDiffersInRace  = exceptions.New("idle client: the race detector changes the order of events")
-	serverMayBeAvoided  = exceptions.New("free server: it failed recently, or runs a bad version")
-	inEngineOnTrial     = exceptions.New("wait in an engine: the list is on trial")
-	inEngineSpread      = exceptions.New("wait in an engine: the engine chose the rank")
-	inEngineUnknownWork = exceptions.New("wait in an engine: the data plane cannot know the work ahead")
-	inEngineForCache    = exceptions.New("wait in an engine: the engine has the prompt, and should be free soon")
-	inEngineUnevenPeer  = exceptions.New("wait in an engine: a list filled its share where the other data plane has more than its share")
-	inEngineListBegun   = exceptions.New("wait in an engine: without a queue, another rank has begun the list")
-	heldAtLimit         = exceptions.New("wait in the data plane: the request is at prefill or at its client's limit")
-	heldAsSuspect       = exceptions.New("wait in the data plane: the quarantine restricts the request")
-	heldForReserve      = exceptions.New("wait in the data plane: the priority must leave a reserve")
+	noTurnWithoutQueue    = exceptions.New("load: without a queue, an engine serves in order of arrival")
+	behindOtherBystanders = exceptions.New("load: most of the slots that a call waited for went to other bystanders")
+	tooFewCallsToJudge    = exceptions.New("idle client: a bystander has too few calls for a median")
+	orderDiffersInRace    = exceptions.New("idle client: the race detector changes the order of events")
+	serverMayBeAvoided    = exceptions.New("free server: it failed recently, or runs a bad version")
+	inEngineOnTrial       = exceptions.New("wait in an engine: the list is on trial")
+	inEngineSpread        = exceptions.New("wait in an engine: the engine chose the rank")
+	inEngineUnknownWork   = exceptions.New("wait in an engine: the data plane cannot know the work ahead")
+	inEngineForCache      = exceptions.New("wait in an engine: the engine has the prompt, and should be free soon")
+	inEngineUnevenPeer    = exceptions.New("wait in an engine: a list filled its share where the other data plane has more than its share")
+	inEngineListBegun     = exceptions.New("wait in an engine: without a queue, another rank has begun the list")
+	heldAtLimit           = exceptions.New("wait in the data plane: the request is at prefill or at its client's limit")
+	heldAsSuspect         = exceptions.New("wait in the data plane: the quarantine restricts the request")
+	heldForReserve        = exceptions.New("wait in the data plane: the priority must leave a reserve")
 )
 
 // These exceptions excuse what a response reports or costs.

@@ -192,24 +192,29 @@ func (j *judge) answersHaveNoFlaws() {
 	}
 }
 
-// waits returns how long the calls of a client from some time on have waited for their first token, the shortest first. A call
-// that has never got a token has waited until it ended.
+// wait returns how long a call has waited for its first token. A call that never got a token has waited until it ended.
+func (c *call) wait() time.Duration { return cmp.Or(c.last.firstToken, c.ended) - c.began }
+
+// waits returns the wait of each call of a client from some time on.
 func (r *record) waits(since time.Duration, of *client) (waits []time.Duration) {
 	for _, c := range r.callsOf(of.Name) {
 		if c.began >= since {
-			waits = append(waits, cmp.Or(c.last.firstToken, c.ended)-c.began)
+			waits = append(waits, c.wait())
 		}
 	}
-	slices.Sort(waits)
 	return waits
 }
 
 func (r *record) medianWait(since time.Duration, of *client) time.Duration {
-	waits := r.waits(since, of)
+	return lowerMedian(r.waits(since, of))
+}
+
+// lowerMedian returns the lower of two middle values, and 0 if there are no waits.
+func lowerMedian(waits []time.Duration) time.Duration {
 	if len(waits) == 0 {
 		return 0
 	}
-	return waits[(len(waits)-1)/2]
+	return slices.Sorted(slices.Values(waits))[(len(waits)-1)/2]
 }
 
 // loadedSince returns when the last client of the trouble begins, or when an outage is noticed.
@@ -228,16 +233,52 @@ func (j *judge) bystandersGetTheirTurn() {
 	}
 	twin := sync.OnceValue(func() *record { return life{j.life.seed, noTrouble, j.life.features}.run(j.t) })
 	for _, c := range j.bystanders {
-		wait := j.medianWait(j.loadedSince(), c)
-		if wait <= turnTime {
+		if j.medianWait(j.loadedSince(), c) <= turnTime {
 			continue
 		}
+		wait := j.medianWaitBehindLoad(c)
 		if usual := twin().medianWait(j.troubleBegins, c); wait > usual+turnTime {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the trouble", c.Name, wait, usual)
 			calls := j.callsOf(c.Name)
 			j.violate(violation{kind: "a bystander waits behind a load", detail: detail}, calls[len(calls)-1].last)
 		}
 	}
+}
+
+// medianWaitBehindLoad allows one more turnTime for each call that has mostly waited for other bystanders.
+func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
+	var waits []time.Duration
+	for _, c := range j.callsOf(of.Name) {
+		if c.began < j.loadedSince() {
+			continue
+		}
+		wait := c.wait()
+		if behindOtherBystanders.Applies(wait > turnTime && j.hasWaitedForBystanders(c.last)) {
+			wait -= turnTime
+		}
+		waits = append(waits, wait)
+	}
+	return lowerMedian(waits)
+}
+
+// hasWaitedForBystanders reports whether a request's queue gave more slots to bystanders than to the load while the request waited.
+// As docs/queue.md states, each proxy Pod is fair only within its own share of the slots. That share can be as small as three slots
+// of a canary, and one round through all clients then takes several responses, although the load gets only one turn in it.
+func (j *judge) hasWaitedForBystanders(r *request) bool {
+	var ofBystanders, ofLoad int
+	for other := range j.requests {
+		for _, job := range other.jobs {
+			wentFirst := other.plane == r.plane && job.arrived > r.sent && job.arrived < r.reached
+			switch {
+			case !wentFirst || job.engine.model != r.engines[0].model:
+			case slices.ContainsFunc(j.bystanders, func(c *client) bool { return c.Name == other.Name }):
+				ofBystanders += len(job.sequences)
+			default:
+				ofLoad += len(job.sequences)
+			}
+		}
+	}
+	return ofBystanders > ofLoad
 }
 
 func (j *judge) idleClientChangesNothing() {

@@ -74,6 +74,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"a peer repeated a list at the moment of a pick", 1000023, "a request that crashes engines", "responses,lists,prefill-decode,limits,scale-to-zero,two-data-planes,private"},
 		{"the first parts of a list went to full engines, and the later parts kept the free slots", 16, "a flood", "queue,lists,prefill-decode,limits,fallback,two-data-planes,cache-isolation,shared-alias"},
 		{"a queue's short timeout broke a list that could no longer fail over", 19, "a model without servers", "queue,completions,lists,streams,cache-isolation,shared-alias,own-fallback"},
+		{"a check blamed a flood for the turns of other bystanders at a small canary", 531, "a flood", "queue,lists,prefill-decode,two-data-planes,shared-alias"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
 			l := life{seed: failed.seed, trouble: troubleNamed(t, failed.trouble)}.withOnly(t, failed.features)
