@@ -48,6 +48,9 @@ func TestBackendLBPolicyValidation(t *testing.T) {
 		"keepAlive: {interval: '30'}":   "positive duration",
 		"keepAlive: {interval: 0s}":     "spec.keepAlive.interval",
 		"connection: {idleTimeout: 0s}": "positive duration",
+		"quarantine: {}":                "",
+		"quarantine: {enabled: false}":  "",
+		"quarantine: {enabled: never}":  "spec.quarantine.enabled",
 	} {
 		policy := read(t, "../config/samples/policies/backendlbpolicy.yaml")
 		policy.SetNamespace(namespace)

@@ -1,10 +1,8 @@
 package proxy
 
 import (
-	"cmp"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
 	"github.com/gangway-serving/gangway/proxy/internal/links/allowed"
 	"github.com/gangway-serving/gangway/proxy/internal/links/auditing"
@@ -42,17 +40,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 )
 
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
 func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
-	var quarantined *quarantine.Records
-	if !twin.Of(o).LacksRules {
-		quarantined = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))
-	}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
@@ -74,7 +67,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(alias.Resolve), For: link.Forwarded},
 
 		// What does it cost, and has the client room for it?
-		{Link: metering.New(models, quarantined, p.ledger), For: link.Forwarded},
+		{Link: metering.New(models, p.quarantine, p.ledger), For: link.Forwarded},
 		{Link: metering.Fetches(p.ledger), For: link.Forwarded},
 		{Link: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
 		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.

@@ -3,6 +3,7 @@
 package proxy
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -21,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/statement"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -52,6 +54,7 @@ type Proxy struct {
 	sleepers   *hold.Models
 	ledger     *ledger.Ledger
 	statements *statement.Reader
+	quarantine *quarantine.Records
 
 	mu sync.Mutex
 	// config is in force. Each server has a copy with its own listener.
@@ -116,6 +119,9 @@ func New(o Options) *Proxy {
 	if o.AuditLog != nil {
 		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog)
 	}
+	if !twin.Of(&o).LacksRules {
+		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))
+	}
 	p.statements = statement.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
@@ -142,8 +148,20 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	}
 	p.policies.Configure(table)
 	p.providers.Configure(table)
+	p.quarantine.SetDisabled(withoutQuarantine(table))
 	p.use(table)
 	return nil
+}
+
+// withoutQuarantine returns the backends whose BackendLBPolicy disables the quarantine.
+func withoutQuarantine(table *routing.Table) map[string]bool {
+	backends := map[string]bool{}
+	for name, c := range table.Clusters {
+		if c.Balancing.NoQuarantine {
+			backends[name] = true
+		}
+	}
+	return backends
 }
 
 // renewServers applies the configuration again, so that the ranks behind an address become one server.

@@ -283,6 +283,29 @@ func TestAQuarantineHoldsOnlyThatRequestOfThatClient(t *testing.T) {
 	b.expectDead(t, 4)
 }
 
+func TestAPolicyDisablesAndClearsTheQuarantine(t *testing.T) {
+	b := newFragileFleet(t, crashes["it exits"])
+	disable := func(isDisabled bool) {
+		b.snapshot.Backends[0].Balancing.NoQuarantine = isDisabled
+		b.apply(t, b.snapshot)
+	}
+	b.insist(t, "", poison)
+	b.expectDead(t, 2)
+
+	disable(true)
+	disable(false)
+	b.insist(t, "", poison)
+	b.expectDead(t, 4)
+
+	disable(true)
+	for range 5 {
+		if r, text := b.ask(t, "alice", "", poison); r.StatusCode == http.StatusUnprocessableEntity {
+			t.Fatalf("the request is refused: %s", text)
+		}
+	}
+	b.expectDead(t, 6)
+}
+
 func TestAFallbackAnswersARequestInQuarantine(t *testing.T) {
 	s := modelWith("", nil)
 	fragile := newFragileFleet(t, crashes["it exits"], func(of *ir.Snapshot) { s.Endpoints = of.Endpoints })

@@ -100,6 +100,24 @@ type BackendLBPolicySpec struct {
 	// Since: Gangway 0.5.0.
 	// +optional
 	KeepAlive *StreamKeepAlive `json:"keepAlive,omitempty"`
+
+	// Quarantine controls whether the Gateway rejects a request with status 422 after several servers have crashed while
+	// processing it. If unset, the quarantine is enabled. Envoy does not quarantine requests.
+	// Since: Gangway 0.9.0.
+	// +optional
+	Quarantine *RequestQuarantine `json:"quarantine,omitempty"`
+}
+
+// RequestQuarantine configures how the Gateway handles requests that might crash engines.
+type RequestQuarantine struct {
+	// Enabled turns the quarantine on or off. If you set this field to false, the proxy Pods forget the requests that
+	// crashed the backend's servers, and a single request can crash all of these servers. To clear the quarantine, set
+	// this field to false and then back to true. Proxy Pods from earlier releases ignore this field.
+	// Since: Gangway 0.9.0.
+	// +optional
+	// +kubebuilder:default=true
+	// +kubebuilder:example=false
+	Enabled *bool `json:"enabled,omitempty"`
 }
 
 // StreamKeepAlive configures keep-alive events, which clients ignore.

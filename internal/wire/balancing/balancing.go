@@ -51,6 +51,8 @@ type Settings struct {
 	Queue       Queue       `json:"queue,omitzero"`
 	// KeepAlive is the silence after which a stream gets a keep-alive. Data planes before 0.5.0 ignore it.
 	KeepAlive time.Duration `json:"keepAlive,omitzero"`
+	// NoQuarantine disables the quarantine of requests that crash engines. Proxy Pods before 0.9.0 ignore it.
+	NoQuarantine bool `json:"noQuarantine,omitzero"`
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`

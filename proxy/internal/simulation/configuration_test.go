@@ -46,6 +46,7 @@ func (w *world) configuration() *ir.Snapshot {
 		d.addRoutes(s)
 		b := d.withPods(d.withSizing(d.backend(w.WithoutRules)))
 		b.Balancing.Versions, b.Balancing.LostWorkers = d.published.versions, d.published.lostWorkers
+		b.Balancing.NoQuarantine = d.published.noQuarantine
 		s.Backends = append(s.Backends, b)
 		s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: d.backendName(), Addresses: d.published.endpoints})
 	}
@@ -54,13 +55,14 @@ func (w *world) configuration() *ir.Snapshot {
 
 // standing is the part of a configuration that changes during a run.
 type standing struct {
-	endpoints   []ir.Endpoint
-	versions    *balancing.Versions
-	lostWorkers *balancing.LostWorkers
+	endpoints    []ir.Endpoint
+	versions     *balancing.Versions
+	lostWorkers  *balancing.LostWorkers
+	noQuarantine bool
 }
 
 func (d *deployment) standing(now time.Duration) standing {
-	return standing{d.endpoints(), d.versions(now), d.lostWorkers(now)}
+	return standing{d.endpoints(), d.versions(now), d.lostWorkers(now), d.QuarantineOff.contains(now)}
 }
 
 func (d *deployment) endpoints() (all []ir.Endpoint) {

@@ -48,6 +48,7 @@
 //     promises_test.go after each step.
 //   - The ordinary days in days_test.go add an autoscaler. They compare the same traffic with and without the rules that adapt to
 //     trouble. jobs_test.go has the days on which a job with long prompts shares a queue.
+//   - quarantine_test.go runs lives in which a BackendLBPolicy disables the quarantine.
 //   - rollouts_test.go counts how often a bad version is held too late, or a good version at all.
 //
 // # Seeds

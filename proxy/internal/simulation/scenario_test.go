@@ -92,6 +92,8 @@ type model struct {
 	ShortPromptsFirst bool
 	HealthCheck       bool
 	KeepAlive         time.Duration
+	// QuarantineOff is the period in which the BackendLBPolicy disables the quarantine.
+	QuarantineOff period
 	// Alias is the name that the clients ask for. Fallback adds a route with a provider in reserve.
 	Alias    string
 	Fallback bool

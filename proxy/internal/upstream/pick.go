@@ -107,7 +107,7 @@ func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
 func (l *lease) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
 		// One short prompt is not worth a notice. But the parts of a list come together, and can fill an engine.
-		if d.request.Weight.Sequences > 1 || d.standing().IsPart {
+		if call := d.request.Call; d.request.Weight.Sequences > 1 || call != nil && call.Whole != nil {
 			l.prompt.Occupy(l.target())
 		}
 		return

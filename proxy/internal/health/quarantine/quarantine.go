@@ -15,6 +15,8 @@
 // trial of a suspect ends with its first token, or after TrialTime. A list of prompts is one request with one count of strikes,
 // and lists.go has the trial that keeps its parts from reaching all servers together.
 //
+// A BackendLBPolicy can disable all of this for a backend (disabled.go).
+//
 // The client of a refused request gets the status 422. Package health confirms the deaths, and finds the servers for trials.
 package quarantine
 
@@ -41,6 +43,8 @@ var ErrRefused = errors.New("several servers crashed while processing this reque
 // record is what is held against one request.
 type record struct {
 	key, commonKey uint64
+	// backends are the backends at which the request has failed. A route can split the same requests among several.
+	backends []string
 	// strikes has one failure for each death. unconfirmed has the failures whose servers have not been found dead.
 	strikes, unconfirmed []*failure
 	expires              time.Time

@@ -264,3 +264,57 @@ func TestAFloodOfBadRequestsIsBoundedAndFreesNoOther(t *testing.T) {
 		}
 	})
 }
+
+// requestAt returns a request of alice to a model, whose backend has the same name.
+func requestAt(t *testing.T, l *Records, model, text string) *Request {
+	r := request(t, l, "alice", text)
+	return new(l.Track(Identity{Client: "alice", Model: model, Backend: model}, r.content))
+}
+
+// crashWith ends a new server with a request open.
+func crashWith(t *testing.T, r *Request) {
+	t.Helper()
+	if err := r.Check(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	fail(Gone, call{r, &machine{calls: Calls{Last: 1}, open: 1}, 1})
+}
+
+func TestDisablingTheQuarantineOfABackend(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := NewRecords(nil, TrialTime)
+		expectRefused := func(when, model, text string, want bool) {
+			t.Helper()
+			if got := requestAt(t, l, model, text).IsRefused(t.Context()); got != want {
+				t.Errorf("%s: %q is refused at %s: %t, want %t", when, text, model, got, want)
+			}
+		}
+		openA, openB := requestAt(t, l, "stable", "a"), requestAt(t, l, "stable", "b")
+		for range 2 {
+			crashWith(t, requestAt(t, l, "stable", "a"))
+			crashWith(t, requestAt(t, l, "canary", "b"))
+		}
+		expectRefused("enabled", "canary", "a", true)
+		expectRefused("enabled", "stable", "b", true)
+
+		l.SetDisabled(map[string]bool{"stable": true})
+		expectRefused("disabled", "stable", "a", false)
+		expectRefused("disabled", "canary", "a", false)
+		expectRefused("disabled", "stable", "b", false)
+		expectRefused("disabled", "canary", "b", true)
+		if openB.IsRefused(t.Context()) {
+			t.Error("a request that arrived before the change is refused")
+		}
+		for range 3 {
+			crashWith(t, openA)
+			crashWith(t, requestAt(t, l, "stable", "a"))
+		}
+
+		l.SetDisabled(nil)
+		for range 2 {
+			expectRefused("enabled again", "stable", "a", false)
+			crashWith(t, requestAt(t, l, "stable", "a"))
+		}
+		expectRefused("after two new crashes", "stable", "a", true)
+	})
+}

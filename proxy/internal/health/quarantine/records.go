@@ -4,6 +4,7 @@ import (
 	"context"
 	"hash/maphash"
 	"maps"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,6 +23,8 @@ type Records struct {
 	listTrialTime time.Duration
 	// expires is when the last record expires, or nil. Most of the time it spares requests the mutex and their hash.
 	expires atomic.Pointer[time.Time]
+	// disabled contains the backends without a quarantine. It is written under the mutex, and can be nil.
+	disabled atomic.Pointer[map[string]bool]
 
 	mu       sync.Mutex
 	records  map[uint64]*record
@@ -58,11 +61,18 @@ func (all *Records) isEmpty() bool {
 func (all *Records) add(request *Request, failures []Failure) (added []*failure) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
+	backend := request.identity.Backend
+	if all.isDisabled(backend) {
+		return nil // The request arrived before the quarantine was disabled.
+	}
 	now, r := time.Now(), all.find(request.key)
 	if r == nil {
 		all.makeRoom(now)
 		r = &record{key: request.key, commonKey: request.commonKey}
 		all.records[r.key] = r
+	}
+	if !slices.Contains(r.backends, backend) {
+		r.backends = append(r.backends, backend)
 	}
 	r.expires = now.Add(Duration)
 	all.expires.Store(new(r.expires))

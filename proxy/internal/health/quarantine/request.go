@@ -14,6 +14,8 @@ type Identity struct {
 	// Model is set if several models can get the request. That one of them survives it says nothing of the others, so
 	// each counts its own strikes. But what one model refuses, all refuse.
 	Model string
+	// Backend does not distinguish requests. It only determines whether the quarantine is disabled.
+	Backend string
 }
 
 // Request is one request, or one part of a list of prompts. Its zero value is never refused, and neither is a request whose body
@@ -39,9 +41,10 @@ type Standing struct {
 	IsSuspect, IsPart bool
 }
 
-// Track returns the Request with a body as its client has sent it, which can be nil. Nil Records refuse no request.
+// Track returns the Request with a body as its client has sent it, which can be nil. Nil Records refuse no request, and
+// neither does a backend whose quarantine is disabled.
 func (all *Records) Track(identity Identity, content *body.Body) Request {
-	if all == nil {
+	if all == nil || all.isDisabled(identity.Backend) {
 		return Request{}
 	}
 	return Request{records: all, identity: identity, content: content}
@@ -99,7 +102,7 @@ func (r *Request) IsRefused(ctx context.Context) bool {
 func (r *Request) check(ctx context.Context) (strikes int, err error) {
 	defer func() { r.wasChecked = true }()
 	r.isRepeat, r.isSuspect = false, false
-	if r.records.isEmpty() {
+	if r.records.isEmpty() || r.records.isDisabled(r.identity.Backend) {
 		return 0, nil
 	}
 	if r.content != nil {

@@ -32,7 +32,7 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *
 			if !isCounted || attempt.GRPC || !mayRunModel(req, r) {
 				return next(req, attempt, r)
 			}
-			m := newMeter(req, r, quarantined)
+			m := newMeter(req, r, quarantined, attempt.Backend())
 			m.ledger = bills
 			m.Series = metrics.Open(attempt.Backend(), req.Route.Name)
 			req.Usage, attempt.Call = &m.Usage, &m.call
@@ -61,11 +61,11 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *
 }
 
 // newMeter is apart from the handler, whose frame stays on the stack below all later links.
-func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records) *meter {
+func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records, backend string) *meter {
 	m := &meter{req: req}
 	// The models of an alias can know the same client through different policies.
 	client := cmp.Or(req.Client.Accounts.Verified().Client, req.Client.Address)
-	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy}
+	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy, Backend: backend}
 	m.call = engine.Call{Operation: *req.Operation(), Client: req.Client.Name(), Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }

@@ -13,7 +13,7 @@ import (
 
 // Settings are zero for the ordinary data plane.
 type Settings struct {
-	// LacksRules removes the rules for trouble that no policy turns off: the quarantine, and newest first in a queue. Such a twin
+	// LacksRules removes the rules for trouble that apply by default: the quarantine, and newest first in a queue. Such a twin
 	// shows what the rules cost ordinary traffic.
 	LacksRules bool
 	Seed       chance.Seed

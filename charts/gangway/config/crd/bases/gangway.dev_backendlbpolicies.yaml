@@ -352,6 +352,24 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              quarantine:
+                description: 'Quarantine controls whether the Gateway rejects a request
+                  with status 422 after several servers have crashed while processing
+                  it. If unset, the quarantine is enabled. Envoy does not quarantine
+                  requests. Since: Gangway 0.9.0.'
+                properties:
+                  enabled:
+                    default: true
+                    description: 'Enabled turns the quarantine on or off. If you set
+                      this field to false, the proxy Pods forget the requests that
+                      crashed the backend''s servers, and a single request can crash
+                      all of these servers. To clear the quarantine, set this field
+                      to false and then back to true. Proxy Pods from earlier releases
+                      ignore this field. Since: Gangway 0.9.0. Default: true. Example:
+                      false'
+                    example: false
+                    type: boolean
+                type: object
               queue:
                 description: 'Queue holds requests in the proxy Pods while the servers
                   are at capacity. The proxy Pods order queued requests by priority

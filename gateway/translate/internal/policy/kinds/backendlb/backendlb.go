@@ -36,7 +36,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 	own := c.settings
 	if b.Protocol == ir.TCP || b.Protocol == ir.UDP {
 		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
-		own.KeepAlive, own.ShortPromptsFirst = 0, false
+		own.KeepAlive, own.ShortPromptsFirst, own.NoQuarantine = 0, false, false
 	} else if c.session != nil {
 		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // It is valid.
 	}

@@ -29,3 +29,13 @@ func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
 		t.Errorf("a backend for connections has %+v, want only the limit", got)
 	}
 }
+
+func TestTheQuarantineIsDisabledOnlyExplicitly(t *testing.T) {
+	for spec, want := range map[string]bool{"queue: {}": false, "quarantine: {}": false, "quarantine: {enabled: true}": false, "quarantine: {enabled: false}": true} {
+		p := clustertest.Parse(t, clustertest.Gangway("BackendLBPolicy", "a", spec)).Policies[0]
+		b := Kind.Translate(cluster.New(), p, types.NamespacedName{}).OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: ir.HTTP1}})
+		if got := b.Balancing.NoQuarantine; got != want {
+			t.Errorf("with %s, NoQuarantine is %t, want %t", spec, got, want)
+		}
+	}
+}

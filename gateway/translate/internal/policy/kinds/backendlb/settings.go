@@ -55,6 +55,9 @@ func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	if k := spec.KeepAlive; k != nil {
 		s.KeepAlive = durationOr(k.Interval, 30*time.Second)
 	}
+	if q := spec.Quarantine; q != nil {
+		s.NoQuarantine = !ptr.Deref(q.Enabled, true)
+	}
 	if q := spec.Queue; q != nil {
 		s.Queue = balancing.Queue{
 			RequestsPerServer: cmp.Or(int(q.RequestsPerServer), demand.Guess.Slots), FollowsEngines: q.RequestsPerServer == 0,
