@@ -19,6 +19,7 @@ var (
 	firstSeed = flag.Uint64("first-seed", 1, "skip the seeds before this one")
 	onlySeed  = flag.Uint64("seed", 0, "the only seed to run; 0: all")
 	soak      = flag.Duration("soak", 0, "how long TestSoak runs at least")
+	soakSeed  = flag.Uint64("soak-seed", 1_000_000, "the seed at which TestSoak starts each generator")
 	soakSeeds = flag.Uint64("soak-seeds", 1, "how many seeds TestSoak runs at least, over all generators")
 	soakRound = flag.Uint64("soak-round", 0, "the round at which TestSoak starts, to continue an earlier soak")
 )
@@ -131,11 +132,8 @@ func (e generatorEntry) command(seed uint64) string {
 	return command
 }
 
-const (
-	firstSoakSeed = 1_000_000
-	// maxSoakFailures ends a soak in which one bug fails many seeds.
-	maxSoakFailures = 10
-)
+// maxSoakFailures ends a soak in which one bug fails many seeds.
+const maxSoakFailures = 10
 
 // TestSoak runs all generators in rounds, with seeds that their own tests do not reach:
 //
@@ -149,7 +147,7 @@ func TestSoak(t *testing.T) {
 			start := time.Now()
 			// Each generator gets consecutive seeds, because some choose their features by the remainders of the seed.
 			for n := range e.perRound {
-				if !e.runSeed(t, firstSoakSeed+round*e.perRound+n, map[string]uint64{}) {
+				if !e.runSeed(t, *soakSeed+round*e.perRound+n, map[string]uint64{}) {
 					failures++
 				}
 			}
@@ -162,7 +160,7 @@ func TestSoak(t *testing.T) {
 	}
 	var table strings.Builder
 	for i, e := range generators {
-		runs, first := (round-*soakRound)*e.perRound, firstSoakSeed+*soakRound*e.perRound
+		runs, first := (round-*soakRound)*e.perRound, *soakSeed+*soakRound*e.perRound
 		fmt.Fprintf(&table, "%7d runs from seed %d in %6.1fs  %s\n", runs, first, spent[i].Seconds(), e.test)
 	}
 	t.Logf("%d runs, %d failures; to continue, pass -soak-round=%d\n%s", total, failures, round, &table)

@@ -191,10 +191,12 @@ logs: ## Pack the logs of the last tests into dist/logs.tar.gz
 
 SOAK ?= 10m
 SOAK_SEEDS ?= 10000
-soak: ## Run the three simulations with new seeds and count their exceptions: each for at least SOAK (10m), the first two for at least SOAK_SEEDS (10000)
-	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=$(SOAK_SEEDS) -timeout=0 -v
-	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=$(SOAK_SEEDS) -seed=1000000 -timeout=0 -v
-	go test ./proxy/internal/simulation -count=1 -skip=TestASeedGivesOneRun -soak=$(SOAK) -seed=1000001 -timeout=0 -v
+SOAK_SEED ?= 1000000
+soak: ## Run the three simulations from seed SOAK_SEED (1000000) and count their exceptions: each for at least SOAK (10m), the first two for at least SOAK_SEEDS (10000) seeds
+	@echo 'To repeat this soak, set SOAK_SEED=$(SOAK_SEED).'
+	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=$(SOAK_SEEDS) -soak-seed=$(SOAK_SEED) -timeout=0 -v
+	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=$(SOAK_SEEDS) -seed=$(SOAK_SEED) -timeout=0 -v
+	go test ./proxy/internal/simulation -count=1 -skip=TestASeedGivesOneRun -soak=$(SOAK) -seed=$(SOAK_SEED) -timeout=0 -v
 
 FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)
