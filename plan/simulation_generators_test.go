@@ -71,7 +71,11 @@ var generators = []generatorEntry{
 		test: "TestSimulationWithKueue", run: runWithKueue, oneIn: 30, shortOneIn: 100, perRound: 4,
 		covers: map[string]uint64{waitsForQuota: 10, evictsPods: 10},
 	},
-	{test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2},
+	{
+		test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2,
+		// In this one, a replacement replica waits for quota while the original has Pods on an unreachable node.
+		regressions: []uint64{2820014},
+	},
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }
 

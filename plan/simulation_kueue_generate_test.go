@@ -146,7 +146,7 @@ func (c quietCluster) interleave(disturb func() string) {
 			c.do(disturb())
 		}
 	}
-	c.do("kueue up", "run")
+	c.do("kueue up")
 }
 
 // changeQueue checks that neither kueue.enabled nor the queue label deletes a running Pod.
@@ -157,6 +157,7 @@ func (c quietCluster) changeQueue() {
 	}
 	c.do("kueue job")
 	c.interleave(func() string { return "kueue queue " + c.g.Pick("team", "other", "none") })
+	c.do("run")
 	if !slices.EqualFunc(before, c.ownedPods(), func(a, b *corev1.Pod) bool { return a.UID == b.UID && isReady(b) }) {
 		c.violate("restarts Pods: the model has other Pods after its queue has changed")
 	}
@@ -176,6 +177,7 @@ func (c quietCluster) preempt() {
 		preemptions++
 		return "kueue preempt " + c.g.podGroupName(c.simulation)
 	})
+	c.do("run")
 	c.checkKueueAtRest()
 	for name, n := range created {
 		if n > min(preemptions, 3) && len(c.failures.roles) == 0 {
@@ -199,5 +201,6 @@ func (c quietCluster) recoverBesideJob(losesNode bool) {
 		}
 		return c.g.Pick("restart ", "fail ", "crashloop ", "delete ") + all[c.g.IntN(len(all))].Name
 	})
+	// Only "repair" evicts Pods from an unreachable node. Kubernetes does that after five minutes, long before Kueue's timeout.
 	c.do("repair", fmt.Sprint("expect ready ", wanted), "connect "+node)
 }
