@@ -69,7 +69,7 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 		}
 		if has < int(had.Replicas) {
 			for _, g := range o.Groups {
-				has += g.CountEvicted(had.Name)
+				has += g.CountEvicted(had.Name) + countUnwantedLosses(g, had.Name)
 			}
 			for _, c := range likeliestDeleted(o, had, has) {
 				lost[c.g] = append(lost[c.g], c.r)
@@ -79,8 +79,16 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	return lost
 }
 
+// countUnwantedLosses returns how many replicas of a role have lost a Pod to another client, and are no longer wanted. They need no
+// recovery, but they explain why the role has fewer complete replicas than before.
+func countUnwantedLosses(g *arbiter.Group, role string) int {
+	return facts.Count(g.OfRole(role), func(r *state.Replica) bool {
+		return g.Gone(r) && !r.Removing && slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally) && !g.IsLosingQuota(r)
+	})
+}
+
 // likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
-// the role, and has is how many of its replicas are complete now, or were evicted.
+// the role, and has is how many of its replicas are complete now, or are missing for a known reason.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
 	var claims []claim
 	var units []recovery.Incomplete
