@@ -73,10 +73,11 @@ func existingHolders[T member](members []T) []T {
 }
 
 func sizePool(m *Model, p *Pool, surge int) size.Pool {
-	isProven := m.Trial.byRole[p.Role] == nil
+	// A suspect Pod halts the rollout, but the other updated units work and are worth keeping.
+	isProven, versionFails := m.Trial.byRole[p.Role] == nil, m.Held && !m.HasSuspect
 	return size.Pool{
-		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: m.Held && !m.HasSuspect,
-		Halted: m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !m.Held,
+		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: versionFails,
+		Halted: m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !versionFails,
 		YieldsSurge: m.Held && surge > 0 && oldReplicaNeedsCapacity(m.Model),
 	}
 }
@@ -127,11 +128,13 @@ func (r *Replica) forSize(m *Model) size.Unit {
 	return u
 }
 
-// A group can still serve if some of its role replicas are unresponsive. Those replicas count as lost.
+// A group can still serve if some of its role replicas are unresponsive. Those replicas count as lost, and replicas that fail requests
+// cannot take over their work.
 func (g *Group) addServerState(m *Model, u *size.Unit) {
 	u.Work = m.OpenWork(g.Replicas...)
 	if slices.ContainsFunc(g.Replicas, m.IsUnresponsive) {
-		u.Unresponsive = !m.IsGroupLoaded(g.Observed, m.IsUnresponsive)
+		isUseless := func(r *state.Replica) bool { return m.IsUnresponsive(r) || m.FailsRequests(r) }
+		u.Unresponsive = !m.IsGroupLoaded(g.Observed, isUseless)
 		u.Available, u.Progress = false, 1+g.CountWhole(m.IsUnresponsive)
 	}
 }

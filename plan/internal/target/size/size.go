@@ -234,7 +234,7 @@ func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress, Work: u.Work,
 	}
 	// Progress counts double, so that the revision only breaks ties between units with equal progress.
-	if p.PrefersUpdated && !c.Down && !u.Outdated {
+	if p.PrefersUpdated && !c.Down && !u.Outdated && !u.FailsRequests {
 		c.Size++
 	}
 	return c
