@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -18,6 +19,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/controllers/internal/disruptionmetrics"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
@@ -84,14 +86,13 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 			r.pace.forget(req.NamespacedName)
 			r.memos.forget(req.NamespacedName)
 			r.own.forget(req.NamespacedName)
-			r.gather.Moves.Forget(req.NamespacedName)
-			metrics.DeleteModelServing(req.NamespacedName)
+			r.forgetDeleted(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if terminating, err := isTerminating(ctx, r.client, ms); terminating || err != nil {
 		if terminating {
-			r.gather.Moves.Forget(req.NamespacedName)
+			r.forgetDeleted(req.NamespacedName)
 		}
 		return ctrl.Result{}, err
 	}
@@ -155,12 +156,20 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 		r.emit(ctx, ms, events)
 	}
 	metrics.ReportStatus(ms, &observed.Status)
+	disruptionmetrics.Report(observed, snapshot.Pods)
 
 	if len(faults) > 0 {
 		return ctrl.Result{RequeueAfter: earlier(r.failures.When(req), p.RequeueAfter)}, nil
 	}
 	r.failures.Forget(req)
 	return ctrl.Result{RequeueAfter: p.RequeueAfter}, nil
+}
+
+// forgetDeleted also applies to a model that a finalizer keeps, whose metrics would otherwise stay at their last values.
+func (r *ModelServingReconciler) forgetDeleted(name types.NamespacedName) {
+	r.gather.Moves.Forget(name)
+	metrics.DeleteModelServing(name)
+	disruptionmetrics.Delete(name)
 }
 
 // compute returns no writes for a model whose Pods would exhaust the memory, and so stop the manager for all models.
@@ -198,7 +207,7 @@ func (r *ModelServingReconciler) asStored(ms *workloadv1alpha1.ModelServing, sta
 	return status
 }
 
-// write updates the status when it differs, and counts the recoveries that it records.
+// write updates the status when it differs, and counts the recoveries and moves that it records.
 func (r *ModelServingReconciler) write(ctx context.Context, observed *workloadv1alpha1.ModelServing, status workloadv1alpha1.ModelServingStatus) (now *workloadv1alpha1.ModelServing, wrote bool, err error) {
 	now, wrote, err = apply.Status(ctx, r.client, observed, func(ms *workloadv1alpha1.ModelServing) {
 		status.DeepCopyInto(&ms.Status)
@@ -206,6 +215,7 @@ func (r *ModelServingReconciler) write(ctx context.Context, observed *workloadv1
 	if err == nil && wrote {
 		r.own.recordStatus(now)
 		metrics.RecordRecoveries(observed, observed.Status.Recoveries, status.Recoveries)
+		disruptionmetrics.RecordMoves(observed, &status)
 	}
 	return now, wrote, err
 }

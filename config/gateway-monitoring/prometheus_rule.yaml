@@ -177,6 +177,29 @@ spec:
       annotations:
         summary: The replicas of ModelAutoscaler {{ $labels.autoscaler }} cannot be scheduled
         description: There are not enough nodes or quota, so the model cannot scale up with its load.
+    - alert: ModelSwapsFailing
+      # The backoff exceeds 5 minutes from the second consecutive failure on. It stays until the model serves, so a recent failure is
+      # also required: a model that has been fixed must not need a request to end the alert. The longest backoff is one hour.
+      expr: |
+        max by (model) (last_over_time(gangway_gateway_model_swap_backoff_seconds[3m])) > 300
+        and sum by (model) (increase(gangway_gateway_model_swap_failures_total[90m])) > 0
+      labels:
+        severity: warning
+      annotations:
+        summary: Model {{ $labels.model }} has failed to swap in at least twice in a row
+        description: The model is not serving requests, and each attempt can swap out healthy models. Run kubectl gangway why to see the cause.
+    - alert: ModelWaitingForGPUs
+      # A waiting model is scaled to zero, so ModelServingDown and VLLMServiceDown ignore it. The range bridges leader changes, and
+      # the breaks between a client's retries.
+      expr: |
+        max by (model) (max_over_time(gangway_gateway_model_waiting_for_gpus[3m])) == 1
+        unless sum by (model) (increase(gangway_gateway_model_swaps_total{direction="in"}[3m])) > 0
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: Model {{ $labels.model }} has been waiting for GPUs for 15 minutes
+        description: Its requests time out or go to a fallback, because other models keep the GPUs. Run kubectl gangway why to see what it waits for.
     - alert: GangwayGatewayRateLimitStoreDown
       expr: max by (namespace, gateway) (gangway_proxy_rate_limit_store_down) == 1
       for: 5m

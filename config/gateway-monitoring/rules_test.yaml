@@ -333,3 +333,43 @@ tests:
   - expr: ALERTS{alertname="GangwayBudgetNearlySpent"}
     eval_time: 15m
     exp_samples: []
+
+- name: ModelSwapsFailing, also after the leader has changed
+  interval: 1m
+  input_series:
+  - {series: 'gangway_gateway_model_swap_backoff_seconds{model="ModelServing/ai/broken",pod="a"}', values: "0x4 300x4 stale"}
+  - {series: 'gangway_gateway_model_swap_failures_total{model="ModelServing/ai/broken",pod="a"}', values: "0x4 1x4 stale"}
+  - {series: 'gangway_gateway_model_swap_backoff_seconds{model="ModelServing/ai/broken",pod="b"}', values: "_x11 300x3 600x120"}
+  - {series: 'gangway_gateway_model_swap_failures_total{model="ModelServing/ai/broken",pod="b"}', values: "_x11 0x3 1x120"}
+  # It serves between its two failures.
+  - {series: 'gangway_gateway_model_swap_backoff_seconds{model="VLLMService/ai/unlucky"}', values: "0x4 300x4 0x4 300x120"}
+  - {series: 'gangway_gateway_model_swap_failures_total{model="VLLMService/ai/unlucky"}', values: "0x4 1x9 2x120"}
+  # It serves after its second failure.
+  - {series: 'gangway_gateway_model_swap_backoff_seconds{model="VLLMService/ai/fixed"}', values: "0 300x4 600x4 0x120"}
+  - {series: 'gangway_gateway_model_swap_failures_total{model="VLLMService/ai/fixed"}', values: "0 1x4 2x125"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertname="ModelSwapsFailing"}', eval_time: 14m, exp_samples: []}
+  - expr: ALERTS{alertname="ModelSwapsFailing"}
+    eval_time: 80m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="ModelSwapsFailing",alertstate="firing",severity="warning",model="ModelServing/ai/broken"}', value: 1}
+  - {expr: 'ALERTS{alertname="ModelSwapsFailing"}', eval_time: 2h, exp_samples: []}
+
+- name: ModelWaitingForGPUs, also after the leader has changed
+  interval: 1m
+  input_series:
+  # Its client takes a break of one minute.
+  - {series: 'gangway_gateway_model_waiting_for_gpus{model="ModelServing/ai/starved",pod="a"}', values: "1x3 0 1x3 stale"}
+  - {series: 'gangway_gateway_model_swaps_total{model="ModelServing/ai/starved",direction="in",pod="a"}', values: "3x8 stale"}
+  - {series: 'gangway_gateway_model_waiting_for_gpus{model="ModelServing/ai/starved",pod="b"}', values: "_x10 1x9 0x20"}
+  - {series: 'gangway_gateway_model_swaps_total{model="ModelServing/ai/starved",direction="in",pod="b"}', values: "_x10 0x9 1x20"}
+  # It often waits, but is swapped in each time.
+  - {series: 'gangway_gateway_model_waiting_for_gpus{model="VLLMService/ai/often"}', values: "1x4 0 1x4 0 1x4 0 1x4 0"}
+  - {series: 'gangway_gateway_model_swaps_total{model="VLLMService/ai/often",direction="in"}', values: "0x4 1x5 2x5 3x5 4"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertname="ModelWaitingForGPUs",alertstate="firing"}', eval_time: 14m, exp_samples: []}
+  - expr: ALERTS{alertname="ModelWaitingForGPUs",alertstate="firing"}
+    eval_time: 16m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="ModelWaitingForGPUs",alertstate="firing",severity="warning",model="ModelServing/ai/starved"}', value: 1}
+  - {expr: 'ALERTS{alertname="ModelWaitingForGPUs",alertstate="firing"}', eval_time: 20m, exp_samples: []}

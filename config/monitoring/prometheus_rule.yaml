@@ -147,6 +147,25 @@ spec:
       annotations:
         summary: ServingGroups or role replicas were recreated {{ $value | humanize }} times in an hour
         description: Pods or their nodes are failing repeatedly.
+    - alert: ModelStandbyReplica
+      # last_over_time() bridges the gap between two leaders, which would otherwise restart the 15 minutes.
+      expr: max by (namespace, name) (last_over_time(gangway_modelserving_standby_replicas[3m])) > 0
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: ModelServing {{ $labels.namespace }}/{{ $labels.name }} has had a standby replica for 15 minutes
+        description: The replica occupies GPUs on a node that was marked for termination, but does not receive new requests.
+    - alert: ModelStartsFailing
+      # A move needs no action. If it does not finish, ModelServingDegraded or ModelServingDown fires. The range bridges leader
+      # changes, and the moments in which the manager checks the capacity again.
+      expr: max by (namespace, name) (max_over_time(gangway_modelserving_starts_failing{reason!="Moving"}[3m])) == 1
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: A replica of ModelServing {{ $labels.namespace }}/{{ $labels.name }} keeps failing to start
+        description: No other node can take the replica, or moving it has not helped. Run kubectl gangway why to see the error and the node.
 
   - name: vllmservices
     rules:

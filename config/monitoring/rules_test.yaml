@@ -171,6 +171,41 @@ tests:
     - {labels: 'ALERTS{alertname="ModelServingGangPending",alertstate="firing",name="ms",namespace="ns",severity="warning"}', value: 1}
     - {labels: 'ALERTS{alertname="ModelServingRecoveries",alertstate="firing",policy="RoleRecreate",severity="warning"}', value: 1}
 
+- name: ModelStandbyReplica, also after the leader has changed
+  interval: 1m
+  input_series:
+  - {series: 'gangway_webhook_certificate_expiry_timestamp_seconds{instance="a"}', values: "5000000x40"}
+  - {series: 'gangway_modelserving_standby_replicas{namespace="ns",name="kept",instance="a"}', values: "1x7 stale"}
+  - {series: 'gangway_modelserving_standby_replicas{namespace="ns",name="kept",instance="b"}', values: "_x9 1x15 0x15"}
+  # Its node is terminated after 14 minutes.
+  - {series: 'gangway_modelserving_standby_replicas{namespace="ns",name="spot",instance="a"}', values: "1x7 stale"}
+  - {series: 'gangway_modelserving_standby_replicas{namespace="ns",name="spot",instance="b"}', values: "_x9 1x4 0x25"}
+  - {series: 'gangway_modelserving_standby_replicas{namespace="ns",name="deleted",instance="a"}', values: "1x7 stale"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 14m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 15m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="ModelStandbyReplica",alertstate="firing",name="kept",namespace="ns",severity="warning"}', value: 1}
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 25m, exp_samples: []}
+
+- name: ModelStartsFailing, also after the reason or the leader has changed
+  interval: 1m
+  input_series:
+  - {series: 'gangway_webhook_certificate_expiry_timestamp_seconds{instance="a"}', values: "5000000x40"}
+  - {series: 'gangway_modelserving_starts_failing{namespace="ns",name="stuck",reason="NoOtherNode",instance="a"}', values: "1x4 stale"}
+  - {series: 'gangway_modelserving_starts_failing{namespace="ns",name="stuck",reason="NoCapacity",instance="b"}', values: "_x6 1x14 stale"}
+  # A node autoscaler adds a node, on which the replacement loads for half an hour.
+  - {series: 'gangway_modelserving_starts_failing{namespace="ns",name="moves",reason="NoCapacity"}', values: "1x5 stale"}
+  - {series: 'gangway_modelserving_starts_failing{namespace="ns",name="moves",reason="Moving"}', values: "_x6 1x30"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 9m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 10m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="ModelStartsFailing",alertstate="firing",name="stuck",namespace="ns",severity="warning"}', value: 1}
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 25m, exp_samples: []}
+
 - name: ModelNewRevisionFails
   interval: 1m
   input_series:

@@ -113,7 +113,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create the client for model swapping: %w", err)
 	}
-	w.scaleToZero = scaletozero.New(w.loads, autoscalers.Indexed(mgr.GetCache()), watcher, ownRoutes{w})
+	w.scaleToZero = scaletozero.New(w.loads, autoscalers.Indexed(mgr.GetCache()), watcher, ownRoutes{w}, mgr.GetEventRecorder("gangway-gateway"))
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}

@@ -4,3 +4,10 @@
 #   reason: Why this changes, and why no user has to act.
 #   differences:     # lines that the test reports; * stands for any text
 #     - 'sglang-pair: objects: Pod *: spec: containers: sglang: args: adds "--enable-metrics"'
+- release: 0.9.0
+  reason: The new alerts are warnings about states that already needed a person, and they do not change any model.
+  differences:
+    - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: adds {"alert":"ModelStandbyReplica",*'
+    - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: adds {"alert":"ModelStartsFailing",*'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"ModelSwapsFailing",*'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"ModelWaitingForGPUs",*'

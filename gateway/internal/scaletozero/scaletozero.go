@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -59,8 +60,8 @@ type routedModel struct {
 func (m routedModel) isSwappable() bool { return m.Yield > 0 }
 
 // New returns a Loop without models. live must read from the API server, not from a cache.
-func New(proxies *fleet.View, cache client.Reader, live client.WithWatch, routes Routes) *Loop {
-	return &Loop{fleet: proxies, cache: cache, live: live, routes: routes}
+func New(proxies *fleet.View, cache client.Reader, live client.WithWatch, routes Routes, recorder events.EventRecorder) *Loop {
+	return &Loop{fleet: proxies, cache: cache, live: live, routes: routes, swaps: swapWorker{pauses: pauseEvents{recorder: recorder}}}
 }
 
 // HasTranslation reports whether Publish has been called.

@@ -91,7 +91,7 @@ func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.C
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
 	case turn.Asked:
 		c = m.runningCondition(s)
-		c.Message = "its GPUs are reserved for a waiting model, so its new requests are buffered until it is swapped out and back in, or the reservation ends"
+		c.Message = pausedMessage
 	default:
 		if !d.IsAtZero {
 			return m.runningCondition(s)

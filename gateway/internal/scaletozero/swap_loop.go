@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -38,7 +39,9 @@ type swapWorker struct {
 	// replaced contains the resourceVersion that each route had before the last pass wrote it.
 	replaced map[types.UID]string
 	// last is the last pass, if it read the cluster and stored all of its decisions.
-	last completedPass
+	last    completedPass
+	metrics swapMetrics
+	pauses  pauseEvents
 }
 
 type completedPass struct {
@@ -74,6 +77,8 @@ func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Re
 		recheck = soonest(recheck, l.Recheck(m.Model, m.Conditions, start))
 	}
 	input := pass.models(start)
+	w.metrics.report(input)
+	recheck = soonest(recheck, w.pauses.emit(input, routes, start))
 	if due := w.nextPass(input); needsCluster(input) && start.Before(due) {
 		return reconcile.Result{RequeueAfter: soonest(recheck, due.Sub(start))}, nil
 	}
@@ -85,7 +90,7 @@ func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Re
 		return reconcile.Result{}, err
 	}
 	end := time.Now()
-	isStored, err := l.store(ctx, decisions, routes)
+	isStored, err := l.store(ctx, input, decisions, routes)
 	switch {
 	case !needsCluster(input):
 		w.watch.stop()
@@ -168,7 +173,7 @@ func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gate
 }
 
 // store stops at a conflict, because the change to that route triggers another pass.
-func (l *Loop) store(ctx context.Context, decisions []Decision, routes map[string]*gatewayv1.HTTPRoute) (isStored bool, _ error) {
+func (l *Loop) store(ctx context.Context, input []swapping.Model, decisions []Decision, routes map[string]*gatewayv1.HTTPRoute) (isStored bool, _ error) {
 	l.swaps.replaced = map[types.UID]string{}
 	for _, d := range decisions {
 		route := routes[d.Model]
@@ -178,6 +183,8 @@ func (l *Loop) store(ctx context.Context, decisions []Decision, routes map[strin
 		}
 		if route.ResourceVersion != before {
 			l.swaps.replaced[route.UID] = before
+			id := modelinfo.ParseKey(d.Model)
+			countSwap(&input[slices.IndexFunc(input, func(m swapping.Model) bool { return m.ID == id })], &d)
 		}
 	}
 	return true, nil

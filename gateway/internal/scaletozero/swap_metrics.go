@@ -1,0 +1,89 @@
+package scaletozero
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+	"k8s.io/apimachinery/pkg/util/sets"
+	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/gangway-serving/gangway/gateway/internal/swapping"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// The label model is a modelinfo.ID.Key, because Prometheus would rename a label called namespace. Only the leader has series.
+var (
+	factory, byModel = promauto.With(ctrlmetrics.Registry), []string{"model"}
+
+	pausedModels = factory.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_gateway_model_paused",
+		Help: "Equals 1 while a running model's new requests are buffered so that it can be swapped out, and 0 otherwise.",
+	}, byModel)
+	waitingModels = factory.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_gateway_model_waiting_for_gpus",
+		Help: "Equals 1 while a model is scaled to zero and waits to be swapped in, and 0 otherwise.",
+	}, byModel)
+	swapBackoff = factory.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_gateway_model_swap_backoff_seconds",
+		Help: "Length of a model's latest backoff, which is 300 after one failed swap and doubles with each consecutive failure. " +
+			"The value is 0 once the model has served.",
+	}, byModel)
+	swapFailures = factory.NewCounterVec(prometheus.CounterOpts{
+		Name: "gangway_gateway_model_swap_failures_total",
+		Help: "Number of swaps in which a model failed to start or did not get the GPUs that were freed for it.",
+	}, byModel)
+	swaps = factory.NewCounterVec(prometheus.CounterOpts{
+		Name: "gangway_gateway_model_swaps_total",
+		Help: "Number of times that a model with `yieldSeconds` yielded its GPUs (`direction=out`) or scaled up from zero (`direction=in`).",
+	}, []string{"model", "direction"})
+
+	swapVectors = []*prometheus.MetricVec{pausedModels.MetricVec, waitingModels.MetricVec, swapBackoff.MetricVec, swapFailures.MetricVec, swaps.MetricVec}
+)
+
+const directionIn, directionOut = "in", "out"
+
+// swapMetrics tracks which models have series.
+type swapMetrics struct{ reported sets.Set[string] }
+
+// report sets the gauges from the stored swap states, so that a new leader reports the same values as the previous one. It
+// deletes the series of all other models.
+func (s *swapMetrics) report(stored []swapping.Model) {
+	current := make(sets.Set[string], len(stored))
+	for i := range stored {
+		key, swap := stored[i].Key(), &stored[i].Swap
+		current.Insert(key)
+		pausedModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Asked))
+		waitingModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Waiting || swap.Phase == turn.Next))
+		swapBackoff.WithLabelValues(key).Set(swap.Failure.Pause.Seconds())
+		if !s.reported.Has(key) { // The counters start at 0, so that increase() includes their first increment.
+			swapFailures.WithLabelValues(key)
+			swaps.WithLabelValues(key, directionIn)
+			swaps.WithLabelValues(key, directionOut)
+		}
+	}
+	for key := range s.reported.Difference(current) {
+		for _, vec := range swapVectors {
+			vec.DeletePartialMatch(prometheus.Labels{"model": key})
+		}
+	}
+	s.reported = current
+}
+
+// countSwap must be called only after a decision has been stored, because a pass is repeated after a conflict.
+func countSwap(before *swapping.Model, d *Decision) {
+	switch after := d.Swap.Phase; {
+	case after == turn.GaveWay && before.Swap.Phase != turn.GaveWay:
+		swaps.WithLabelValues(d.Model, directionOut).Inc()
+	case after == turn.Woken && before.IsAtZero:
+		swaps.WithLabelValues(d.Model, directionIn).Inc()
+	}
+	if d.Swap.Failure.Until.After(before.Swap.Failure.Until) {
+		swapFailures.WithLabelValues(d.Model).Inc()
+	}
+}
+
+func oneIf(holds bool) float64 {
+	if holds {
+		return 1
+	}
+	return 0
+}
