@@ -88,6 +88,8 @@ type Turn struct {
 	// Withholds tells the manager to withhold the further replicas that have no nodes, so that they do not take the room of
 	// another model's first replica.
 	Withholds bool `json:"withholds,omitzero"`
+	// ReleasesStandby tells the manager to delete the model's standby replicas, because a waiting model needs their capacity.
+	ReleasesStandby bool `json:"releasesStandby,omitzero"`
 	// Failure stays until the model has served, or its Pods are edited.
 	Failure Failure `json:"failure,omitzero"`
 	// Cause is why the model is Waiting or, if it is Unneeded, why it was Waiting when its last request ended.
