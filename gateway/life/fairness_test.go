@@ -22,6 +22,8 @@ import (
 const (
 	// starvationLimit allows for choosing the victims, for one period of their traffic, and for the swap itself.
 	starvationLimit = 3 * time.Minute
+	// confirmationTime is how long a model must stay idle, beyond its yieldSeconds, for both proxy Pods to confirm a pause.
+	confirmationTime = 3 * reactionTime
 	// maxReservationBackoff is the longest time for which a failed reservation may prevent the next one.
 	maxReservationBackoff = 2 * time.Minute
 	// maxPause is the longest time for which a running model's requests may be buffered, if its holdSeconds allow that.
@@ -37,6 +39,8 @@ type fairness struct {
 	hadServer bool
 	// busySince is when the model was last idle or had no server.
 	busySince time.Time
+	// pausableAt is like busySince, but ignores the idle periods that are too short for a pause.
+	pausableAt time.Time
 	// waitingSince is when the current wait for GPUs began. Short gaps between a client's retries do not end a wait.
 	waitingSince time.Time
 	// starvingSince is when it became possible to get the GPUs from models that are idle from time to time. starvedFor is the
@@ -57,6 +61,7 @@ func (m *member) observeFairness() {
 	if !m.serves() || !m.isInUse() {
 		m.busySince = m.now
 	}
+	m.noteIdlePeriod()
 	switch {
 	case m.placedReplicas() > 0:
 		m.requestedAt, m.waitingSince = cmp.Or(m.waitingSince, m.requestedAt), time.Time{}
@@ -64,6 +69,13 @@ func (m *member) observeFairness() {
 		m.waitingSince = cmp.Or(m.waitingSince, m.now)
 	case m.Since(m.heldAt) > lag:
 		m.waitingSince = time.Time{}
+	}
+}
+
+// noteIdlePeriod also runs just before a request ends the idle period, because no round may fall into that period.
+func (m *member) noteIdlePeriod() {
+	if !m.serves() || min(m.Since(m.usedAt), m.Since(m.windowAt)) >= yieldTime+confirmationTime {
+		m.pausableAt = m.now
 	}
 }
 
@@ -116,9 +128,9 @@ func (m *member) intermittentVictims() (victims []*member, isOwedGPUs bool) {
 		return nil, false
 	}
 	victims = m.team.those(func(v *member) bool {
-		return v.placedReplicas() > 0 && m.mayDisplace(v) && !v.isInWindow() && !v.hasFailingImage() && v.Since(v.busySince) <= maxPause
+		return v.placedReplicas() > 0 && m.mayDisplace(v) && !v.isInWindow() && !v.hasFailingImage() && v.Since(v.pausableAt) <= maxPause
 	})
-	if !m.fitsWithout(victims) || starvesBesideRival.Applies(m.hasRival(victims) || m.team.hasForeignRival()) {
+	if !m.fitsAvoiding(m.mayExclude, victims) || starvesBesideRival.Applies(m.hasRival(victims) || m.team.hasForeignRival()) {
 		return nil, false
 	}
 	// A victim whose requests time out sooner cannot be paused until the others are idle. One such victim can still go last.

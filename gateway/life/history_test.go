@@ -67,6 +67,7 @@ func (m *member) asleep() metav1.Condition {
 
 func (m *member) noteRequest(r *request) {
 	if r.pod != nil {
+		m.noteIdlePeriod()
 		m.usedAt = m.now
 		return
 	}

@@ -256,6 +256,9 @@ func (t *team) advance(r *request) {
 }
 
 func (t *team) finish(r *request) {
+	if r.pod != nil {
+		r.at.usedAt = t.now
+	}
 	t.requests = slices.DeleteFunc(t.requests, func(other *request) bool { return other == r })
 	r.isWaiting, r.next = false, t.now.Add(r.pause)
 }
