@@ -47,6 +47,13 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
 }
 
+// FitsAfter reports whether some Pods still fit on the nodes if their rivals are scheduled first, wherever that hurts most.
+func FitsAfter(c *Cluster, rivals, pods []*corev1.Pod) bool {
+	after := c.OnNodes(func(string) bool { return true })
+	after.placeInTheWay(rivals, pods)
+	return after.HasRoom(pods)
+}
+
 // IsWaiting reports whether a Pod is waiting for a node. It is false for a Pod with a scheduling gate, which the scheduler ignores.
 func IsWaiting(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName == "" && !isTerminating(pod) && !isFinished(pod) && len(pod.Spec.SchedulingGates) == 0

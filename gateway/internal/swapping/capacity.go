@@ -44,18 +44,17 @@ func (m *member) isAdditional(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(m.Additional, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 }
 
-// willFit reports whether a model's first replica will fit beside the claims and the rivals once the victims have stopped.
+// willFit reports whether a model's first replica will fit beside the claims and the rivals once the victims have stopped. A rival
+// takes whichever GPU becomes free first, so it is not enough that some placement has capacity for all of them.
 func (p *pass) willFit(m *member, rivals []rival, victims []*member) bool {
 	cluster := p.expected(m, victims)
-	return cluster.HasRoom(p.withClaims(m, p.rivalsThatFit(cluster, rivals, victims)))
+	rivals = p.rivalsThatFit(cluster, rivals, victims)
+	return cluster.HasRoom(p.withClaims(m, rivals)) && (len(rivals) == 0 || capacity.FitsAfter(cluster, podsOf(rivals), p.withClaims(m, nil)))
 }
 
 // withClaims returns the Pods that must fit together: the claimants' first replicas, some rivals, and a model's first replica.
 func (p *pass) withClaims(m *member, rivals []rival) []*corev1.Pod {
-	pods := firstReplicas(p.claimants)
-	for _, r := range rivals {
-		pods = append(pods, r.pods...)
-	}
+	pods := append(firstReplicas(p.claimants), podsOf(rivals)...)
 	if !slices.Contains(p.claimants, m) {
 		pods = append(pods, m.FirstReplica...)
 	}

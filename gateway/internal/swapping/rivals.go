@@ -23,8 +23,18 @@ type rival struct {
 	pods  []*corev1.Pod
 }
 
+func podsOf(rivals []rival) (pods []*corev1.Pod) {
+	for _, r := range rivals {
+		pods = append(pods, r.pods...)
+	}
+	return pods
+}
+
 func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
 	for _, m := range p.members {
+		if m == waiting {
+			continue
+		}
 		var unscheduled [][]*corev1.Pod
 		if m.isHolder() {
 			unscheduled = m.Urgent
@@ -120,7 +130,11 @@ func (p *pass) withRivalsAsVictims(m *member, rivals []rival, candidates []candi
 	remaining := p.rivalsThatFit(p.expected(m, all), rivals, all)
 	others, fits := cheapestVictims(p.expected(m, membersOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
 	victims := slices.Concat(others, owners)
-	if !fits || !p.willFit(m, rivals, membersOf(victims)) {
+	if fits && !p.willFit(m, rivals, membersOf(victims)) {
+		// The rivals could land on the nodes that the model needs, so it takes more victims than the best placement would.
+		victims, fits = slices.Clone(candidates), p.willFit(m, rivals, all)
+	}
+	if !fits {
 		return nil, false
 	}
 	slices.SortStableFunc(victims, byAvailability)
