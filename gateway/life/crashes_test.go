@@ -63,6 +63,9 @@ func (w *world) restartEngine(p *corev1.Pod) {
 		w.crashes[p.Name]++
 	}
 	w.noteCrash(p)
+	if w.team != nil {
+		w.team.member(w.name).noteCrashOn(p)
+	}
 	w.noteFailure([]*corev1.Pod{p})
 	w.changePod(p, func(p *gangwaytesting.PodWrapper) {
 		p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState.Terminated.StartedAt = s.State.Running.StartedAt

@@ -117,7 +117,7 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 	case "StandIn":
 		// A replacement also takes over from a ServingGroup that has already lost the Pod on that node.
 		return unless(w.displaced.Has(pod.UID) || w.recovering.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
-	case "MakeRoom", "Withheld", "Quota", "Regroup":
+	case "MakeRoom", "Withheld", "Quota", "Regroup", "Reschedule":
 		return unless(w.unplaced.Has(pod.UID), "it has served, or its ServingGroup has all its nodes")
 	}
 	return unless(w.recovering.Has(pod.UID), "no Pod of its ServingGroup has failed")

@@ -46,6 +46,8 @@ var (
 	turnsOverlap       = exceptions.New("05 swaps: several models have a turn, so the beneficiary is unknown")
 	roomIsUncertain    = exceptions.New("05 swaps: a model yields although GPUs are free, because other Pods may take them")
 	withheldOrChanged  = exceptions.New("05 swaps: a model that withholds replicas was just changed, or cannot start")
+	retryBacksOff      = exceptions.New("05 swaps: a model stays on a broken GPU, because it has also failed on other nodes")
+	rolloutDelaysSwap  = exceptions.New("05 swaps: an outdated Pod on a broken GPU fails the swap only at the rollout's progress deadline")
 	standInStillWaits  = exceptions.New("05 advice: only the replacement for a drained node still waits")
 	teamNeverRests     = exceptions.New("05 rest: pausing clients or failing images keep the models busy")
 

@@ -11,6 +11,7 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
@@ -67,6 +68,16 @@ type vacancy struct {
 // vacancyBeside returns what some Pods leave free. A quota counts a Pod from its creation, and a queue from its binding until
 // its deletion begins.
 func (c *cluster) vacancyBeside(pods []*corev1.Pod) vacancy {
+	return c.vacancyAvoiding(func(string) bool { return false }, pods)
+}
+
+// vacancyFor returns the free GPUs on the nodes that a Pod's required node affinity allows.
+func (c *cluster) vacancyFor(p *corev1.Pod) vacancy {
+	required := nodeaffinity.GetRequiredNodeAffinity(p)
+	return c.vacancyAvoiding(func(node string) bool { return !must(required.Match(named[*corev1.Node](c.store, node))) }, c.allPods())
+}
+
+func (c *cluster) vacancyAvoiding(avoids func(node string) bool, pods []*corev1.Pod) vacancy {
 	sum := func(counts func(*corev1.Pod) bool) (n int) {
 		for _, p := range pods {
 			if !hasEnded(p) && counts(p) {
@@ -78,7 +89,7 @@ func (c *cluster) vacancyBeside(pods []*corev1.Pod) vacancy {
 	v := vacancy{quota: math.MaxInt, queue: math.MaxInt}
 	for _, node := range all[*corev1.Node](c.store) {
 		free := count(node.Status.Allocatable[gpu]) - sum(func(p *corev1.Pod) bool { return p.Spec.NodeName == node.Name })
-		if node.Spec.Unschedulable {
+		if node.Spec.Unschedulable || avoids(node.Name) {
 			free = 0
 		}
 		v.nodes = append(v.nodes, free)
@@ -156,7 +167,7 @@ func (t *team) schedule() {
 		gang := only(waiting, func(p *corev1.Pod) bool { return replicaOf(p) == replicaOf(waiting[0]) })
 		gang = gang[:min(needed, len(gang))]
 		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return slices.Contains(gang, p) })
-		fits := len(gang) == needed && t.vacancyBeside(t.allPods()).canSchedule(needed, gpusOf(gang[0]))
+		fits := len(gang) == needed && t.vacancyFor(gang[0]).canSchedule(needed, gpusOf(gang[0]))
 		for _, p := range gang {
 			switch {
 			case fits:
@@ -180,7 +191,7 @@ func (t *team) lacksForGang(pod *corev1.Pod) int {
 
 func (t *team) bind(p *gangwaytesting.PodWrapper) {
 	free, nodes := map[*corev1.Node]int{}, all[*corev1.Node](t.store)
-	for i, gpus := range t.vacancyBeside(t.allPods()).nodes {
+	for i, gpus := range t.vacancyFor(p.Obj()).nodes {
 		free[nodes[i]] = gpus
 	}
 	nodes = slices.DeleteFunc(nodes, func(node *corev1.Node) bool { return free[node] < gpusOf(p.Obj()) })
@@ -188,6 +199,9 @@ func (t *team) bind(p *gangwaytesting.PodWrapper) {
 		byRoom := free[a] - free[b]
 		if t.packs {
 			byRoom = -byRoom
+		}
+		if t.ignoresPreferences {
+			return byRoom
 		}
 		return cmp.Or(cmp.Compare(preference(p.Obj(), a), preference(p.Obj(), b)), byRoom)
 	})

@@ -101,6 +101,7 @@ func (m *member) noteChange() {
 
 func (m *member) forgetFailures() {
 	clear(m.crashes)
+	m.nodeFailures = nodeFailures{failedStartsOn: map[string]int{}, lastCrashOn: m.lastCrashOn}
 	m.failedTurns, m.failedStarts, m.failedAt, m.barredUntil, m.excusedUntil = 0, 0, time.Time{}, time.Time{}, time.Time{}
 }
 
@@ -218,7 +219,12 @@ func (m *member) fallsBackSoonTo(other *member) bool {
 
 // fitsWithout reports whether a replica has room once some models have gone, and all Pods that are stopping or have no node.
 func (m *member) fitsWithout(gone []*member) bool {
-	return m.vacancyBeside(only(m.allPods(), func(p *corev1.Pod) bool {
+	return m.fitsAvoiding(func(string) bool { return false }, gone)
+}
+
+// fitsAvoiding is like fitsWithout, but does not use some nodes.
+func (m *member) fitsAvoiding(avoids func(node string) bool, gone []*member) bool {
+	return m.vacancyAvoiding(avoids, only(m.allPods(), func(p *corev1.Pod) bool {
 		owner := m.team.member(modelOf(p))
 		if owner == nil || owner != m && owner.keepsPendingPods(m) && isPending(p) {
 			return true
@@ -229,9 +235,12 @@ func (m *member) fitsWithout(gone []*member) bool {
 
 // keepsPendingPods reports whether a model may leave Pods waiting during the turn of another.
 func (m *member) keepsPendingPods(other *member) bool {
+	return !m.isIdle && (!m.takesTurns() || m.outranks(other) || m.hasReplacements())
+}
+
+func (m *member) hasReplacements() bool {
 	ms := m.modelServing()
-	hasReplacements := m.hasOutdatedPods() || ms != nil && len(ms.Status.StandIns)+len(ms.Status.Recoveries) > 0
-	return !m.isIdle && (!m.takesTurns() || m.outranks(other) || hasReplacements)
+	return m.hasOutdatedPods() || ms != nil && len(ms.Status.StandIns)+len(ms.Status.Recoveries) > 0
 }
 
 // hasRival reports whether Pods that are never withheld wait for room, and could take what the other models leave.

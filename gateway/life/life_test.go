@@ -18,7 +18,8 @@
 //  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
 //  9. A version that fails requests which the old version answers is held, and no other version is (holds_test.go). A single
 //     Pod that fails them is blamed instead of its version (suspects_test.go).
-//  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go).
+//  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go). If it shares GPUs,
+//     an idle model is swapped out for it (failing_nodes_test.go).
 //  11. A replica whose node is going away gets its stand-in at once, within maxSurge (stand_ins_test.go).
 //  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
 //  13. During a window of its autoscaler, a model has the window's replicas, and is awake or asks for its turn (windows_test.go).
@@ -58,6 +59,7 @@ var (
 	windows  = flag.Int("windows", 20, "how many percent of the lives have autoscalers with windows")
 	teams    = flag.Uint64("teams", 6, "one in so many lives has several models that share GPUs")
 	crowds   = flag.Uint64("crowds", 20, "one in so many lives has engines that fail to start while other Pods wait for GPUs")
+	broken   = flag.Int("broken-gpus", 20, "how many percent of the teams have GPUs that break")
 	shrinks  = flag.Bool("shrink", true, "whether TestLives searches for the shortest failing script, which takes as long as 50 lives")
 	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )

@@ -138,10 +138,18 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 func (w *world) checkMoves() {
 	begun := 0
 	for _, record := range w.modelServing().Status.FailedStarts {
-		if n := len(record.Moves); n > 0 && record.Moves[n-1].Time.Time.Equal(w.now) {
+		replica, n := record.Group+"/"+record.RoleID, len(record.Moves)
+		switch {
+		case n == 0 || !record.Moves[n-1].Time.Time.Equal(w.now):
+		case w.team != nil && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks what follows from that.
+			if r := w.failing[replica]; r != nil {
+				r.moves = n
+				clear(r.needless)
+			}
+		default:
 			begun++
 			w.noteMove()
-			w.checkMove(record.Group+"/"+record.RoleID, record.Moves[n-1].Node)
+			w.checkMove(replica, record.Moves[n-1].Node)
 		}
 	}
 	if slices.ContainsFunc(w.modelServing().Status.AvoidedNodes, func(move workloadv1alpha1.MoveStatus) bool { return move.Time.Time.Equal(w.now) }) {

@@ -35,10 +35,11 @@ const (
 // teamSteps are the steps that concern no single model. The first line of a script can have them as NAME=ARGUMENT.
 var teamSteps = map[string]func(t *team, argument string){
 	"nodes": (*team).setNodes, "quota": (*team).setQuota, "queue": (*team).setQueue, "foreign": (*team).setForeignPod,
-	"repair-gpus": func(t *team, _ string) { t.repairGPUs() },
-	"packs":       func(t *team, _ string) { t.packs = true },
-	"drain":       func(t *team, _ string) { t.setCordon(true) },
-	"uncordon":    func(t *team, _ string) { t.setCordon(false) },
+	"repair-gpus":         func(t *team, _ string) { t.repairGPUs() },
+	"packs":               func(t *team, _ string) { t.packs = true },
+	"ignores-preferences": func(t *team, _ string) { t.ignoresPreferences = true },
+	"drain":               func(t *team, _ string) { t.setCordon(true) },
+	"uncordon":            func(t *team, _ string) { t.setCordon(false) },
 	"clients": func(t *team, text string) {
 		name, n, _ := strings.Cut(text, "=")
 		t.tell("# Clients keep %s requests for %q open.", n, name)
@@ -162,7 +163,7 @@ func memberFeatures(p *pace) []feature {
 
 // add creates a model that takes turns, with one replica and one GPU for each Pod.
 func (t *team) add(name, kind string, with []string) {
-	m := &member{world: t.newWorld(name)}
+	m := &member{world: t.newWorld(name), nodeFailures: nodeFailures{lastCrashOn: map[string]time.Time{}}}
 	for i := range m.planes {
 		m.planes[i].Tracker = demand.NewTracker(t.now)
 	}
@@ -250,10 +251,13 @@ var teamUrn = []step{
 }
 
 // mixedSizesPercent is the share of the teams in which a large model competes with several small ones.
-const mixedSizesPercent = 35
+const mixedSizesPercent = 30
 
 func drawTeam(random *rand.Rand) life {
-	if random.IntN(100) < mixedSizesPercent {
+	switch n := random.IntN(100); {
+	case n < *broken:
+		return drawBrokenGPUs(random)
+	case n < *broken+mixedSizesPercent:
 		return drawMixedSizes(random)
 	}
 	room := pick(random, "nodes=1", "nodes=2", "nodes=2", "nodes=1+1", "nodes=2+1", "nodes=2+2",

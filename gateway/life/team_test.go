@@ -31,6 +31,8 @@ type team struct {
 	traffic
 	// packs says that the scheduler prefers the fullest node.
 	packs bool
+	// ignoresPreferences is true if other scores outweigh a Pod's preferred node affinity.
+	ignoresPreferences bool
 	// roundBegan is the version of the store before the last round.
 	roundBegan int
 	// recheckAt is when the leader's last pass wants to run again.
@@ -47,6 +49,7 @@ type member struct {
 	planes [2]plane
 	history
 	fairness
+	nodeFailures
 }
 
 func newTeam(c *cluster, settings []string) *team {
@@ -127,6 +130,7 @@ func (t *team) round() {
 	for _, m := range t.members {
 		m.checkWait(elapsed)
 		m.checkFairness(elapsed)
+		m.checkStranding(elapsed)
 	}
 }
 
@@ -182,6 +186,7 @@ func (t *team) decide() {
 	}
 	for _, m := range t.members {
 		m.checkDecision(before[m])
+		m.checkExclusion()
 	}
 }
 

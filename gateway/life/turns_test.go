@@ -65,7 +65,7 @@ func (m *member) isOwedTurn() bool {
 		return false
 	}
 	gone := m.whoMustGiveWay()
-	return m.fitsWithout(gone) && !turnHasRival.Applies(m.hasRival(gone) || m.team.hasForeignRival())
+	return m.fitsAvoiding(m.mayExclude, gone) && !turnHasRival.Applies(m.hasRival(gone) || m.team.hasForeignRival())
 }
 
 // canBeSwappedIn reports whether a model takes part in swapping and needs a swap to get a replica.
@@ -89,8 +89,10 @@ func (m *member) mayDisplace(other *member) bool {
 	case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
 		return false
 	}
-	return other.asleep().Reason != turn.ReasonCannotGiveWay
+	return other.canYield()
 }
+
+func (m *member) canYield() bool { return m.asleep().Reason != turn.ReasonCannotGiveWay }
 
 // checkDecision follows each pass of the leader.
 func (m *member) checkDecision(before standing) {
@@ -114,7 +116,7 @@ func (m *member) checkDecision(before standing) {
 
 // checkSleep is for a model that has just been told to sleep.
 func (m *member) checkSleep() {
-	hasFailed := m.hasFailed() || !m.failedAt.IsZero()
+	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleep().Reason == turn.ReasonFailedToStart
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
 	// A model that wakes just as a Pod of an outdated group fails can take its room, which docs/turns.md has as a limit. The spec
 	// does not show the roles of that group, so only the record of the recovery keeps the room.
@@ -167,17 +169,22 @@ func (m *member) checkGivingWay() {
 	next := helped[0]
 	next.helpedAt = m.now
 	leaving := m.team.those(func(other *member) bool {
-		return other != m && other.isIdle && other.asleep().Reason != turn.ReasonCannotGiveWay
+		return other != m && other.isIdle && other.canYield()
 	})
-	isNeedless := m.serves() && next.fitsWithout(leaving)
+	excluded := next.turn().Excluded()
+	isNeedless := m.serves() && next.fitsAvoiding(func(node string) bool { return slices.Contains(excluded, node) }, leaving)
+	lacksReplacement := m.hasReplacements() && m.placedReplicas() < m.replicas()
+	if m.serves() && len(excluded) > 0 {
+		next.checkRetry(m)
+	}
 	switch {
 	case m.outranks(next):
 		m.violate("priority: %s gives way for %s", m, next)
-	case m.now.Before(next.barredUntil):
+	case m.now.Before(next.barredUntil) && len(excluded) == 0:
 		m.violate("no back-off: %s gives way for %s, whose turn has failed %d times", m, next, next.failedStarts)
 	case m.serves() && !next.isInWindow() && (m.answersFor(next) && m.Since(next.heldAt) > lag || next.fallsBackSoonTo(m)):
 		m.violate("swap for a wish: %s gives way for %s, whose requests it answers", m, next)
-	case roomIsUncertain.Applies(isNeedless && (next.hasRival(nil) || m.team.hasUncertainRoom())):
+	case roomIsUncertain.Applies(isNeedless && (next.hasRival(nil) || m.team.hasUncertainRoom() || lacksReplacement)):
 	case isNeedless:
 		m.violate("needless sleep: %s gives way, although %s has room beside it", m, next)
 	}

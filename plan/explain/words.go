@@ -27,6 +27,7 @@ var writeReasons = map[string]string{
 	"Drift":            "the current state differs from the spec, or was changed outside Gangway",
 	"Quota":            "more important Pods need the quota",
 	"Regroup":          "its role replica changed gangs or queues while it was waiting, and a Pod cannot change its PodGroup or Workload",
+	"Reschedule":       "it was created with a requirement to avoid a failing node, which no longer applies",
 	"MakeRoom":         "a ServingGroup that is being replaced takes precedence over an optional role replica for the free nodes",
 	"Select":           "labels determine which Pods receive requests and which Pods an autoscaler counts",
 	"Adopt":            "they have the model's labels and no controller",

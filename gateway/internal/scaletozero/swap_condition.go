@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -57,7 +58,10 @@ func (m SwappableModel) idleCondition(d swapping.Decision, now time.Time) metav1
 	if d.IsDiverted {
 		c.Message += "; in the meantime, its traffic goes to its fallback or to the other models of its alias"
 	}
-	if until := d.Swap.Failure.Until; d.IsAtZero && !until.IsZero() {
+	switch nodes, until := d.Swap.Excluded(), d.Swap.Failure.Until; {
+	case len(nodes) > 0:
+		c.Message += "; it does not use " + words.Plural(len(nodes), "node ", "nodes ") + words.Join(nodes) + ", where it failed to start"
+	case d.IsAtZero && !until.IsZero():
 		c.Message += "; no model is swapped out for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
 	}
 	if d.IsAtZero && d.Swap.Failure.Cause != "" {

@@ -90,7 +90,7 @@ func (p Pass) models(now time.Time) []swapping.Model {
 			ID: modelinfo.ParseKey(m.Model), Pool: m.Pool, Yield: m.Yield, Hold: m.Hold,
 			Swap: turn.Read(m.Conditions), IsAtZero: meta.IsStatusConditionTrue(m.Conditions, names.ConditionIdle),
 			Demand:          readSchedule(m.Conditions, now).addTo(combineReports(m.Reports, m.Idle), m.Settings),
-			IsUnschedulable: m.Unschedulable, IsFreeingCapacity: m.FreesRoom,
+			IsUnschedulable: m.Unschedulable, IsFreeingCapacity: m.FreesRoom, FailsToStart: m.FailsToStart,
 		}
 	}
 	return all

@@ -17,7 +17,18 @@ const (
 )
 
 // isInBackoff reports whether a model's last swap failed too recently to swap out others for it. It can still start on free GPUs.
-func (p *pass) isInBackoff(m *member) bool { return p.isBefore(m.failure.Until) }
+func (p *pass) isInBackoff(m *member) bool { return p.isBefore(m.backoffEnd()) }
+
+func (m *member) backoffEnd() time.Time {
+	if m.excluded != "" {
+		return m.failure.NextExclusion
+	}
+	return m.failure.Until
+}
+
+func (m *member) nextBackoff() time.Duration {
+	return min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
+}
 
 // clearBackoff forgets a model's failures once it has served, or has been edited or restarted. An expired backoff is cleared
 // only for a model in demand, so that no route is written at rest.
@@ -53,8 +64,8 @@ func (p *pass) recordLostCapacity(m *member) {
 }
 
 func (p *pass) startBackoff(m *member, cause string) {
-	backoff := min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
-	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff)}
+	backoff := m.nextBackoff()
+	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff), NextExclusion: m.failure.NextExclusion}
 }
 
 // hasScheduledSince reports whether a Pod of a model with yieldSeconds was scheduled on one of the nodes at t or later.

@@ -22,7 +22,7 @@ func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
 			return p.willStop(pod)
 		}
 		isWithheld := !capacity.IsHolding(pod) && m.withholdsFor(waiting) && (m.isTooLarge || m.isAdditional(pod))
-		return m == waiting || !m.isHolder() || slices.Contains(victims, m) || isWithheld
+		return m == waiting || !m.isHolder() || slices.Contains(victims, m) || isWithheld || m.yieldsStandbyPod(pod, waiting)
 	})
 }
 

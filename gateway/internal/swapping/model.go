@@ -31,6 +31,8 @@ type Model struct {
 	IsUnschedulable bool
 	// IsFreeingCapacity is true while a rollout or a recovery stops the model's last Pods, whose capacity its new Pods need.
 	IsFreeingCapacity bool
+	// FailsToStart is true if the manager reports turn.ReasonFailedToStart.
+	FailsToStart bool
 
 	// Observe sets the remaining fields. Decide reads them only if it has a Cluster.
 	Workload
@@ -39,6 +41,8 @@ type Model struct {
 	LacksCapacity bool
 	// StartupFailure is the manager's message for turn.ReasonFailedToStart.
 	StartupFailure string
+	// FailingNodes are the nodes on which a ModelServing has failed to start.
+	FailingNodes []workloadv1alpha1.MoveStatus
 	// FreedCapacityAt is when IsFreeingCapacity ended, if the model has not served since.
 	FreedCapacityAt time.Time
 }
@@ -80,7 +84,9 @@ func (m *Model) NeedsCluster() bool {
 	case turn.Asked, turn.Waiting, turn.Next, turn.Woken:
 		return true
 	default:
-		return m.IsAtZero && m.isInDemand() || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds
+		mayLeaveNode := m.FailsToStart && m.Kind == modelinfo.ModelServing
+		mayNeedSwap := m.isInDemand() && (m.IsAtZero || mayLeaveNode)
+		return mayNeedSwap || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds || m.Swap.ReleasesStandby
 	}
 }
 
@@ -107,5 +113,8 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 	// A failure of the earlier Pods must not count against an edit that the manager has not seen yet.
 	if trouble.Reason == turn.ReasonFailedToStart && trouble.ObservedGeneration == object.GetGeneration() {
 		m.StartupFailure = trouble.Message
+	}
+	if ms, isModelServing := object.(*workloadv1alpha1.ModelServing); isModelServing {
+		m.FailingNodes = failingNodesOf(ms, m.StartupFailure)
 	}
 }

@@ -42,10 +42,14 @@ type pass struct {
 type member struct {
 	*Model
 	next Decision
-	// failure, idleness and withholds are stored regardless of the model's next phase.
-	failure   turn.Failure
-	idleness  turn.Idleness
-	withholds bool
+	// These are stored regardless of the model's next phase.
+	failure                    turn.Failure
+	idleness                   turn.Idleness
+	withholds, releasesStandby bool
+	excluded                   string
+
+	// keepsStandby is true once the pass has found that no claimant needs the model's standby replicas.
+	keepsStandby bool
 
 	// replicas groups the model's Pods by replica, and footprint is what these Pods hold.
 	replicas  [][]*corev1.Pod
@@ -90,7 +94,7 @@ func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
 		}
 		name := cmp.Or(pod.Labels[names.LabelGroup], pod.Name)
 		p.owners[pod], replicas[m][name] = m, append(replicas[m][name], pod)
-		m.footprint.Add(pod, cluster.DRA)
+		m.addToFootprint(pod, cluster.DRA)
 	}
 	for m, byName := range replicas {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {
@@ -124,7 +128,7 @@ func (p *pass) enter(m *member, phase turn.Phase) {
 
 // isLeaving reports whether the manager is deleting a model's Pods, or is about to.
 func (m *member) isLeaving() bool {
-	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.GaveWay)
+	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.GaveWay) || m.isLeavingFailingNode()
 }
 
 // isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, it can do so

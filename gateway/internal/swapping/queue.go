@@ -84,6 +84,7 @@ func (p *pass) serve(queue []*member) {
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
 	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)
+	queue, stranded := p.excludeFailingNodes(queue)
 	queue = p.removeTooLarge(queue)
 	slices.SortStableFunc(queue, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
 
@@ -100,7 +101,8 @@ func (p *pass) serve(queue []*member) {
 		p.claimOrWait(m)
 	}
 	p.swapIn()
-	p.recordIdleness(others)
+	waiting := slices.DeleteFunc(others, func(m *member) bool { return m.next.Swap.Phase != turn.Waiting || m.victims != nil })
+	p.recordIdleness(append(waiting, stranded...))
 }
 
 // removeTooLarge takes the models that no swap can help out of the queue. They get Pods anyway, so that the scheduler can

@@ -150,11 +150,8 @@ func (p *pass) wasRecentlyIdle(m *member) bool { return p.isBefore(m.idleness.At
 
 // recordIdleness remembers which models are idle while another model waits for their GPUs. Other idle periods do not count,
 // so a model that has been busy whenever another model waited does not cause a pause.
-func (p *pass) recordIdleness(queue []*member) {
-	for _, waiting := range queue {
-		if waiting.next.Swap.Phase != turn.Waiting || waiting.victims != nil {
-			continue
-		}
+func (p *pass) recordIdleness(waitingModels []*member) {
+	for _, waiting := range waitingModels {
 		var isLimited *bool
 		isInTheWay := func(m *member) bool {
 			if overlap(m.footprint.Nodes(), waiting.nodes) || overlap(m.nodes, waiting.nodes) {

@@ -14,14 +14,17 @@ import (
 // put a Pod with one GPU on the node that is being emptied for a Pod with eight, so the largest Pods are created first.
 func (p *pass) swapIn() {
 	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
-	slices.SortStableFunc(largestFirst, func(a, b *member) int { return cmp.Compare(p.largestPodGPUs(b), p.largestPodGPUs(a)) })
+	slices.SortStableFunc(largestFirst, func(a, b *member) int {
+		// Among Pods of the same size, those that exclude nodes have the fewest places to go.
+		return cmp.Or(cmp.Compare(p.largestPodGPUs(b), p.largestPodGPUs(a)), cmp.Compare(len(b.excluded), len(a.excluded)))
+	})
 	var starting []*corev1.Pod
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.FirstReplica)
 		if !p.present.HasRoom(with) {
 			continue // Even if it is already Woken, it cannot take any capacity yet.
 		}
-		if m.next.Swap.Phase == turn.Next && !p.couldDisplace(m, largestFirst[:i]) {
+		if m.next.Swap.Phase == turn.Next && !m.hasOldPods() && !p.couldDisplace(m, largestFirst[:i]) {
 			p.enter(m, turn.Woken)
 		}
 		if m.next.Swap.Phase == turn.Woken {
@@ -66,7 +69,7 @@ func (p *pass) largestPodGPUs(m *member) (gpus int64) {
 // areInterchangeable reports whether the Pods of two models can take each other's places.
 func (p *pass) areInterchangeable(a, b *member) bool {
 	pods, dra := slices.Concat(a.FirstReplica, b.FirstReplica), p.cluster.DRA
-	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+	return a.excluded == b.excluded && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		return dra.Requests(pod).GPUs() != dra.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector) ||
 			!slices.Equal(dra.Products(pod), dra.Products(pods[0]))
 	})

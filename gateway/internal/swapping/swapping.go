@@ -15,6 +15,9 @@
 // For example, a is busy and b is idle on two GPUs, and requests arrive for c and then for d. b is Asked, confirms, and scales
 // to zero, and c is Next. A request for b arrives, so b joins the queue behind d. c is Woken when the Pod of b has stopped. d
 // gets the GPU of a or c, whichever becomes idle first.
+//
+// A model that fails to start on a node gets another node (failingnodes.go), and standby replicas do not keep a waiting model from
+// its GPUs (standby.go).
 package swapping
 
 import (
@@ -56,18 +59,16 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 	}
 	if cluster != nil {
 		p.keepPausesForRetries()
-	}
-	if len(queue) > 0 {
 		p.serve(queue)
-	}
-	if cluster != nil {
 		p.withhold()
+		p.releaseStandby()
 	}
 
 	decisions := make([]Decision, len(models))
 	for i, m := range p.members {
 		p.recordFailedStartup(m)
-		m.next.Swap.Failure, m.next.Swap.Withholds = m.failure, m.withholds
+		m.next.Swap.Failure, m.next.Swap.ExcludedNodes = m.failure, m.excluded
+		m.next.Swap.Withholds, m.next.Swap.ReleasesStandby = m.withholds, m.releasesStandby
 		if !m.next.IsAtZero {
 			m.next.Swap.Idleness = m.idleness
 		}

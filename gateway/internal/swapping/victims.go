@@ -51,7 +51,7 @@ func (p *pass) selectVictims(m *member, rivals []rival) ([]*member, availability
 func (p *pass) candidatesFor(m *member) []candidate {
 	candidates := make([]candidate, 0, len(p.candidates))
 	for _, other := range p.candidates {
-		if other.Pool == m.Pool && other.isHolder() {
+		if other != m && other.Pool == m.Pool && other.isHolder() {
 			candidates = append(candidates, candidate{other, p.availabilityFor(m, other)})
 		}
 	}

@@ -38,7 +38,7 @@ func (p *pass) claimOrWait(m *member) {
 func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 	if p.isInBackoff(m) {
 		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
-		return turn.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.failure.Until.Add(-turn.LastingWait))}
+		return turn.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.backoffEnd().Add(-turn.LastingWait))}
 	}
 	if m.LacksReports {
 		return turn.Cause{Text: missingReport}

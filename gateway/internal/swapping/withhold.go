@@ -67,7 +67,7 @@ func (p *pass) freeQuotaOfTooLargeModels(m *member) {
 
 func (p *pass) withholdAdditionalReplicas(m *member) {
 	others := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
-		return !other.withholdsFor(m) || len(other.Additional) == 0 || other.isLeaving()
+		return !other.withholdsFor(m) || len(other.Additional) == 0 && !other.MayMove || other.isLeaving()
 	})
 	if !slices.ContainsFunc(others, func(other *member) bool { return !other.withholds }) {
 		return
@@ -80,6 +80,7 @@ func (p *pass) withholdAdditionalReplicas(m *member) {
 	nodes, exceedsLimit := expected.NodesFor(m.FirstReplica), !expected.WithinLimits(wanted)
 	contested := expected.OnNodes(nodes.Has)
 	for _, other := range others {
-		other.withholds = other.withholds || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
+		// A replica that fails to start would see the freed GPUs as capacity for its move, or for its replacement.
+		other.withholds = other.withholds || other.MayMove || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
 	}
 }

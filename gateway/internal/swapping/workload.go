@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -36,6 +37,10 @@ type Workload struct {
 	// Additional contains those that it can withhold. For a model at zero, these are all replicas except the first. Existing Pods
 	// are not copied, so they can be compared by pointer with the caller's Pods.
 	Urgent, Additional [][]*corev1.Pod
+	// MayMove is true if a replica fails to start, and the manager is about to look for another node for it.
+	MayMove bool
+	// Standby contains the Pods of its standby replicas.
+	Standby []*corev1.Pod
 	// Template changes when the model's Pods are edited or restarted, but not when the model is scaled or Gangway is upgraded.
 	Template string
 }
@@ -51,6 +56,8 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	w := newWorkload(slices.Concat(required...), ms.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
 	w.Template = turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	w.Standby = standbyPods(ms, pods)
+	w.MayMove = slices.ContainsFunc(ms.Status.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool { return modelinfo.MayMoveSoon(&r) })
 
 	switch status := ptr.Deref(ms.Status.Turn, workloadv1alpha1.TurnStatus{}); {
 	case w.Replicas == 0:

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -85,11 +86,14 @@ type Turn struct {
 	// For is the WaitsSince of the model for which it is Asked or gave way. That model is not named, since it can be of another
 	// namespace.
 	For time.Time `json:"for,omitzero"`
-	// Withholds tells the manager to withhold the further replicas that have no nodes, so that they do not take the room of
-	// another model's first replica.
+	// Withholds tells the manager to withhold the additional replicas that have no nodes, and to postpone moves, so that they do
+	// not take the capacity of another model's first replica.
 	Withholds bool `json:"withholds,omitzero"`
 	// ReleasesStandby tells the manager to delete the model's standby replicas, because a waiting model needs their capacity.
 	ReleasesStandby bool `json:"releasesStandby,omitzero"`
+	// ExcludedNodes lists the nodes that the model's new Pods must not use, because it has failed to start there. It is set only
+	// until the model's first replica is scheduled. The names are separated by commas, so that a Turn stays comparable.
+	ExcludedNodes string `json:"excludedNodes,omitzero"`
 	// Failure stays until the model has served, or its Pods are edited.
 	Failure Failure `json:"failure,omitzero"`
 	// Cause is why the model is Waiting or, if it is Unneeded, why it was Waiting when its last request ended.
@@ -134,6 +138,8 @@ type Failure struct {
 	// Pause is how long nobody gives way for the model. Until is the end of the pause. The first later request clears Until.
 	Pause time.Duration `json:"pause"`
 	Until time.Time     `json:"until,omitzero"`
+	// NextExclusion replaces Until for a swap that takes the model off its failing nodes. The first such swap has no delay.
+	NextExclusion time.Time `json:"nextExclusion,omitzero"`
 }
 
 // HashOfTemplate returns the Template of a Failure. For a ModelServing, the template is the hashes of its roles.
@@ -145,7 +151,12 @@ func HashOfTemplate(template any) string {
 
 // SitsOut reports whether requests wait for a model because its last turn has failed.
 func (t Turn) SitsOut() bool {
-	return (t.Phase == GaveWay || t.Phase == Waiting) && !t.Failure.Until.IsZero()
+	return (t.Phase == GaveWay || t.Phase == Waiting) && !t.Failure.Until.IsZero() && t.ExcludedNodes == ""
+}
+
+// Excluded returns ExcludedNodes as a list.
+func (t Turn) Excluded() []string {
+	return strings.FieldsFunc(t.ExcludedNodes, func(r rune) bool { return r == ',' })
 }
 
 // reasonNone stands for the phase None, because a condition must have a reason.

@@ -50,6 +50,7 @@ const (
 	ReasonMakeRoom   = "MakeRoom"
 	ReasonWithheld   = "Withheld"
 	ReasonRegroup    = "Regroup"
+	ReasonReschedule = "Reschedule"
 	ReasonQuota      = "Quota"
 	ReasonUnwanted   = "Unwanted"
 	ReasonStuck      = "StuckTerminating"

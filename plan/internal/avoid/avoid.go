@@ -1,4 +1,4 @@
-// Package avoid makes a new Pod prefer all nodes but some.
+// Package avoid keeps a new Pod off some nodes, usually with a preference.
 //
 // A scheduler adds up the weights of the preferred terms that a node matches. One more term for the other nodes would only tie
 // with a term for the broken node, which has the model's files or is in the user's favorite zone. So the avoided nodes are taken
@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 )
 
 const (
@@ -30,7 +31,7 @@ func Nodes(pod *corev1.Pod, nodes []string) {
 	if len(nodes) == 0 {
 		return
 	}
-	all := slices.Concat(avoidedBy(pod), nodes)
+	all := slices.Concat(listedIn(pod, annotation), nodes)
 	slices.Sort(all)
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, annotation, strings.Join(slices.Compact(all), ","))
 
@@ -42,42 +43,35 @@ func Nodes(pod *corev1.Pod, nodes []string) {
 	}
 	terms := slices.Concat(affinity.PreferredDuringSchedulingIgnoredDuringExecution, slices.Repeat([]corev1.PreferredSchedulingTerm{{Weight: maxWeight}}, added))
 	for i := range terms {
-		exclude(&terms[i].Preference, nodes)
+		nodestate.ExcludeFromTerm(&terms[i].Preference, nodes)
 	}
 	affinity.PreferredDuringSchedulingIgnoredDuringExecution = terms
 }
 
-// exclude adds a requirement for each node that a term could match. A selector of fields takes only one value.
-func exclude(term *corev1.NodeSelectorTerm, nodes []string) {
-	for _, node := range nodes {
-		rejectsNode := func(r corev1.NodeSelectorRequirement) bool {
-			return slices.Contains(r.Values, node) == (r.Operator == corev1.NodeSelectorOpNotIn)
-		}
-		if !slices.ContainsFunc(term.MatchFields, rejectsNode) {
-			term.MatchFields = append(term.MatchFields, corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpNotIn, Values: []string{node}})
-		}
-	}
-}
-
-// OriginalSpec returns a copy of a Pod's spec without what Nodes has added, for a Pod that becomes a template.
+// OriginalSpec returns a copy of a Pod's spec without what Nodes and Exclude have added, for a Pod that becomes a template.
 func OriginalSpec(pod *corev1.Pod) *corev1.PodSpec {
-	spec, nodes := pod.Spec.DeepCopy(), avoidedBy(pod)
-	if len(nodes) == 0 || spec.Affinity == nil || spec.Affinity.NodeAffinity == nil {
+	spec, avoided, excluded := pod.Spec.DeepCopy(), listedIn(pod, annotation), listedIn(pod, excludedAnnotation)
+	if len(avoided)+len(excluded) == 0 || spec.Affinity == nil || spec.Affinity.NodeAffinity == nil {
 		return spec
 	}
-	isAdded := func(r corev1.NodeSelectorRequirement) bool {
-		return r.Operator == corev1.NodeSelectorOpNotIn && len(r.Values) == 1 && slices.Contains(nodes, r.Values[0])
-	}
 	affinity := spec.Affinity.NodeAffinity
-	var own []corev1.PreferredSchedulingTerm
+	var preferred []corev1.PreferredSchedulingTerm
 	for _, term := range affinity.PreferredDuringSchedulingIgnoredDuringExecution {
-		term.Preference.MatchFields = slices.DeleteFunc(term.Preference.MatchFields, isAdded)
-		if len(term.Preference.MatchFields)+len(term.Preference.MatchExpressions) > 0 {
-			own = append(own, term)
+		term.Preference = without(term.Preference, avoided)
+		if !isEmpty(term.Preference) {
+			preferred = append(preferred, term)
 		}
 	}
-	affinity.PreferredDuringSchedulingIgnoredDuringExecution = own
-	if own == nil && affinity.RequiredDuringSchedulingIgnoredDuringExecution == nil {
+	affinity.PreferredDuringSchedulingIgnoredDuringExecution = preferred
+	if required := affinity.RequiredDuringSchedulingIgnoredDuringExecution; required != nil && len(excluded) > 0 {
+		for i, term := range required.NodeSelectorTerms {
+			required.NodeSelectorTerms[i] = without(term, excluded)
+		}
+		if len(required.NodeSelectorTerms) == 1 && isEmpty(required.NodeSelectorTerms[0]) {
+			affinity.RequiredDuringSchedulingIgnoredDuringExecution = nil
+		}
+	}
+	if preferred == nil && affinity.RequiredDuringSchedulingIgnoredDuringExecution == nil {
 		spec.Affinity.NodeAffinity = nil
 	}
 	if *spec.Affinity == (corev1.Affinity{}) {
@@ -86,6 +80,18 @@ func OriginalSpec(pod *corev1.Pod) *corev1.PodSpec {
 	return spec
 }
 
-func avoidedBy(pod *corev1.Pod) []string {
-	return strings.FieldsFunc(pod.Annotations[annotation], func(r rune) bool { return r == ',' })
+// without removes the requirements that keep a term off some nodes.
+func without(term corev1.NodeSelectorTerm, nodes []string) corev1.NodeSelectorTerm {
+	term.MatchFields = slices.DeleteFunc(term.MatchFields, func(r corev1.NodeSelectorRequirement) bool {
+		return r.Operator == corev1.NodeSelectorOpNotIn && len(r.Values) == 1 && slices.Contains(nodes, r.Values[0])
+	})
+	return term
+}
+
+func isEmpty(term corev1.NodeSelectorTerm) bool {
+	return len(term.MatchFields)+len(term.MatchExpressions) == 0
+}
+
+func listedIn(pod *corev1.Pod, key string) []string {
+	return strings.FieldsFunc(pod.Annotations[key], func(r rune) bool { return r == ',' })
 }

@@ -1,6 +1,8 @@
 package avoid_test
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -46,5 +48,50 @@ func TestThePreferenceIsNoPartOfATemplate(t *testing.T) {
 		if got := avoid.OriginalSpec(pod); !equality.Semantic.DeepEqual(want, got) {
 			t.Error(cmp.Diff(want, got))
 		}
+	}
+}
+
+// podWithRequirements requires zone a, or else the node "named".
+func podWithRequirements() *corev1.Pod {
+	inZone := corev1.NodeSelectorTerm{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "zone", Operator: corev1.NodeSelectorOpIn, Values: []string{"a"}}}}
+	named := corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{"named"}}}}
+	return &corev1.Pod{Spec: corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+		RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{inZone, named, {}}},
+	}}}}
+}
+
+func TestAnExclusionOnlyRemovesNodes(t *testing.T) {
+	zones := map[string]string{"broken": "a", "healthy": "a", "named": "b", "elsewhere": "b"}
+	for name, test := range map[string]struct {
+		pod            *corev1.Pod
+		excluded, want []string
+	}{
+		"without an affinity":   {&corev1.Pod{}, []string{"broken", "named"}, []string{"elsewhere", "healthy"}},
+		"with preferences":      {podWithPreferences(), []string{"broken"}, []string{"elsewhere", "healthy", "named"}},
+		"with requirements":     {podWithRequirements(), []string{"broken"}, []string{"healthy", "named"}},
+		"a node that it names":  {podWithRequirements(), []string{"named"}, []string{"broken", "healthy"}},
+		"without any exclusion": {podWithRequirements(), nil, []string{"broken", "healthy", "named"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			original := test.pod.Spec.DeepCopy()
+			avoid.Nodes(test.pod, test.excluded)
+			avoid.Exclude(test.pod, test.excluded)
+			var got []string
+			for _, node := range slices.Sorted(maps.Keys(zones)) {
+				matches, err := nodeaffinity.GetRequiredNodeAffinity(test.pod).Match(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node, Labels: map[string]string{"zone": zones[node]}}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if matches {
+					got = append(got, node)
+				}
+			}
+			if !slices.Equal(got, test.want) {
+				t.Errorf("the Pod can use %v, want %v", got, test.want)
+			}
+			if restored := avoid.OriginalSpec(test.pod); !equality.Semantic.DeepEqual(original, restored) {
+				t.Error(cmp.Diff(original, restored))
+			}
+		})
 	}
 }

@@ -36,7 +36,9 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) De
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
 	// The state also changes while the replacement starts, or while another replica moves. An existing replacement stays in both cases.
 	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
-	if !hasStandIn && record.State != workloadv1alpha1.ReasonNoCapacity && record.State != workloadv1alpha1.ReasonNoOtherNode {
+	cannotMove := record.State == workloadv1alpha1.ReasonNoCapacity || record.State == workloadv1alpha1.ReasonNoOtherNode
+	// A new replacement must not take the GPUs that are being freed for another model.
+	if !hasStandIn && (!cannotMove || MustWithhold(&m.View.Route)) {
 		return Departure{}
 	}
 	for _, node := range suspects {

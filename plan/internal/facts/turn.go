@@ -9,8 +9,14 @@ import (
 )
 
 // MustWithhold reports whether the control plane tells a model to withhold its additional replicas.
-func MustWithhold(in *route.Input) bool {
-	return modelinfo.TakesTurns(in.ScaleToZero) && in.HTTPRoute != nil && in.Owner.Owns(in.HTTPRoute) && turn.Of(in.HTTPRoute).Withholds
+func MustWithhold(in *route.Input) bool { return SwapState(in).Withholds }
+
+// SwapState returns the control plane's last decision for a model. It is zero for a model without yieldSeconds.
+func SwapState(in *route.Input) turn.Turn {
+	if !modelinfo.TakesTurns(in.ScaleToZero) || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
+		return turn.Turn{}
+	}
+	return turn.Of(in.HTTPRoute)
 }
 
 // WasWithheld reports whether the last plan withheld a role replica or its group.

@@ -8,6 +8,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/internal/avoid"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -38,6 +39,7 @@ func continueRecords(m *target.Model) Ledger {
 			e.Record.Moves = append(e.Record.Moves, move)
 		} else if e.Replica == nil {
 			l.passToSuccessor(m, e)
+			e.moveBySwap(m)
 		}
 		if e.isOver(m) {
 			l.rememberNodes(e)
@@ -77,8 +79,23 @@ func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
 	}
 }
 
-// isOver reports whether a replica has served, has got another revision, or was scaled away. The records of a sleeping model
-// stay, because a turn on shared GPUs can end after two failed starts.
+// moveBySwap records a move if a model with yieldSeconds scales to zero after a failed swap. A swap fails after only two failed
+// startups, so the replica would otherwise return to the same node for the third. The control plane reads the move, and finds
+// other nodes for the next startup.
+func (e *Entry) moveBySwap(m *target.Model) {
+	failure := turn.Trouble(m.Status.Conditions)
+	suspects := modelinfo.SuspectedNodes(e.Record.Nodes, m.Status.AvoidedNodes)
+	if m.Pool.Wanted > 0 || failure.Reason != turn.ReasonFailedToStart || len(suspects) == 0 {
+		return
+	}
+	e.Record.Moves, e.Record.Nodes = modelinfo.WithMove(e.Record.Moves, newMove(suspects[0], failure.Message, m.Clock.Now)), nil
+	if e.Record.State != workloadv1alpha1.ReasonRevisionUnproven && e.Record.State != workloadv1alpha1.ReasonMovingHasNotHelped {
+		e.Record.State = workloadv1alpha1.ReasonMoving
+	}
+}
+
+// isOver reports whether a replica has served, has got another revision, or was scaled away. The records of a model at zero
+// replicas stay, because its next startup must avoid the same nodes.
 func (e *Entry) isOver(m *target.Model) bool {
 	if e.Replica == nil {
 		return m.Pool.Wanted > 0
@@ -89,13 +106,15 @@ func (e *Entry) isOver(m *target.Model) bool {
 
 // rememberNodes keeps avoiding the nodes that a replica has left, unless they have turned out not to be the cause.
 func (l *Ledger) rememberNodes(e *Entry) {
-	if e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
+	isAvailable := e.Replica != nil && e.Replica.Available
+	neverServed := e.Record.State == workloadv1alpha1.ReasonRevisionUnproven && !isAvailable
+	if neverServed || e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		return
 	}
 	for _, move := range e.Record.Moves {
 		l.Avoided = slices.DeleteFunc(l.Avoided, func(earlier workloadv1alpha1.MoveStatus) bool { return earlier.Node == move.Node })
 		isThere := func(p *state.Pod) bool { return p.Spec.NodeName == move.Node }
-		servesThere := e.Replica != nil && e.Replica.Available && slices.ContainsFunc(e.Replica.Pods, isThere)
+		servesThere := isAvailable && slices.ContainsFunc(e.Replica.Pods, isThere)
 		if !servesThere {
 			l.Avoided = append(l.Avoided, move)
 		}

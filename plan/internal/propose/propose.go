@@ -17,6 +17,7 @@
 //	MakeRoom          room        it waits for nodes that another group needs more
 //	Withheld          additional  it waits for nodes that the first replica of another model needs
 //	Regroup           regroup     it waits for nodes or quota in a gang to which its role replica no longer belongs
+//	Reschedule        reschedule  it waits for nodes, and excludes a node that its model may use again
 //	Quota             quota       it holds quota, and its gang or replica cannot be completed
 //	Unwanted          strays      no unit has a Pod of its name
 //	StuckTerminating  stuck       it terminates on a node that is gone
@@ -33,6 +34,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/avoid"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
@@ -44,7 +46,7 @@ var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
 	// Chosen are the choices of Gangway.
-	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, additional, regroup, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, additional, regroup, reschedule, quota, strays, stuck}
 )
 
 type (
@@ -138,10 +140,11 @@ func hasServersOnWorkers(r *state.Replica) bool {
 	return len(r.Pods) > 1 && engine.Read(&r.Entry().Spec).Ranks().AreOnWorkers()
 }
 
-// move recreates the first replica that is due to leave its node. Such a replica serves nobody, so no budget applies.
+// move recreates the first replica that is due to leave its node. Such a replica serves nobody, so no budget applies. It
+// waits while another model is swapped in, because the free GPUs are meant for that model.
 func move(o *outcome) []proposal {
 	for _, e := range o.Moves.Entries {
-		if !e.IsDue || o.Refusal != nil {
+		if !e.IsDue || o.Refusal != nil || facts.MustWithhold(&o.View.Route) {
 			continue
 		}
 		g := o.Group(e.Replica.Group.Ordinal)
@@ -282,6 +285,22 @@ func regroup(o *outcome) (all []proposal) {
 				waiting := r.Pods[slices.IndexFunc(r.Pods, func(p *state.Pod) bool { return !p.IsTerminating() })]
 				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRegroup, Group: g, Replica: r, Pod: waiting.Pod})
 			}
+		}
+	}
+	return all
+}
+
+// reschedule recreates the pending role replicas whose exclusion of a node has ended, because a Pod's affinity cannot be changed.
+func reschedule(o *outcome) (all []proposal) {
+	isOutdated := func(p *state.Pod) bool {
+		return facts.IsUnschedulable(p) && avoid.ExcludesOthers(p.Pod, facts.SwapState(&o.View.Route).Excluded())
+	}
+	for g, r := range o.KeptReplicas() {
+		if r.Available || g.Gone(r.Replica) {
+			continue
+		}
+		if i := slices.IndexFunc(r.Pods, isOutdated); i >= 0 {
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonReschedule, Group: g, Replica: r, Pod: r.Pods[i].Pod})
 		}
 	}
 	return all

@@ -28,6 +28,7 @@ func RecoveryEvents(o *arbiter.Outcome) (events []action.Event) {
 // reportedDeletions are the reasons of the deletions that no other Event reports.
 var reportedDeletions = []string{
 	arbiter.ReasonScaleDown, arbiter.ReasonStandIn, arbiter.ReasonRollout, arbiter.ReasonMakeRoom, arbiter.ReasonRegroup, arbiter.ReasonWithheld,
+	arbiter.ReasonReschedule,
 }
 
 // AddRoleEvents attaches one Event for all creations of a role to the first of them, and likewise for the deletions.

@@ -274,6 +274,7 @@ func (w *writer) createPods(r *target.Replica) {
 		w.o.PlaceNearWeights(pod, r.Target())
 		w.o.Moves.AvoidNodes(pod, r)
 		avoid.Nodes(pod, w.o.NodesToAvoid(pod))
+		avoid.Exclude(pod, facts.SwapState(&w.o.View.Route).Excluded())
 		setLabel(pod, names.LabelServing, w.servesAlone(r.Replica, r.Target()))
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++

@@ -1,0 +1,28 @@
+package avoid
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+)
+
+// excludedAnnotation lists the nodes that Exclude has added to a Pod's required node affinity.
+const excludedAnnotation = "gangway.dev/excluded-nodes"
+
+// Exclude forbids some nodes for a Pod. A preference is not enough after a model swap: the failing node's GPU is already free, so
+// the scheduler would use it if the other node's GPU is released a moment late, as a DRA device is.
+func Exclude(pod *corev1.Pod, nodes []string) {
+	if len(nodes) > 0 {
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, excludedAnnotation, strings.Join(nodes, ","))
+		nodestate.Exclude(&pod.Spec, nodes)
+	}
+}
+
+// ExcludesOthers reports whether Exclude has forbidden a node for a Pod that is not among nodes.
+func ExcludesOthers(pod *corev1.Pod, nodes []string) bool {
+	return slices.ContainsFunc(listedIn(pod, excludedAnnotation), func(node string) bool { return !slices.Contains(nodes, node) })
+}
