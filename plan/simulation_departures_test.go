@@ -85,7 +85,7 @@ func TestNodesThatGoAway(t *testing.T) {
 		"a notice and its eviction":     two + "notice node-0; run; evicted m-0-a-0-0; run; expect ready 2; expect pods 0 m-0",
 		"a notice and the node's end":   two + "notice node-0; run; disconnect node-0; run; expect ready 2; expect pods 0 m-0",
 		"a notice is withdrawn":         two + "notice node-0; run; connect node-0; run; expect pods 2; expect ready 1 m-0",
-		"two notices share a surge":     two + "notice node-0; notice node-1; run; expect pods 3; evicted m-0-a-0-0; run-now; expect ready 3",
+		"two notices share a surge":     two + "notice node-0; notice node-1; round; expect pods 3; run; expect pods 3; expect events 2 karpenter",
 		"a notice for the stand-in":     two + "notice node-0; rounds 1; sicken m-2-a-0-0; notice node-2; run-now; expect ready 3",
 		"a notice for a worker":         workers + "notice node-1; run; expect ready 4",
 		"a notice for a role":           byRole + "notice node-0; run; expect ready 3",

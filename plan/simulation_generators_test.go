@@ -53,6 +53,10 @@ var generators = []generatorEntry{
 	{test: "TestDepartures", run: runDepartures, oneIn: 40, shortOneIn: 200, perRound: 2},
 	{test: "TestStandbyInPairs", run: runStandbyInPairs, oneIn: 40, shortOneIn: 200, perRound: 1},
 	{
+		test: "TestStandbyReleases", run: runStandbyReleases, oneIn: 40, shortOneIn: 200, perRound: 2,
+		covers: map[string]uint64{releasesStandby: 30},
+	},
+	{
 		test: "TestStandIns", run: runStandIns, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithStandIn: 33},
 		// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.
 		regressions: []uint64{310, 646, 717, 833, 853},

@@ -405,7 +405,12 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	}
 	rev := originalLabel(pod, names.LabelRevision)
 	_, partition, _ := budget(spec)
-	isProtected, isUnknown := !byRole(spec) && g < partition && sim.groupPosition(pod) == g, a.revision == "" || a.revisionUnknown
+	// A replacement can reuse the name of an earlier group, but gets the revision of the group that it replaces.
+	isReplacement := slices.ContainsFunc(sim.manager.pass.plan.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
+		return s.Group == group && s.Node != ""
+	})
+	isProtected := !byRole(spec) && g < partition && sim.groupPosition(pod) == g && !isReplacement
+	isUnknown := a.revision == "" || a.revisionUnknown
 	if isProtected && !exceptRevisionUnknown.Applies(isUnknown && sim.isExpectedRevision(group, rev)) && a.revision != rev {
 		sim.violate("group %d, below the partition %d, changes from revision %s to %s", g, partition, a.revision, rev)
 	}

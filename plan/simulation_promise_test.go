@@ -51,6 +51,8 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	isUselessOrScaledDown := func(pod *corev1.Pod) bool { return isUseless(pod) || reasonFor(pod) == "ScaleDown" }
 	sim.checkScaleDown(p, sim.capacityOf(ms, p.snapshot.Pods, isUseless), sim.capacityOf(ms, p.snapshot.Pods, isUselessOrScaledDown))
 
+	sim.checkReleases(p, func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && !isRemoving(&ms.Status, pod) })
+
 	removed := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	// What has failed is deleted whatever the budget is, and a rollout can take the place of that recovery.
 	forced := []string{"ScaleDown", "Recovery", "ReplacePod"}

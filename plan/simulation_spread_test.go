@@ -279,7 +279,11 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 		}
 		outdated := 0
 		for other, version := range after {
-			isDue := other.set == unit.set && version != pool.version && (pool.isShare || other.ordinal >= pool.partition)
+			position := positionIn(p.plan.Status.StandIns, other.ordinal, "", other.ordinal)
+			if isReplica {
+				position = positionIn(p.plan.Status.StandIns, other.set, names.RoleReplica(role, other.ordinal), other.ordinal)
+			}
+			isDue := other.set == unit.set && version != pool.version && (pool.isShare || position >= pool.partition)
 			if !isDue || exceptDeletionCost.Applies(p.deletionCost(pool, other) > p.deletionCost(pool, unit)) {
 				continue
 			}

@@ -59,6 +59,7 @@ func (sim *simulation) checkStandbyAtRest() {
 		if s.Node == "" || !slices.ContainsFunc(original, sim.isOnTerminatingNode) {
 			continue
 		}
+		sim.checkBlocksNothing(s, standIn, original)
 		if len(podsWhere(original, isStandby)) <= len(podsWhere(standIn, serves)) {
 			unexplained = slices.DeleteFunc(unexplained, func(p *corev1.Pod) bool { return slices.Contains(original, p) && !hasLabel(p) })
 		}
@@ -93,7 +94,7 @@ func TestStandbyOnTerminatingNodes(t *testing.T) {
 		"the notice is withdrawn":      waiting + "connect node-0; run; expect requests 1 m-0; expect standby 0; expect pods 2",
 		"the replacement fails":        waiting + "sicken m-2-a-0-0; run-now; expect requests 1 m-0; expect standby 0",
 		"the replacement is deleted":   waiting + "delete m-2-a-0-0; round; expect requests 1 m-0; run; expect requests 0 m-0",
-		"a notice for the replacement": waiting + "notice node-2; run; expect requests 3",
+		"a notice for the replacement": waiting + "notice node-2; run; expect pods 0 m-2; expect requests 2; expect standby 1 m-0",
 		"two notices share a surge":    two + "notice node-0; notice node-1; run; expect requests 2; expect standby 1",
 		"no surge":                     "cluster type=group replicas=2 roles=a:1:0 route=30; run; notice node-0; run; expect requests 2; expect standby 0",
 		"no GPUs":                      two + "gpus 2; notice node-0; run-now; expect requests 1 m-0; expect standby 0; gpus 9",

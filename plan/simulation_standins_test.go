@@ -117,6 +117,10 @@ func (sim *simulation) positionOf(group int, roleID string, ordinal int) int {
 	if p := sim.manager.pass; p != nil {
 		all = slices.Concat(p.plan.Status.StandIns, all)
 	}
+	return positionIn(all, group, roleID, ordinal)
+}
+
+func positionIn(all []workloadv1alpha1.StandInStatus, group int, roleID string, ordinal int) int {
 	for _, s := range all {
 		if s.Group == names.Group(modelServingName, group) && s.RoleID == roleID {
 			return int(s.Position)

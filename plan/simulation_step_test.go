@@ -67,7 +67,7 @@ import (
 //	listen CONTROLLER           the cluster gets a Gateway
 //	download, download-fails    the Jobs that run end
 //	slow-fetch, fetch, fetch-fails  the downloads of Pods last until they are ended
-//	turn awake|withhold|sleep   the model has yieldSeconds, and the control plane says this
+//	turn awake|withhold|release|sleep  the model has yieldSeconds, and the control plane says this
 //	check-withheld              "run", and compare what is withheld with what the control plane counts on
 //	lose-status                 another client empties the status
 //	freeze POD                  after "gateway": its engine hangs, and the data planes report that

@@ -37,6 +37,8 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 		said[0].Status = metav1.ConditionTrue
 	case "withhold":
 		said = append(said, *turn.Turn{Withholds: true}.Condition())
+	case "release":
+		said = append(said, *turn.Turn{ReleasesStandby: true}.Condition())
 	}
 	r := s.Route.HTTPRoute.DeepCopy()
 	if r == nil {

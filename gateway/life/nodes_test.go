@@ -36,6 +36,8 @@ var noticeTaints = map[string]string{
 // machine is what has happened to a node, whether Kubernetes knows it or not. The zero value works.
 type machine struct {
 	hasBrokenGPU, isCordoned, isTainted bool
+	// isContested is true once something has waited for the surge, GPUs or quota of a replica on the tainted node.
+	isContested bool
 	// isOff is false for a silent machine that has only lost the API server.
 	isOff bool
 	// Each of these times is zero before its event.

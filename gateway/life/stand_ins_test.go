@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -79,6 +80,7 @@ func (w *world) checkStandIns() {
 		if p.CreationTimestamp.Time.Equal(w.now) {
 			w.checkSurge(p)
 		}
+		w.noteDemand(p)
 	}
 	lacking := w.lackingStandIns()
 	if lacking == nil {
@@ -89,6 +91,20 @@ func (w *world) checkStandIns() {
 	if w.lateRounds > 2 {
 		w.violate("no stand-in: the nodes of %v are going away, and maxSurge has room", sets.List(lacking))
 	}
+}
+
+// noteDemand records whether anything could need the capacity of a Pod that may be on standby. The demand can end before the drain does.
+func (w *world) noteDemand(pod *corev1.Pod) {
+	m, ms := w.machineOf(pod), w.modelServing()
+	if ms == nil || !m.isTainted || m.isContested {
+		return
+	}
+	needsCapacity := func(p *corev1.Pod) bool {
+		isOtherUnit := replicaOf(p) != replicaOf(pod) || editable(ms).rollsRoles() && roleReplicaOf(p) != roleReplicaOf(pod)
+		return isOtherUnit && (isPending(p) || w.hasHadNotice(p) || w.isOnCordonedNode(p) || w.mayBeReplacedForFailedStarts(p))
+	}
+	m.isContested = slices.ContainsFunc(w.pods(), needsCapacity) || w.hasOutdatedPods() || w.quota() != nil ||
+		w.route() != nil && turn.Of(w.route()).ReleasesStandby
 }
 
 func (w *world) lackingStandIns() sets.Set[string] {
@@ -178,7 +194,9 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	}
 	// checkCause verifies these two reasons. An update in place would stop the replica anyway, so its replacement takes over.
 	isAsked := a.Reason == "Rollout" || a.Reason == "ScaleDown" || w.isUpdatedInPlace(pod)
-	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.struck.Has(pod.UID) && !isAsked && !w.isExtra(pod) {
+	w.noteDemand(pod)
+	isReleased := a.Reason == "StandIn" && m.isContested
+	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.struck.Has(pod.UID) && !isAsked && !isReleased && !w.isExtra(pod) {
 		w.violate("deleted for a taint: %s, although it works", describeAction(a))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
@@ -42,11 +43,24 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 		f.Why = append(f.Why, "it hosts "+words.Plural(len(own), "Pod ", "Pods ")+list(podNames))
 		if standby := x.standbyPods(own, pods); len(standby) > 0 && nodestate.MayGoAway(node) {
 			f.Why = append(f.Why, "a replacement is serving, so new requests no longer go to "+words.Plural(len(standby), "Pod ", "Pods ")+list(standby))
-			f.Advice = "no action is needed; requests return to the old replica if the node stays or the replacement stops serving"
+			f.Why = append(f.Why, "the standby replica keeps its GPUs, its quota and any stored responses until a replacement, a rollout or a waiting model needs its capacity")
+			f.Advice = x.adviceForStandby(own, pods)
 		}
 		findings = append(findings, *f)
 	}
 	return findings
+}
+
+// adviceForStandby names only Pods on the terminating node, because their deletion makes the replacement take over the whole unit.
+func (x *explanation) adviceForStandby(onNode, all []*corev1.Pod) string {
+	var podNames []string
+	for i, pod := range onNode {
+		if len(x.standbyPods(onNode[i:i+1], all)) > 0 {
+			podNames = append(podNames, pod.Name)
+		}
+	}
+	return fmt.Sprintf("to free the node, run kubectl delete pod -n %s %s, which also discards the stored responses; to keep the node and use the old replica again, have the taint removed",
+		onNode[0].Namespace, strings.Join(podNames, " "))
 }
 
 // standbyPods returns the names of the standby Pods that belong to the same unit as one of the Pods in onNode.

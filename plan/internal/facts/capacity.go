@@ -44,6 +44,13 @@ func (m *Model) WaitsForNodes(r *state.Replica) bool {
 	})
 }
 
+// WaitsForCapacity reports whether the scheduler finds no node for a Pod, or its queue has no quota for it. Free capacity would not
+// help a Pod that waits for another scheduling gate.
+func (m *Model) WaitsForCapacity(p *state.Pod) bool {
+	isRefused := AwaitsQuota(p) || IsUnschedulable(p) && len(p.Spec.SchedulingGates) == 0
+	return isRefused && !m.Clock.IsBefore(p.CreationTimestamp.Add(schedulingTime))
+}
+
 // isShortOfRoom reports whether some Pods of a group may be waiting for nodes or quota.
 func (m *Model) isShortOfRoom(g *Observed) bool {
 	return g.TerminatingPods == 0 && (m.QuotaExceeded || slices.ContainsFunc(g.Replicas, m.WaitsForNodes))

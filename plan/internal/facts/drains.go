@@ -72,6 +72,29 @@ func (m *Model) unitServes(name UnitName, gone state.Gone) bool {
 	}
 }
 
+// IsReliable reports whether a unit has served for minReadySeconds, and none of its role replicas is new, failing or about to stop.
+func (m *Model) IsReliable(name UnitName) bool {
+	_, replicas := m.FindUnit(name)
+	doomed := m.DoomedReplicas()
+	return m.unitServes(name, nil) && !slices.ContainsFunc(replicas, func(r *state.Replica) bool {
+		return doomed[r] || r.Update != nil || m.IsFresh(r) || m.FailsRequests(r) || m.NeedsOtherNode(r)
+	})
+}
+
+// IsFreeingCapacity reports whether a dismissed unit is being deleted, so that its capacity will be free soon. It is still true in the
+// first plan after the Pods are gone, whose waiting Pods have not had a chance to use that capacity. A unit on an unreachable node
+// does not count, because its deletion takes minutes.
+func (m *Model) IsFreeingCapacity() bool {
+	isUnreachable := func(p *state.Pod) bool {
+		node := m.View.Nodes[p.Spec.NodeName]
+		return node != nil && nodestate.IsUnreachable(node)
+	}
+	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
+		_, replicas := m.FindUnit(UnitName{r.Group, r.RoleID})
+		return r.Reason == ReasonStandIn && !HasPod(replicas, isUnreachable)
+	})
+}
+
 // FindUnit returns the group of a unit and its role replicas; nil if it has no objects.
 func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
 	ordinal, ok := names.GroupOrdinal(m.Name, name.Group)

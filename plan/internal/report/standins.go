@@ -14,12 +14,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-const eventNodeGoingAway = "NodeGoingAway"
+const (
+	eventNodeGoingAway   = "NodeGoingAway"
+	eventStandbyReleased = "StandbyReleased"
+)
 
-// AddStandIns reports the new stand-ins. A drain that waits is left out, since its refused eviction has told the user.
+// AddStandIns reports new replacement replicas and released standby replicas. It leaves out the replacement for a drain, because
+// the refused eviction has already told the user.
 func AddStandIns(o *arbiter.Outcome, out *status.Output) {
 	if len(o.DepartingGroups) == 0 {
 		return
+	}
+	for _, r := range o.Releases {
+		out.Events = append(out.Events, action.Event{
+			Type: corev1.EventTypeNormal, Reason: eventStandbyReleased, Field: names.RecoveryField(r.Unit.Group, r.Unit.RoleID),
+			Message: fmt.Sprintf("deleting %s, which was on standby: %s", facts.DescribeUnit(r.Unit.Group, r.Unit.RoleID), r.Cause),
+		})
 	}
 	add := func(group, roleID string, d facts.Departure) {
 		isRecorded := func(s workloadv1alpha1.StandInStatus) bool { return s.Group == group && s.RoleID == roleID }

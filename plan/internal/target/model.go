@@ -35,6 +35,8 @@ type Model struct {
 	StandIns []workloadv1alpha1.StandInStatus
 	// OrdinalPartitions is the new status.ordinalPartitions.
 	OrdinalPartitions []workloadv1alpha1.OrdinalPartitionStatus
+	// Releases are the standby units that this plan begins to delete.
+	Releases []Release
 
 	policies policies
 	// recordedPositions is the observed status.standIns, by pool and ordinal.

@@ -66,7 +66,8 @@ func findPositions[T member](m *Model, p *Pool, members []T) {
 			if x.HasPods() {
 				u, described := x.unit(), x.forPosition(m)
 				described.Ordinal, described.Terminating = x.ordinal(), !u.isActive
-				described.Dismissed = !u.isActive && m.IsDismissed(name.unit(m.Model, x.ordinal()))
+				unitName := name.unit(m.Model, x.ordinal())
+				described.Dismissed = !u.isActive && m.IsDismissed(unitName) || m.isReleased(unitName)
 				units = append(units, described)
 			}
 		}
@@ -151,6 +152,10 @@ func (c poolCluster) RunsOn(ordinal int, node string) bool {
 	return facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool { return p.Spec.NodeName == node && !p.IsTerminating() })
 }
 
+func (c poolCluster) IsOnTerminatingNode(ordinal int) bool {
+	return slices.ContainsFunc(c.replicas(ordinal), c.Model.IsOnTerminatingNode)
+}
+
 func (c poolCluster) IsRepelledBy(ordinal int, node string) bool {
 	return facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool {
 		return p.Spec.NodeName == node && facts.Repels(c.View.Nodes[node], p.Pod)
@@ -164,6 +169,10 @@ func (c poolCluster) IsAsStrong(ordinal, other int) bool {
 	return !slices.ContainsFunc(c.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
 		return whole(ordinal, role.Name) < min(whole(other, role.Name), int(ptr.Deref(role.Replicas, 1)))
 	})
+}
+
+func (c poolCluster) CanServeWithout(ordinal, other int) bool {
+	return c.IsReliable(c.pool.unit(c.Model, ordinal)) && c.IsAsStrong(ordinal, other)
 }
 
 func (c poolCluster) CanStart(ordinal int) bool {

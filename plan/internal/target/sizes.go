@@ -77,9 +77,13 @@ func sizePool(m *Model, p *Pool, surge int) size.Pool {
 	isProven, versionFails := m.Trial.byRole[p.Role] == nil, m.Held && !m.HasSuspect
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: versionFails,
-		Halted: m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights(), PrefersUpdated: isProven && !m.Paused && !versionFails,
+		Halted: isRolloutHalted(m), PrefersUpdated: isProven && !m.Paused && !versionFails,
 		YieldsSurge: m.Held && surge > 0 && oldReplicaNeedsCapacity(m.Model),
 	}
+}
+
+func isRolloutHalted(m *Model) bool {
+	return m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights()
 }
 
 func sizeUnits[T member](m *Model, p *Pool, existing []T) []size.Unit {

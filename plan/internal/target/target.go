@@ -41,17 +41,21 @@ import (
 
 // Decide returns the state that a model should have.
 func Decide(f *facts.Model, strategy Strategy) *Model {
-	m := decide(f, strategy, keptOrdinalPartitions(f, strategy))
+	m := decide(f, strategy, keptOrdinalPartitions(f, strategy), nil)
 	// Only the first plan after an upgrade from Gangway 0.2 or earlier can find new ordinal partitions; see upgrade.go.
 	if found := findOrdinalPartitions(m); len(found) > 0 {
-		return decide(f, strategy, append(m.OrdinalPartitions, found...))
+		m = decide(f, strategy, append(m.OrdinalPartitions, found...), nil)
+	}
+	// Only the complete target state shows what a standby unit blocks; see standby.go.
+	if releases := findReleases(m); len(releases) > 0 {
+		m = decide(f, strategy, m.OrdinalPartitions, releases)
 	}
 	return m
 }
 
-func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) *Model {
+func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus, releases []Release) *Model {
 	m := &Model{
-		Model: f, Strategy: strategy, Groups: make([]*Group, len(f.View.Groups)), OrdinalPartitions: byOrdinal,
+		Model: f, Strategy: strategy, Groups: make([]*Group, len(f.View.Groups)), OrdinalPartitions: byOrdinal, Releases: releases,
 		recordedPositions: readPositions(f), gangs: map[gangKey]gang.Gang{}, missingNames: map[*state.Revision]int{},
 	}
 	for i, observed := range f.View.Groups {

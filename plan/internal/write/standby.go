@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A replica on a terminating node is not deleted, because the taint can be withdrawn. If nothing evicts it, its responses are
-// interrupted when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving
+// A replica on a terminating node is kept unless it blocks something (../target/standby.go). If nothing evicts it, its responses
+// are interrupted when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving
 // label, as in any drain, and gets servers.AnnotationStandby. Every plan decides this again, so the replica receives requests again
 // as soon as the taint is removed or the replacement fails.
 

@@ -119,12 +119,31 @@ func (t *Table) keepReplacements(allowed int) int {
 	return allowed
 }
 
-// addReplacements adds up to allowed replacements for the units that are losing a node. Units that are already lost come first.
+// addReplacements adds up to allowed replacements.
 func (t *Table) addReplacements(allowed int) {
+	if allowed <= 0 {
+		return
+	}
+	needed := t.neededReplacements()
+	for _, w := range needed[:min(allowed, len(needed))] {
+		t.await(t.freeOrdinal(), w.holder, w.departure)
+	}
+}
+
+// MissingReplacements returns how many units did not get a replacement from Apply, because maxSurge was used up.
+func (t *Table) MissingReplacements(allowance Allowance) int {
+	if !allowance.MayAdd {
+		return 0
+	}
+	return len(t.neededReplacements())
+}
+
+// neededReplacements returns the units that are losing a node and have no replacement. Units that are already lost come first.
+func (t *Table) neededReplacements() []wait {
 	var lost, others []wait
 	for _, position := range sortedKeys(t.holders) {
 		holder := t.holders[position]
-		if allowed <= 0 || !t.hasPods(holder) || t.hasReplacement(position) {
+		if !t.hasPods(holder) || t.hasReplacement(position) {
 			continue
 		}
 		switch d := t.cluster.Departure(holder, ""); {
@@ -135,20 +154,20 @@ func (t *Table) addReplacements(allowed int) {
 			others = append(others, wait{holder, d})
 		}
 	}
-	for i, w := range slices.Concat(lost, others) {
-		if i < allowed {
-			t.await(t.freeOrdinal(), w.holder, w.departure)
-		}
-	}
+	return slices.Concat(lost, others)
 }
 
-// hasReplacement also counts a replacement that is being deleted, unless its node is lost, which delays the deletion by minutes.
+// hasReplacement also counts a replacement that is being deleted, unless its node is lost or being terminated. Its deletion or its
+// drain can then take minutes.
 func (t *Table) hasReplacement(position int) bool {
 	for ordinal, record := range t.records {
 		if record.Position != position || record.Node == "" {
 			continue
 		}
-		if !t.hasPods(ordinal) || !t.units[ordinal].Dismissed || !t.cluster.Departure(ordinal, "").IsLost {
+		if !t.hasPods(ordinal) || !t.units[ordinal].Dismissed {
+			return true
+		}
+		if !t.cluster.Departure(ordinal, "").IsLost && !t.cluster.IsOnTerminatingNode(ordinal) {
 			return true
 		}
 	}

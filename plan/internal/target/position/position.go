@@ -42,7 +42,8 @@ type Unit struct {
 	Stuck bool
 	// FailsRequests is true if its version fails requests and a new unit would get a fallback. It is then useless as a replacement.
 	FailsRequests bool
-	// Terminating is true if all of its Pods are terminating. Dismissed is true if that is because an earlier plan superseded it.
+	// Terminating is true if all of its Pods are terminating. Dismissed is true if that is because an earlier plan superseded it,
+	// or if it was on standby and is being released.
 	Terminating, Dismissed bool
 }
 
@@ -54,10 +55,14 @@ type Cluster interface {
 	Departure(ordinal int, recorded string) facts.Departure
 	// RunsOn reports whether a unit has an active Pod on a node.
 	RunsOn(ordinal int, node string) bool
+	// IsOnTerminatingNode reports whether a unit has a Pod on a node that has a termination notice or is shutting down.
+	IsOnTerminatingNode(ordinal int) bool
 	// IsRepelledBy reports whether a unit has a Pod on a node that the scheduler would not choose for that Pod again.
 	IsRepelledBy(ordinal int, node string) bool
 	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit.
 	IsAsStrong(ordinal, other int) bool
+	// CanServeWithout reports whether a unit is reliable and as strong as another unit, so that the other can be deleted.
+	CanServeWithout(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool
 	// LacksQuota reports whether a unit needs a queue's admission, and none of its Pods has it yet.

@@ -18,6 +18,8 @@ func (c cluster) LacksQuota(int) bool               { return c.queued }
 func (c cluster) RunsOn(ordinal int, _ string) bool { return c.onNode && ordinal == 0 }
 func (c cluster) IsRepelledBy(int, string) bool     { return false }
 func (c cluster) IsAsStrong(int, int) bool          { return true }
+func (c cluster) IsOnTerminatingNode(int) bool      { return false }
+func (c cluster) CanServeWithout(int, int) bool     { return true }
 
 func (c cluster) Departure(ordinal int, _ string) facts.Departure {
 	if c.cordoned && c.onNode && ordinal == 0 {

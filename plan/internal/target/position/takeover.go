@@ -9,6 +9,9 @@ func (t *Table) resolveReplacement(ordinal int) {
 	if t.hasOnlyStuckPods(ordinal) || hasPods && (replacement.Stuck || replacement.Dismissed || replacement.FailsRequests) {
 		return
 	}
+	if !hasPods && t.hasSuccessor(ordinal) {
+		return
+	}
 	holder, isHeld := t.holders[record.Position]
 	if !isHeld && t.cluster.LacksQuota(ordinal) {
 		// The former holder comes back instead, because it still has its quota.
@@ -34,6 +37,17 @@ func (t *Table) resolveReplacement(ordinal int) {
 	case departure.Node != "":
 		t.await(ordinal, holder, departure)
 	}
+}
+
+// hasSuccessor reports whether a replacement's position got another replacement while the first one was being deleted.
+func (t *Table) hasSuccessor(replacement int) bool {
+	for ordinal, record := range t.records {
+		exists := t.isWaiting(ordinal) || t.hasPods(ordinal) && !t.units[ordinal].Dismissed
+		if exists && record.Node != "" && record.Position == t.positionOf(replacement) {
+			return true
+		}
+	}
+	return false
 }
 
 func (t *Table) await(replacement, holder int, departure facts.Departure) {
@@ -81,7 +95,7 @@ func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) 
 }
 
 // isBetter reports whether a replacement serves well enough for the holder to be deleted. A working holder stays until it loses a Pod
-// along with its node, so that a taint alone never deletes anything.
+// along with its node or is released (../standby.go), so that a taint alone never deletes it.
 func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	if holder.Health == facts.Down {
 		return replacement.Health > facts.Down
@@ -89,11 +103,16 @@ func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	return isLost && replacement.Health == facts.Stable && t.cluster.IsAsStrong(replacement.Ordinal, holder.Ordinal)
 }
 
-// isOnDisruptedNode reports whether a replacement that does not serve yet is losing a node too, and a new replacement would get other
-// nodes. Spot nodes are often terminated together. A replacement on the holder's node stays, because a volume or a node selector might
-// not allow any other node.
+// isOnDisruptedNode reports whether a replacement is losing a node too, and should be deleted so that a new replacement gets other
+// nodes. Spot nodes are often terminated together. A replacement that serves is deleted only if the holder can return from standby. A
+// replacement on the holder's node stays, because a volume or a node selector might not allow any other node.
 func (t *Table) isOnDisruptedNode(replacement, holder *Unit) bool {
 	node := t.cluster.Departure(replacement.Ordinal, "").Node
-	return replacement.Health == facts.Down && node != "" && t.cluster.IsRepelledBy(replacement.Ordinal, node) &&
+	getsOtherNodes := node != "" && t.cluster.IsRepelledBy(replacement.Ordinal, node) &&
 		node != t.records[replacement.Ordinal].Node && !t.cluster.RunsOn(holder.Ordinal, node)
+	if !getsOtherNodes {
+		return false
+	}
+	return replacement.Health == facts.Down ||
+		t.cluster.IsOnTerminatingNode(holder.Ordinal) && t.cluster.CanServeWithout(holder.Ordinal, replacement.Ordinal)
 }

@@ -1,0 +1,163 @@
+package target
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A unit on a terminating node stays on standby beside its replacement (../write/standby.go), because it can hold stored responses
+// and the taint can be withdrawn. But a node can stay tainted forever, and the unit occupies surge, GPUs and quota. This file decides
+// when something else needs them. A released unit loses its position and is drained, like a lost unit. Its surge is free at once, so
+// the next replacement does not wait for that drain.
+
+// Release is a standby unit that gives up its position to its replacement.
+type Release struct {
+	Unit facts.UnitName
+	// Cause is a sentence for the user.
+	Cause string
+}
+
+// standby is a unit on a terminating node whose replacement is ready to take over.
+type standby struct {
+	name facts.UnitName
+	// replicas are its own role replicas, and replacement are those of its replacement.
+	replicas, replacement []*state.Replica
+}
+
+// findReleases returns as many standby units as are needed to unblock everything that waits in m.
+func findReleases(m *Model) (releases []Release) {
+	if len(m.StandIns) == 0 || len(m.DepartingGroups) == 0 {
+		return nil
+	}
+	var all, kept []standby
+	freedPods := 0
+	release := func(s standby, cause string) {
+		releases = append(releases, Release{s.name, cause})
+		freedPods += countPlacedPods(s.replicas)
+	}
+	for _, members := range wantedByPool(m) {
+		inPool := findStandby(m, members)
+		if len(inPool) == 0 {
+			continue
+		}
+		all = append(all, inPool...)
+		p := members[0].unit().Pool
+		forReplacements, forRollout := p.positions.MissingReplacements(replacementAllowance(m, p)), missingSurge(m, p, members)
+		for _, s := range inPool {
+			switch {
+			case facts.SwapState(&m.View.Route).ReleasesStandby:
+				release(s, "another model is waiting for its capacity")
+			case m.DepartureOf(s.replacement, "").IsDrain:
+				// Only a unit that holds a position can get a replacement, so the drain would never end.
+				release(s, "the node of its replacement is being drained")
+			case forReplacements > 0:
+				release(s, "another replacement needs its surge")
+				forReplacements--
+			case forRollout > 0:
+				release(s, "the rollout needs its surge")
+				forRollout--
+			default:
+				kept = append(kept, s)
+			}
+		}
+	}
+	if len(kept) == 0 || m.IsFreeingCapacity() {
+		return releases
+	}
+	// The planner cannot tell whether a release would help. Even GPUs on a tainted node can matter, because a node autoscaler or a cloud
+	// quota might not allow a new node until that node is gone.
+	waitingPods := countWaitingPods(m, all)
+	for _, s := range kept {
+		if freedPods < waitingPods {
+			release(s, "other Pods of the model are waiting for capacity or quota")
+		}
+	}
+	return releases
+}
+
+// wantedByPool returns the wanted units of each pool that can have replacement replicas.
+func wantedByPool(m *Model) [][]member {
+	pools := [][]member{asMembers(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
+	for _, g := range m.Groups {
+		for _, role := range g.Roles {
+			if role.positions != nil {
+				pools = append(pools, asMembers(role.Replicas))
+			}
+		}
+	}
+	return pools
+}
+
+func asMembers[T member](units []T) []member {
+	members := make([]member, len(units))
+	for i, x := range units {
+		members[i] = x
+	}
+	return members
+}
+
+// findStandby returns the standby units among the wanted members of one pool. Units that the rollout would delete anyway come first.
+func findStandby(m *Model, members []member) []standby {
+	var due, others []standby
+	for _, replacement := range members {
+		u := replacement.unit()
+		if !u.IsStandIn() {
+			continue
+		}
+		cluster := poolCluster{m.Model, u.Pool.name()}
+		i := slices.IndexFunc(members, func(x member) bool { return !x.unit().Extra && x.unit().Position == u.Position })
+		if i < 0 {
+			continue
+		}
+		old, added := members[i].ordinal(), replacement.ordinal()
+		if !cluster.IsOnTerminatingNode(old) || cluster.IsOnTerminatingNode(added) || !cluster.CanServeWithout(added, old) {
+			continue
+		}
+		s := standby{cluster.pool.unit(m.Model, old), cluster.replicas(old), cluster.replicas(added)}
+		if members[i].unit().Due {
+			due = append(due, s)
+		} else {
+			others = append(others, s)
+		}
+	}
+	return append(due, others...)
+}
+
+// missingSurge returns how many more surge units the rollout would add to a pool if no replacement replica used maxSurge.
+func missingSurge(m *Model, p *Pool, members []member) int {
+	if isRolloutHalted(m) {
+		return 0
+	}
+	due := facts.Count(members, func(x member) bool { return x.unit().Due && x.unit().isActive })
+	return min(due, p.Wanted, p.Limits.MaxSurge) - p.Surge
+}
+
+// countWaitingPods returns how many wanted Pods lack a node or quota. It leaves out those of the standby units.
+func countWaitingPods(m *Model, onStandby []standby) (n int) {
+	for _, g := range m.Groups {
+		for r := range g.WantedReplicas() {
+			if r.Available || slices.ContainsFunc(onStandby, func(s standby) bool { return slices.Contains(s.replicas, r.Replica) }) {
+				continue
+			}
+			n += facts.Count(r.Pods, m.WaitsForCapacity)
+			if m.QuotaExceeded && r.target != nil {
+				n += len(slices.Collect(r.MissingPods()))
+			}
+		}
+	}
+	return n
+}
+
+func countPlacedPods(replicas []*state.Replica) (n int) {
+	for _, r := range replicas {
+		n += facts.Count(r.Pods, facts.IsPlaced)
+	}
+	return n
+}
+
+// isReleased reports whether this plan takes the position of a standby unit.
+func (m *Model) isReleased(name facts.UnitName) bool {
+	return slices.ContainsFunc(m.Releases, func(r Release) bool { return r.Unit == name })
+}
