@@ -45,5 +45,8 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	}
 	if t.Choice.ExtendedCaches {
 		compilecache.Extend(&pod.Spec, t.Weights.Model)
+		if strategy := ms.Spec.RolloutStrategy; strategy != nil && strategy.UpdateMethod == workloadv1alpha1.UpdateInPlace {
+			compilecache.PrepareForUpdates(pod)
+		}
 	}
 }

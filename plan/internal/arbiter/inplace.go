@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -53,7 +54,7 @@ func replicaObstacle(revisions *state.Revisions, g *Group, r *state.Replica) str
 	}
 	why := templateObstacle(revisions, own, r.Role)
 	for _, p := range r.Pods {
-		why = cmp.Or(why, podObstacle(p, own.Images(r.Role, p.Index)))
+		why = cmp.Or(why, podObstacle(p, own.Images(r.Role, p.Index)), compilecache.UpdateObstacle(p.Pod, revisions.Update.Images(r.Role, p.Index)))
 	}
 	return why
 }

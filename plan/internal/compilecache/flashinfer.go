@@ -32,10 +32,14 @@ func keepFlashInferKernels(pod *corev1.PodSpec, c *corev1.Container, model strin
 	if !hasEmptyWorkspace.MatchString(c.Image) || maySet(c, envFlashInfer, "SGLANG_CACHE_DIR") || outlivesPod(pod, c, path.Join(home, ".cache")) {
 		return
 	}
-	// FlashInfer checks only timestamps, so it would reuse kernels that an image with another CUDA version has compiled.
-	image := sha256.Sum256([]byte(c.Image))
-	folder := fmt.Sprintf("%s/flashinfer/%x", path.Dir(triton), image[:6])
-	c.Env = append(slices.Clip(c.Env), corev1.EnvVar{Name: envFlashInfer, Value: folder})
+	c.Env = append(slices.Clip(c.Env), corev1.EnvVar{Name: envFlashInfer, Value: path.Dir(triton) + workspaceOf(c.Image)})
+}
+
+// workspaceOf returns the end of the path of an image's workspace. Each image has its own, because FlashInfer checks only
+// timestamps, and would reuse kernels that an image with another CUDA version has compiled.
+func workspaceOf(image string) string {
+	sum := sha256.Sum256([]byte(image))
+	return fmt.Sprintf("/flashinfer/%x", sum[:6])
 }
 
 // outlivesPod reports whether a directory of a container, or a part of it, is on a volume other than an emptyDir.

@@ -12,6 +12,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/content"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -107,6 +108,9 @@ func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.P
 	t := rev.Template
 	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })
 	pod := children.Pod(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace}}, t, "", children.PodID{Role: r.Role, Index: p.Index})
+	if compilecache.IsPreparedForUpdates(p.Pod) {
+		compilecache.PrepareForUpdates(pod)
+	}
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -30,6 +31,7 @@ func (d *drainer) nextImageUpdates() (updates []action.Action, waits map[string]
 			continue
 		}
 		pod := p.WithImagesOf(d.o.Revisions.Get(p.Revision()), r.Role, d.o.Clock.Now)
+		compilecache.FollowImages(pod)
 		updates = append(updates, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonInPlace, Optional: true})
 	}
 	return updates, waits

@@ -1,0 +1,121 @@
+package compilecache
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// An in-place update cannot change the variables of a Pod, but FlashInfer's workspace must change with the image. The kubelet reads
+// the downward API whenever it starts a container, so a Pod that expects such updates takes the path from an annotation.
+//
+// The other caches need no change between official images. vLLM, Triton and DeepGEMM hash their compiler into their keys, and
+// Python compares bytecode with the time and size of its source file.
+
+const (
+	// annotationWorkspace contains the path of FlashInfer's workspace or, if that path refers to a variable, only its end.
+	annotationWorkspace = "gangway.dev/flashinfer-workspace"
+	workspaceField      = "metadata.annotations['" + annotationWorkspace + "']"
+	// envWorkspaceEnd receives the annotation in the second case, because the kubelet does not expand variables in an annotation.
+	envWorkspaceEnd = "GANGWAY_FLASHINFER_WORKSPACE"
+)
+
+var (
+	// workspaceEnd matches what workspaceOf returns.
+	workspaceEnd = regexp.MustCompile(`/flashinfer/[0-9a-f]{12}$`)
+	// imageVariant captures an official image's name and the suffix of its tag, such as "-cu129".
+	imageVariant = regexp.MustCompile(`/([^/:@]+):v[^-@/]*([^@/]*)(?:@|$)`)
+)
+
+// PrepareForUpdates makes a new Pod take the workspace that Extend has given it from an annotation.
+func PrepareForUpdates(pod *corev1.Pod) {
+	for i := range pod.Spec.Containers {
+		c := &pod.Spec.Containers[i]
+		workspace := fixedWorkspace(c)
+		if workspace == "" {
+			continue
+		}
+		source := &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: workspaceField}}
+		env, annotation := []corev1.EnvVar{{Name: envFlashInfer, ValueFrom: source}}, workspace
+		if strings.Contains(workspace, "$(") {
+			annotation = workspaceEnd.FindString(workspace)
+			value := strings.TrimSuffix(workspace, annotation) + "$(" + envWorkspaceEnd + ")"
+			env = []corev1.EnvVar{{Name: envWorkspaceEnd, ValueFrom: source}, {Name: envFlashInfer, Value: value}}
+		}
+		c.Env = append(slices.DeleteFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == envFlashInfer }), env...)
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, annotationWorkspace, annotation)
+	}
+}
+
+// IsPreparedForUpdates reports whether PrepareForUpdates has changed a Pod.
+func IsPreparedForUpdates(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return readsAnnotation(&c) })
+}
+
+// FollowImages gives a prepared Pod the workspace of its present image. The annotation must be written together with that image.
+func FollowImages(pod *corev1.Pod) {
+	workspace, exists := pod.Annotations[annotationWorkspace]
+	for i := range pod.Spec.Containers {
+		if c := &pod.Spec.Containers[i]; exists && readsAnnotation(c) {
+			pod.Annotations[annotationWorkspace] = workspaceEnd.ReplaceAllLiteralString(workspace, workspaceOf(c.Image))
+		}
+	}
+}
+
+// UpdateObstacle returns why a Pod's caches are not safe with new images, or "" if they are. images maps containers to their images.
+func UpdateObstacle(pod *corev1.Pod, images map[string]string) string {
+	for i := range pod.Spec.Containers {
+		c := &pod.Spec.Containers[i]
+		image, isManaged := images[c.Name]
+		if !isManaged || image == c.Image {
+			continue
+		}
+		workspace := fixedWorkspace(c)
+		hasBytecode := strings.HasPrefix(valueOf(c, envBytecode), weightsmount.CachesPath+"/")
+		hasWorkspace := workspace != "" || readsAnnotation(c)
+		switch {
+		case (hasBytecode || hasWorkspace) && !engine.IsOfficialImage(image), hasWorkspace && !hasEmptyWorkspace.MatchString(image):
+			return fmt.Sprintf("Pod %q caches compiled code in a way that Gangway does not support for the image %s", pod.Name, image)
+		case workspace != "" && !suitsWorkspace(&pod.Spec, workspace, image):
+			return fmt.Sprintf("Pod %q caches FlashInfer's kernels for an image that might have another CUDA version than %s", pod.Name, image)
+		}
+	}
+	return ""
+}
+
+// suitsWorkspace reports whether an image can use the workspace of a Pod that was not prepared for updates. FlashInfer keeps the
+// kernels of its own versions apart, so another release of the engine can, as long as the tag names the same CUDA variant.
+func suitsWorkspace(pod *corev1.PodSpec, workspace, image string) bool {
+	// After an earlier update, only the init containers still have the image that the workspace belongs to.
+	return slices.ContainsFunc(slices.Concat(pod.Containers, pod.InitContainers), func(c corev1.Container) bool {
+		return strings.HasSuffix(workspace, workspaceOf(c.Image)) && variantOf(c.Image) == variantOf(image)
+	})
+}
+
+func variantOf(image string) string {
+	if match := imageVariant.FindStringSubmatch(image); match != nil {
+		return match[1] + match[2]
+	}
+	return image
+}
+
+// fixedWorkspace returns the workspace that Extend has given a container, unless it comes from the annotation.
+func fixedWorkspace(c *corev1.Container) string {
+	if value := valueOf(c, envFlashInfer); strings.HasPrefix(value, weightsmount.CachesPath+"/") && workspaceEnd.MatchString(value) {
+		return value
+	}
+	return ""
+}
+
+func readsAnnotation(c *corev1.Container) bool {
+	return slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool {
+		return v.ValueFrom != nil && v.ValueFrom.FieldRef != nil && v.ValueFrom.FieldRef.FieldPath == workspaceField
+	})
+}
