@@ -1,6 +1,7 @@
 package gather
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -10,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -54,6 +56,10 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
+	*podstate.TemplatesIn(&s), err = readRunningTemplates(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
+	if err != nil {
+		return fail(err)
+	}
 	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, v, v.Spec.Weights, weightsStatus{v.Status.Weights, v.Status.Conditions}, s.Pods)
 	if err != nil {
 		return fail(err)

@@ -81,7 +81,7 @@ func (k *kubectl) run(w *world, args ...string) (output string, succeeded bool) 
 var servedKinds = []schema.GroupVersionKind{
 	kindOf(&corev1.Pod{}), kindOf(&corev1.Service{}), kindOf(&corev1.Namespace{}), kindOf(&corev1.Node{}), kindOf(&corev1.Event{}),
 	kindOf(&corev1.PersistentVolumeClaim{}), kindOf(&corev1.ResourceQuota{}), kindOf(&corev1.LimitRange{}), kindOf(&batchv1.Job{}),
-	kindOf(&appsv1.ControllerRevision{}), kindOf(&appsv1.Deployment{}),
+	kindOf(&appsv1.ControllerRevision{}), kindOf(&appsv1.Deployment{}), kindOf(&appsv1.ReplicaSet{}),
 	kindOf(&gatewayv1.GatewayClass{}), kindOf(&gatewayv1.Gateway{}), kindOf(&gatewayv1.HTTPRoute{}),
 	kindOf(&workloadv1alpha1.ModelServing{}), kindOf(&aiinfrav1alpha1.VLLMService{}), kindOf(&gangwayv1alpha1.RoleScalingAdapter{}),
 	kindOf(&gangwayv1alpha1.ModelAutoscaler{}), kindOf(&autoscalingv2.HorizontalPodAutoscaler{}), kindOf(&coordinationv1.Lease{}),

@@ -2,6 +2,8 @@ package revision_test
 
 import (
 	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -48,6 +50,38 @@ func TestEditsKeepTheDefaultsOfEachRelease(t *testing.T) {
 			t.Error("no model has a plugin")
 		}
 	})
+}
+
+func TestRevertingAStuckRolloutReturnsToTheRevisionOfEachRelease(t *testing.T) {
+	for _, file := range []string{"models.yaml", "models-with-weights.yaml"} {
+		gangwaytesting.ForEachRelease(t, file, func(t *testing.T, recorded []byte) {
+			for _, ms := range recordedOfKind[workloadv1alpha1.ModelServing](t, recorded, "ModelServing") {
+				owned := slices.DeleteFunc(recordedOfKind[appsv1.ControllerRevision](t, recorded, "ControllerRevision"),
+					func(r *appsv1.ControllerRevision) bool { return !metav1.IsControlledBy(r, ms) })
+				resolve := func() (name string, isNew bool) {
+					update, create, _, err := revision.Resolve(ms, owned)
+					if err != nil {
+						t.Fatal(err)
+					}
+					owned = append(slices.DeleteFunc(owned, func(r *appsv1.ControllerRevision) bool { return r.Name == update.Name }), update)
+					ms.Status.UpdateRevision, ms.Status.ObservedGeneration = update.Name, ms.Generation
+					ms.Generation++
+					return update.Name, create
+				}
+				// The first call must not record anything on the revision, because an earlier release would not have done so.
+				stored := slices.Clone(owned)
+				working, _ := resolve()
+				owned = stored
+				image := &ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image
+				*image += "-typo"
+				resolve()
+				*image = strings.TrimSuffix(*image, "-typo")
+				if got, isNew := resolve(); got != working || isNew {
+					t.Errorf("%s returns to revision %s, want the existing %s", ms.Name, got, working)
+				}
+			}
+		})
+	}
 }
 
 func testEditsKeepDefaults(t *testing.T, recorded *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision) {

@@ -125,12 +125,18 @@ func defaultsFor(s Snapshot) defaultsVersion {
 			return candidate
 		}
 	}
+	if template, reverted := revertedTemplate(s); template != nil {
+		return reverted
+	}
 	if left, returns := returnsToLeftDefaults(d, v); returns {
 		return left
 	}
 	// The template differs because of the user, an admission policy or another client. Only the user changes
 	// the hash.
 	if recorded.TemplateHash != "" && recorded.TemplateHash != templateHash(v, version) {
+		if reverted, isRevert := revertedDefaults(s); isRevert {
+			return reverted
+		}
 		return newest
 	}
 	return min(max(version, annotatedDefaults(d)), newest)

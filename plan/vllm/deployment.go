@@ -71,6 +71,9 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	*updated.Spec.Replicas -= s.withheld
 	protectReadyPods(updated, s.Deployment)
 	setQueue(updated, s)
+	if reverted, _ := revertedTemplate(s); reverted != nil && !s.awaitsWeights() {
+		updated.Spec.Template = *reverted.DeepCopy()
+	}
 	return updated, !equality.Semantic.DeepEqual(s.storedDeployment(), updated)
 }
 

@@ -25,12 +25,21 @@ func withoutQueue(s Snapshot) Snapshot {
 	if !s.ownsDeployment() {
 		return s
 	}
-	// A gated template keeps its gate after Kueue is disabled, because that must not restart Pods either.
-	if t := &s.Deployment.Spec.Template; kueue.HasGate(&t.Spec) || s.Kueue.Enabled && kueue.IsRewritten(t) {
+	if isSubmitted(&s.Deployment.Spec.Template, s) {
 		s.submitted, s.Deployment = s.Deployment, s.Deployment.DeepCopy()
-		kueue.Withdraw(&s.Deployment.Spec.Template, &metav1.ObjectMeta{Labels: s.VLLMService.Spec.Labels, Annotations: s.VLLMService.Spec.PodAnnotations})
+		withdraw(&s.Deployment.Spec.Template, s)
 	}
 	return s
+}
+
+// isSubmitted reports whether a template has Kueue's metadata. A gated template keeps its gate after Kueue is disabled, because that
+// must not restart Pods either.
+func isSubmitted(t *corev1.PodTemplateSpec, s Snapshot) bool {
+	return kueue.HasGate(&t.Spec) || s.Kueue.Enabled && kueue.IsRewritten(t)
+}
+
+func withdraw(t *corev1.PodTemplateSpec, s Snapshot) {
+	kueue.Withdraw(t, &metav1.ObjectMeta{Labels: s.VLLMService.Spec.Labels, Annotations: s.VLLMService.Spec.PodAnnotations})
 }
 
 // storedDeployment returns the Deployment as the cluster has it.

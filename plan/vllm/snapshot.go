@@ -22,11 +22,14 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/route"
 )
+
+type runningTemplates = podstate.Carrier
 
 // Snapshot is what was observed for one VLLMService. The planner treats it as read-only.
 type Snapshot struct {
@@ -61,6 +64,8 @@ type Snapshot struct {
 	// Since: Gangway 0.8.0.
 	Kueue kueue.ForDeployment
 
+	// runningTemplates has the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in progress.
+	runningTemplates
 	// submitted is the stored Deployment if withoutQueue has replaced it, and admission is what withAdmission has found.
 	submitted *appsv1.Deployment
 	admission admission

@@ -1,0 +1,50 @@
+package gather
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+)
+
+// readRunningTemplates returns the templates of the ReplicaSets that have Pods, without their pod-template-hash, in descending order
+// of Ready Pods. They matter only during a rollout, so ReplicaSets are neither cached nor read at other times. The permission is optional.
+func readRunningTemplates(ctx context.Context, live client.Reader, d *appsv1.Deployment, pods []*corev1.Pod) ([]corev1.PodTemplateSpec, error) {
+	if d == nil || d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas >= d.Status.Replicas {
+		return nil, nil
+	}
+	owners := sets.New[string]()
+	for _, pod := range pods {
+		if pod.DeletionTimestamp == nil && pod.Status.Phase != corev1.PodFailed && podstate.IsOfDeployment(pod, d.Name) {
+			owners.Insert(metav1.GetControllerOfNoCopy(pod).Name)
+		}
+	}
+	var running []appsv1.ReplicaSet
+	for _, name := range sets.List(owners) {
+		var set appsv1.ReplicaSet
+		err := live.Get(ctx, client.ObjectKey{Namespace: d.Namespace, Name: name}, &set)
+		switch {
+		case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
+		case err != nil:
+			return nil, fmt.Errorf("get ReplicaSet %q: %w", name, err)
+		case metav1.IsControlledBy(&set, d):
+			running = append(running, set)
+		}
+	}
+	slices.SortStableFunc(running, func(a, b appsv1.ReplicaSet) int { return cmp.Compare(b.Status.ReadyReplicas, a.Status.ReadyReplicas) })
+	templates := make([]corev1.PodTemplateSpec, len(running))
+	for i := range running {
+		templates[i] = running[i].Spec.Template
+		delete(templates[i].Labels, appsv1.DefaultDeploymentUniqueLabelKey)
+	}
+	return templates, nil
+}

@@ -1,0 +1,77 @@
+package vllm
+
+import (
+	"maps"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/plan/internal/content"
+)
+
+// If a user reverts an unfinished rollout, the old Pods stay only if the Deployment gets exactly the template of their ReplicaSet.
+// Any release may have written that template, with its own defaults, download script and queue, and without a record of them. So the
+// spec is compared with the ReplicaSets themselves.
+
+// revertedTemplate returns the template of running Pods that the spec describes with some version of the defaults, and that
+// version. It returns nil if there is none, or if the Deployment has such a template already.
+func revertedTemplate(s Snapshot) (*corev1.PodTemplateSpec, defaultsVersion) {
+	v := s.VLLMService
+	template, version := findRunningTemplate(s, func(old *appsv1.Deployment, version defaultsVersion) bool {
+		return hasTemplate(old, v, version)
+	})
+	if template == nil || slices.ContainsFunc(candidateDefaults(s), func(c defaultsVersion) bool { return hasTemplate(s.Deployment, v, c) }) {
+		return nil, 0
+	}
+	return template, version
+}
+
+// revertedDefaults is like revertedTemplate for templates that an admission policy has added to. It can mistake the removal of a
+// setting for a revert, so it only chooses the defaults.
+func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
+	v := s.VLLMService
+	template, version := findRunningTemplate(s, func(old *appsv1.Deployment, version defaultsVersion) bool {
+		wanted := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Labels: podLabels(v), Annotations: podAnnotations(old, v)},
+			Spec:       weightsfetch.WithoutScript(podSpec(v, version)),
+		}
+		return content.Match(wanted, &corev1.Pod{ObjectMeta: old.Spec.Template.ObjectMeta, Spec: weightsfetch.WithoutScript(old.Spec.Template.Spec)}) > 0
+	})
+	return version, template != nil
+}
+
+// findRunningTemplate calls matches with a Deployment that has each running template in turn, without Kueue's metadata.
+func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVersion) bool) (*corev1.PodTemplateSpec, defaultsVersion) {
+	templates := *podstate.TemplatesIn(&s)
+	for i := range templates {
+		old := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Template: *templates[i].DeepCopy()}}
+		if isSubmitted(&old.Spec.Template, s) {
+			withdraw(&old.Spec.Template, s)
+		}
+		// The annotations of other clients count too, so that a revert does not undo a restart.
+		if !maps.Equal(old.Spec.Template.Annotations, podAnnotations(s.Deployment, s.VLLMService)) {
+			continue
+		}
+		for _, version := range candidateDefaults(s) {
+			if matches(old, version) {
+				return &templates[i], version
+			}
+		}
+	}
+	return nil, 0
+}
+
+// candidateDefaults returns the versions that the model can have, newest first.
+func candidateDefaults(s Snapshot) (versions []defaultsVersion) {
+	newest := newestDefaults(s)
+	for version := newest; version >= defaultsInitial; version-- {
+		if newest.includes(version) {
+			versions = append(versions, version)
+		}
+	}
+	return versions
+}
