@@ -17,6 +17,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/engine"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -142,6 +143,54 @@ func TestWhatGangwayAddsIsAdmittedWhereTheEngineIs(t *testing.T) {
 						// The scheduler must know of the files, and the kubelet must not evict the Pod for them.
 						request, limit := fetch.Resources.Requests.StorageEphemeral().Value(), fetch.Resources.Limits.StorageEphemeral().Value()
 						r.must(gangwaytesting.Equal(true, request >= 16<<30 && (limit == 0 || limit > 16<<30)))
+					}
+					r.expectNoWrites(model)
+				})
+			}
+		}
+	}
+}
+
+func TestWhatGangwayAddsTakesNoGPUsThatALimitRangeOffers(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		limits, engine string
+		// want has the devices of each container that Gangway adds.
+		want string
+	}{
+		"a maximum":            {`max: {nvidia.com/gpu: 3}`, `nvidia.com/gpu: 1`, `nvidia.com/gpu=0`},
+		"a default":            {`default: {amd.com/gpu: 2}`, `nvidia.com/gpu: 1`, `amd.com/gpu=0`},
+		"a minimum":            {`min: {nvidia.com/gpu: 1}, max: {nvidia.com/gpu: 3}`, `nvidia.com/gpu: 2`, `nvidia.com/gpu=1`},
+		"only a minimum":       {`min: {nvidia.com/gpu: 1}`, `nvidia.com/gpu: 2`, `nvidia.com/gpu=1`},
+		"a ratio":              {`max: {nvidia.com/gpu: 3}, maxLimitRequestRatio: {nvidia.com/gpu: 1}`, `nvidia.com/gpu: 2`, `nvidia.com/gpu=1`},
+		"more than the quota":  {`min: {nvidia.com/gpu: 1}, max: {nvidia.com/gpu: 8}`, `nvidia.com/gpu: 2`, `nvidia.com/gpu=1`},
+		"two kinds of devices": {`min: {example.com/nic: 1}, max: {example.com/nic: 4, nvidia.com/gpu: 3}`, `example.com/nic: 2, nvidia.com/gpu: 1`, `example.com/nic=1 nvidia.com/gpu=0`},
+		"no rule for devices":  {`min: {cpu: 1m}`, `nvidia.com/gpu: 1`, ``},
+	} {
+		n := strictNamespace{c.limits, `limits: {cpu: 8, memory: 32Gi, ` + c.engine + `}`}
+		for kind, newModel := range map[string]func(*routeEnv, string) client.Object{"ModelServing": n.modelServing, "VLLMService": n.vllmService} {
+			for place, claimName := range map[string]string{"on a claim": "models", "in the Pod": ""} {
+				t.Run(name+"/"+kind+"/"+place, func(t *testing.T) {
+					if claimName != "" && name != "a maximum" {
+						gangwaytesting.Variant(t)
+					}
+					t.Parallel()
+					r := n.start(t)
+					model := newModel(r, claimName)
+					r.create(model)
+					download := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "download"}, Spec: r.waitForJob(model).Spec.Template.Spec}
+					r.must(r.client.Create(background, download, client.DryRunAll))
+					r.endDownload(model, resolvedReport)
+					added := slices.Concat(download.Spec.Containers, r.admittedServer(model).InitContainers)
+					r.must(gangwaytesting.Equal(3, len(added)))
+					for _, container := range added {
+						var got []string
+						for _, device := range engine.Devices(&container) {
+							got = append(got, fmt.Sprintf("%s=%s", device, container.Resources.Requests.Name(device, resource.DecimalSI)))
+						}
+						if strings.Join(got, " ") != c.want {
+							t.Errorf("container %s requests %q, want %q", container.Name, got, c.want)
+						}
 					}
 					r.expectNoWrites(model)
 				})

@@ -18,7 +18,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/injection"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -51,11 +50,11 @@ func (w *Writer) InjectPods() { w.skips = cache.NewExpiring() }
 func (r *run) send(ctx context.Context, obj client.Object) error {
 	switch o := obj.(type) {
 	case *batchv1.Job:
-		*o = *r.admittedForm(ctx, o)
+		*o = *r.fitJob(ctx, o)
 	case *appsv1.Deployment:
 		r.fitTemplate(ctx, o)
 	case *corev1.Pod:
-		return weightsfetch.UntilAdmitted(o, func(pod *corev1.Pod) error { return r.sendPod(ctx, pod) })
+		return r.fitPod(ctx, o, func(pod *corev1.Pod) error { return r.sendPod(ctx, pod) })
 	}
 	return r.Client.Create(ctx, obj)
 }

@@ -3,6 +3,7 @@ package apply
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -10,14 +11,37 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// admittedForm returns the first form of a planned Job that the cluster admits. Without one, it returns the first that
-// only lacks room in a quota, or else the first of all, whose refusal the status then reports.
-func (r *run) admittedForm(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
+// fitJob returns a planned Job in a form that the cluster admits, and with as few devices as the namespace allows.
+func (r *run) fitJob(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
 	forms := weightsjob.Forms(planned)
+	job := r.admittedForm(ctx, forms)
+	pod := podOfJob(job)
+	// The first form has only the devices that the user has set for the Job. The last one has those of the engine, which can be more
+	// than the namespace's minimum.
+	ofUser, ofEngine := &forms[0].Spec.Template.Spec, &forms[len(forms)-1].Spec.Template.Spec
+	for i := range pod.Spec.Containers {
+		c := &pod.Spec.Containers[i]
+		for _, device := range engine.Devices(c) {
+			if !slices.Contains(engine.Devices(&ofUser.Containers[i]), device) {
+				delete(c.Resources.Limits, device)
+			}
+		}
+	}
+	hasDeclined := r.declineDevices(ctx, pod, ofEngine)
+	if hasDeclined {
+		job.Spec.Template.Spec = pod.Spec
+	}
+	return job
+}
+
+// admittedForm returns the first form of a Job that the cluster admits. Without one, it returns the first that
+// only lacks room in a quota, or else the first of all, whose refusal the status then reports.
+func (r *run) admittedForm(ctx context.Context, forms []*batchv1.Job) *batchv1.Job {
 	var lacksRoom *batchv1.Job
 	for _, job := range forms {
 		err := r.tryJob(ctx, job)
@@ -34,11 +58,15 @@ func (r *run) admittedForm(ctx context.Context, planned *batchv1.Job) *batchv1.J
 
 // tryJob tries the Pod too, because most rules see only Pods, and the Job controller would repeat a refused one for ever.
 func (r *run) tryJob(ctx context.Context, job *batchv1.Job) error {
-	template := job.Spec.Template.DeepCopy()
-	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
-	pod.Namespace, pod.GenerateName = job.Namespace, job.Name+"-"
-	if err := r.Client.Create(ctx, pod, client.DryRunAll); err != nil {
+	if err := r.Client.Create(ctx, podOfJob(job), client.DryRunAll); err != nil {
 		return err
 	}
 	return r.Client.Create(ctx, job.DeepCopy(), client.DryRunAll)
+}
+
+func podOfJob(job *batchv1.Job) *corev1.Pod {
+	template := job.Spec.Template.DeepCopy()
+	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
+	pod.Namespace, pod.GenerateName = job.Namespace, job.Name+"-"
+	return pod
 }

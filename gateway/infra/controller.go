@@ -232,6 +232,10 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		return time.Time{}, fmt.Errorf("read namespace %s: %w", gateway.Namespace, err)
 	}
 	d.user = poduser.In(namespace)
+	d.parameters.Resources, err = r.withoutDefaultDevices(ctx, gateway.Namespace, d.parameters.Resources)
+	if err != nil {
+		return time.Time{}, err
+	}
 	if err := r.joinStore(ctx, &d, secret); err != nil {
 		return time.Time{}, err
 	}

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -293,6 +294,25 @@ func TestInvalidParametersChangeNothing(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+func TestProxyPodsTakeNoGPUsThatALimitRangeOffers(t *testing.T) {
+	f := newFixture(t)
+	gateway := f.gateway()
+	four, one := resource.MustParse("4"), resource.MustParse("1")
+	f.create(&corev1.LimitRange{
+		ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace, Name: "devices"},
+		Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{
+			Type: corev1.LimitTypeContainer,
+			Max:  corev1.ResourceList{"nvidia.com/gpu": four, "example.com/nic": four},
+			Min:  corev1.ResourceList{"example.com/nic": one},
+		}}},
+	})
+	f.create(gateway)
+	want := corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("0"), "example.com/nic": one}
+	if err := gangwaytesting.Equal(want, f.running().Spec.Template.Spec.Containers[0].Resources.Limits); err != nil {
+		t.Error(err)
+	}
 }
 
 func TestAnAutoscalerCanChangeTheNumberOfPods(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -15,7 +14,8 @@ import (
 
 // Gangway's init containers have the CPU and the memory of the engine, so they pass the same limits on these two resources.
 // For any other resource, what one namespace demands does harm in another: a limit of ephemeral storage lets the kubelet
-// evict the Pod, and some device plugins refuse GPUs in an init container. So the containers give way only to a refusal.
+// evict the Pod, and some device plugins refuse GPUs in an init container. So the containers give way only to a refusal, or
+// to a default (devices.go).
 
 const storage = corev1.ResourceEphemeralStorage
 
@@ -35,7 +35,7 @@ func IsAdded(c corev1.Container) bool {
 // It leaves the last form in pod, and returns the last error.
 func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 	err := create(pod)
-	for (apierrors.IsForbidden(err) || apierrors.IsInvalid(err)) && slices.ContainsFunc(pod.Spec.InitContainers, IsAdded) {
+	for isRefusal(err) && slices.ContainsFunc(pod.Spec.InitContainers, IsAdded) {
 		next := pod.DeepCopy()
 		if !concede(&next.Spec, err.Error()) {
 			break
@@ -64,8 +64,7 @@ func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
 			hasChanged = concedeStorage(c, pod, server, refusal) || hasChanged
 		}
 		for name := range server.Resources.Limits {
-			isDevice := name != corev1.ResourceCPU && name != corev1.ResourceMemory && name != storage
-			if isDevice && (strings.Contains(refusal, string(name)) || strings.Contains(refusal, requestWithoutLimit)) {
+			if isDevice(name) && (strings.Contains(refusal, string(name)) || strings.Contains(refusal, requestWithoutLimit)) {
 				hasChanged = concedeDevice(c, server, name, refusal) || hasChanged
 			}
 		}
@@ -80,7 +79,7 @@ func concedeDevice(c, server *corev1.Container, name corev1.ResourceName, refusa
 	switch {
 	case !isStated:
 		c.Resources.Limits = with(c.Resources.Limits, name, resource.MustParse("0"))
-	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !strings.Contains(refusal, "exceeded quota"):
+	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !isQuotaRefusal(refusal):
 		c.Resources.Limits[name] = server.Resources.Limits[name]
 	default:
 		return false
@@ -138,7 +137,7 @@ func raiseDefaultLimit(c *corev1.Container, containers int, refusal string) bool
 	return true
 }
 
-// RemoveConcessions removes all that UntilAdmitted may have changed. It edits the Pod in place, so pass a copy.
+// RemoveConcessions removes all that UntilAdmitted and DeclineDevices may have changed. It edits the Pod in place, so pass a copy.
 func RemoveConcessions(pod *corev1.PodSpec) {
 	for i := range pod.InitContainers {
 		if c := &pod.InitContainers[i]; IsAdded(*c) {
