@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/judged"
@@ -27,12 +28,11 @@ func (x *explanation) heldRollout() []Finding {
 		}
 		return found
 	}
-	object := fmt.Sprintf("ms/%s -n %s", x.ms.Name, x.ms.Namespace)
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "rollout held because revision " + st.UpdateRevision + " is failing requests",
 		Why:    append(whyRevisionFails(st.JudgedRevisions, st.UpdateRevision, x.Now), x.onlyNewPod()...),
 		Next:   []Step{{Action: "keeps the old Pods, and sends a request to the new Pods only if no old Pod can take it"}},
-		Advice: fmt.Sprintf("roll back with kubectl gangway undo %s, or continue the rollout with %s", object, acceptCommand(object)),
+		Advice: modelinfo.AdviceForFailingRevision(x.ms),
 	}}
 }
 
@@ -59,21 +59,16 @@ func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMS
 	}
 	return []Finding{{
 		Subject: "VLLMService", Names: []string{v.Name}, State: "new version is failing requests", Why: whyRevisionFails(st.JudgedRevisions, deployed, now),
-		Advice: "apply the previous manifest, or accept the new version with " + acceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
+		Advice: "apply the previous manifest, or accept the new version with " + modelinfo.AcceptCommand(fmt.Sprintf("vllm/%s -n %s", v.Name, v.Namespace)),
 	}}
 }
 
 func suspectPods(suspects []judged.Suspect, namespace string, now time.Time) (found []Finding) {
 	for _, s := range suspects {
-		cordon := "cordon the faulty node"
-		if len(s.Nodes) == 1 {
-			cordon = "run kubectl cordon " + s.Nodes[0]
-		}
 		found = append(found, Finding{
 			Subject: "Pod", Names: []string{s.Name}, State: "failing requests on " + judged.DescribeNodes(&s),
-			Why: describeFailure(judged.DescribeSuspect(&s), &s.Failure, now),
-			Advice: fmt.Sprintf("check kubectl logs %[1]s -n %[2]s for GPU or node errors, and if there are any, %[3]s; "+
-				"then replace the Pod with kubectl delete pod %[1]s -n %[2]s", s.Name, namespace, cordon),
+			Why:    describeFailure(judged.DescribeSuspect(&s), &s.Failure, now),
+			Advice: modelinfo.AdviceForSuspect(&s, namespace),
 		})
 	}
 	return found
@@ -97,8 +92,4 @@ func describeFailure(evidence string, f *workloadv1alpha1.RevisionFailure, now t
 		why = append(why, "sample request IDs from the access log: "+strings.Join(f.RequestIDs, ", "))
 	}
 	return why
-}
-
-func acceptCommand(object string) string {
-	return fmt.Sprintf(`kubectl patch %s --type=merge -p '{"spec":{"gatewayRef":{"holdRolloutOn":"Never"}}}'`, object)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -107,6 +108,49 @@ func TestRollBackOfACanary(t *testing.T) {
 func normalize(table string) string {
 	table = regexp.MustCompile(`\b\d+(s|m\d*s?)\b`).ReplaceAllString(table, "AGE")
 	return regexp.MustCompile(` +`).ReplaceAllString(table, " ")
+}
+
+func TestResumeSaysHowToContinueAHeldRollout(t *testing.T) {
+	failure := workloadv1alpha1.RevisionFailure{Time: metav1.Now(), Requests: 9, Contradictions: 5}
+	suspect := workloadv1alpha1.SuspectPod{Name: "sample-0-a-0-0", Nodes: []string{"gpu-1"}, Failure: failure}
+	for name, c := range map[string]struct {
+		judged workloadv1alpha1.JudgedRevision
+		want   string
+	}{
+		"a failing revision": {
+			workloadv1alpha1.JudgedRevision{Revision: "new", Failure: &failure},
+			"the rollout is held because revision new is failing requests; roll back with kubectl gangway undo ms/sample -n NS, or continue the rollout " +
+				`with kubectl patch ms/sample -n NS --type=merge -p '{"spec":{"gatewayRef":{"holdRolloutOn":"Never"}}}'`,
+		},
+		"a suspect Pod": {
+			workloadv1alpha1.JudgedRevision{Revision: "new", Suspects: &workloadv1alpha1.Suspects{Pods: []workloadv1alpha1.SuspectPod{suspect}}},
+			"the rollout is held because Pod sample-0-a-0-0 is failing requests; check kubectl logs sample-0-a-0-0 -n NS for GPU or node errors, " +
+				"and if there are any, run kubectl cordon gpu-1; then replace the Pod with kubectl delete pod sample-0-a-0-0 -n NS",
+		},
+		"a deleted suspect":  {judged: workloadv1alpha1.JudgedRevision{Revision: "new", Suspects: &workloadv1alpha1.Suspects{DeletedPods: []workloadv1alpha1.SuspectPod{suspect}}}},
+		"an earlier failure": {judged: workloadv1alpha1.JudgedRevision{Revision: "old", Failure: &failure}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			env := newTestEnvWithoutManager(t)
+			ms := small().Obj()
+			ms.Namespace, ms.UID, ms.Generation = env.ns, "", 0
+			if err := env.client.Create(t.Context(), ms); err != nil {
+				t.Fatal(err)
+			}
+			c.judged.Since, c.judged.HoldRolloutOn = metav1.Now(), workloadv1alpha1.HoldOnServerErrors
+			ms.Status.UpdateRevision, ms.Status.JudgedRevisions = "new", []workloadv1alpha1.JudgedRevision{c.judged}
+			if err := env.client.Status().Update(t.Context(), ms); err != nil {
+				t.Fatal(err)
+			}
+			notPaused, resumed := "not paused", "resumed: the rollout continues"
+			if hold := strings.ReplaceAll(c.want, "NS", env.ns); hold != "" {
+				notPaused, resumed = "not paused: "+hold, "resumed: "+hold
+			}
+			env.expect("resume ms/sample", sample+notPaused+"\n")
+			env.expect("pause ms/sample -o name", strings.TrimSpace(sample)+"\n")
+			env.expect("resume ms/sample", sample+resumed+"\n")
+		})
+	}
 }
 
 func TestPauseAndResume(t *testing.T) {

@@ -1,6 +1,7 @@
 package change
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -9,6 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
@@ -45,15 +47,33 @@ func newResume(o *cli.Options) *cobra.Command {
 		Example: `  kubectl gangway resume ms/sample`,
 	}, func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 		if !rollout.IsPaused(&ms.Spec) {
-			return outcome{done: "not paused"}, nil
+			return outcome{done: "not paused", next: describeHold(ms)}, nil
 		}
 		unstructured.RemoveNestedField(obj.Object, "spec", "rolloutStrategy", "paused")
 		next := "the rollout continues"
 		if ms.Status.UpdatedReplicas >= ms.Status.Replicas && ms.Status.ObservedGeneration == ms.Generation {
 			next = "all ServingGroups are up to date"
 		}
-		return outcome{"resumed", next, ifInManifest(obj)}, nil
+		return outcome{"resumed", cmp.Or(describeHold(ms), next), ifInManifest(obj)}, nil
 	})
+}
+
+// describeHold says why a rollout is held and how to continue it, or returns "" if it is not held. Resuming does not end a hold.
+func describeHold(ms *workloadv1alpha1.ModelServing) string {
+	for _, judged := range ms.Status.JudgedRevisions {
+		switch {
+		case judged.Revision != ms.Status.UpdateRevision:
+		case judged.Failure != nil:
+			return "the rollout is held because revision " + judged.Revision + " is failing requests; " + modelinfo.AdviceForFailingRevision(ms)
+		case judged.Suspects != nil && len(judged.Suspects.Pods) > 0:
+			var causes []string
+			for _, suspect := range judged.Suspects.Pods {
+				causes = append(causes, "Pod "+suspect.Name+" is failing requests; "+modelinfo.AdviceForSuspect(&suspect, ms.Namespace))
+			}
+			return "the rollout is held because " + strings.Join(causes, "; in addition, ")
+		}
+	}
+	return ""
 }
 
 // ifInManifest returns overwritten if the last manifest of kubectl apply has the field paused. Otherwise, kubectl apply

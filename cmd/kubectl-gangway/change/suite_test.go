@@ -44,7 +44,8 @@ type testEnv struct {
 	wrap func(*rest.Config) *rest.Config
 }
 
-func newTestEnv(t *testing.T) *testEnv {
+// newTestEnvWithoutManager lets a test write the status itself.
+func newTestEnvWithoutManager(t *testing.T) *testEnv {
 	t.Helper()
 	c, err := client.NewWithWatch(shared.Config, client.Options{Scheme: shared.Environment.Scheme})
 	if err != nil {
@@ -54,6 +55,12 @@ func newTestEnv(t *testing.T) *testEnv {
 	if err := os.WriteFile(env.kubeconfig(), shared.Environment.KubeConfig, 0o600); err != nil {
 		t.Fatal(err)
 	}
+	return env
+}
+
+func newTestEnv(t *testing.T) *testEnv {
+	t.Helper()
+	env := newTestEnvWithoutManager(t)
 	cacheOptions := controllers.CacheOptions()
 	cacheOptions.DefaultNamespaces = map[string]cache.Config{env.ns: {}}
 	mgr, err := ctrl.NewManager(shared.Config, ctrl.Options{
