@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangway-serving/gangway/plan/names"
@@ -42,6 +43,20 @@ func TestAFirstStartDoesNotWaitForMinReadySeconds(t *testing.T) {
 	script := []string{"cluster replicas=1 maxSurge=1 minReady=60 roles=a:1:0", "run-now", "expect condition 1 Ready AllGroupsAvailable"}
 	if err := replay(script); err != nil {
 		t.Errorf("%v\n%s", err, replayLog(script))
+	}
+}
+
+// kubectl gangway serve omits minReadySeconds for a model that shares GPUs, because a model cannot yield them during a rollout.
+func TestMinReadySecondsDelaysARolloutButNotAScaleUpFromZero(t *testing.T) {
+	for _, c := range []struct{ minReady, steps string }{
+		{"60", "set replicas 0;run;set replicas 2;run-now;expect serving 2;expect condition 1 Ready AllGroupsAvailable"},
+		{"60", "set image a 2;run-now;expect condition 1 UpdateInProgress RollingUpdate"},
+		{"0", "set image a 2;run-now;expect condition 1 UpdateInProgress UpToDate"},
+	} {
+		script := strings.Split("cluster replicas=2 minReady="+c.minReady+" roles=a:1:0;run;"+c.steps, ";")
+		if err := replay(script); err != nil {
+			t.Errorf("%v\n%s", err, replayLog(script))
+		}
 	}
 }
 
