@@ -19,6 +19,9 @@ type admittedClient struct {
 }
 
 func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
+	if len((&client.UpdateOptions{}).ApplyOptions(opts).DryRun) > 0 {
+		return c.Client.Update(ctx, obj, opts...)
+	}
 	read := func(current client.Object) error { return c.Get(ctx, client.ObjectKeyFromObject(obj), current) }
 	if repeats, defeat := admitted.Repeats(c.memory, obj, read); repeats {
 		return defeat

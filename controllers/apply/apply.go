@@ -260,7 +260,9 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 			}
 		}
 		if d, isDeployment := obj.(*appsv1.Deployment); isDeployment {
-			r.fitTemplate(ctx, d)
+			if err := r.refitTemplate(ctx, d); err != nil {
+				return nil, false, failed(a, err)
+			}
 		}
 		if err := r.update(ctx, obj); err != nil {
 			return nil, false, failed(a, err)

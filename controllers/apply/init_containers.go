@@ -6,6 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
@@ -16,15 +17,50 @@ import (
 // the ReplicaSet would repeat a refused Pod for ever. That controller also reports a refusal that remains.
 func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 	template := &d.Spec.Template
-	i := slices.IndexFunc(template.Spec.InitContainers, weightsfetch.IsAdded)
-	// Only the API server sets this path, and a change of a template that it has stored would restart the Pods.
-	if i < 0 || template.Spec.InitContainers[i].TerminationMessagePath != "" {
+	if !hasNewInitContainers(template) {
 		return
 	}
 	pod := &corev1.Pod{ObjectMeta: *template.ObjectMeta.DeepCopy(), Spec: template.Spec}
 	pod.Namespace, pod.Name = d.Namespace, d.Name+"-trial"
 	_ = r.fitPod(ctx, pod, func(pod *corev1.Pod) error { return r.Client.Create(ctx, pod.DeepCopy(), client.DryRunAll) })
 	template.Spec = pod.Spec
+}
+
+// hasNewInitContainers reports whether Gangway's init containers come from the planner instead of the stored template, where a change
+// would restart the Pods. Only the API server sets terminationMessagePath.
+func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
+	i := slices.IndexFunc(template.Spec.InitContainers, weightsfetch.IsAdded)
+	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""
+}
+
+// refitTemplate is fitTemplate for an update. If an admission policy changes templates, the planner writes its template again with each
+// update. The init containers then keep their stored resources, unless the update starts a rollout anyway.
+func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
+	if !hasNewInitContainers(&d.Spec.Template) {
+		return nil
+	}
+	stored, admitted := &appsv1.Deployment{}, d.DeepCopy()
+	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(d), stored); err != nil {
+		return err
+	}
+	if err := r.Client.Update(ctx, admitted, client.DryRunAll); err != nil {
+		return err
+	}
+	plain := stored.Spec.Template.DeepCopy()
+	weightsfetch.RemoveConcessions(&plain.Spec)
+	weightsfetch.RemoveConcessions(&admitted.Spec.Template.Spec)
+	if !equality.Semantic.DeepEqual(*plain, admitted.Spec.Template) {
+		r.fitTemplate(ctx, d)
+		return nil
+	}
+	for _, before := range stored.Spec.Template.Spec.InitContainers {
+		for i := range d.Spec.Template.Spec.InitContainers {
+			if c := &d.Spec.Template.Spec.InitContainers[i]; c.Name == before.Name && weightsfetch.IsAdded(before) {
+				c.Resources = before.Resources
+			}
+		}
+	}
+	return nil
 }
 
 // fitPod calls create until the namespace admits Gangway's init containers, which take as few devices as the namespace allows.

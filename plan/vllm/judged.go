@@ -80,9 +80,9 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 
 // openComparison returns an entry for the Pods of the Deployment's template, or nil while it is unclear which Pods these are.
 //
-// The manager may not be allowed to read ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the Deployment counts
-// its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the new
-// ReplicaSet is the last to have got its first Pod.
+// The manager may not be allowed to read ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the
+// Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the
+// new ReplicaSet is the last to have got its first Pod.
 func openComparison(s Snapshot, judge judged.Judge) *judged.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
