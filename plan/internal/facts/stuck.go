@@ -22,6 +22,15 @@ const StopTime = 15 * time.Second
 // UnitName names a role replica or, with RoleID "", a group.
 type UnitName struct{ Group, RoleID string }
 
+// UnitOf returns the role replica of a model's Pod. It reads the Pod's name, because the labels of a terminating Pod are not repaired.
+func UnitOf(model string, pod *corev1.Pod) (unit UnitName, ok bool) {
+	group, role, replica, _, ok := names.ParsePod(model, pod.Name)
+	if !ok {
+		return UnitName{}, false
+	}
+	return UnitName{names.Group(model, group), names.RoleReplica(role, replica)}, true
+}
+
 // Stuck are the Pods that cannot stop and must not be force deleted, since they may hold GPUs. They are left out of the
 // View, so that nothing waits for them. They only keep their names from being used.
 type Stuck struct {
@@ -56,8 +65,7 @@ func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 	})
 	stuck.Units, room = map[UnitName]bool{}, max(room, 2)
 	for _, pod := range late {
-		group, role, replica, _, ok := names.ParsePod(ms.Name, pod.Name)
-		unit := UnitName{names.Group(ms.Name, group), names.RoleReplica(role, replica)}
+		unit, ok := UnitOf(ms.Name, pod)
 		if ok && !stuck.Units[unit] && room > 0 {
 			stuck.Units[unit], stuck.Units[UnitName{Group: unit.Group}] = true, true
 			room--
@@ -79,8 +87,8 @@ func (m *Model) ForceDeletionTime(pod *corev1.Pod) (at time.Time, hangs bool) {
 	if !hangs || node == nil || isEvicted(&state.Pod{Pod: pod}) {
 		return at, hangs
 	}
-	group := pod.Labels[names.LabelGroup]
-	if !m.IsDismissed(UnitName{Group: group}) && !m.IsDismissed(UnitName{group, pod.Labels[names.LabelRoleID]}) {
+	unit, _ := UnitOf(m.Name, pod)
+	if !m.IsDismissed(UnitName{Group: unit.Group}) && !m.IsDismissed(unit) {
 		return at, true
 	}
 	since, _ := nodestate.UnreachableSince(node)

@@ -138,8 +138,8 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		Replicas: func() (all []gang.Replica) {
 			// Stuck Pods remain members, because the scheduler counts them and nothing must wait for their gangs to be deleted.
 			for _, pod := range m.Stuck.Pods {
-				if pod.Labels[names.LabelGroup] == g.Name {
-					all = append(all, gang.Replica{ID: pod.Labels[names.LabelRoleID], Active: []*corev1.Pod{pod}})
+				if unit, _ := facts.UnitOf(m.Name, pod); unit.Group == g.Name {
+					all = append(all, gang.Replica{ID: unit.RoleID, Active: []*corev1.Pod{pod}})
 				}
 			}
 			for r := range g.WantedReplicas() {
