@@ -69,7 +69,7 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 		}
 		if has < int(had.Replicas) {
 			for _, g := range o.Groups {
-				has += g.CountEvicted(had.Name) + countUnwantedLosses(g, had.Name)
+				has += g.CountEvicted(had.Name)
 			}
 			for _, c := range likeliestDeleted(o, had, has) {
 				lost[c.g] = append(lost[c.g], c.r)
@@ -79,37 +79,44 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	return lost
 }
 
-// countUnwantedLosses returns how many replicas of a role have lost a Pod to another client, and are no longer wanted. They need no
-// recovery, but they explain why the role has fewer complete replicas than before.
-func countUnwantedLosses(g *arbiter.Group, role string) int {
-	return facts.Count(g.OfRole(role), func(r *state.Replica) bool {
-		return g.Gone(r) && !r.Removing && slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally) && !g.IsLosingQuota(r)
-	})
-}
-
 // likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
-// the role, and has is how many of its replicas are complete now, or are missing for a known reason.
+// the role, and has is how many of its replicas are complete now, or were evicted.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
 	var claims []claim
 	var units []recovery.Incomplete
+	mayHaveLostPod := func(g *arbiter.Group, r *state.Replica) bool {
+		return r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) && !g.IsLosingQuota(r)
+	}
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) && !g.IsLosingQuota(r.Replica) {
+		if c := (claim{g, r}); mayHaveLostPod(g, r.Replica) {
 			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
 			isAdded := r.Surge || r.Position >= previous
-			claims, units = append(claims, c), append(units, recovery.Incomplete{
-				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: isAdded || c.mayBeWithheld(o),
-				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally),
-				WasReady:         c.hasServed(),
-			})
+			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
+		}
+	}
+	// A replica that is no longer wanted needs no recovery, but it can be the one that has lost a Pod.
+	for _, g := range o.Groups {
+		for _, r := range g.OfRole(had.Name) {
+			if g.Gone(r) && r.HasPods() && mayHaveLostPod(g, r) {
+				units = append(units, describeIncomplete(r, false, false))
+			}
 		}
 	}
 	for _, i := range recovery.FindDeleted(int(had.Replicas), has, units) {
-		if len(units) <= int(had.Replicas)-has || !claims[i].mayBeWithheld(o) {
+		if i < len(claims) && (len(units) <= int(had.Replicas)-has || !claims[i].mayBeWithheld(o)) {
 			deleted = append(deleted, claims[i])
 		}
 	}
 	return deleted
+}
+
+func describeIncomplete(r *state.Replica, isGroupEmpty, isNew bool) recovery.Incomplete {
+	return recovery.Incomplete{
+		HasPods: r.ActivePods > 0, GroupEmpty: isGroupEmpty, New: isNew,
+		DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally),
+		WasReady:         slices.ContainsFunc(r.Pods, (*state.Pod).HasBeenReady),
+	}
 }
 
 // mayBeWithheld reports whether a role replica may have no Pods only because others needed the capacity or the quota.
