@@ -3,8 +3,10 @@ package target
 import (
 	"slices"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -45,13 +47,13 @@ func versionPool(m *Model, p *Pool) version.Pool {
 }
 
 // chooseGroupRevisions chooses the revisions of the groups and applies the gates. A pause or a partition does not keep a group on
-// an older revision if the rollout has already deleted the group, or if the group would have no Pods.
+// an older revision if the rollout has already deleted the group, if the group would have no Pods, or if its Pods would not be outdated.
 func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	chooseRevisions(m, m.Pool, m.Groups, counts)
 	for _, g := range m.Groups {
 		if (m.Paused || g.Protected) && !g.HasPods() {
 			stepHasBegun := g.origin.Own == nil && !g.Protected && m.IsReplaced(g)
-			if stepHasBegun || onlyUpdateHasPods(m.Model, g.target) {
+			if stepHasBegun || onlyUpdateHasPods(m.Model, g.target) || onlyAddsRoles(m, g.target) {
 				g.Hash, g.target = "", m.Update
 			}
 		}
@@ -61,6 +63,14 @@ func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	for _, g := range m.Groups {
 		g.Available = m.IsAvailable(g, nil)
 	}
+}
+
+// onlyAddsRoles reports whether a RoleRollingUpdate keeps all Pods of an older revision. A group with such Pods gets the added roles
+// even during a pause. If it started without them, Kueue's gang would be wrong, and would be recreated again and again.
+func onlyAddsRoles(m *Model, older *state.Revision) bool {
+	return m.Strategy.RollsRoles() && !slices.ContainsFunc(older.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return revision.RoleReplicas(m.ModelServing, older.Template, r.Name) > 0 && !version.SameTemplate(r.Name, older, m.Update)
+	})
 }
 
 // onlyUpdateHasPods reports whether all roles of an older revision are scaled to zero, while the update revision has replicas.
