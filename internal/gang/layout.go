@@ -86,6 +86,8 @@ type Replica struct {
 // Layout is what to write for the gangs of a ServingGroup, and where its Pods belong.
 type Layout struct {
 	Create, Update, Delete []Object
+	// DeleteUnlessJoined are gangs that block others until they get a Pod. They are deleted if the plan creates none for them.
+	DeleteUnlessJoined []Object
 	// UpdatePods are copies of existing Pods with corrected gang metadata.
 	UpdatePods []*corev1.Pod
 	// Waits: the group cannot get Pods yet.

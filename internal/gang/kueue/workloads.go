@@ -79,14 +79,17 @@ func (all workloads) closeAbandoned() {
 	}
 }
 
-// closeUnfinishedEvictions closes the evicted Workloads that still have their quota but no Pods. Kueue releases that quota only when
-// it processes one of the Workload's Pods, so the preempting job would wait for as long as Gangway cannot create any. A deactivated
-// Workload stays, because its successor would be active.
+// hasUnfinishedEviction reports whether an evicted Workload still has its quota but no Pods. Kueue releases that quota only when it
+// processes one of the Workload's Pods, so the preempting job waits for as long as Gangway does not create any. A deactivated Workload
+// does not count, because its successor would be active.
+func (w *occupancy) hasUnfinishedEviction() bool {
+	o := w.observed
+	return o != nil && !w.hasPods && o.has(conditionEvicted) && o.has(conditionQuotaReserved) && o.isActive()
+}
+
 func (all workloads) closeUnfinishedEvictions(replicas []*replica) {
 	for _, w := range all {
-		if o := w.observed; o != nil && !w.hasPods && o.has(conditionEvicted) && o.has(conditionQuotaReserved) && o.isActive() {
-			w.isClosed = true
-		}
+		w.isClosed = w.isClosed || w.hasUnfinishedEviction()
 	}
 	all.waitForClosed(replicas)
 }
@@ -165,6 +168,8 @@ func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServ
 	case w.observed == nil || w.observed.DeletionTimestamp != nil:
 	case !w.hasPods && (w.isClosed || len(w.staying) == 0):
 		layout.Delete = append(layout.Delete, w.observed)
+	case w.hasUnfinishedEviction():
+		layout.DeleteUnlessJoined = append(layout.DeleteUnlessJoined, w.observed)
 	case !isAdopted(w.observed, ms, group) || w.canShrink():
 		updated := w.observed.DeepCopy()
 		adopt(updated, ms, group)

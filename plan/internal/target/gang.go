@@ -67,6 +67,7 @@ func (g *Group) addLayout(l gang.Layout) {
 	all := g.layout
 	all.Create, all.Update, all.Delete = append(all.Create, l.Create...), append(all.Update, l.Update...), append(all.Delete, l.Delete...)
 	all.UpdatePods, all.Waits = append(all.UpdatePods, l.UpdatePods...), all.Waits || l.Waits
+	all.DeleteUnlessJoined = append(all.DeleteUnlessJoined, l.DeleteUnlessJoined...)
 	if all.Places == nil {
 		all.Places = l.Places
 		return

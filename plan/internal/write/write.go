@@ -222,6 +222,12 @@ func (w *writer) completeGroup() {
 		}
 	}
 	w.Creates += len(w.services)
+	for _, pg := range w.o.Layout(w.g.Group).DeleteUnlessJoined {
+		joins := func(a action.Action) bool { return schedulers.APIOf(pg).GangOf(a.Object.(*corev1.Pod)) == pg.GetName() }
+		if !slices.ContainsFunc(slices.Concat(w.pods[:]...), joins) {
+			w.delete(pg, arbiter.ReasonUnwanted)
+		}
+	}
 }
 
 // applyLayout adds the writes for a group's gangs. reason is recorded for each deletion.
