@@ -76,12 +76,15 @@ func (sim *simulation) roleHashes(ms *workloadv1alpha1.ModelServing) map[string]
 }
 
 func (sim *simulation) isNeeded(ms *workloadv1alpha1.ModelServing, role string) bool {
-	if p := ms.Spec.Template.GangPolicy; p != nil {
-		if n, set := p.MinRoleReplicas[role]; set && n == 0 {
-			return false
-		}
+	return !isOptional(&ms.Spec, role) && sim.replicasOf(ms, role) > 0
+}
+
+func isOptional(spec *workloadv1alpha1.ModelServingSpec, role string) bool {
+	if spec.Template.GangPolicy == nil {
+		return false
 	}
-	return sim.replicasOf(ms, role) > 0
+	n, isSet := spec.Template.GangPolicy.MinRoleReplicas[role]
+	return isSet && n == 0
 }
 
 // replicasOf returns the replicas of a role in a spec, or in the last one that had the role.

@@ -51,6 +51,7 @@ var (
 	exceptUnresponsive = exceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
 	exceptDegraded     = exceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
 	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
+	exceptDoomed       = exceptions.New("scale-down: the group has lost a Pod, so ServingGroupRecreate would delete it anyway")
 	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no partner with its weights")
 	exceptKeptName     = exceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")
 	exceptDeletionCost = exceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
@@ -68,6 +69,7 @@ var (
 	exceptRoleHasNoNodes  = exceptions.New("spread: no replica of the role has a node")
 	exceptFallbackLost    = exceptions.New("spread: another client has deleted the revisions that serve")
 	exceptRevisionUnknown = exceptions.New("spread: no object shows the revision of the group below the partition")
+	exceptRepairedGroup   = exceptions.New("spread: no group with another version works, and the rollout has deleted this group to repair it")
 	exceptAbandonedUpdate = exceptions.New("spread: the group is replaced because its in-place update has another revision")
 )
 
@@ -161,6 +163,13 @@ func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) b
 	return slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
 		return hasFailed(other) && (unitOf(other) == unitOf(pod) || recreatesGroups && groupOf(other) == groupOf(pod))
 	})
+}
+
+// isDoomed reports whether another client has deleted a Pod with which the recovery policy would recreate this Pod's whole group.
+func (p *pass) isDoomed(pod *corev1.Pod) bool {
+	ms := p.snapshot.ModelServing
+	isDeleted := func(other *corev1.Pod) bool { return other.DeletionTimestamp != nil && !isRemoving(&ms.Status, other) }
+	return ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && p.recoversWith(pod, isDeleted)
 }
 
 // crashMemory is how long a crash can count as a failure after its Pod has become Ready again.

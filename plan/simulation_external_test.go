@@ -56,8 +56,8 @@ func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 var labelPrefix = strings.TrimSuffix(names.LabelModelServing, "name")
 
 // isExpectedRevision reports whether a group below the partition can get this revision when it has no Pods:
-// that of its PodGroup or the current revision of the status. If the latter does not exist, any revision is
-// allowed.
+// that of its PodGroup or the current revision of the status. If the latter does not exist or never got its
+// weights, any revision is allowed.
 func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	s := &sim.manager.pass.snapshot
 	for _, pg := range s.PodGroups {
@@ -72,6 +72,9 @@ func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	}
 	current := s.ModelServing.Status.CurrentRevision
 	known := slices.ContainsFunc(s.Revisions, func(r *appsv1.ControllerRevision) bool { return hashOf(r.Name) == hashOf(current) })
+	if t, _ := sim.template(hashOf(current)); !sim.volume.has(t.Weights) {
+		known = false
+	}
 	// If no Pod has the current revision any more, an outdated one that serves takes its place.
 	planned := &sim.manager.pass.plan.Status
 	follows := hash == hashOf(planned.CurrentRevision) && planned.CurrentRevision != planned.UpdateRevision

@@ -77,8 +77,8 @@ var generators = []generatorEntry{
 	},
 	{
 		test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2,
-		// In this one, a replacement replica waits for quota while the original has Pods on an unreachable node.
-		regressions: []uint64{2820014},
+		// These could reach Kueue's timeout, with Pods on an unreachable node or with a broken image.
+		regressions: []uint64{2820014, 13000027},
 	},
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }

@@ -51,16 +51,16 @@ func (p *pass) failsRequests(pod *corev1.Pod) bool {
 // withoutCanceledSteps returns the observed ModelServing without the removals and in-place updates that this pass cancels, as a
 // hold does. Their Pods return to service, so they count as capacity both before and after the pass.
 func (p *pass) withoutCanceledSteps() *workloadv1alpha1.ModelServing {
-	isCanceled := func(step workloadv1alpha1.ModelServingStatus) bool {
-		stopped := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isStopping(&step, pod) })
-		return len(stopped) > 0 && !slices.ContainsFunc(stopped, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) })
-	}
 	ms := *p.snapshot.ModelServing
 	ms.Status.Removals = slices.DeleteFunc(slices.Clone(ms.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
-		return isCanceled(workloadv1alpha1.ModelServingStatus{Removals: []workloadv1alpha1.RemovalStatus{r}})
+		// The same pass can cancel the removal of a group, and scale one of its roles down.
+		step := workloadv1alpha1.ModelServingStatus{Removals: []workloadv1alpha1.RemovalStatus{r}}
+		return slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&step, pod) && !isStopping(&p.plan.Status, pod) })
 	})
 	ms.Status.InPlaceUpdates = slices.DeleteFunc(slices.Clone(ms.Status.InPlaceUpdates), func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
-		return isCanceled(workloadv1alpha1.ModelServingStatus{InPlaceUpdates: []workloadv1alpha1.InPlaceUpdateStatus{u}})
+		step := workloadv1alpha1.ModelServingStatus{InPlaceUpdates: []workloadv1alpha1.InPlaceUpdateStatus{u}}
+		stopped := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isStopping(&step, pod) })
+		return len(stopped) > 0 && !slices.ContainsFunc(stopped, func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) })
 	})
 	return &ms
 }

@@ -112,7 +112,8 @@ func runKeepingQuota(g *generator) ([]string, error) {
 			if all := c.ownedPods(); len(all) > 0 {
 				c.do(fmt.Sprintf("cost %s -1", all[g.IntN(len(all))].Name))
 			}
-			c.do("set "+g.Pick(g.Change(c.modelServing()), fmt.Sprint("replicas ", 1+g.IntN(3)), fmt.Sprint("roleReplicas a ", 1+g.IntN(3))), "run")
+			c.do("set " + g.Pick(g.Change(c.modelServing()), fmt.Sprint("replicas ", 1+g.IntN(3)), fmt.Sprint("roleReplicas a ", 1+g.IntN(3))))
+			c.do("repair") // With a broken image, Kueue would evict and admit the Pods forever.
 		}
 		c.do("converge")
 		switch g.seed % 4 {

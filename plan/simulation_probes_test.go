@@ -179,7 +179,8 @@ func (sim *simulation) scaleDownExceptions(p *pass, pool unitPool) []podExceptio
 	isUnresponsive := func(pod *corev1.Pod) bool {
 		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
 	}
-	return []podException{{exceptUnresponsive, isUnresponsive}, {exceptUnpaired, sim.strandedIn(p, pool)}}
+	isDoomedGroup := func(pod *corev1.Pod) bool { return pool.role == "" && p.isDoomed(pod) }
+	return []podException{{exceptUnresponsive, isUnresponsive}, {exceptUnpaired, sim.strandedIn(p, pool)}, {exceptDoomed, isDoomedGroup}}
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
@@ -244,8 +245,14 @@ func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[memb
 			reached[unit] = true
 		}
 	}
+	hasOtherVersion := func(unit member) bool { return before[unit] != pool.version }
 	for unit := range reached {
-		if n := countInSet(reached, unit.set); before[unit] != pool.version && n > pool.unavailable+pool.more {
+		n := countInSet(reached, unit.set)
+		if !hasOtherVersion(unit) || n <= pool.unavailable+pool.more {
+			continue
+		}
+		working := slices.Collect(maps.Keys(sim.workingUnits(p, pool, sim.withoutBriefFailures(p.snapshot.Pods), noPod)))
+		if !exceptRepairedGroup.Applies(pool.role == "" && !slices.ContainsFunc(working, hasOtherVersion) && sim.comesBack(p, pool, unit)) {
 			sim.violate("no proof: %d units of pool %q get a version that has not served, with maxUnavailable %d and maxSurge %d",
 				n, pool.role, pool.unavailable, pool.more)
 		}

@@ -100,7 +100,8 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	lost := 0
 	for g, roles := range before.whole {
 		if _, removed := sim.decisions[names.Group(modelServingName, g)+"/"]; removed {
-			if before.serving[g] != after.serving[g] {
+			isDoomed := func(pod *corev1.Pod) bool { return groupOf(pod) == g && p.isDoomed(pod) }
+			if before.serving[g] != after.serving[g] && !exceptDoomed.Applies(slices.ContainsFunc(before.entries, isDoomed)) {
 				lost++
 			}
 			continue

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -67,6 +68,9 @@ func (sim *simulation) observeFailures(p *pass) {
 	}
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
 		return // The pass may fail to record what it has seen.
+	}
+	if !servers.SurveyAsked(p.plan.Status.Conditions).IsZero() {
+		return // The pass decides nothing, and the scale-down that it waits for may remove the failed replica.
 	}
 	for _, failed := range p.snapshot.Pods {
 		deleted := failed.DeletionTimestamp != nil

@@ -119,6 +119,9 @@ func (sim *simulation) checkSpread(p *pass) {
 	ms, planned := p.snapshot.ModelServing, slices.Concat(p.snapshot.Pods, p.plannedPods())
 	for _, pool := range sim.poolsOf(p) {
 		before, after := sim.versionsOf(pool, p.snapshot.Pods, &ms.Status), sim.versionsOf(pool, planned, &p.plan.Status)
+		if pool.role == "" && !hasRequiredBrokenRole(&ms.Spec) {
+			delete(sim.releases.doubtful, "") // The groups can serve with this version after all.
+		}
 		sim.accept(p, pool, slices.Collect(maps.Values(before)))
 		for unit, version := range after {
 			if version == pool.version && before[unit] != version && !sim.releases.accepted[version] {
@@ -134,6 +137,13 @@ func (sim *simulation) checkSpread(p *pass) {
 	if slices.ContainsFunc(p.plan.Events, isCompleted) && *ms.Spec.Replicas == 0 {
 		sim.violate("completed rollout: there are no groups")
 	}
+}
+
+// hasRequiredBrokenRole reports whether a role never starts, and minRoleReplicas does not make it optional.
+func hasRequiredBrokenRole(spec *workloadv1alpha1.ModelServingSpec) bool {
+	return slices.ContainsFunc(spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return strings.Contains(r.EntryTemplate.Spec.Containers[0].Image, "broken") && !isOptional(spec, r.Name)
+	})
 }
 
 // accept notes the versions that need no limit any more.

@@ -1,7 +1,9 @@
 package plan_test
 
 import (
+	"cmp"
 	"hash/crc32"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -31,7 +33,9 @@ func (sim *simulation) survey() *demand.Survey {
 
 // surveyed returns what a pass has heard of the server of a Pod.
 func (p *pass) surveyed(pod *corev1.Pod) demand.ServerState {
-	if p.report == nil || !p.report.Survey.Answers(servers.SurveyAsked(p.snapshot.ModelServing.Status.Conditions)) {
+	// A second scale-down within the same second uses the first one's response.
+	asked := cmp.Or(servers.SurveyAsked(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
+	if p.report == nil || !p.report.Survey.Answers(asked) {
 		return demand.ServerState{}
 	}
 	return p.report.Survey.Servers[servers.Key(pod)]
