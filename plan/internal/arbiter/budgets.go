@@ -24,13 +24,17 @@ type capacity struct {
 
 func measureCapacity(o *Outcome) capacity {
 	c := capacity{inUse: make(map[*Group]bool, len(o.Groups)), doomed: o.DoomedReplicas()}
-	c.uncounted = o.UncountedReplicas(c.doomed)
 	for _, g := range o.Groups {
+		for _, r := range g.Surplus {
+			if g.Gone(r.Replica) {
+				c.doomed[r.Replica] = true // Its partners must not count on it.
+			}
+		}
 		if o.Serves(g) || o.IsGroupLoaded(g.Observed, g.Gone) {
 			c.inUse[g] = true
 		}
 	}
-	c.isDown = len(c.inUse) == 0
+	c.uncounted, c.isDown = o.UncountedReplicas(c.doomed), len(c.inUse) == 0
 	// If the spec wants no replica that gets requests, no new group would ever take them from an old one.
 	wantsRequests := c.isDown || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
 	for _, r := range o.RequestTargets() {
