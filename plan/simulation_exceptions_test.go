@@ -52,7 +52,7 @@ var (
 	exceptDegraded     = exceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
 	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
 	exceptDoomed       = exceptions.New("scale-down: the group has lost a Pod, so ServingGroupRecreate would delete it anyway")
-	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no partner with its weights")
+	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no working partner with its weights")
 	exceptKeptName     = exceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")
 	exceptDeletionCost = exceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
 	exceptRoleAtZero   = exceptions.New("scale-down: a role is at zero, so the updated unit does not prove the revision")

@@ -174,13 +174,16 @@ func (sim *simulation) strandedIn(p *pass, pool unitPool) func(*corev1.Pod) bool
 	return func(pod *corev1.Pod) bool { return pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod) }
 }
 
+// isUnresponsive reports whether a pass has heard that a Pod hangs, fails requests or does not respond to the Gateway.
+func (p *pass) isUnresponsive(pod *corev1.Pod) bool {
+	return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
+}
+
 // scaleDownExceptions returns the exceptions for Pods that a scale-down may remove first, although they are Ready.
 func (sim *simulation) scaleDownExceptions(p *pass, pool unitPool) []podException {
-	isUnresponsive := func(pod *corev1.Pod) bool {
-		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
-	}
+	isUnpaired := func(pod *corev1.Pod) bool { return pool.role != "" && sim.lacksWorkingPartner(p, pod) }
 	isDoomedGroup := func(pod *corev1.Pod) bool { return pool.role == "" && p.isDoomed(pod) }
-	return []podException{{exceptUnresponsive, isUnresponsive}, {exceptUnpaired, sim.strandedIn(p, pool)}, {exceptDoomed, isDoomedGroup}}
+	return []podException{{exceptUnresponsive, p.isUnresponsive}, {exceptUnpaired, isUnpaired}, {exceptDoomed, isDoomedGroup}}
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those

@@ -114,7 +114,7 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 				continue
 			}
 			for _, pod := range before.entries {
-				if groupOf(pod) == g && originalLabel(pod, names.LabelRole) == role && exceptUnpaired.Applies(sim.isStranded(&p.snapshot, &p.plan.Status, pod)) {
+				if groupOf(pod) == g && originalLabel(pod, names.LabelRole) == role && exceptUnpaired.Applies(sim.lacksWorkingPartner(p, pod)) {
 					n--
 				}
 			}

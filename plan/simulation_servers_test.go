@@ -83,13 +83,22 @@ func hasWantedWeights(ms *workloadv1alpha1.ModelServing, p *corev1.Pod) bool {
 // isStranded reports whether the role replica of a Pod is of no use because of its weights: no server of the other role
 // that stays has them.
 func (sim *simulation) isStranded(s *state.Snapshot, planned *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
+	return sim.isStrandedWithout(s, pod, func(p *corev1.Pod) bool { return isStopping(planned, p) })
+}
+
+// lacksWorkingPartner is like isStranded, but ignores the partners that do not serve requests.
+func (sim *simulation) lacksWorkingPartner(p *pass, pod *corev1.Pod) bool {
+	return sim.isStrandedWithout(&p.snapshot, pod, func(other *corev1.Pod) bool { return isStopping(&p.plan.Status, other) || p.isUnresponsive(other) })
+}
+
+func (sim *simulation) isStrandedWithout(s *state.Snapshot, pod *corev1.Pod, gone func(*corev1.Pod) bool) bool {
 	roles := prefilldecode.Of(s.ModelServing)
 	other := map[string]string{roles.PrefillRole: roles.DecodeRole, roles.DecodeRole: roles.PrefillRole}[originalLabel(pod, names.LabelRole)]
 	if other == "" || !hasTwoWeights(s.ModelServing, s.Pods, groupOf(pod)) {
 		return false
 	}
 	entry := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return isEntry(p) && unitOf(p) == unitOf(pod) })
-	staying := sim.capacityOf(s.ModelServing, s.Pods, func(p *corev1.Pod) bool { return isStopping(planned, p) }).entries
+	staying := sim.capacityOf(s.ModelServing, s.Pods, gone).entries
 	return entry >= 0 && !slices.ContainsFunc(staying, func(p *corev1.Pod) bool {
 		return groupOf(p) == groupOf(pod) && originalLabel(p, names.LabelRole) == other && sharesCache(p, s.Pods[entry])
 	})

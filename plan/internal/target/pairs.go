@@ -194,25 +194,30 @@ func originalRevision(r *Replica) (rev *state.Revision) {
 }
 
 // rankByPartners adjusts the scale-down order in a split group. A replica without a partner is removed early, like an unresponsive one.
-// Among the replicas that serve the same partners, one is kept longer, and more so the more working partners it has. Roles scale one
-// after the other, so the second role keeps the partners of the replicas that the first role kept.
+// Among the replicas that serve the same partners, one is kept longer, and more so the more partners it has. Roles scale one after the
+// other, so the second role keeps the partners of the replicas that the first role kept.
 func rankByPartners(m *Model, g *Group, replicas []*Replica, units []size.Unit) {
-	stays := func(r *state.Replica) bool { return m.IsLoaded(r) && !g.isSurplus(r) }
-	isPaired := func(r *Replica) bool { return stays(r.Replica) && m.HasPartner(r.Replica, stays) }
-	if !m.IsSplit(g.Observed) || !slices.ContainsFunc(replicas, isPaired) {
+	if !m.IsSplit(g.Observed) {
 		return
 	}
-	responds := func(r *state.Replica) bool { return !m.IsUnresponsive(r) && !m.FailsRequests(r) }
-	hasKeeper := map[string]bool{}
-	for i, r := range replicas {
-		switch {
-		case !isPaired(r):
-			units[i].Unresponsive = true
-		case r.Available && responds(r.Replica) && !hasKeeper[r.RoleHash]:
-			hasKeeper[r.RoleHash] = true
-			units[i].Progress += facts.Count(g.Replicas, func(other *state.Replica) bool {
-				return stays(other) && responds(other) && m.ArePartners(r.Replica, other)
-			})
+	stays := func(r *state.Replica) bool { return m.IsLoaded(r) && !g.isSurplus(r) }
+	works := func(r *state.Replica) bool { return stays(r) && !m.IsUnresponsive(r) && !m.FailsRequests(r) }
+	// If no pair works at the moment, it is still better to keep a pair that might recover.
+	for _, counts := range []func(*state.Replica) bool{works, stays} {
+		isPaired := func(r *Replica) bool { return counts(r.Replica) && m.HasPartner(r.Replica, counts) }
+		if !slices.ContainsFunc(replicas, isPaired) {
+			continue
 		}
+		hasKeeper := map[string]bool{}
+		for i, r := range replicas {
+			switch {
+			case !isPaired(r):
+				units[i].Unresponsive = true
+			case r.Available && !hasKeeper[r.RoleHash]:
+				hasKeeper[r.RoleHash] = true
+				units[i].Progress += facts.Count(g.Replicas, func(other *state.Replica) bool { return counts(other) && m.ArePartners(r.Replica, other) })
+			}
+		}
+		return
 	}
 }
