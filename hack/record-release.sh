@@ -22,7 +22,8 @@ go -C hack/compatibility run ./record "$source" "$out"
 go test -vet=off ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
 go test -vet=off ./e2e/download -count=1 -run='^TestRecord' -record="$out"
 for test in TestRecordGateway TestRecordCountersInClusterMode TestRecordClients TestRecordTurns TestRecordSwaps TestRecordAliases \
-  TestRecordBackgroundResponses TestRecordHeldRollouts TestRecordSchedules; do
+  TestRecordBackgroundResponses TestRecordHeldRollouts TestRecordSchedules TestRecordKueueWorkloads TestRecordClaimTemplates \
+  TestRecordStandbyReplicas TestRecordSuspectPods TestRecordPauses TestRecordSaltsAndAuditLog; do
   go test -vet=off ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
 done
 go test -vet=off ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"

@@ -78,7 +78,7 @@ func TestUpgradeKeepsAliasesFallbacksAndPrivateModels(t *testing.T) {
 		})
 		t.Run("control plane", func(t *testing.T) {
 			c := upgradeCluster(t, manager, read(aliasesObjectsFile))
-			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+c.controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, c.APIServer))
+			c.startTodaysDataPlane(t, dataPlane)
 			noError(t, choices.check(t.Context()))
 			c.expectRecordedPods(t)
 		})
@@ -135,6 +135,6 @@ func TestRecordAliases(t *testing.T) {
 	noError(t, gangwaytesting.Equal([]string{"canary", "stable"}, sets.List(answering)))
 
 	writeRecord(t, aliasesFile, choices)
-	c.recordConfiguration(t, aliasesConfigurationFile, private)
+	recordConfiguration(t, c.savedFile, aliasesConfigurationFile, private)
 	c.recordObjects(t, aliasesObjectsFile)
 }

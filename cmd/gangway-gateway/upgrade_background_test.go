@@ -62,7 +62,7 @@ func TestRecordBackgroundResponses(t *testing.T) {
 	userKey := releasedKeyCommand(t, c.APIServer)("create", "team", "--user=alice")
 	c.addModel(t, "priced", "node", "")
 	c.runPod(t, "priced", modelAddress)
-	saved := c.recordConfiguration(t, backgroundConfigurationFile, modelAddress)
+	saved := recordConfiguration(t, c.savedFile, backgroundConfigurationFile, modelAddress)
 	reader := startUsageReader(t, filepath.Join(*released, "gangway-proxy"), c.store, saved)
 
 	b := recordedBackground{Responses: map[string]string{}}

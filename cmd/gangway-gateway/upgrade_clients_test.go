@@ -5,13 +5,10 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
-	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -35,6 +32,8 @@ const (
 	// recordedIssuer is the name that the API server has during the record, because a control plane fetches keys from no
 	// other server on this machine. Afterwards it names only a model server of the test, so the issuer is down.
 	recordedIssuer = "https://127.0.99.1:28001"
+	// issuerKeyField appears in a saved configuration once it has the issuer's keys.
+	issuerKeyField = `"kty"`
 	// century lets keys and tokens outlast the record.
 	century = 100 * 365 * 24 * 3600
 
@@ -128,12 +127,7 @@ func TestRecordClients(t *testing.T) {
 	if *record == "" {
 		t.Skip("there is no --record")
 	}
-	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Issuer: recordedIssuer})
-	noError(t, err)
-	t.Cleanup(func() { noError(t, api.Stop()) })
-	pod := entryPod("priced", 0, "server", serviceAddresses[0])
-	api.Store(t, pod)
-	objects := append(createInput(t, api, "testdata/recorded-clients.yaml"), pod)
+	api, objects := startAPIServerAsIssuer(t, "testdata/recorded-clients.yaml", "priced")
 	credentials := append(issueKeys(t, api), issueTokens(t, api)...)
 	startServers(t)
 	store := redistest.Start(t)
@@ -143,14 +137,29 @@ func TestRecordClients(t *testing.T) {
 	for _, c := range credentials {
 		gangwaytesting.Eventually(t, c.What+" has its answer", c.check)
 	}
-	var saved []byte
-	gangwaytesting.Eventually(t, "the keys of the issuer are saved", func(context.Context) (err error) {
-		saved, err = os.ReadFile(savedFile)
-		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), `"kty"`)))
-	})
-	noError(t, os.WriteFile(filepath.Join(*record, clientsConfigurationFile), saved, 0o644))
+	saved := recordConfiguration(t, savedFile, clientsConfigurationFile, issuerKeyField)
 	writeRecord(t, clientsFile, recordedClients{credentials, recordUsage(t, store, saved, credentials)})
+	recordWithCredentials(t, api, clientsObjectsFile, objects)
+}
 
+// startAPIServerAsIssuer returns an API server with the objects of an input file, and with a Ready Pod for each model.
+func startAPIServerAsIssuer(t *testing.T, input string, models ...string) (*kubetest.APIServer, []client.Object) {
+	t.Helper()
+	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Issuer: recordedIssuer})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, api.Stop()) })
+	objects := createInput(t, api, input)
+	for i, model := range models {
+		pod := entryPod(model, 0, "server", serviceAddresses[i])
+		api.Store(t, pod)
+		objects = append(objects, pod)
+	}
+	return api, objects
+}
+
+// recordWithCredentials records the current state of some objects, together with the API keys and the keys of the issuer.
+func recordWithCredentials(t *testing.T, api *kubetest.APIServer, file string, objects []client.Object) {
+	t.Helper()
 	var issuers corev1.ConfigMapList
 	noError(t, api.Client.List(t.Context(), &issuers, client.HasLabels{"gangway.dev/issuer-keys"}))
 	noError(t, gangwaytesting.Equal(1, len(issuers.Items)))
@@ -158,7 +167,7 @@ func TestRecordClients(t *testing.T) {
 	for _, o := range objects {
 		noError(t, api.Client.Get(t.Context(), client.ObjectKeyFromObject(o), o))
 	}
-	kubetest.RecordObjects(t, filepath.Join(*record, clientsObjectsFile), objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, file), objects)
 }
 
 // issueKeys leaves a key in each state that the commands of a release can give it.
@@ -197,15 +206,18 @@ func releasedKeyCommand(t *testing.T, api *kubetest.APIServer) func(args ...stri
 
 func issueTokens(t *testing.T, api *kubetest.APIServer) []credential {
 	t.Helper()
-	tokenOf := func(name string) string {
-		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
-		noError(t, api.Client.Create(t.Context(), account))
-		request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{Audiences: []string{"llm"}, ExpirationSeconds: new(int64(century))}}
-		noError(t, api.Client.SubResource("token").Create(t.Context(), account, request))
-		return request.Status.Token
-	}
 	return []credential{
-		{What: "the token of a client", Text: tokenOf("batch"), Answer: isServed},
-		{What: "a token of no client", Text: tokenOf("other"), Answer: fmt.Sprintf(`^%d .*"invalid_token"`, http.StatusUnauthorized)},
+		{What: "the token of a client", Text: issueToken(t, api, "batch"), Answer: isServed},
+		{What: "a token of no client", Text: issueToken(t, api, "other"), Answer: fmt.Sprintf(`^%d .*"invalid_token"`, http.StatusUnauthorized)},
 	}
+}
+
+// issueToken creates a ServiceAccount, and returns its token.
+func issueToken(t *testing.T, api *kubetest.APIServer, name string) string {
+	t.Helper()
+	account := &corev1.ServiceAccount{ObjectMeta: inDefault(name)}
+	noError(t, api.Client.Create(t.Context(), account))
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{Audiences: []string{"llm"}, ExpirationSeconds: new(int64(century))}}
+	noError(t, api.Client.SubResource("token").Create(t.Context(), account, request))
+	return request.Status.Token
 }

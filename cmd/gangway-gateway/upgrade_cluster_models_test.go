@@ -3,6 +3,7 @@ package main
 // This file has the models of a cluster, and does the work of Kubernetes for their Pods.
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -89,23 +90,28 @@ func (c modelCluster) runPod(t *testing.T, model, address string) {
 	c.awaitCondition(t, model, workloadv1alpha1.ConditionReady, "")
 }
 
-// bindPod schedules a Pod to the node that it selects.
+// bindPod schedules a Pod to the node that it selects, or else to a node with the Pod's name.
 func (c modelCluster) bindPod(t *testing.T, pod *corev1.Pod) {
 	t.Helper()
-	node := corev1.ObjectReference{Kind: "Node", Name: pod.Spec.NodeSelector[corev1.LabelHostname]}
+	node := corev1.ObjectReference{Kind: "Node", Name: cmp.Or(pod.Spec.NodeSelector[corev1.LabelHostname], pod.Name)}
 	noError(t, c.Client.SubResource("binding").Create(t.Context(), pod, &corev1.Binding{ObjectMeta: inDefault(pod.Name), Target: node}))
+}
+
+// startPod schedules a Pod and makes it Ready.
+func (c modelCluster) startPod(t *testing.T, pod *corev1.Pod, address string, readySince time.Time) {
+	t.Helper()
+	c.bindPod(t, pod)
+	before := pod.DeepCopy()
+	pod.Status.Phase, pod.Status.PodIP, pod.Status.PodIPs = corev1.PodRunning, address, []corev1.PodIP{{IP: address}}
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(readySince)}}
+	noError(t, c.Client.Status().Patch(t.Context(), pod, client.MergeFrom(before)))
 }
 
 // runReplica makes the Pod of one replica Ready, and adds it to the model's Service.
 func (c modelCluster) runReplica(t *testing.T, model string, ordinal int, address string, readySince time.Time) {
 	t.Helper()
 	pod, service := c.awaitReplica(t, model, ordinal), &corev1.Service{ObjectMeta: inDefault(model)}
-	c.bindPod(t, pod)
-	before := pod.DeepCopy()
-	pod.Status.Phase, pod.Status.PodIP, pod.Status.PodIPs = corev1.PodRunning, address, []corev1.PodIP{{IP: address}}
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(readySince)}}
-	noError(t, c.Client.Status().Patch(t.Context(), pod, client.MergeFrom(before)))
-
+	c.startPod(t, pod, address, readySince)
 	gangwaytesting.Eventually(t, model+" has a Service", func(ctx context.Context) error {
 		return c.Client.Get(ctx, client.ObjectKeyFromObject(service), service)
 	})
@@ -151,6 +157,18 @@ func (c modelCluster) awaitTermination(t *testing.T, model string) {
 func (c modelCluster) endPod(t *testing.T, model string) {
 	t.Helper()
 	noError(t, c.Client.Delete(t.Context(), podOf(model), client.GracePeriodSeconds(0)))
+}
+
+// recreatePod deletes a Pod at once, and returns the Pod that the manager creates in its place.
+func (c modelCluster) recreatePod(t *testing.T, old *corev1.Pod) *corev1.Pod {
+	t.Helper()
+	noError(t, c.Client.Delete(t.Context(), old.DeepCopy(), client.GracePeriodSeconds(0)))
+	pod := &corev1.Pod{}
+	gangwaytesting.Eventually(t, old.Name+" is recreated", func(ctx context.Context) error {
+		err := c.Client.Get(ctx, client.ObjectKeyFromObject(old), pod)
+		return errors.Join(err, gangwaytesting.Equal(true, pod.UID != old.UID))
+	})
+	return pod
 }
 
 // awaitCondition waits until a condition of a model is True. An empty reason stands for any.

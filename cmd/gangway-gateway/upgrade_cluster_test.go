@@ -34,6 +34,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // modelCluster is an API server whose models are in the namespace default. The test does the work of the scheduler and the nodes.
@@ -50,15 +51,16 @@ func startCluster(t *testing.T, source string) modelCluster {
 	return modelCluster{api}
 }
 
-func (c modelCluster) startManager(t *testing.T, program string) (stop func()) {
+func (c modelCluster) startManager(t *testing.T, program string, flags ...string) (stop func()) {
 	t.Helper()
 	const namespace = "gangway-system"
 	noError(t, c.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 	webhooks := c.Environment.WebhookInstallOptions
-	stop = startProgram(t, program, "--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",
+	stop = startProgram(t, program, append(flags,
+		"--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",
 		"--webhook-host="+webhooks.LocalServingHost,
 		fmt.Sprintf("--webhook-bind-address=%s:%d", webhooks.LocalServingHost, webhooks.LocalServingPort),
-		"--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
+		"--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))...)
 	gangwaytesting.Eventually(t, "the webhooks answer", func(ctx context.Context) error {
 		return c.Client.Create(ctx, newModel(t, "probe", "any", ""), client.DryRunAll)
 	})
@@ -73,36 +75,33 @@ type releasedCluster struct {
 	stopManager func()
 }
 
-func startReleasedCluster(t *testing.T) releasedCluster {
+func startReleasedCluster(t *testing.T, managerFlags ...string) releasedCluster {
 	t.Helper()
 	c, store := startCluster(t, filepath.Dir(*released)), redistest.Start(t)
-	stopManager := c.startManager(t, filepath.Join(*released, "gangway"))
+	stopManager := c.startManager(t, filepath.Join(*released, "gangway"), managerFlags...)
 	createInput(t, c.APIServer, "testdata/recorded-cluster.yaml")
 	startServers(t)
 	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store), stopManager}
 }
 
-// recordConfiguration waits until the data plane's saved configuration contains lastServer, and records the configuration.
-func (c releasedCluster) recordConfiguration(t *testing.T, file, lastServer string) (saved []byte) {
+// recordConfiguration waits until a data plane's saved configuration contains a text, and records the configuration.
+func recordConfiguration(t *testing.T, savedFile, file, text string) (saved []byte) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the configuration is saved", func(context.Context) (err error) {
-		saved, err = os.ReadFile(c.savedFile)
-		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), lastServer)))
+		saved, err = os.ReadFile(savedFile)
+		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), text)))
 	})
 	noError(t, os.WriteFile(filepath.Join(*record, file), saved, 0o644))
 	return saved
 }
 
-// recordObjects leaves out the certificates, which expire, and the Lease of the leader.
-func (c releasedCluster) recordObjects(t *testing.T, file string) {
+// recordObjects records the usual kinds and the additional objects. It leaves out the certificates, which expire, and the Lease of
+// the leader.
+func (c releasedCluster) recordObjects(t *testing.T, file string, additional ...client.Object) {
 	t.Helper()
 	var objects []client.Object
 	add := func(list client.ObjectList, options ...client.ListOption) {
-		noError(t, c.Client.List(t.Context(), list, options...))
-		noError(t, meta.EachListItem(list, func(o runtime.Object) error {
-			objects = append(objects, o.(client.Object))
-			return nil
-		}))
+		objects = append(objects, c.list(t, list, options...)...)
 	}
 	for _, list := range []client.ObjectList{
 		&corev1.NodeList{}, &gatewayv1.GatewayClassList{}, &gatewayv1.GatewayList{}, &gangwayv1alpha1.TokenPolicyList{},
@@ -116,7 +115,17 @@ func (c releasedCluster) recordObjects(t *testing.T, file string) {
 	add(&discoveryv1.EndpointSliceList{}, notOfAPIServer)
 	add(&corev1.SecretList{}, client.MatchingFields{"metadata.name": "api-keys"})
 	add(&coordinationv1.LeaseList{}, client.HasLabels{gatewayv1.GatewayNameLabelKey})
-	kubetest.RecordObjects(t, filepath.Join(*record, file), objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, file), append(objects, additional...))
+}
+
+func (c modelCluster) list(t *testing.T, list client.ObjectList, options ...client.ListOption) (objects []client.Object) {
+	t.Helper()
+	noError(t, c.Client.List(t.Context(), list, options...))
+	noError(t, meta.EachListItem(list, func(o runtime.Object) error {
+		objects = append(objects, o.(client.Object))
+		return nil
+	}))
+	return objects
 }
 
 // upgradedCluster has the objects of a release, and today's manager and control plane.
@@ -132,6 +141,11 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...s
 	t.Helper()
 	c := upgradedCluster{modelCluster: startCluster(t, "../..")}
 	c.recorded = gangwaytesting.RecordedObjects(t, kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded))
+	var managerFlags []string
+	if slices.ContainsFunc(c.recorded, func(o *unstructured.Unstructured) bool { return o.GetKind() == workloadKind }) {
+		c.InstallCRDs(t, kubetest.Kueue)
+		managerFlags = []string{kueueFlag}
+	}
 	for _, o := range c.recorded {
 		// The messages are cleared, so a message that returns shows that today's programs have judged the object.
 		stored := o.DeepCopy()
@@ -142,7 +156,7 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...s
 		noError(t, c.HasWhole(t.Context(), o))
 	}
 	c.controlPlane = start(t, c.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
-	c.startManager(t, manager)
+	c.startManager(t, manager, managerFlags...)
 	gangwaytesting.Eventually(t, "all objects have the conditions of the release", func(ctx context.Context) error {
 		return errors.Join(renewLeases(ctx, c.APIServer), c.hasRecordedConditions(ctx, outdated))
 	})
@@ -152,7 +166,7 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...s
 // visibleConditions returns the conditions that users read on a model, route or policy. Changing them changes o.
 func visibleConditions(o *unstructured.Unstructured) (conditions []map[string]any) {
 	switch o.GetKind() {
-	case "ModelServing":
+	case "ModelServing", "VLLMService":
 		for _, condition := range o.Object["status"].(map[string]any)["conditions"].([]any) {
 			conditions = append(conditions, condition.(map[string]any))
 		}
@@ -218,22 +232,48 @@ func (c upgradedCluster) expectRecordedStatus(t *testing.T, model, field string)
 // expectRecordedPods checks that no Pod was created, deleted or changed.
 func (c upgradedCluster) expectRecordedPods(t *testing.T) {
 	t.Helper()
+	c.expectRecorded(t, "Pod", &corev1.PodList{})
+}
+
+// expectRecorded checks that no object of a kind was created, deleted or changed.
+func (c upgradedCluster) expectRecorded(t *testing.T, kind string, list client.ObjectList, options ...client.ListOption) {
+	t.Helper()
 	want, got := map[string][]any{}, map[string][]any{}
-	summary := func(pod client.Object) []any {
-		return []any{pod.GetUID(), pod.GetLabels(), pod.GetDeletionTimestamp() != nil}
+	summary := func(o client.Object) []any {
+		return []any{o.GetUID(), o.GetGeneration(), o.GetLabels(), o.GetAnnotations(), o.GetOwnerReferences(), o.GetDeletionTimestamp() != nil}
 	}
 	for _, o := range c.recorded {
-		if o.GetKind() == "Pod" {
+		if o.GetKind() == kind {
 			want[o.GetName()] = summary(o)
 			noError(t, c.HasWhole(t.Context(), o))
 		}
 	}
-	var pods corev1.PodList
-	noError(t, c.Client.List(t.Context(), &pods))
-	for i := range pods.Items {
-		got[pods.Items[i].Name] = summary(&pods.Items[i])
+	for _, o := range c.list(t, list, options...) {
+		got[o.GetName()] = summary(o)
 	}
 	noError(t, gangwaytesting.Equal(want, got))
+}
+
+// expectSamePodAfterLoss deletes a recorded Pod, and checks that it is recreated as the release had created it.
+func (c upgradedCluster) expectSamePodAfterLoss(t *testing.T, name string) *corev1.Pod {
+	t.Helper()
+	old := recordedObject[corev1.Pod](t, c, "Pod", name)
+	pod := c.recreatePod(t, old)
+	// The node and the removal of gates are the work of other programs, and the label for requests depends on the Pod's state.
+	summary := func(pod *corev1.Pod) []any {
+		pod = pod.DeepCopy()
+		pod.Spec.NodeName, pod.Spec.SchedulingGates = "", nil
+		delete(pod.Labels, names.LabelServing)
+		return []any{pod.Labels, pod.Annotations, pod.Spec}
+	}
+	noError(t, gangwaytesting.Equal(summary(old), summary(pod)))
+	return pod
+}
+
+// startTodaysDataPlane starts a proxy in place of the recorded one.
+func (c upgradedCluster) startTodaysDataPlane(t *testing.T, program string) {
+	t.Helper()
+	startDataPlane(t, program, redistest.Start(t), "--control-plane="+c.controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, c.APIServer))
 }
 
 // readLease returns the report that the control plane has stored for the release's proxy Pod.

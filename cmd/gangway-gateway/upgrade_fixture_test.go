@@ -41,6 +41,7 @@ const (
 	modelAddress     = "127.0.99.4"
 	frozenAddress    = "127.0.99.5"
 	sizedAddress     = "127.0.99.6"
+	auditLogAddress  = "127.0.99.7"
 	policiesURL      = "http://policies.example.com"
 )
 
@@ -73,18 +74,23 @@ func startUpgradeAPIServer(t *testing.T) *kubetest.APIServer {
 	return api
 }
 
-// startServers waits for their addresses, which a test of another checkout may have.
 func startServers(t *testing.T) {
 	t.Helper()
 	for _, address := range append(slices.Clone(serviceAddresses), modelAddress, frozenAddress, sizedAddress) {
-		s := &httptest.Server{Config: &http.Server{Handler: modelServer(address)}}
-		gangwaytesting.Eventually(t, "listen on "+address, func(context.Context) (err error) {
-			s.Listener, err = net.Listen("tcp", address+":28001")
-			return err
-		})
-		s.Start()
-		t.Cleanup(s.Close)
+		startServer(t, address, modelServer(address))
 	}
+}
+
+// startServer waits for its address, which a test of another checkout may have.
+func startServer(t *testing.T, address string, handler http.Handler) {
+	t.Helper()
+	s := &httptest.Server{Config: &http.Server{Handler: handler}}
+	gangwaytesting.Eventually(t, "listen on "+address, func(context.Context) (err error) {
+		s.Listener, err = net.Listen("tcp", address+":28001")
+		return err
+	})
+	s.Start()
+	t.Cleanup(s.Close)
 }
 
 // modelServer is the server with an address. It has a stored response and a response in the background, and hands prompts
@@ -96,6 +102,11 @@ const holdHeader = "Hold"
 
 const backgroundID = "resp_000000000000000000000000000000b6"
 
+const toolCallResponse = `{"id": "chatcmpl-1", "object": "chat.completion", "model": "m", "choices": [{"index": 0, "finish_reason": "tool_calls",
+	"message": {"role": "assistant", "reasoning_content": "I need the weather.", "content": "One moment.",
+		"tool_calls": [{"id": "call-2", "type": "function", "function": {"name": "weather", "arguments": "{\"city\": \"Oslo\"}"}}]}}],
+	"usage": {"prompt_tokens": 30, "completion_tokens": 12}}`
+
 func (e modelServer) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
 
 func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -105,6 +116,7 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Served-By", string(e))
 	w.Header().Set("Prefilled-By", transfer.Get("remote_host").Str)
 	w.Header().Set("Computed-By-Rank", r.Header.Get("X-Data-Parallel-Rank"))
+	w.Header().Set("Cache-Salt", gjson.GetBytes(body, "cache_salt").Str)
 	w.Header().Set("Plugin", r.Header.Get("Plugin"))
 	w.Header().Set("Content-Type", "application/json")
 	switch path := r.URL.Path; {
@@ -112,7 +124,8 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		<-r.Context().Done()
 	case r.Header.Get(rejectHeader) == string(e):
 		rejections.Add(1)
-		http.Error(w, `{"error": {"message": "tool calling is not enabled"}}`, http.StatusBadRequest)
+		status, _ := strconv.Atoi(r.Header.Get(rejectStatusHeader)) // failAtNewVersion always sets it.
+		http.Error(w, `{"error": {"message": "the server cannot handle this request"}}`, status)
 	case rank >= ranksPerPod:
 		http.Error(w, `{"error": {"message": "data_parallel_rank is out of range"}}`, http.StatusBadRequest)
 	case e == sizedAddress && path == "/metrics":
@@ -120,6 +133,8 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case transfer.Get("do_remote_decode").Bool():
 		fmt.Fprintf(w, `{"kv_transfer_params": {"do_remote_prefill": true, "do_remote_decode": false, "remote_block_ids": [1], `+
 			`"remote_engine_id": "engine", "remote_host": %q, "remote_port": 5600}}`, e)
+	case gjson.GetBytes(body, "tools").Exists():
+		fmt.Fprint(w, toolCallResponse)
 	case gjson.GetBytes(body, "background").Bool():
 		fmt.Fprintf(w, `{"id": %q, "object": "response", "background": true, "status": "queued"}`, backgroundID)
 	case path == "/v1/responses/"+backgroundID:
@@ -177,12 +192,18 @@ func startDataPlane(t *testing.T, program string, store *redistest.Server, args 
 // dataPlaneCertificate returns a directory with the certificate that the control plane issues.
 func dataPlaneCertificate(t *testing.T, api *kubetest.APIServer) string {
 	t.Helper()
-	dir, secret := t.TempDir(), &corev1.Secret{}
-	gangwaytesting.Eventually(t, "the data plane has its certificate", func(ctx context.Context) error {
-		return api.Client.Get(ctx, recordedDataPlanes, secret)
+	return mountSecret(t, api, recordedDataPlanes.Name)
+}
+
+// mountSecret waits for a Secret, and returns a directory with a file for each of its keys.
+func mountSecret(t *testing.T, api *kubetest.APIServer, name string) string {
+	t.Helper()
+	dir, secret := t.TempDir(), &corev1.Secret{ObjectMeta: inDefault(name)}
+	gangwaytesting.Eventually(t, "the Secret "+name+" exists", func(ctx context.Context) error {
+		return api.Client.Get(ctx, client.ObjectKeyFromObject(secret), secret)
 	})
-	for name, content := range secret.Data {
-		noError(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
+	for key, content := range secret.Data {
+		noError(t, os.WriteFile(filepath.Join(dir, key), content, 0o600))
 	}
 	return dir
 }

@@ -30,8 +30,8 @@ import (
 
 const (
 	holdsFile = "held-rollouts.yaml"
-	// rejectHeader names the address of a mock server that rejects the request with status 400.
-	rejectHeader = "Reject-At"
+	// rejectHeader names the address of a mock server that rejects the request with the status in rejectStatusHeader.
+	rejectHeader, rejectStatusHeader = "Reject-At", "Reject-With"
 	// tooFewFailures is the highest number of failed requests that never holds a rollout.
 	tooFewFailures = 4
 )
@@ -51,13 +51,8 @@ func TestUpgradeKeepsRolloutsHeld(t *testing.T) {
 		c.expectRecordedStatus(t, "held", "judgedRevisions")
 
 		// The verdict in the route is copied as it is, including its time.
-		route := recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "reported")
-		report := servers.Read(route, route.OwnerReferences[0].UID)
-		if report == nil || report.Failure == nil {
-			t.Fatalf("the recorded route has no verdict: %v", route.Annotations)
-		}
 		reported := c.awaitModel(t, "reported", "holds its rollout", isHeld)
-		noError(t, gangwaytesting.Equal(&report.Failure.Evidence, reported.Status.JudgedRevisions[0].Failure))
+		noError(t, gangwaytesting.Equal(&c.recordedVerdict(t, "reported").Evidence, reported.Status.JudgedRevisions[0].Failure))
 
 		// A new proxy Pod starts beside the recorded one. Neither has enough evidence without the other.
 		const newDataPlane = "new-data-plane"
@@ -66,7 +61,7 @@ func TestUpgradeKeepsRolloutsHeld(t *testing.T) {
 		c.Store(t, pod)
 		startDataPlane(t, dataPlane, redistest.Start(t),
 			"--node=default/llm/"+newDataPlane, "--control-plane="+c.controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, c.APIServer))
-		failAtNewVersion(t, "suspected", tooFewFailures, "the rollout is held", c.checkHeld("suspected"))
+		failAtNewVersion(t, "suspected", http.StatusBadRequest, tooFewFailures, "the rollout is held", c.checkHeld("suspected"))
 
 		for range 20 {
 			r, err := askModel(t.Context(), "", "held", "Hello")
@@ -83,55 +78,107 @@ func TestRecordHeldRollouts(t *testing.T) {
 	}
 	c := startReleasedCluster(t)
 	for _, model := range []string{"suspected", "reported", "held"} {
-		c.beginRollout(t, model)
+		c.beginRollout(t, model, []string{oldVersionAddress}, []string{newVersionAddress})
 	}
 
-	failAtNewVersion(t, "held", 2*tooFewFailures, "the rollout is held", c.checkHeld("held"))
-	// From here on, only the hold prevents the rollout from replacing the old Pod.
-	c.patchModel(t, "held", `[{"op": "remove", "path": "/spec/minReadySeconds"}]`)
-	c.awaitModel(t, "held", "has seen the edit", func(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.ObservedGeneration == ms.Generation })
+	failAtNewVersion(t, "held", http.StatusBadRequest, 2*tooFewFailures, "the rollout is held", c.checkHeld("held"))
+	c.removeMinReadySeconds(t, "held")
 
 	c.stopManager()
-	failAtNewVersion(t, "reported", 2*tooFewFailures, "the route has the verdict", func(ctx context.Context) error {
-		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault("reported")}
-		noError(t, c.Client.Get(ctx, client.ObjectKeyFromObject(route), route))
-		return gangwaytesting.Equal(true, servers.Read(route, route.OwnerReferences[0].UID).Failure != nil)
-	})
+	failAtNewVersion(t, "reported", http.StatusBadRequest, 2*tooFewFailures, "the route has the verdict", c.checkReported("reported"))
 
-	failAtNewVersion(t, "suspected", tooFewFailures, "the Lease has the evidence", func(ctx context.Context) error {
+	failAtNewVersion(t, "suspected", http.StatusBadRequest, tooFewFailures, "the Lease has the evidence", func(ctx context.Context) error {
 		evidence := c.readLease(ctx, t).Load.ByModel[keyOf("suspected")].Evidence
 		return gangwaytesting.Equal(true, evidence != nil && evidence.New.Contradictions == tooFewFailures)
 	})
 	c.recordObjects(t, holdsFile)
 }
 
-// beginRollout creates a model with one Ready Pod of each version. The rollout then waits for minReadySeconds.
-func (c modelCluster) beginRollout(t *testing.T, model string) {
+// beginRollout creates a model with one Ready Pod at each of the old and new addresses. The rollout then waits for minReadySeconds.
+func (c modelCluster) beginRollout(t *testing.T, model string, oldAddresses, newAddresses []string) {
 	t.Helper()
-	const minReady = 10 * time.Minute // The same as minReadySeconds in the patch below.
-	c.addModel(t, model, model, "holdRolloutOn: AllErrors")
-	c.runReplica(t, model, 0, oldVersionAddress, time.Now().Add(-minReady))
+	const minReady = 10 * time.Minute
+	replicas := len(oldAddresses)
+	c.storeNode(t, model, fmt.Sprint(2*replicas))
+	ms := newModel(t, model, model, "holdRolloutOn: AllErrors")
+	ms.Spec.Replicas = new(int32(replicas))
+	noError(t, c.Client.Create(t.Context(), ms))
+	for i, address := range oldAddresses {
+		c.runReplica(t, model, i, address, time.Now().Add(-minReady))
+	}
 	c.awaitCondition(t, model, workloadv1alpha1.ConditionReady, "")
-	c.patchModel(t, model, `[
-		{"op": "add", "path": "/spec/minReadySeconds", "value": 600},
-		{"op": "add", "path": "/spec/rolloutStrategy", "value": {"type": "ServingGroupRollingUpdate", "rollingUpdateConfiguration": {"maxSurge": 1, "maxUnavailable": 0}}},
-		{"op": "replace", "path": "/spec/template/roles/0/entryTemplate/spec/containers/0/image", "value": "llm:2"}]`)
+	c.patchModel(t, model, fmt.Sprintf(`[%s,
+		{"op": "add", "path": "/spec/minReadySeconds", "value": %.0f},
+		{"op": "replace", "path": "/spec/template/roles/0/entryTemplate/spec/containers/0/image", "value": "llm:2"}]`, surgeBy(replicas), minReady.Seconds()))
 	c.awaitModel(t, model, "compares its versions", func(ms *workloadv1alpha1.ModelServing) bool { return len(ms.Status.JudgedRevisions) == 1 })
-	c.runReplica(t, model, 1, newVersionAddress, time.Now())
-	c.awaitModel(t, model, "serves with both versions", func(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.ServingReplicas == 2 })
+	for i, address := range newAddresses {
+		c.runReplica(t, model, replicas+i, address, time.Now())
+	}
+	c.awaitModel(t, model, "serves with both versions", func(ms *workloadv1alpha1.ModelServing) bool { return int(ms.Status.ServingReplicas) == 2*replicas })
 }
 
-// failAtNewVersion sends requests that only the old version serves, until check passes. The new version gets to reject at most
-// limit of them.
-func failAtNewVersion(t *testing.T, model string, limit int64, what string, check func(context.Context) error) {
+// surgeBy returns the JSON patch operation for a rollout strategy that adds replicas before it removes any.
+func surgeBy(maxSurge int) string {
+	return fmt.Sprintf(`{"op": "add", "path": "/spec/rolloutStrategy",
+		"value": {"type": "ServingGroupRollingUpdate", "rollingUpdateConfiguration": {"maxSurge": %d, "maxUnavailable": 0}}}`, maxSurge)
+}
+
+// removeMinReadySeconds leaves a hold as the only thing that prevents a rollout from replacing the old Pods.
+func (c modelCluster) removeMinReadySeconds(t *testing.T, model string) {
+	t.Helper()
+	c.patchModel(t, model, `[{"op": "remove", "path": "/spec/minReadySeconds"}]`)
+	c.awaitModel(t, model, "has seen the edit", func(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.ObservedGeneration == ms.Generation })
+}
+
+// checkReported returns an error until the route of a model has the Gateway's verdict.
+func (c modelCluster) checkReported(model string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
+		if err := c.Client.Get(ctx, client.ObjectKeyFromObject(route), route); err != nil {
+			return err
+		}
+		return gangwaytesting.Equal(true, servers.Read(route, route.OwnerReferences[0].UID).Failure != nil)
+	}
+}
+
+// recordedVerdict returns the verdict in the recorded route of a model.
+func (c upgradedCluster) recordedVerdict(t *testing.T, model string) *servers.Failure {
+	t.Helper()
+	route := recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", model)
+	report := servers.Read(route, route.OwnerReferences[0].UID)
+	if report == nil || report.Failure == nil {
+		t.Fatalf("the recorded route has no verdict: %v", route.Annotations)
+	}
+	return report.Failure
+}
+
+// complete sends a completion request. Each has another prompt, so that prefix-aware routing does not always choose the same server.
+func complete(ctx context.Context, model string, header http.Header) (response, error) {
+	r, err := send(ctx, modelsURL+"/v1/completions", fmt.Sprintf(`{"model": %q, "prompt": %q}`, model, rand.Text()), header)
+	return r, errors.Join(err, gangwaytesting.Equal(http.StatusOK, r.status))
+}
+
+// expectNoRequestsAt checks that the other servers of a model serve its requests.
+func expectNoRequestsAt(t *testing.T, model, address string) {
+	t.Helper()
+	for range 40 {
+		r, err := complete(t.Context(), model, nil)
+		noError(t, err)
+		if r.server == address {
+			t.Fatalf("the server %s has received a request for %s", address, model)
+		}
+	}
+}
+
+// failAtNewVersion sends requests that only the server at newVersionAddress rejects, until check passes. That server gets to reject
+// at most limit of them, and another server must serve them instead.
+func failAtNewVersion(t *testing.T, model string, status int, limit int64, what string, check func(context.Context) error) {
 	t.Helper()
 	last := rejections.Load() + limit
 	gangwaytesting.Eventually(t, what, func(ctx context.Context) error {
 		if rejections.Load() < last {
-			// Different prompts keep prefix-aware routing from always choosing the same server.
-			body := fmt.Sprintf(`{"model": %q, "prompt": %q}`, model, rand.Text())
-			r, err := send(ctx, modelsURL+"/v1/completions", body, http.Header{rejectHeader: {newVersionAddress}})
-			noError(t, errors.Join(err, gangwaytesting.Equal(oldVersionAddress, r.server)))
+			_, err := complete(ctx, model, http.Header{rejectHeader: {newVersionAddress}, rejectStatusHeader: {fmt.Sprint(status)}})
+			noError(t, err)
 		}
 		return check(ctx)
 	})

@@ -79,14 +79,21 @@ func TestRecordGateway(t *testing.T) {
 // startReleasedGateway starts the control plane and a data plane of the release. It returns the file with the saved configuration.
 func startReleasedGateway(t *testing.T, api *kubetest.APIServer, store *redistest.Server) string {
 	t.Helper()
-	xds, saved := gangwaytesting.FreeAddress(t), filepath.Join(t.TempDir(), "saved")
+	xds, saved := startReleasedControlPlane(t, api), filepath.Join(t.TempDir(), "saved")
+	startDataPlane(t, filepath.Join(*released, "gangway-proxy"), store,
+		"--control-plane="+xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+saved)
+	return saved
+}
+
+// startReleasedControlPlane returns the address to which data planes connect.
+func startReleasedControlPlane(t *testing.T, api *kubetest.APIServer) (xds string) {
+	t.Helper()
+	xds = gangwaytesting.FreeAddress(t)
 	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
 		xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
 	startProgram(t, filepath.Join(*released, "gangway-gateway"),
 		"--namespace=default", "--kubeconfig="+write(t, api.Environment.KubeConfig), "--config="+write(t, configuration))
-	startDataPlane(t, filepath.Join(*released, "gangway-proxy"), store,
-		"--control-plane="+xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+saved)
-	return saved
+	return xds
 }
 
 func writeRecord(t *testing.T, name string, content any) {

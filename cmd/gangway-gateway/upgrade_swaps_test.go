@@ -10,7 +10,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"testing"
 	"time"
@@ -53,9 +52,7 @@ func TestUpgradeKeepsFailedStartupsAndWithheldReplicas(t *testing.T) {
 		if want.Until.IsZero() {
 			t.Fatalf("the recorded route has no back-off period: %+v", want)
 		}
-		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault("broken")}
-		noError(t, c.Client.Get(t.Context(), client.ObjectKeyFromObject(route), route))
-		noError(t, gangwaytesting.Equal(want, turn.Of(route).Failure))
+		noError(t, gangwaytesting.Equal(want, c.turnOf(t, "broken").Failure))
 	})
 }
 
@@ -65,7 +62,7 @@ func TestRecordSwaps(t *testing.T) {
 	}
 	c := startReleasedCluster(t)
 	add := func(model, node string, yieldSeconds int) {
-		ms := newModel(t, model, node, fmt.Sprintf("scaleToZero: {idleSeconds: 86400, holdSeconds: 3600, yieldSeconds: %d}", yieldSeconds))
+		ms := newModel(t, model, node, swapsAfter(yieldSeconds, 3600))
 		ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverNone // A crashed container restarts in its Pod.
 		noError(t, c.Client.Create(t.Context(), ms))
 	}

@@ -83,19 +83,15 @@ func TestRecordTurns(t *testing.T) {
 		t.Skip("there is no --record")
 	}
 	c := startReleasedCluster(t)
-	yieldsAfter := func(seconds int) string {
-		return fmt.Sprintf("scaleToZero: {idleSeconds: 86400, holdSeconds: 3600, yieldSeconds: %d}", seconds)
-	}
-	c.addModel(t, "busy", "line", yieldsAfter(3600))
-	c.addModel(t, "gave-way", "handover", yieldsAfter(1))
-	c.addModel(t, "asked", "question", yieldsAfter(1))
+	c.addModel(t, "busy", "line", swapsAfter(3600, 3600))
+	c.addModel(t, "gave-way", "handover", swapsAfter(1, 3600))
+	c.addModel(t, "asked", "question", swapsAfter(1, 3600))
 	for i, model := range []string{"busy", "gave-way", "asked"} {
 		c.runPod(t, model, serviceAddresses[i])
 	}
 	for model, node := range map[string]string{"early": "line", "delayed": "line", "unneeded": "line", "next": "handover", "asking": "question", "woken": "free"} {
-		c.addModel(t, model, node, yieldsAfter(1))
-		c.refusePod(t, model)
-		c.awaitCondition(t, model, workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
+		c.storeNode(t, node, "1")
+		c.addUnneededModel(t, newModel(t, model, node, swapsAfter(1, 3600)))
 	}
 
 	var clients sync.WaitGroup
@@ -121,13 +117,39 @@ func TestRecordTurns(t *testing.T) {
 	c.recordObjects(t, turnsFile)
 }
 
-func (c releasedCluster) awaitPhase(t *testing.T, model string, want turn.Phase) {
+// swapsAfter returns the routing of a model that shares its GPUs.
+func swapsAfter(yieldSeconds, holdSeconds int) string {
+	return fmt.Sprintf("scaleToZero: {idleSeconds: 86400, holdSeconds: %d, yieldSeconds: %d}", holdSeconds, yieldSeconds)
+}
+
+// addUnneededModel creates a model that scales to zero, because its Pod is not scheduled and no request waits for it.
+func (c modelCluster) addUnneededModel(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 	t.Helper()
-	gangwaytesting.Eventually(t, "the turn of "+model, func(ctx context.Context) error {
-		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
-		err := c.Client.Get(ctx, client.ObjectKeyFromObject(route), route)
-		return errors.Join(err, gangwaytesting.Equal(want, turn.Of(route).Phase))
+	noError(t, c.Client.Create(t.Context(), ms))
+	c.refusePod(t, ms.Name)
+	c.awaitCondition(t, ms.Name, workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
+}
+
+func (c modelCluster) turnOf(t *testing.T, model string) turn.Turn {
+	t.Helper()
+	route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
+	noError(t, c.Client.Get(t.Context(), client.ObjectKeyFromObject(route), route))
+	return turn.Of(route)
+}
+
+func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(turn.Turn) bool) {
+	t.Helper()
+	gangwaytesting.Eventually(t, model+" "+what, func(context.Context) error {
+		if state := c.turnOf(t, model); !reached(state) {
+			return fmt.Errorf("the swapping state is %+v", state)
+		}
+		return nil
 	})
+}
+
+func (c modelCluster) awaitPhase(t *testing.T, model string, want turn.Phase) {
+	t.Helper()
+	c.awaitTurn(t, model, fmt.Sprintf("has the phase %q", want), func(state turn.Turn) bool { return state.Phase == want })
 }
 
 func (c releasedCluster) awaitReport(t *testing.T, model string, want demand.Use) {

@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	"sigs.k8s.io/yaml"
+
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
 // RecordObjects writes objects to a file, with their UIDs, generations and status.
@@ -52,7 +54,9 @@ func (s *APIServer) HasWhole(ctx context.Context, recorded *unstructured.Unstruc
 	if err := s.Client.Get(ctx, client.ObjectKeyFromObject(recorded), current); err != nil {
 		return err
 	}
-	err = runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(current.Object, typed, true)
+	// Gangway's type for Kueue's Workloads has only the fields that Gangway reads.
+	_, isPartial := typed.(*kueue.Workload)
+	err = runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(current.Object, typed, !isPartial)
 	for _, part := range []string{"spec", "status"} {
 		err = errors.Join(err, hasValues(recorded.GetKind()+" "+recorded.GetName()+": "+part, recorded.Object[part], current.Object[part]))
 	}
