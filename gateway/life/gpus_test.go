@@ -89,7 +89,7 @@ func (c *cluster) vacancyAvoiding(avoids func(node string) bool, pods []*corev1.
 	v := vacancy{quota: math.MaxInt, queue: math.MaxInt}
 	for _, node := range all[*corev1.Node](c.store) {
 		free := count(node.Status.Allocatable[gpu]) - sum(func(p *corev1.Pod) bool { return p.Spec.NodeName == node.Name })
-		if node.Spec.Unschedulable || avoids(node.Name) {
+		if node.Spec.Unschedulable || len(node.Spec.Taints) > 0 || avoids(node.Name) {
 			free = 0
 		}
 		v.nodes = append(v.nodes, free)

@@ -46,3 +46,7 @@ func DrainingNodes(st *workloadv1alpha1.ModelServingStatus) (nodes []string) {
 	}
 	return nodes
 }
+
+// RemovalReasonStandIn is the reason in status.removals for a replica whose replacement has taken over, and for a replacement that
+// is no longer needed.
+const RemovalReasonStandIn = "StandIn"

@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonStandIn is the reason in status.removals of a unit that a stand-in has replaced, and of a stand-in that is not needed.
-const ReasonStandIn = "StandIn"
+// ReasonStandIn is shared with the control plane, which expects the capacity of such a unit to become free.
+const ReasonStandIn = modelinfo.RemovalReasonStandIn
 
 // isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or
 // status.standIns has recorded the node. The record keeps a stand-in loading when kubectl drain times out.
