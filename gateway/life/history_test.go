@@ -20,8 +20,8 @@ import (
 type history struct {
 	// These are the last times at which a request was being answered, was held, and went to another model.
 	usedAt, heldAt, divertedAt time.Time
-	// heldSince is when requests began to be held without a break.
-	heldSince time.Time
+	// heldSince is when requests began to be buffered, apart from short breaks between retries. gaveUpAt is when such a break began.
+	heldSince, gaveUpAt time.Time
 	// placedAt is when the model got nodes after its last sleep, and loadsSince when it last had nodes but no server.
 	placedAt, loadsSince time.Time
 	// These are the last times at which a replica had nodes, a turn came, and a turn was under way.
@@ -71,7 +71,7 @@ func (m *member) noteRequest(r *request) {
 		m.usedAt = m.now
 		return
 	}
-	if m.Since(m.heldAt) > roundTime {
+	if min(m.Since(m.heldAt), m.Since(m.gaveUpAt)) > roundTime {
 		m.heldSince = m.now
 	}
 	m.heldAt = m.now

@@ -256,8 +256,11 @@ func (t *team) advance(r *request) {
 }
 
 func (t *team) finish(r *request) {
-	if r.pod != nil {
+	switch {
+	case r.pod != nil:
 		r.at.usedAt = t.now
+	case r.at != nil:
+		r.at.gaveUpAt = t.now
 	}
 	t.requests = slices.DeleteFunc(t.requests, func(other *request) bool { return other == r })
 	r.isWaiting, r.next = false, t.now.Add(r.pause)
