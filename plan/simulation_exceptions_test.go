@@ -20,6 +20,7 @@ var (
 	// most requests. Only if the rollout stalls does Gangway ignore the budget, one unit at a time (docs/held-rollouts.md).
 	exceptUnblocking     = exceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
 	exceptCrashed        = exceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
+	exceptDoomedSurplus  = exceptions.New("budget: a group or its replacement has lost a Pod, so ServingGroupRecreate would delete it anyway")
 	exceptHung           = exceptions.New("budget: the unit's engine hangs")
 	exceptStranded       = exceptions.New("budget: the prefill or decode replica has no partner with its weights")
 	exceptStrandedLater  = exceptions.New("budget: a later step took the partner of another replica, which still counts")

@@ -67,7 +67,9 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		if sim.isPositionServed(g, after) || lacksDecode || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
 			continue
 		}
-		if !isExempt(servesWithout, sim.budgetExceptions(p)...) && len(left.serving) < replicas-maxUnavailable {
+		isDoomedSurplus := func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && p.isDoomed(pod) }
+		exempt := append(sim.budgetExceptions(p), podException{exceptDoomedSurplus, isDoomedSurplus})
+		if !isExempt(servesWithout, exempt...) && len(left.serving) < replicas-maxUnavailable {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
 	}
