@@ -274,7 +274,8 @@ func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *a
 		used[hashOf(r.CurrentRevision)], used[hashOf(r.FallbackRevision)] = true, true
 	}
 	for _, p := range sim.ownedPods() {
-		used[originalLabel(p, names.LabelRevision)] = true
+		// The repair of a label can choose another revision with the same template.
+		used[originalLabel(p, names.LabelRevision)], used[p.Labels[names.LabelRevision]] = true, true
 	}
 	for _, o := range sim.stores[podGroups].objects {
 		used[o.GetLabels()[names.LabelRevision]] = true

@@ -196,6 +196,9 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			// The next Pods of the group may have another revision.
 			sim.groups[groupOf(pod)].revision = ""
 		}
+		if d.reason == "Regroup" && isGated(pod) {
+			sim.groups[groupOf(pod)].revisionUnknown = true // A Workload, unlike a PodGroup, does not record the revision.
+		}
 		sim.checkDrain(pod, a, d)
 		if a.Reason == "Quota" && !isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod) {
 			sim.checkQuotaRelease(pod)
