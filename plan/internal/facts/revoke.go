@@ -41,11 +41,17 @@ func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.Model
 	return &ms
 }
 
-// hasUpdatedPod reports whether a group already has a Pod of the update revision. During an in-place update, that can be a replica
-// that was recreated or added while the others drain.
+// hasUpdatedPod reports whether a group already has a Pod of the update revision, or of the revision of an earlier in-place update.
+// During an in-place update, that can be a replica that was recreated or added while the others drain.
 func (m *Model) hasUpdatedPod(group string) bool {
+	targets := []string{m.Update.Hash}
+	for _, u := range m.Status.InPlaceUpdates {
+		if u.Group == group {
+			targets = append(targets, m.Revisions.HashOf(u.Revision))
+		}
+	}
 	_, replicas := m.FindUnit(UnitName{Group: group})
-	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return r.HasPods() && runningVersion(r).revision == m.Update.Hash })
+	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return r.HasPods() && slices.Contains(targets, runningVersion(r).revision) })
 }
 
 // canServeAgain reports whether a unit has a version that works, and all of its Pods are still Ready and unchanged.
