@@ -196,8 +196,10 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			// The next Pods of the group may have another revision.
 			sim.groups[groupOf(pod)].revision = ""
 		}
-		if d.reason == "Regroup" && isGated(pod) {
-			sim.groups[groupOf(pod)].revisionUnknown = true // A Workload, unlike a PodGroup, does not record the revision.
+		// A Workload does not record the revision, and a withheld group loses its PodGroup. Both come back with the current revision.
+		hasCurrent := originalLabel(pod, names.LabelRevision) == hashOf(d.planned.CurrentRevision)
+		if d.reason == "Regroup" && isGated(pod) || d.reason == "Withheld" && hasCurrent {
+			sim.groups[groupOf(pod)].revisionUnknown = true
 		}
 		sim.checkDrain(pod, a, d)
 		if a.Reason == "Quota" && !isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod) {
