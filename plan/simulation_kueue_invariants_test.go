@@ -209,7 +209,10 @@ func (sim *simulation) runUnderKueue() {
 // checkEvictionsFinish checks that an evicted Workload releases its quota even while a ResourceQuota rejects its new Pods.
 func (sim *simulation) checkEvictionsFinish() {
 	isUnfinished := func(w *kueue.Workload) bool {
-		return hasCondition(w, evicted) && holdsQuota(w) && len(sim.membersOf(w.Name)) == 0
+		group, _, _ := strings.Cut(w.Name, ".")
+		goesWithGroup := func(p *corev1.Pod) bool { return originalLabel(p, names.LabelGroup) == group && sim.isGroupRemoved(group, p) }
+		return hasCondition(w, evicted) && holdsQuota(w) && len(sim.membersOf(w.Name)) == 0 &&
+			!exceptGroupTerminates.Applies(slices.ContainsFunc(sim.ownedPods(), goesWithGroup))
 	}
 	for round := 0; slices.ContainsFunc(sim.workloads(), isUnfinished) && sim.violation == nil; round++ {
 		if round == maxRounds {
