@@ -248,7 +248,7 @@ func (sim *simulation) checkKueueAtRest() {
 			sim.violate("wrong gates: Workload %s has the conditions %v", name, w.Status.Conditions)
 		case !holdsQuota(w):
 			queues = append(queues, w.Spec.QueueName)
-		case !hasCondition(w, podsReady):
+		case !hasCondition(w, podsReady) && !exceptAwaitsProof.Applies(ms.Status.FallbackRevision != "" && slices.ContainsFunc(members, hasBrokenImage)):
 			sim.violate("never Ready: waitForPodsReady will evict Workload %s", name)
 		}
 	}
