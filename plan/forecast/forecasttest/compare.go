@@ -99,7 +99,7 @@ func isReady(s workloadv1alpha1.ModelServingStatus) bool {
 
 // compareOrder returns two ServingGroups that lost Pods in another order than in the forecast; "" for none.
 func compareOrder(f forecast.Forecast, statuses []workloadv1alpha1.ModelServingStatus) string {
-	step := map[string]int{}
+	step, isTemporary := map[string]int{}, map[string]bool{}
 	for i, s := range f.Steps {
 		for _, w := range s.Writes {
 			// A group that is added on an older revision is replaced sooner if it is still starting.
@@ -109,7 +109,7 @@ func compareOrder(f forecast.Forecast, statuses []workloadv1alpha1.ModelServingS
 			}
 			for _, g := range s.Groups {
 				if _, known := step[g]; !known && strings.HasPrefix(w.Name, g+"-") {
-					step[g] = i
+					step[g], isTemporary[g] = i, slices.Contains(f.Temporary, w.Name)
 				}
 			}
 		}
@@ -121,6 +121,9 @@ func compareOrder(f forecast.Forecast, statuses []workloadv1alpha1.ModelServingS
 		for _, r := range statuses[i].Removals {
 			if _, known := step[r.Group]; !known || seen[r.Group] || r.Reason == "MakeRoom" {
 				continue // A group without Pods has a PodGroup.
+			}
+			if r.Reason == "Rollout" && isTemporary[r.Group] {
+				continue // A surge group starts on an older revision if the new one is proven later than in the forecast.
 			}
 			seen[r.Group] = true
 			if last != "" && step[r.Group] < step[last] {
