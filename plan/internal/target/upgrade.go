@@ -64,11 +64,11 @@ func isDueOnlyByPercentage(units iter.Seq[*Unit]) (anyDue bool) {
 	return anyDue
 }
 
-// wasSettledByEarlierRelease reports whether the status matches the spec, shows no rollout, and lacks the lastServedRevision that
-// releases after 0.2 write.
+// wasSettledByEarlierRelease reports whether the status matches the spec, shows no rollout, and lacks the revisions that
+// releases after 0.2 record.
 func wasSettledByEarlierRelease(f *facts.Model) bool {
-	hasLastServed := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" }
-	if f.Status.LastServedRevision != "" || slices.ContainsFunc(f.Status.Roles, hasLastServed) {
+	hasRevision := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" || r.CurrentRevision != "" }
+	if f.Status.LastServedRevision != "" || slices.ContainsFunc(f.Status.Roles, hasRevision) {
 		return false
 	}
 	isUpToDate := f.Status.ObservedGeneration == f.Generation && f.RevisionNamed(f.Status.UpdateRevision) == f.Update
