@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -38,7 +39,7 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	case "withhold":
 		said = append(said, *turn.Turn{Withholds: true}.Condition())
 	case "release":
-		said = append(said, *turn.Turn{ReleasesStandby: true}.Condition())
+		said = append(said, *turn.Turn{StandbyNeeded: time.Unix(1, 0)}.Condition())
 	}
 	r := s.Route.HTTPRoute.DeepCopy()
 	if r == nil {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -78,10 +79,23 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	switch {
 	case !onlyImages:
 		return "nothing that the user has written for it has changed"
+	case cachesForbidUpdate.Applies(isInPlace && w.mayCacheOtherKernels(ms, pod)):
 	case isInPlace && !notUpdatedInPlace.Applies(w.isGroupDown(pod)) && !returnsToFlags.Applies(w.returnsToOtherFlags(ms, pod)):
 		return "only images have changed, which are to be updated in place"
 	}
 	return ""
+}
+
+// mayCacheOtherKernels reports whether a Pod of the same ServingGroup has a fixed FlashInfer workspace, while the new or the old tag
+// has a suffix, which could name a CUDA version.
+func (w *world) mayCacheOtherKernels(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
+	hasSuffix := func(image string) bool { return strings.Contains(image[strings.LastIndex(image, ":")+1:], "-") }
+	changesVariant := slices.ContainsFunc(editable(ms).containers, func(c container) bool { return hasSuffix(*c.image) })
+	isFixed := func(v corev1.EnvVar) bool { return v.Name == "FLASHINFER_WORKSPACE_BASE" && v.Value != "" }
+	return slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
+		c := &p.Spec.Containers[0]
+		return replicaOf(p) == replicaOf(pod) && slices.ContainsFunc(c.Env, isFixed) && (changesVariant || hasSuffix(c.Image))
+	})
 }
 
 // isGroupDown reports whether a Pod of the same ServingGroup has failed, is not Ready, or has to leave its node.

@@ -31,7 +31,9 @@ func (w *world) isInCrashLoop(p *corev1.Pod) bool {
 	if p.Status.ContainerStatuses[0].State.Running == nil {
 		return isBackingOff(p)
 	}
-	return strings.Contains(p.Spec.Containers[0].Image, crashingTag) || w.machineOf(p).hasBrokenGPU || w.failsEverywhere && !isReady(p) && !isWorker(p)
+	machine := w.machineOf(p)
+	hasBrokenGPU := machine.hasBrokenGPU && (!machine.sparesServers || !isReady(p) || isWorker(p))
+	return strings.Contains(p.Spec.Containers[0].Image, crashingTag) || hasBrokenGPU || w.failsEverywhere && !isReady(p) && !isWorker(p)
 }
 
 func (w *world) keepsCrashing() bool {

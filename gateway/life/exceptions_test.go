@@ -29,6 +29,7 @@ var (
 	podIsExtra         = exceptions.New("03 deletions: the Pod is an unused replacement, or a held version that yields")
 	removalHadBegun    = exceptions.New("03 deletions: the removal had begun before the spec changed again")
 	notUpdatedInPlace  = exceptions.New("03 deletions: a replica that is down is recreated instead of updated in place")
+	cachesForbidUpdate = exceptions.New("03 deletions: a Pod is recreated, because its cached kernels might not suit the new image")
 	returnsToFlags     = exceptions.New("03 deletions: a percentage partition returns a replica to other flags")
 	noForecast         = exceptions.New("03 forecast: the model has requests, an autoscaler, no Pods or unhealthy Pods")
 

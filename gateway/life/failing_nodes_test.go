@@ -64,7 +64,7 @@ func drawBrokenGPUs(random *rand.Rand) life {
 	}
 	anyModel := func() string { return pick(random, models...) }
 	last := models[len(models)-1]
-	script = append(script, pick(random, last+" break-gpu one", last+" break-gpu last", anyModel()+" break-gpu one", last+" crash-everywhere one"))
+	script = append(script, pick(random, last+" break-gpu one", last+" break-gpu last", anyModel()+" break-gpu one", "break-gpu-of node-0", last+" crash-everywhere one"))
 	for range 4 {
 		name := anyModel()
 		script = append(script, "clients "+name+"=1", fmt.Sprintf("wait %dm", 2+random.IntN(6)), pick(random, "clients "+name+"=0", "clients "+name+"=0", "wait 0s"),

@@ -32,6 +32,8 @@ type judge struct {
 	struck sets.Set[types.UID]
 	// served are the Pods that got requests at the last check.
 	served []*corev1.Pod
+	// extraServers are the extra Pods among them. A replacement can take over and cease to be extra between two checks.
+	extraServers []*corev1.Pod
 	// idleAt is when the model was last seen to be idle, and editedAt when the user last changed it.
 	idleAt, editedAt time.Time
 	// wantedAtRemoval has the served Pods that are on their way out, each with the model's replicas when its removal began.

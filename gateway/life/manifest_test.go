@@ -160,6 +160,9 @@ func (m manifest) addArgument(arg string) {
 
 func (c container) setTag(tag string) {
 	repository, _, _ := strings.Cut(*c.image, ":")
+	if strings.HasSuffix(repository, "/sglang") {
+		tag = strings.Replace(tag, "v0.", "v1.", 1) // The tags in scripts are vLLM's, and would be a downgrade for SGLang.
+	}
 	*c.image = repository + ":" + tag
 }
 

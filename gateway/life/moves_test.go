@@ -100,6 +100,14 @@ func (w *world) forgetStarts(pod *corev1.Pod) {
 	}
 }
 
+// forgetMoves is for a replica of which only the replacement or only the original remains. A later replica with the same name is a
+// new one, and can move three times again.
+func (w *world) forgetMoves(pod *corev1.Pod) {
+	if r := w.failing[roleReplicaOf(pod)]; r != nil {
+		r.moves = 0
+	}
+}
+
 // noteCrash gets a Pod before its engine exits. A crash of an engine that serves is no failed start.
 func (w *world) noteCrash(p *corev1.Pod) {
 	if isReady(p) && !isWorker(p) {

@@ -36,6 +36,8 @@ var noticeTaints = map[string]string{
 // machine is what has happened to a node, whether Kubernetes knows it or not. The zero value works.
 type machine struct {
 	hasBrokenGPU, isCordoned, isTainted bool
+	// sparesServers is true if the broken GPU fails only the engines that are starting.
+	sparesServers bool
 	// isContested is true once something has waited for the surge, GPUs or quota of a replica on the tainted node.
 	isContested bool
 	// isOff is false for a silent machine that has only lost the API server.
@@ -254,7 +256,10 @@ func (c *cluster) setCondition(p *corev1.Pod, kind corev1.PodConditionType, stat
 
 // repairNodes ends the troubles of all machines. The engines on a machine that was off start again.
 func (w *world) repairNodes() {
-	w.failsEverywhere = false
+	if w.failsEverywhere {
+		w.failsEverywhere = false
+		w.noteRollout() // A rollout that has waited for its engines goes on.
+	}
 	for _, node := range slices.Sorted(maps.Keys(w.machines)) {
 		m := w.machine(node)
 		if *m == (machine{}) {

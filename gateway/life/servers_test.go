@@ -74,9 +74,10 @@ func (w *world) checkServers() {
 	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
 		// More replicas do not call off a removal that has begun.
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
-		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || isLeaving && wanted < **m.replicas)
+		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || isLeaving && wanted < **m.replicas)
 	})
 	w.served = w.servers()
+	w.extraServers = only(w.served, w.isExtra)
 	w.noteRemovals()
 	if len(before) == 0 || modelMaySleep.Applies(w.maySleep() || !w.isRouted()) {
 		return

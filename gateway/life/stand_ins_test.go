@@ -104,7 +104,7 @@ func (w *world) noteDemand(pod *corev1.Pod) {
 		return isOtherUnit && (isPending(p) || w.hasHadNotice(p) || w.isOnCordonedNode(p) || w.mayBeReplacedForFailedStarts(p))
 	}
 	m.isContested = slices.ContainsFunc(w.pods(), needsCapacity) || w.hasOutdatedPods() || w.quota() != nil ||
-		w.route() != nil && turn.Of(w.route()).ReleasesStandby
+		w.route() != nil && turn.Of(w.route()).ReleasesStandby()
 }
 
 func (w *world) lackingStandIns() sets.Set[string] {

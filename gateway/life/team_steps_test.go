@@ -35,6 +35,11 @@ const (
 // teamSteps are the steps that concern no single model. The first line of a script can have them as NAME=ARGUMENT.
 var teamSteps = map[string]func(t *team, argument string){
 	"nodes": (*team).setNodes, "quota": (*team).setQuota, "queue": (*team).setQueue, "foreign": (*team).setForeignPod,
+	// The engines that are serving on the node do not notice that its GPU breaks.
+	"break-gpu-of": func(t *team, node string) {
+		t.tell("# The GPU of %s breaks, but only new engines fail.", node)
+		t.machine(node).hasBrokenGPU, t.machine(node).sparesServers = true, true
+	},
 	"repair-gpus":         func(t *team, _ string) { t.repairGPUs() },
 	"packs":               func(t *team, _ string) { t.packs = true },
 	"ignores-preferences": func(t *team, _ string) { t.ignoresPreferences = true },

@@ -229,8 +229,8 @@ func (t *team) rest() (isAtRest bool) {
 		if t.version != t.roundBegan && !t.isDrainRenewed() {
 			written = t.now
 		}
-		if t.fallbackFailedAt.After(began.Add(quietTime)) {
-			return false // The requests go back and forth between two models that cannot answer.
+		if t.bouncedAt.After(began.Add(quietTime)) {
+			return false // The requests go back and forth between a model and its fallback.
 		}
 		if t.Since(began) > time.Hour {
 			last := t.writes[len(t.writes)-1]

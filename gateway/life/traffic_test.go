@@ -20,8 +20,9 @@ type traffic struct {
 	requests []*request
 	// sent counts the requests. Each is a conversation of its own, and the data planes get them in turns.
 	sent int
-	// fallbackFailedAt is the last time at which a fallback had no server either.
-	fallbackFailedAt time.Time
+	// bouncedAt is the last time at which a request timed out in a way that keeps the models from coming to rest. Either its fallback
+	// had no server either, or its fallback has become idle during the wait, and will do so again before a rest is complete.
+	bouncedAt time.Time
 	// offers has the models behind each name that was asked for since the last translation.
 	offers map[string][]offer
 }
@@ -239,6 +240,9 @@ func (t *team) advance(r *request) {
 		isOver = r.patience > 0 && age >= r.patience
 	case o.rules.Fallback != "" && r.askedFor == r.name && len(t.offersFor(o.rules.Fallback)) > 0:
 		r.at.checkTimeout(r)
+		if age > yieldTime && age < quietRounds*roundTime {
+			t.bouncedAt = t.now
+		}
 		r.at.divert(r)
 		r.left = r.at
 		t.route(r, o.rules.Fallback)
@@ -246,7 +250,7 @@ func (t *team) advance(r *request) {
 		r.at.checkTimeout(r)
 		isOver = true // The client gets 503.
 		if r.askedFor != r.name {
-			t.fallbackFailedAt = t.now
+			t.bouncedAt = t.now
 		}
 	}
 	if isOver {

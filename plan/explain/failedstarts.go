@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -85,8 +87,21 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 		when := fmt.Sprintf(" after %d failed startups on the current node, if another node has capacity", modelinfo.MaxFailedStarts)
 		f.Next = []Step{{Action: moveIt + when}}
 	}
-	f.Why = append(f.Why, x.rejectedReplacement()...)
+	f.Why = slices.Concat(f.Why, x.rejectedReplacement(), x.swapToOtherNode(failure))
 	return append(findings, f)
+}
+
+// swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
+func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
+	isDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
+	if !isDown || !modelinfo.LeavesFailingNodes(&x.ms.Spec) || exitlog.IsUnrelatedToNode(errorOf(failure)) {
+		return nil
+	}
+	why := "the model shares its GPUs, so an idle model on another node is swapped out for it when it has a request"
+	if next := facts.SwapState(&x.snapshot.Route).Failure.NextExclusion; next.After(x.Now) {
+		why += ", but not before " + next.Format(time.RFC3339) + ", because its last swap failed too; kubectl gangway restart ends that backoff"
+	}
+	return []string{why}
 }
 
 // rejectedReplacement explains why a replacement replica has no Pods. If a quota rejects other Pods too, failedWrites reports it.
@@ -133,11 +148,14 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	if len(suspects) == 0 || slices.ContainsFunc(suspects, isElsewhere) || exitlog.IsUnrelatedToNode(errorOf(suspects[0])) {
 		return nil
 	}
-	f := failingNode(suspects[0])
+	f, swap := failingNode(suspects[0]), x.swapToOtherNode(suspects[0])
 	f.Why = []string{
 		fmt.Sprintf("the engine in Pod %s fails to start on this node", suspects[0].Pod.Name),
 		"Gangway does not move the Pod, because its revision has not served on any node yet and may itself be the cause",
 		describeError(errorOf(suspects[0])),
+	}
+	if swap != nil {
+		f.Why[1] = swap[0]
 	}
 	return []Finding{f}
 }
@@ -225,16 +243,25 @@ func errorsOfMoves(all ...workloadv1alpha1.MoveStatus) (sentences []string) {
 	return slices.Compact(sentences)
 }
 
-// avoidedNodes names the nodes that may still need a repair, although the model serves again.
+// avoidedNodes names the nodes that may still need a repair, although the model serves again or is scaled to zero.
 func (x *explanation) avoidedNodes() (findings []Finding) {
-	for _, move := range x.plan.Status.AvoidedNodes {
-		age := duration.HumanDuration(x.Now.Sub(move.Time.Time))
-		why := fmt.Sprintf("a replica was moved off this node %s ago, and the model's new Pods prefer other nodes for one day", age)
+	add := func(move workloadv1alpha1.MoveStatus, consequence string) {
+		why := fmt.Sprintf("a replica was moved off this node %s ago, and %s", duration.HumanDuration(x.Now.Sub(move.Time.Time)), consequence)
 		findings = append(findings, Finding{
 			Subject: "Node", Names: []string{move.Node}, State: "replica moved after failed startups",
 			Why:    append([]string{why}, errorsOfMoves(move)...),
 			Advice: adviceFor(move.Error, "until you have checked its GPUs, keep other Pods off the node with kubectl cordon "+move.Node),
 		})
+	}
+	for _, move := range x.plan.Status.AvoidedNodes {
+		add(move, "the model's new Pods prefer other nodes for one day")
+	}
+	if meta.IsStatusConditionTrue(x.plan.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
+		for _, record := range x.plan.Status.FailedStarts {
+			for _, move := range record.Moves {
+				add(move, "it has not served on any node since")
+			}
+		}
 	}
 	return findings
 }

@@ -26,10 +26,6 @@ func (m *member) backoffEnd() time.Time {
 	return m.failure.Until
 }
 
-func (m *member) nextBackoff() time.Duration {
-	return min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
-}
-
 // clearBackoff forgets a model's failures once it has served, or has been edited or restarted. An expired backoff is cleared
 // only for a model in demand, so that no route is written at rest.
 func (p *pass) clearBackoff(m *member) {
@@ -64,7 +60,7 @@ func (p *pass) recordLostCapacity(m *member) {
 }
 
 func (p *pass) startBackoff(m *member, cause string) {
-	backoff := m.nextBackoff()
+	backoff := min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
 	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff), NextExclusion: m.failure.NextExclusion}
 }
 

@@ -61,8 +61,10 @@ func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 		hasExcluded := p.tryExclusion(m, nodes)
 		switch {
 		case isStranded && hasExcluded:
+			// The wait begins now. Otherwise, enqueue would take the swap that led to the failing node for one that is still in progress.
+			m.next.Swap.Began, m.next.IsAtZero = p.now, true
 			p.enqueue(m)
-			m.next.IsAtZero, queue = true, append(queue, m)
+			queue = append(queue, m)
 		case isStranded:
 			m.nodes, staying = p.withoutPool(m.Pool).NodesFor(m.FirstReplica).Delete(nodes...), append(staying, m)
 		}
@@ -92,13 +94,12 @@ func (m *member) isStrandedOn(nodes []string) bool {
 
 // tryExclusion makes a model exclude some nodes, provided that it can get others soon.
 func (p *pass) tryExclusion(m *member, nodes []string) (hasExcluded bool) {
-	wasExcluding := m.Swap.ExcludedNodes != ""
-	if wasExcluding && m.LacksCapacity && p.isOverdue(m) {
-		// The estimate does not know every constraint. For example, the model's volume may be on the failing node.
-		p.postponeExclusion(m)
+	if p.isExclusionRejected(m) {
 		p.startBackoff(m, "the scheduler found no node other than "+m.Swap.ExcludedNodes+", where it failed to start")
+		m.failure.NextExclusion, m.next.Swap.Helped = m.failure.Until, time.Time{}
+		return false
 	}
-	isUnderWay := wasExcluding && (p.hadClaim(m) || m.Swap.Phase == turn.Woken && !m.LacksCapacity)
+	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == turn.Woken)
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
 		return false
 	}
@@ -112,9 +113,21 @@ func (p *pass) tryExclusion(m *member, nodes []string) (hasExcluded bool) {
 	return false
 }
 
-// postponeExclusion limits how often a model that fails on every node displaces working models. The delay ends early if the
-// model serves.
-func (p *pass) postponeExclusion(m *member) { m.failure.NextExclusion = p.now.Add(m.nextBackoff()) }
+// isExclusionRejected reports whether the scheduler has had enough time, and still finds no other node for a model. The estimate
+// does not know every constraint. For example, the model's volume may be on the failing node.
+func (p *pass) isExclusionRejected(m *member) bool {
+	isRejected := m.Swap.ExcludedNodes != "" && m.LacksCapacity && p.isOverdue(m)
+	return isRejected && (!m.isInDemand() || !p.isBefore(m.Swap.Began.Add(schedulerTimeout)))
+}
+
+// recordRetry limits how often a model that fails on every node displaces working models. After such a swap, the next one must wait
+// for the model's current backoff, unless the model serves in the meantime.
+func (p *pass) recordRetry(m *member) {
+	isRetry := m.excluded != "" && m.failure.Cause != "" && m.next.Swap.Helped.Equal(p.now)
+	if isRetry && slices.ContainsFunc(m.victims, func(v *member) bool { return !v.hasFailed() }) {
+		m.failure.NextExclusion = p.now.Add(m.failure.Pause)
+	}
+}
 
 // excluding returns a copy of a model whose first replica does not fit on some nodes.
 func (m *Model) excluding(nodes []string) *Model {

@@ -78,10 +78,25 @@ func TestAnExclusionEndsIfTheSchedulerRejectsTheOtherNodes(t *testing.T) {
 	for _, step := range []struct {
 		after time.Duration
 		want  string
-	}{{time.Second, "1"}, {rejectionTimeout, ""}, {time.Minute, ""}} {
+	}{{time.Second, "1"}, {rejectionTimeout, "1"}, {schedulerTimeout, ""}, {2 * schedulerTimeout, ""}} {
 		failed.Swap = decide([]Model{idle.Model, failed.Model}, w.cluster(), w.now.Add(step.after))[1].Swap
 		if failed.Swap.Phase != turn.Woken || failed.Swap.ExcludedNodes != step.want {
 			t.Errorf("after %s, the state is %+v, want Woken without the nodes %q", step.after, failed.Swap, step.want)
 		}
+	}
+	if got := failed.Swap.Failure.Pause; got != minBackoff {
+		t.Errorf("the backoff after one rejection is %s, want %s", got, minBackoff)
+	}
+}
+
+func TestLeavingANodeAfterASwapCountsAsOneFailure(t *testing.T) {
+	w, idle, failed := requestBesideIdleModel()
+	earlierVictim := w.add("earlier-victim", 1, 1)
+	earlierVictim.Swap = turn.Turn{Phase: turn.GaveWay, Began: w.now.Add(-time.Second), For: failed.Since}
+	w.replicas = append(w.replicas, &replica{of: failed, name: "crashing", nodes: []int{1}})
+	failed.IsAtZero, failed.HasScaledToZero, failed.StartupFailure = false, false, "it crashes"
+	got := decide([]Model{idle.Model, failed.Model, earlierVictim.Model}, w.cluster(), w.now)[1]
+	if !got.IsAtZero || got.Swap.ExcludedNodes != "1" || got.Swap.Failure.Pause != minBackoff {
+		t.Errorf("the decision is %+v", got)
 	}
 }

@@ -86,7 +86,7 @@ func (m *Model) NeedsCluster() bool {
 	default:
 		mayLeaveNode := m.FailsToStart && m.Kind == modelinfo.ModelServing
 		mayNeedSwap := m.isInDemand() && (m.IsAtZero || mayLeaveNode)
-		return mayNeedSwap || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds || m.Swap.ReleasesStandby
+		return mayNeedSwap || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds || m.Swap.ReleasesStandby()
 	}
 }
 

@@ -43,17 +43,17 @@ type member struct {
 	*Model
 	next Decision
 	// These are stored regardless of the model's next phase.
-	failure                    turn.Failure
-	idleness                   turn.Idleness
-	withholds, releasesStandby bool
-	excluded                   string
+	failure       turn.Failure
+	idleness      turn.Idleness
+	withholds     bool
+	standbyNeeded time.Time
+	excluded      string
 
-	// keepsStandby is true once the pass has found that no claimant needs the model's standby replicas.
-	keepsStandby bool
-
-	// replicas groups the model's Pods by replica, and footprint is what these Pods hold.
+	// replicas groups the model's Pods by replica. footprint is what these Pods hold, apart from the standby Pods, whose capacity is
+	// available without a swap.
 	replicas  [][]*corev1.Pod
 	footprint capacity.Footprint
+	standby   []*corev1.Pod
 
 	// isQueued is true while the model waits for capacity. Its Pods then do not count, because it claims one replica instead.
 	isQueued bool
@@ -77,6 +77,7 @@ func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
 	for i := range all {
 		model := &all[i]
 		m := &member{Model: model, next: Decision{Swap: model.Swap, IsAtZero: model.IsAtZero}, failure: model.Swap.Failure, idleness: model.Swap.Idleness}
+		p.continueRelease(m)
 		p.members, byOwner[m.ID] = append(p.members, m), m
 	}
 	if cluster == nil {
@@ -94,7 +95,9 @@ func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
 		}
 		name := cmp.Or(pod.Labels[names.LabelGroup], pod.Name)
 		p.owners[pod], replicas[m][name] = m, append(replicas[m][name], pod)
-		m.addToFootprint(pod, cluster.DRA)
+		if !slices.Contains(m.standby, pod) {
+			m.footprint.Add(pod, cluster.DRA)
+		}
 	}
 	for m, byName := range replicas {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {

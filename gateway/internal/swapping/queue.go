@@ -158,6 +158,7 @@ func (p *pass) leaveToScheduler(m *member) {
 // claim keeps the capacity for a model's first replica from the models behind it in the queue.
 func (p *pass) claim(m *member) {
 	p.claimants = append(p.claimants, m)
+	p.releaseStandbyFor(m)
 	if m.next.IsAtZero {
 		p.enter(m, turn.Next)
 	} else {

@@ -7,7 +7,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
@@ -46,31 +45,40 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 	return standby
 }
 
-// yieldsStandbyPod reports whether one of a model's Pods is on standby, and available to a waiting model. A standby replica may hold
-// stored responses, so it is not deleted for a model that nobody has requested.
-func (m *member) yieldsStandbyPod(pod *corev1.Pod, waiting *member) bool {
-	if m.keepsStandby || m.Pool != waiting.Pool || !slices.Contains(m.Standby, pod) {
-		return false
+// continueRelease keeps a release in effect until the standby replicas are gone. If that takes long, for example because of an open
+// stream or minReadySeconds, their capacity no longer counts as free, so that a waiting model looks for an idle model instead.
+func (p *pass) continueRelease(m *member) {
+	if len(m.Standby) == 0 {
+		return
 	}
-	return waiting.isInDemand() || waiting.Swap.Phase == turn.Next
+	m.standbyNeeded = m.Swap.StandbyNeeded
+	if m.standbyNeeded.IsZero() || p.isBefore(m.standbyNeeded.Add(managerTimeout)) {
+		m.standby = m.Standby
+	}
 }
 
-// releaseStandby tells the models whose standby replicas the claimants need to delete those replicas.
-func (p *pass) releaseStandby() {
+// yieldsStandbyPod reports whether one of a model's Pods is on standby, and counts as gone for a waiting model. Once it is released,
+// it counts as gone for all models, because their estimates include the claim that needs it.
+func (m *member) yieldsStandbyPod(pod *corev1.Pod, waiting *member) bool {
+	return slices.Contains(m.standby, pod) && (!m.standbyNeeded.IsZero() || m.offersStandbyTo(waiting))
+}
+
+// offersStandbyTo is false for a model that nobody has requested, because a standby replica may hold stored responses.
+func (m *member) offersStandbyTo(waiting *member) bool {
+	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == turn.Next)
+}
+
+// releaseStandbyFor tells the models whose standby replicas a new claimant needs to delete those replicas.
+func (p *pass) releaseStandbyFor(claimant *member) {
+	var kept []*member
 	for _, m := range p.members {
-		if len(m.Standby) == 0 || !m.isHolder() {
+		if len(m.standby) == 0 || !m.isHolder() || !m.standbyNeeded.IsZero() || !m.offersStandbyTo(claimant) {
 			continue
 		}
-		m.keepsStandby = true
-		isNeeded := func(claimant *member) bool { return claimant.Pool == m.Pool && !p.willFit(claimant, nil, nil) }
-		m.keepsStandby = !slices.ContainsFunc(p.claimants, isNeeded)
-		m.releasesStandby = !m.keepsStandby
-	}
-}
-
-// addToFootprint counts a Pod toward the capacity that swapping out its model frees.
-func (m *member) addToFootprint(pod *corev1.Pod, dra *capacity.DRA) {
-	if !slices.Contains(m.Standby, pod) {
-		m.footprint.Add(pod, dra)
+		if p.expectedBeside(claimant, nil, append(kept, m)).HasRoom(p.withClaims(claimant, nil)) {
+			kept = append(kept, m)
+		} else {
+			m.standbyNeeded = p.now
+		}
 	}
 }

@@ -32,10 +32,6 @@ func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
 		p.enter(v, turn.GaveWay)
 		v.next.Swap.Pause = turn.Pause{}
 	}
-	isRetry := m.excluded != "" && (m.failure.Cause != "" || m.hasFailed())
-	if isRetry && slices.ContainsFunc(victims, func(v *member) bool { return !v.hasFailed() }) {
-		p.postponeExclusion(m)
-	}
 	m.next.Swap.Helped = p.now
 	p.claim(m)
 	return true

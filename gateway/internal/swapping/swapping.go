@@ -61,14 +61,14 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 		p.keepPausesForRetries()
 		p.serve(queue)
 		p.withhold()
-		p.releaseStandby()
 	}
 
 	decisions := make([]Decision, len(models))
 	for i, m := range p.members {
 		p.recordFailedStartup(m)
+		p.recordRetry(m)
 		m.next.Swap.Failure, m.next.Swap.ExcludedNodes = m.failure, m.excluded
-		m.next.Swap.Withholds, m.next.Swap.ReleasesStandby = m.withholds, m.releasesStandby
+		m.next.Swap.Withholds, m.next.Swap.StandbyNeeded = m.withholds, m.standbyNeeded
 		if !m.next.IsAtZero {
 			m.next.Swap.Idleness = m.idleness
 		}

@@ -89,8 +89,9 @@ type Turn struct {
 	// Withholds tells the manager to withhold the additional replicas that have no nodes, and to postpone moves, so that they do
 	// not take the capacity of another model's first replica.
 	Withholds bool `json:"withholds,omitzero"`
-	// ReleasesStandby tells the manager to delete the model's standby replicas, because a waiting model needs their capacity.
-	ReleasesStandby bool `json:"releasesStandby,omitzero"`
+	// StandbyNeeded is when a waiting model claimed the capacity of this model's standby replicas. It tells the manager to delete
+	// those replicas, and stays set until they are gone.
+	StandbyNeeded time.Time `json:"standbyNeeded,omitzero"`
 	// ExcludedNodes lists the nodes that the model's new Pods must not use, because it has failed to start there. It is set only
 	// until the model's first replica is scheduled. The names are separated by commas, so that a Turn stays comparable.
 	ExcludedNodes string `json:"excludedNodes,omitzero"`
@@ -153,6 +154,9 @@ func HashOfTemplate(template any) string {
 func (t Turn) SitsOut() bool {
 	return (t.Phase == GaveWay || t.Phase == Waiting) && !t.Failure.Until.IsZero() && t.ExcludedNodes == ""
 }
+
+// ReleasesStandby reports whether the manager must delete the model's standby replicas.
+func (t Turn) ReleasesStandby() bool { return !t.StandbyNeeded.IsZero() }
 
 // Excluded returns ExcludedNodes as a list.
 func (t Turn) Excluded() []string {

@@ -1,6 +1,7 @@
 package moves
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -10,6 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/internal/avoid"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -88,10 +91,32 @@ func (e *Entry) moveBySwap(m *target.Model) {
 	if m.Pool.Wanted > 0 || failure.Reason != turn.ReasonFailedToStart || len(suspects) == 0 {
 		return
 	}
-	e.Record.Moves, e.Record.Nodes = modelinfo.WithMove(e.Record.Moves, newMove(suspects[0], failure.Message, m.Clock.Now)), nil
+	exit := cmp.Or(lastExitOn(suspects[0], recordedReplica(m, &e.Record)), failure.Message)
+	e.Record.Moves, e.Record.Nodes = modelinfo.WithMove(e.Record.Moves, newMove(suspects[0], exit, m.Clock.Now)), nil
 	if e.Record.State != workloadv1alpha1.ReasonRevisionUnproven && e.Record.State != workloadv1alpha1.ReasonMovingHasNotHelped {
 		e.Record.State = workloadv1alpha1.ReasonMoving
 	}
+}
+
+// recordedReplica returns the existing role replica of a record, whether it is wanted or not. It returns nil if there is none.
+func recordedReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus) *state.Replica {
+	_, replicas := m.FindUnit(facts.UnitName{Group: record.Group, RoleID: record.RoleID})
+	if len(replicas) == 0 {
+		return nil
+	}
+	return replicas[0]
+}
+
+// lastExitOn returns how a replica's engine last failed on a node, or "" if its Pods no longer show that. r may be nil.
+func lastExitOn(node string, r *state.Replica) string {
+	if r == nil {
+		return ""
+	}
+	failures := start.EngineFailures(r.Pods)
+	if i := indexOn(node, failures); i >= 0 {
+		return failures[i].Exit
+	}
+	return ""
 }
 
 // isOver reports whether a replica has served, has got another revision, or was scaled away. The records of a model at zero

@@ -6,7 +6,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -65,11 +64,8 @@ func (e *Entry) moveToStandIn(m *target.Model) (move workloadv1alpha1.MoveStatus
 	if r == nil || r.Available || i < 0 {
 		return move, false
 	}
-	node, exit, failures := m.Status.StandIns[i].Node, "", start.EngineFailures(r.Pods)
-	if j := indexOn(node, failures); j >= 0 {
-		exit = failures[j].Exit
-	}
-	return newMove(node, exit, m.Clock.Now), true
+	node := m.Status.StandIns[i].Node
+	return newMove(node, lastExitOn(node, r), m.Clock.Now), true
 }
 
 // supersededReplica returns the replica of a record if that replica, or its group, has lost its position. Otherwise it returns nil.

@@ -47,7 +47,7 @@ func findReleases(m *Model) (releases []Release) {
 		forReplacements, forRollout := p.positions.MissingReplacements(replacementAllowance(m, p)), missingSurge(m, p, members)
 		for _, s := range inPool {
 			switch {
-			case facts.SwapState(&m.View.Route).ReleasesStandby:
+			case facts.SwapState(&m.View.Route).ReleasesStandby():
 				release(s, "another model is waiting for its capacity")
 			case m.DepartureOf(s.replacement, "").IsDrain:
 				// Only a unit that holds a position can get a replacement, so the drain would never end.
