@@ -38,8 +38,8 @@ func (v podVersion) isAmong(pods servers.JudgedPods) bool {
 }
 
 // selectorOf selects the Pods of some versions. A rollout of roles leaves the Pods of an unchanged role with their earlier
-// revision, so it goes by the templates of the roles.
-func selectorOf(versions []podVersion, byRole bool) string {
+// revision, so it goes by the templates of the roles. others are versions that it must not select.
+func selectorOf(versions, others []podVersion, byRole bool) string {
 	revisions, roles, roleHashes := sets.New[string](), sets.New[string](), sets.New[string]()
 	for _, v := range versions {
 		revisions.Insert(v.revision)
@@ -49,10 +49,21 @@ func selectorOf(versions []podVersion, byRole bool) string {
 	in := func(label string, values sets.Set[string]) string {
 		return fmt.Sprintf("%s in (%s)", label, strings.Join(sets.List(values), ","))
 	}
-	if byRole {
-		return in(names.LabelRole, roles) + "," + in(names.LabelRoleTemplateHash, roleHashes)
+	if !byRole {
+		return in(names.LabelRevision, revisions)
 	}
-	return in(names.LabelRevision, revisions)
+	selector := in(names.LabelRole, roles) + "," + in(names.LabelRoleTemplateHash, roleHashes)
+	// The old template of one role can be equal to the new template of another.
+	lookalikes := sets.New[string]()
+	for _, v := range others {
+		if roles.Has(v.role) && roleHashes.Has(v.roleHash) {
+			lookalikes.Insert(v.revision)
+		}
+	}
+	if len(lookalikes) > 0 {
+		selector += fmt.Sprintf(",%s notin (%s)", names.LabelRevision, strings.Join(sets.List(lookalikes), ","))
+	}
+	return selector
 }
 
 // readJudged sets Judged and Held.
@@ -76,7 +87,7 @@ func (m *Model) readJudged(byRole bool) {
 		open = judge.Open(m.Update.Name)
 	}
 	if len(successors) > 0 {
-		open.PodSelector = selectorOf(successors, byRole)
+		open.PodSelector = selectorOf(successors, old, byRole)
 	}
 	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
 	m.HasSuspect = len(judged.Suspects([]judged.Entry{*open}, m.Update.Name)) > 0
@@ -131,7 +142,8 @@ func (m *Model) lastingFailures(failed []judged.Entry, outdated []podVersion, by
 		case e.Revision == m.Update.Name:
 			lasting = append(lasting, e)
 		case len(left) > 0:
-			e.PodSelector = selectorOf(left, byRole)
+			working := slices.DeleteFunc(slices.Clone(outdated), func(v podVersion) bool { return v.isAmong(pods) })
+			e.PodSelector = selectorOf(left, working, byRole)
 			lasting = append(lasting, e)
 		}
 	}
