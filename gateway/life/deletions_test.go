@@ -113,12 +113,8 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		if !w.isIdle && *ms.Spec.Replicas > 0 {
 			w.forgetStarts(pod)
 		}
-		if len(ms.Status.StandIns) > 0 {
-			w.forgetMoves(pod)
-		}
 		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
 	case "StandIn":
-		w.forgetMoves(pod)
 		// A replacement also takes over from a ServingGroup that has already lost the Pod on that node.
 		return unless(w.displaced.Has(pod.UID) || w.recovering.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
 	case "MakeRoom", "Withheld", "Quota", "Regroup", "Reschedule":

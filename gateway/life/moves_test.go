@@ -49,6 +49,7 @@ func (m manifest) leavesFailingNodes() bool {
 // noteServers follows the kubelets.
 func (w *world) noteServers() {
 	pods := w.pods()
+	w.forgetSupersededMoves(pods)
 	down := replicasOf(only(pods, func(p *corev1.Pod) bool { return !isReady(p) }))
 	for _, p := range only(pods, isReady) {
 		if !isWorker(p) {
@@ -100,11 +101,24 @@ func (w *world) forgetStarts(pod *corev1.Pod) {
 	}
 }
 
-// forgetMoves is for a replica of which only the replacement or only the original remains. A later replica with the same name is a
-// new one, and can move three times again.
-func (w *world) forgetMoves(pod *corev1.Pod) {
-	if r := w.failing[roleReplicaOf(pod)]; r != nil {
-		r.moves = 0
+// forgetSupersededMoves resets the moves of each role replica whose place other replicas have taken. A later replica with the same
+// name is a new one, and can move three times again.
+func (w *world) forgetSupersededMoves(pods []*corev1.Pod) {
+	ms := w.modelServing()
+	if ms == nil || len(w.failing) == 0 {
+		return
+	}
+	existing, wanted := sets.New[string](), 0
+	for _, p := range pods {
+		existing.Insert(roleReplicaOf(p))
+	}
+	for _, role := range ms.Spec.Template.Roles {
+		wanted += int(*ms.Spec.Replicas * *role.Replicas)
+	}
+	for name, r := range w.failing {
+		if !existing.Has(name) && existing.Len() >= wanted {
+			r.moves = 0
+		}
 	}
 }
 
