@@ -1,6 +1,7 @@
 package position
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -99,7 +100,7 @@ func (t *Table) freeOrdinal() int {
 	return ordinal
 }
 
-// keepReplacements keeps up to allowed waiting replacements, viable ones first. It returns how many more are allowed.
+// keepReplacements keeps up to allowed waiting replacements, the healthiest viable ones first. It returns how many more are allowed.
 func (t *Table) keepReplacements(allowed int) int {
 	var viable, others []int
 	for _, ordinal := range sortedKeys(t.waiting) {
@@ -109,6 +110,7 @@ func (t *Table) keepReplacements(allowed int) int {
 			others = append(others, ordinal)
 		}
 	}
+	slices.SortStableFunc(viable, func(a, b int) int { return cmp.Compare(t.units[b].Health, t.units[a].Health) })
 	for _, ordinal := range slices.Concat(viable, others) {
 		if t.isHolder(t.waiting[ordinal].holder) && allowed > 0 {
 			allowed--
