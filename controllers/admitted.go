@@ -19,6 +19,7 @@ type admittedClient struct {
 }
 
 func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
+	// A dry run does not store anything, so it must not be remembered as a write.
 	if len((&client.UpdateOptions{}).ApplyOptions(opts).DryRun) > 0 {
 		return c.Client.Update(ctx, obj, opts...)
 	}

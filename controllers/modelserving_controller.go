@@ -165,7 +165,8 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	return ctrl.Result{RequeueAfter: p.RequeueAfter}, nil
 }
 
-// forgetDeleted also applies to a model that a finalizer keeps, whose metrics would otherwise stay at their last values.
+// forgetDeleted drops a deleted model's moves and metrics. It also runs while a finalizer keeps the model, because the metrics would
+// otherwise stay at their last values.
 func (r *ModelServingReconciler) forgetDeleted(name types.NamespacedName) {
 	r.gather.Moves.Forget(name)
 	metrics.DeleteModelServing(name)

@@ -37,7 +37,7 @@ const (
 	longText = "LONG_TEXT"
 )
 
-// recordedCall is a request, and what a release has made of it.
+// recordedCall is a request, with the cache salt and the audit record that a release derived from it.
 type recordedCall struct {
 	// ID is the X-Request-Id.
 	ID   string `json:"id"`

@@ -84,7 +84,7 @@ func startReleasedCluster(t *testing.T, managerFlags ...string) releasedCluster 
 	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store), stopManager}
 }
 
-// recordConfiguration waits until a data plane's saved configuration contains a text, and records the configuration.
+// recordConfiguration waits until a proxy's saved configuration contains a string, and records the configuration.
 func recordConfiguration(t *testing.T, savedFile, file, text string) (saved []byte) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the configuration is saved", func(context.Context) (err error) {
@@ -259,7 +259,7 @@ func (c upgradedCluster) expectSamePodAfterLoss(t *testing.T, name string) *core
 	t.Helper()
 	old := recordedObject[corev1.Pod](t, c, "Pod", name)
 	pod := c.recreatePod(t, old)
-	// The node and the removal of gates are the work of other programs, and the label for requests depends on the Pod's state.
+	// Other components assign the node and remove the scheduling gates, and the serving label depends on the Pod's state.
 	summary := func(pod *corev1.Pod) []any {
 		pod = pod.DeepCopy()
 		pod.Spec.NodeName, pod.Spec.SchedulingGates = "", nil

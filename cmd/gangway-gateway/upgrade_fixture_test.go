@@ -81,7 +81,7 @@ func startServers(t *testing.T) {
 	}
 }
 
-// startServer waits for its address, which a test of another checkout may have.
+// startServer waits until its address is free, because a concurrent test run may be using it.
 func startServer(t *testing.T, address string, handler http.Handler) {
 	t.Helper()
 	s := &httptest.Server{Config: &http.Server{Handler: handler}}

@@ -85,7 +85,7 @@ func startReleasedGateway(t *testing.T, api *kubetest.APIServer, store *redistes
 	return saved
 }
 
-// startReleasedControlPlane returns the address to which data planes connect.
+// startReleasedControlPlane returns the address to which proxies connect.
 func startReleasedControlPlane(t *testing.T, api *kubetest.APIServer) (xds string) {
 	t.Helper()
 	xds = gangwaytesting.FreeAddress(t)

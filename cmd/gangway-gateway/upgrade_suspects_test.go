@@ -1,6 +1,6 @@
 package main
 
-// This file covers a new Pod that fails requests which another new Pod serves. The record has a model in each stage:
+// This file covers a new Pod that fails requests which another new Pod serves. The recording has a model in each stage:
 //
 //	reported  The HTTPRoute names the suspect, but the manager stopped before it could copy the verdict.
 //	held      The model's status names the suspect.

@@ -26,15 +26,15 @@ func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 	template.Spec = pod.Spec
 }
 
-// hasNewInitContainers reports whether Gangway's init containers come from the planner instead of the stored template, where a change
-// would restart the Pods. Only the API server sets terminationMessagePath.
+// hasNewInitContainers reports whether Gangway's init containers were just built by the planner, rather than copied from the stored
+// template. Changing the stored ones would restart the Pods. They have a terminationMessagePath, which only the API server sets.
 func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
 	i := slices.IndexFunc(template.Spec.InitContainers, weightsfetch.IsAdded)
 	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""
 }
 
-// refitTemplate is fitTemplate for an update. If an admission policy changes templates, the planner writes its template again with each
-// update. The init containers then keep their stored resources, unless the update starts a rollout anyway.
+// refitTemplate is like fitTemplate, but for an update. If an admission policy mutates templates, the planner rebuilds the template for
+// every update. To avoid restarting the Pods, the init containers keep their stored resources unless the update starts a rollout anyway.
 func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
 	if !hasNewInitContainers(&d.Spec.Template) {
 		return nil
@@ -73,7 +73,8 @@ func (r *run) fitPod(ctx context.Context, pod *corev1.Pod, create func(*corev1.P
 	})
 }
 
-// declineDevices reports whether it has changed the Pod. server is a Pod with the engine's devices.
+// declineDevices keeps a LimitRange from giving devices to Gangway's containers in pod, and reports whether it has changed pod. server is
+// a Pod spec that has the engine's devices.
 func (r *run) declineDevices(ctx context.Context, pod *corev1.Pod, server *corev1.PodSpec) bool {
 	devices := engine.Devices(engine.Read(server).Container())
 	return weightsfetch.DeclineDevices(pod, devices, func(pod *corev1.Pod) error { return r.Client.Create(ctx, pod, client.DryRunAll) })

@@ -21,26 +21,26 @@ func (r *run) fitJob(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
 	forms := weightsjob.Forms(planned)
 	job := r.admittedForm(ctx, forms)
 	pod := podOfJob(job)
-	// The first form has only the devices that the user has set for the Job. The last one has those of the engine, which can be more
-	// than the namespace's minimum.
-	ofUser, ofEngine := &forms[0].Spec.Template.Spec, &forms[len(forms)-1].Spec.Template.Spec
+	// The first form has only the devices that the user has set for the Job. The last form has the engine's devices, which can exceed the
+	// namespace's minimum.
+	userSpec, engineSpec := &forms[0].Spec.Template.Spec, &forms[len(forms)-1].Spec.Template.Spec
 	for i := range pod.Spec.Containers {
 		c := &pod.Spec.Containers[i]
 		for _, device := range engine.Devices(c) {
-			if !slices.Contains(engine.Devices(&ofUser.Containers[i]), device) {
+			if !slices.Contains(engine.Devices(&userSpec.Containers[i]), device) {
 				delete(c.Resources.Limits, device)
 			}
 		}
 	}
-	hasDeclined := r.declineDevices(ctx, pod, ofEngine)
+	hasDeclined := r.declineDevices(ctx, pod, engineSpec)
 	if hasDeclined {
 		job.Spec.Template.Spec = pod.Spec
 	}
 	return job
 }
 
-// admittedForm returns the first form of a Job that the cluster admits. Without one, it returns the first that
-// only lacks room in a quota, or else the first of all, whose refusal the status then reports.
+// admittedForm returns the first form of a Job that the cluster admits. If there is none, it returns the first form that
+// only exceeds a quota, or else the very first form, whose rejection the status then reports.
 func (r *run) admittedForm(ctx context.Context, forms []*batchv1.Job) *batchv1.Job {
 	var lacksRoom *batchv1.Job
 	for _, job := range forms {

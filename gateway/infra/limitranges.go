@@ -15,8 +15,8 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=limitranges,verbs=list
 
-// withoutDefaultDevices returns the proxy's resources with the lowest allowed limit for each device that a LimitRange would give
-// it. A Gateway can share its namespace with models, and a LimitRange with a maximum of GPUs also uses that maximum as its default.
+// withoutDefaultDevices returns the proxy's resources with the lowest allowed limit for each device that a LimitRange would give it by
+// default. A Gateway can share its namespace with models, and a LimitRange's GPU maximum also acts as its default.
 func (r *reconciler) withoutDefaultDevices(ctx context.Context, namespace string, own corev1.ResourceRequirements) (corev1.ResourceRequirements, error) {
 	var ranges corev1.LimitRangeList
 	if err := r.live.List(ctx, &ranges, client.InNamespace(namespace)); err != nil && !apierrors.IsForbidden(err) {
@@ -44,7 +44,7 @@ func lowestLimit(items []corev1.LimitRangeItem, device corev1.ResourceName) reso
 	for _, item := range items {
 		lowest = max(lowest, item.Min.Name(device, resource.DecimalSI).Value())
 		if _, hasRatio := item.MaxLimitRequestRatio[device]; hasRatio {
-			lowest = max(lowest, 1) // A ratio refuses 0.
+			lowest = max(lowest, 1) // A LimitRange with maxLimitRequestRatio rejects a limit of 0.
 		}
 	}
 	return *resource.NewQuantity(lowest, resource.DecimalSI)

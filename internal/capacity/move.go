@@ -47,7 +47,7 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
 }
 
-// FitsAfter reports whether some Pods still fit on the nodes if their rivals are scheduled first, wherever that hurts most.
+// FitsAfter reports whether pods still fit on the nodes if their rivals are scheduled first, on the nodes that pods could use.
 func FitsAfter(c *Cluster, rivals, pods []*corev1.Pod) bool {
 	after := c.OnNodes(func(string) bool { return true })
 	after.placeInTheWay(rivals, pods)

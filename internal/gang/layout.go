@@ -86,7 +86,7 @@ type Replica struct {
 // Layout is what to write for the gangs of a ServingGroup, and where its Pods belong.
 type Layout struct {
 	Create, Update, Delete []Object
-	// DeleteUnlessJoined are gangs that block others until they get a Pod. They are deleted if the plan creates none for them.
+	// DeleteUnlessJoined are gangs that block other gangs until they get a Pod. Each is deleted unless the plan creates a Pod for it.
 	DeleteUnlessJoined []Object
 	// UpdatePods are copies of existing Pods with corrected gang metadata.
 	UpdatePods []*corev1.Pod

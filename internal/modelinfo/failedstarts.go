@@ -58,8 +58,9 @@ func SuspectedNodes(failures []workloadv1alpha1.NodeFailuresStatus, avoided []wo
 	return append(known, repeated...)
 }
 
-// WithMove returns a replica's moves after a model swap has taken it off a node. A replica can be swapped onto the same node any
-// number of times, so each node counts once. After MaxMoves nodes, the node is unlikely to be the cause, and the move is left out.
+// WithMove returns a replica's moves after a model swap has taken it off a node. A replica can be swapped onto the same node any number
+// of times, so each node counts once. Once the replica has failed on MaxMoves nodes, the nodes are unlikely to be the cause, and the move
+// is not added.
 func WithMove(moves []workloadv1alpha1.MoveStatus, move workloadv1alpha1.MoveStatus) []workloadv1alpha1.MoveStatus {
 	others := slices.DeleteFunc(slices.Clone(moves), func(earlier workloadv1alpha1.MoveStatus) bool { return earlier.Node == move.Node })
 	if len(others) >= MaxMoves {

@@ -24,7 +24,7 @@ func AdviceForSuspect(s *workloadv1alpha1.SuspectPod, namespace string) string {
 		"then replace the Pod with kubectl delete pod %[1]s -n %[2]s", s.Name, namespace, cordon)
 }
 
-// AcceptCommand returns the command that accepts a failing version. object is the model as kubectl's arguments name it.
+// AcceptCommand returns the command that accepts a failing version. object identifies the model, as in "ms/chat -n team".
 func AcceptCommand(object string) string {
 	return fmt.Sprintf(`kubectl patch %s --type=merge -p '{"spec":{"gatewayRef":{"holdRolloutOn":"Never"}}}'`, object)
 }

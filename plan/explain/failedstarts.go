@@ -93,8 +93,8 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 
 // swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
 func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
-	isDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
-	if !isDown || !modelinfo.LeavesFailingNodes(&x.ms.Spec) || exitlog.IsUnrelatedToNode(errorOf(failure)) {
+	isSwappableAndDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
+	if !isSwappableAndDown || !modelinfo.LeavesFailingNodes(&x.ms.Spec) || exitlog.IsUnrelatedToNode(errorOf(failure)) {
 		return nil
 	}
 	why := "the model shares its GPUs, so an idle model on another node is swapped out for it when it has a request"

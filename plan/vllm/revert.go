@@ -17,8 +17,8 @@ import (
 // Any release may have written that template, with its own defaults, download script and queue, and without a record of them. So the
 // spec is compared with the ReplicaSets themselves.
 
-// revertedTemplate returns the template of running Pods that the spec describes with some version of the defaults, and that
-// version. It returns nil if there is none, or if the Deployment has such a template already.
+// revertedTemplate detects a revert. If the spec, with some version of the defaults, produces the template of running Pods, it returns
+// that template and that version. It returns nil if no template matches, or if the Deployment already matches the spec.
 func revertedTemplate(s Snapshot) (*corev1.PodTemplateSpec, defaultsVersion) {
 	v := s.VLLMService
 	template, version := findRunningTemplate(s, func(old *appsv1.Deployment, version defaultsVersion) bool {
@@ -30,8 +30,8 @@ func revertedTemplate(s Snapshot) (*corev1.PodTemplateSpec, defaultsVersion) {
 	return template, version
 }
 
-// revertedDefaults is like revertedTemplate for templates that an admission policy has added to. It can mistake the removal of a
-// setting for a revert, so it only chooses the defaults.
+// revertedDefaults is like revertedTemplate, but also matches templates to which an admission policy has added fields. It can mistake the
+// removal of a setting for a revert, so it returns only the version of the defaults and not the template.
 func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
 	v := s.VLLMService
 	template, version := findRunningTemplate(s, func(old *appsv1.Deployment, version defaultsVersion) bool {
@@ -44,7 +44,8 @@ func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
 	return version, template != nil
 }
 
-// findRunningTemplate calls matches with a Deployment that has each running template in turn, without Kueue's metadata.
+// findRunningTemplate returns the first running template and version of the defaults that matches accepts. It passes each template to
+// matches inside a Deployment, without Kueue's metadata.
 func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVersion) bool) (*corev1.PodTemplateSpec, defaultsVersion) {
 	templates := *podstate.TemplatesIn(&s)
 	for i := range templates {

@@ -119,7 +119,7 @@ func TestOldPodsDoNotUndoARestartOrNewDefaults(t *testing.T) {
 		t.Errorf("the template has the annotations %v", got.Annotations)
 	}
 
-	// Gangway 0.8.0 answered a revert with new defaults. An upgrade must not change the course of that rollout.
+	// Gangway 0.8.0 applied new defaults after a revert. An upgrade must not change the course of that rollout.
 	r = newStuckRollout(defaultsNoShell, latestDefaults, noPolicy)
 	r.VLLMService.Spec.Image = workingImage
 	setDeployment(r.Deployment, withWeights(r.Snapshot, nil, now).VLLMService, latestDefaults)

@@ -74,7 +74,8 @@ func RecordMoves(ms *workloadv1alpha1.ModelServing, after *workloadv1alpha1.Mode
 	}
 }
 
-// movesOf includes the avoided nodes, because a move to a replacement replica is recorded only when it is already complete.
+// movesOf returns all moves in a status. It includes the avoided nodes, because a move to a replacement replica is recorded only when it
+// is already complete.
 func movesOf(status *workloadv1alpha1.ModelServingStatus) []workloadv1alpha1.MoveStatus {
 	all := slices.Clone(status.AvoidedNodes)
 	for i := range status.FailedStarts {

@@ -19,19 +19,19 @@ const (
 	eventPaused = "PausedForSwap"
 	// pausedMessage does not name the waiting model, which can be in another namespace.
 	pausedMessage = "its GPUs are reserved for a waiting model, so its new requests are buffered until it is swapped out and back in, or the reservation ends"
-	// longPause is how long a pause must last to get an Event. Every swap pauses its victims for a second or two, until the proxy
-	// Pods have confirmed.
+	// longPause is how long a pause must last before it is reported in an Event. Every swap pauses its victims for a second or two, until
+	// the proxy Pods have confirmed the pause.
 	longPause = 5 * time.Second
 )
 
 // pauseEvents emits one Event for each long pause. A new leader reports a pause again if it is still in progress.
 type pauseEvents struct {
 	recorder events.EventRecorder
-	// reported maps each paused model that has its Event to the time at which the pause began.
+	// reported contains the start time of each ongoing pause that has already been reported, by model.
 	reported map[string]time.Time
 }
 
-// emit returns how long it takes until the next Event is due, or 0.
+// emit emits the Events that are due, and returns the time until the next one, or 0 if no other Event is pending.
 func (e *pauseEvents) emit(stored []swapping.Model, routes map[string]*gatewayv1.HTTPRoute, now time.Time) (recheck time.Duration) {
 	reported := map[string]time.Time{}
 	for i := range stored {

@@ -68,7 +68,7 @@ func (s *swapMetrics) report(stored []swapping.Model) {
 	s.reported = current
 }
 
-// countSwap must be called only after a decision has been stored, because a pass is repeated after a conflict.
+// countSwap updates the swap counters. Call it only after the decision has been stored, because a pass is repeated after a conflict.
 func countSwap(before *swapping.Model, d *Decision) {
 	switch after := d.Swap.Phase; {
 	case after == turn.GaveWay && before.Swap.Phase != turn.GaveWay:
@@ -81,8 +81,8 @@ func countSwap(before *swapping.Model, d *Decision) {
 	}
 }
 
-func oneIf(holds bool) float64 {
-	if holds {
+func oneIf(condition bool) float64 {
+	if condition {
 		return 1
 	}
 	return 0

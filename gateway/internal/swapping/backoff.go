@@ -19,6 +19,7 @@ const (
 // isInBackoff reports whether a model's last swap failed too recently to swap out others for it. It can still start on free GPUs.
 func (p *pass) isInBackoff(m *member) bool { return p.isBefore(m.backoffEnd()) }
 
+// backoffEnd returns when other models can be swapped out for a model again. A swap that excludes failing nodes has its own backoff.
 func (m *member) backoffEnd() time.Time {
 	if m.excluded != "" {
 		return m.failure.NextExclusion

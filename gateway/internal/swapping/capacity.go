@@ -16,11 +16,11 @@ const stuckTimeout = time.Minute
 // expected returns the cluster that a waiting model will find once the terminating Pods and the given victims have stopped. It
 // also omits the Pending Pods that are withheld for the waiting model, so these do not count against its quota.
 func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
-	return p.expectedBeside(waiting, victims, nil)
+	return p.expectedWithStandby(waiting, victims, nil)
 }
 
-// expectedBeside is like expected, but some models keep their standby replicas.
-func (p *pass) expectedBeside(waiting *member, victims, keepStandby []*member) *capacity.Cluster {
+// expectedWithStandby is like expected, but the models in keepStandby keep their standby replicas.
+func (p *pass) expectedWithStandby(waiting *member, victims, keepStandby []*member) *capacity.Cluster {
 	return p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
 		if m == nil {

@@ -15,25 +15,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// A broken GPU is always free, so every swap would end on it. A ModelServing therefore excludes the nodes on which it has failed
-// to start. For example, the GPU of node 1 breaks under c, while a is idle on node 0:
+// A broken GPU is always free, so the scheduler would keep placing swapped-in models on it. A ModelServing therefore excludes the nodes
+// on which it has failed to start. For example, the GPU of node 1 breaks while model c uses it, and model a is idle on node 0:
 //
 //  1. c fails twice, and has requests. It excludes node 1, scales to zero, and joins the queue.
 //  2. a is swapped out. The new Pod of c requires a node other than node 1.
 //  3. A request arrives for a, which starts on the free GPU of node 1. After two failures, a excludes that node too.
 //
-// A failure does not prove that the node is at fault. So a model excludes nodes only while it can get others, and otherwise keeps
-// trying the failing nodes. If it also fails on the GPUs of a model that was swapped out for it, its next attempt has a backoff.
+// A failure does not prove that the node is at fault. A model therefore excludes nodes only while other nodes are available to it, and
+// otherwise keeps trying the failing nodes. If it also fails on the GPUs that a swap has freed for it, a backoff delays the next swap.
 
 // exclusionTime is how long after a move a model excludes the node. A repaired node is in full use again after this time.
 const exclusionTime = time.Hour
 
-// failingNodesOf returns the nodes that a ModelServing has left, according to its status. startupFailure is the cause of its
-// current failure, if any. In that case, the result includes the node that it still has to leave, with a zero time.
+// failingNodesOf returns the nodes that a ModelServing has left after failed startups, according to its status. If the model is still
+// failing, startupFailure is the cause, and the result also includes the node that the model has yet to leave, with a zero time.
 func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []workloadv1alpha1.MoveStatus {
 	nodes := slices.Clone(ms.Status.AvoidedNodes)
 	for _, record := range ms.Status.FailedStarts {
-		// The record of a model at zero outlives an edit, which may have corrected the cause.
+		// A model that is scaled to zero keeps its record after an edit, although the edit may have fixed the cause.
 		if record.State == workloadv1alpha1.ReasonRevisionUnproven && record.Revision != ms.Status.UpdateRevision {
 			continue
 		}
@@ -46,8 +46,8 @@ func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []
 	return slices.DeleteFunc(nodes, func(move workloadv1alpha1.MoveStatus) bool { return exitlog.IsUnrelatedToNode(move.Error) })
 }
 
-// excludeFailingNodes decides which models exclude nodes in this pass. It returns the queue, with the models that are leaving a
-// failing node added, and the failed models that have to stay where they are.
+// excludeFailingNodes decides which models exclude nodes in this pass. It adds the models that are leaving a failing node to the queue.
+// It also returns the failed models that cannot get another node yet.
 func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 	for _, m := range p.members {
 		if len(m.FailingNodes) == 0 {
@@ -61,7 +61,7 @@ func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 		hasExcluded := p.tryExclusion(m, nodes)
 		switch {
 		case isStranded && hasExcluded:
-			// The wait begins now. Otherwise, enqueue would take the swap that led to the failing node for one that is still in progress.
+			// Reset the start time, or enqueue would treat the swap that led to the failing node as still in progress.
 			m.next.Swap.Began, m.next.IsAtZero = p.now, true
 			p.enqueue(m)
 			queue = append(queue, m)
@@ -92,7 +92,7 @@ func (m *member) isStrandedOn(nodes []string) bool {
 	return m.hasFailed() && m.isInDemand() && !m.IsAtZero && m.Replicas > 0 && !slices.ContainsFunc(m.replicas, isElsewhere)
 }
 
-// tryExclusion makes a model exclude some nodes, provided that it can get others soon.
+// tryExclusion makes a model exclude the given nodes, provided that it can get GPUs on other nodes soon.
 func (p *pass) tryExclusion(m *member, nodes []string) (hasExcluded bool) {
 	if p.isExclusionRejected(m) {
 		p.startBackoff(m, "the scheduler found no node other than "+m.Swap.ExcludedNodes+", where it failed to start")
@@ -120,8 +120,8 @@ func (p *pass) isExclusionRejected(m *member) bool {
 	return isRejected && (!m.isInDemand() || !p.isBefore(m.Swap.Began.Add(schedulerTimeout)))
 }
 
-// recordRetry limits how often a model that fails on every node displaces working models. After such a swap, the next one must wait
-// for the model's current backoff, unless the model serves in the meantime.
+// recordRetry limits how often a model that fails on every node displaces working models. After a working model has been swapped out for
+// it, the next such swap is delayed by the model's current backoff, unless the model serves in the meantime.
 func (p *pass) recordRetry(m *member) {
 	isRetry := m.excluded != "" && m.failure.Cause != "" && m.next.Swap.Helped.Equal(p.now)
 	if isRetry && slices.ContainsFunc(m.victims, func(v *member) bool { return !v.hasFailed() }) {
@@ -129,7 +129,7 @@ func (p *pass) recordRetry(m *member) {
 	}
 }
 
-// excluding returns a copy of a model whose first replica does not fit on some nodes.
+// excluding returns a copy of a model whose first replica cannot be scheduled on the given nodes.
 func (m *Model) excluding(nodes []string) *Model {
 	restricted := *m
 	restricted.FirstReplica = nil
@@ -141,14 +141,14 @@ func (m *Model) excluding(nodes []string) *Model {
 	return &restricted
 }
 
-// hasOldPods reports whether the manager has yet to delete the Pods of a model that excludes nodes. If the model were swapped in
-// before that, those Pods would pass for its new replica, and end the exclusion.
+// hasOldPods reports whether the manager has yet to delete the Pods of a model that excludes nodes. If the model were swapped in before
+// then, those Pods would be mistaken for its new replica, which would end the exclusion.
 func (m *member) hasOldPods() bool {
 	return m.excluded != "" && (m.hasFailed() || slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding))
 }
 
-// isLeavingFailingNode reports whether a model has been told to scale to zero, and the manager has not acted yet.
+// isLeavingFailingNode reports whether a model must scale to zero to leave a failing node, and the manager has not acted yet.
 func (m *member) isLeavingFailingNode() bool {
-	isTold := m.excluded != "" || m.Swap.ExcludedNodes != ""
-	return isTold && m.next.IsAtZero && m.hasFailed()
+	excludesNodes := m.excluded != "" || m.Swap.ExcludedNodes != ""
+	return excludesNodes && m.next.IsAtZero && m.hasFailed()
 }

@@ -42,7 +42,7 @@ type pass struct {
 type member struct {
 	*Model
 	next Decision
-	// These are stored regardless of the model's next phase.
+	// These fields are stored regardless of the model's next phase. See turn.Turn for their meanings.
 	failure       turn.Failure
 	idleness      turn.Idleness
 	withholds     bool

@@ -131,7 +131,7 @@ func (p *pass) withRivalsAsVictims(m *member, rivals []rival, candidates []candi
 	others, fits := cheapestVictims(p.expected(m, membersOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
 	victims := slices.Concat(others, owners)
 	if fits && !p.willFit(m, rivals, membersOf(victims)) {
-		// The rivals could land on the nodes that the model needs, so it takes more victims than the best placement would.
+		// The rivals could be scheduled on the nodes that the model needs, so more victims are required than with the best placement.
 		victims, fits = slices.Clone(candidates), p.willFit(m, rivals, all)
 	}
 	if !fits {

@@ -13,12 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// A standby replica receives no new requests, because its replacement serves. Its capacity therefore counts as free for the other
-// models of its pool, whatever their priority, and even while its own model is busy. The replica is deleted only when one of them
-// has claimed that capacity.
+// A standby replica does not receive new requests, because its replacement serves them. Its capacity therefore counts as free for the
+// other models in its pool, regardless of their priority, and even while its own model is busy. The replica is deleted only when a
+// waiting model has claimed that capacity.
 
-// standbyPods returns the Pods of the ServingGroups and role replicas that are on standby, or that are being drained because
-// their replacements have taken over. Only the Pods that took requests have the standby annotation.
+// standbyPods returns the Pods of the ServingGroups and role replicas that are on standby, or that are being drained because their
+// replacements have taken over. Only Pods that received requests have the standby annotation, so the rest are found by their labels.
 func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby []*corev1.Pod) {
 	type unit struct{ group, roleID string }
 	units := sets.New[unit]()
@@ -57,25 +57,26 @@ func (p *pass) continueRelease(m *member) {
 	}
 }
 
-// yieldsStandbyPod reports whether one of a model's Pods is on standby, and counts as gone for a waiting model. Once it is released,
-// it counts as gone for all models, because their estimates include the claim that needs it.
+// yieldsStandbyPod reports whether one of a model's Pods is on standby, and its capacity counts as free for a waiting model. After the
+// release, the capacity counts as free for all models, because their estimates include the claim that needs it.
 func (m *member) yieldsStandbyPod(pod *corev1.Pod, waiting *member) bool {
 	return slices.Contains(m.standby, pod) && (!m.standbyNeeded.IsZero() || m.offersStandbyTo(waiting))
 }
 
-// offersStandbyTo is false for a model that nobody has requested, because a standby replica may hold stored responses.
+// offersStandbyTo reports whether a waiting model may take the capacity of m's standby replicas. A model that is not in demand cannot
+// claim that capacity, because a standby replica might hold stored responses.
 func (m *member) offersStandbyTo(waiting *member) bool {
 	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == turn.Next)
 }
 
-// releaseStandbyFor tells the models whose standby replicas a new claimant needs to delete those replicas.
+// releaseStandbyFor releases the standby replicas whose capacity a new claimant needs. The manager then deletes them.
 func (p *pass) releaseStandbyFor(claimant *member) {
 	var kept []*member
 	for _, m := range p.members {
 		if len(m.standby) == 0 || !m.isHolder() || !m.standbyNeeded.IsZero() || !m.offersStandbyTo(claimant) {
 			continue
 		}
-		if p.expectedBeside(claimant, nil, append(kept, m)).HasRoom(p.withClaims(claimant, nil)) {
+		if p.expectedWithStandby(claimant, nil, append(kept, m)).HasRoom(p.withClaims(claimant, nil)) {
 			kept = append(kept, m)
 		} else {
 			m.standbyNeeded = p.now

@@ -15,7 +15,7 @@ import (
 func (p *pass) swapIn() {
 	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
 	slices.SortStableFunc(largestFirst, func(a, b *member) int {
-		// Among Pods of the same size, those that exclude nodes have the fewest places to go.
+		// Among models of the same size, those that exclude nodes go first, because fewer nodes suit them.
 		return cmp.Or(cmp.Compare(p.largestPodGPUs(b), p.largestPodGPUs(a)), cmp.Compare(len(b.excluded), len(a.excluded)))
 	})
 	var starting []*corev1.Pod

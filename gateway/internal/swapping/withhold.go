@@ -80,7 +80,7 @@ func (p *pass) withholdAdditionalReplicas(m *member) {
 	nodes, exceedsLimit := expected.NodesFor(m.FirstReplica), !expected.WithinLimits(wanted)
 	contested := expected.OnNodes(nodes.Has)
 	for _, other := range others {
-		// A replica that fails to start would see the freed GPUs as capacity for its move, or for its replacement.
+		// A replica that fails to start could otherwise take the freed GPUs for its move or its replacement.
 		other.withholds = other.withholds || other.MayMove || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
 	}
 }

@@ -39,7 +39,7 @@ type Workload struct {
 	Urgent, Additional [][]*corev1.Pod
 	// MayMove is true if a replica fails to start, and the manager is about to look for another node for it.
 	MayMove bool
-	// Standby contains the Pods of its standby replicas.
+	// Standby contains the Pods of the model's standby replicas.
 	Standby []*corev1.Pod
 	// Template changes when the model's Pods are edited or restarted, but not when the model is scaled or Gangway is upgraded.
 	Template string

@@ -14,8 +14,8 @@ import (
 
 // Gangway's init containers have the CPU and the memory of the engine, so they pass the same limits on these two resources.
 // For any other resource, what one namespace demands does harm in another: a limit of ephemeral storage lets the kubelet
-// evict the Pod, and some device plugins refuse GPUs in an init container. So the containers give way only to a refusal, or
-// to a default (devices.go).
+// evict the Pod, and some device plugins refuse GPUs in an init container. So these resources are set only after a rejection, or
+// to override a LimitRange's default (devices.go).
 
 const storage = corev1.ResourceEphemeralStorage
 

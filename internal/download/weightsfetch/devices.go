@@ -19,9 +19,9 @@ import (
 // DeclineDevices keeps admission from giving devices to the containers that Gangway adds, or limits them to the namespace's
 // minimum. It reports whether it has changed the Pod.
 //
-// dryRun must store the API server's response in its argument. A refusal, as by a full quota, hides which devices the containers would
-// get, so they then decline those in ofEngine.
-func DeclineDevices(pod *corev1.Pod, ofEngine []corev1.ResourceName, dryRun func(*corev1.Pod) error) bool {
+// dryRun must store the API server's response in its argument. If the dry run is rejected, for example by a full quota, it does not show
+// which devices the containers would get. They then decline engineDevices.
+func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun func(*corev1.Pod) error) bool {
 	admitted, next := pod.DeepCopy(), pod.DeepCopy()
 	var given []corev1.ResourceName
 	err := dryRun(admitted)
@@ -29,7 +29,7 @@ func DeclineDevices(pod *corev1.Pod, ofEngine []corev1.ResourceName, dryRun func
 	case err == nil:
 		given = devicesOf(ownContainers(admitted))
 	case isRefusal(err):
-		given = ofEngine
+		given = engineDevices
 	}
 	zeros := map[corev1.ResourceName][]*corev1.Container{}
 	for _, c := range ownContainers(next) {
@@ -57,10 +57,10 @@ func isQuotaRefusal(refusal string) bool { return strings.Contains(refusal, "exc
 
 // ownContainers returns Gangway's init containers, or the container of a download Job.
 func ownContainers(pod *corev1.Pod) (own []*corev1.Container) {
-	_, isOfJob := pod.Labels[weightsjob.Label]
+	_, isJobPod := pod.Labels[weightsjob.Label]
 	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
 		for i := range containers {
-			if c := &containers[i]; IsAdded(*c) || isOfJob && c.Name == weightsjob.Container {
+			if c := &containers[i]; IsAdded(*c) || isJobPod && c.Name == weightsjob.Container {
 				own = append(own, c)
 			}
 		}
@@ -83,7 +83,8 @@ func isDevice(name corev1.ResourceName) bool {
 	return name != corev1.ResourceCPU && name != corev1.ResourceMemory && name != storage
 }
 
-// refusedZero matches how a LimitRange refuses 0 because of a minimum or a ratio, and captures the resource and the minimum.
+// refusedZero matches the error with which a LimitRange rejects a limit of 0 because of a minimum or a ratio. It captures the resource
+// and the minimum.
 var refusedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
 
 // raiseToMinimum raises the limits that a refusal names, and reports whether there were any.

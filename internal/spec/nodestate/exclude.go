@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Exclude edits a Pod's required node affinity so that the scheduler cannot place the Pod on some nodes.
+// Exclude edits a Pod's required node affinity so that the scheduler cannot place the Pod on the given nodes.
 func Exclude(spec *corev1.PodSpec, nodes []string) {
 	if len(nodes) == 0 {
 		return
@@ -31,7 +31,8 @@ func Exclude(spec *corev1.PodSpec, nodes []string) {
 	}
 }
 
-// ExcludeFromTerm adds a requirement for each of the nodes that a term could match, because a field selector takes only one value.
+// ExcludeFromTerm keeps a term from matching the given nodes. Each node needs its own requirement, because a field selector takes only
+// one value.
 func ExcludeFromTerm(term *corev1.NodeSelectorTerm, nodes []string) {
 	for _, node := range nodes {
 		rejectsNode := func(r corev1.NodeSelectorRequirement) bool {

@@ -1,4 +1,4 @@
-// Package nodestate reads from a Node whether its Pods are about to lose it, and keeps new Pods off such a node.
+// Package nodestate reads from a Node whether its Pods are about to lose it, and can keep new Pods off specific nodes.
 package nodestate
 
 import (

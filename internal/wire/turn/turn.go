@@ -139,7 +139,7 @@ type Failure struct {
 	// Pause is how long nobody gives way for the model. Until is the end of the pause. The first later request clears Until.
 	Pause time.Duration `json:"pause"`
 	Until time.Time     `json:"until,omitzero"`
-	// NextExclusion replaces Until for a swap that takes the model off its failing nodes. The first such swap has no delay.
+	// NextExclusion applies instead of Until to a swap that moves the model off its failing nodes. The first such swap is not delayed.
 	NextExclusion time.Time `json:"nextExclusion,omitzero"`
 }
 

@@ -27,7 +27,7 @@ func measureCapacity(o *Outcome) capacity {
 	for _, g := range o.Groups {
 		for _, r := range g.Surplus {
 			if g.Gone(r.Replica) {
-				c.doomed[r.Replica] = true // Its partners must not count on it.
+				c.doomed[r.Replica] = true // A scale-down removes it, so it does not count as a partner.
 			}
 		}
 		if o.Serves(g) || o.IsGroupLoaded(g.Observed, g.Gone) {

@@ -13,8 +13,8 @@ import (
 // excludedAnnotation lists the nodes that Exclude has added to a Pod's required node affinity.
 const excludedAnnotation = "gangway.dev/excluded-nodes"
 
-// Exclude forbids some nodes for a Pod. A preference is not enough after a model swap: the failing node's GPU is already free, so
-// the scheduler would use it if the other node's GPU is released a moment late, as a DRA device is.
+// Exclude keeps a Pod off the given nodes with a required affinity. A preference is not enough after a model swap: the failing node's GPU
+// is already free, so the scheduler would use it if the other node's GPU is released slightly later, as happens with DRA devices.
 func Exclude(pod *corev1.Pod, nodes []string) {
 	if len(nodes) > 0 {
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, excludedAnnotation, strings.Join(nodes, ","))
@@ -22,7 +22,7 @@ func Exclude(pod *corev1.Pod, nodes []string) {
 	}
 }
 
-// ExcludesOthers reports whether Exclude has forbidden a node for a Pod that is not among nodes.
+// ExcludesOthers reports whether Exclude keeps a Pod off any node other than the given ones.
 func ExcludesOthers(pod *corev1.Pod, nodes []string) bool {
 	return slices.ContainsFunc(listedIn(pod, excludedAnnotation), func(node string) bool { return !slices.Contains(nodes, node) })
 }

@@ -34,7 +34,7 @@ var (
 	imageVariant = regexp.MustCompile(`/([^/:@]+):v[^-@/]*([^@/]*)(?:@|$)`)
 )
 
-// PrepareForUpdates makes a new Pod take the workspace that Extend has given it from an annotation.
+// PrepareForUpdates makes a new Pod read its workspace path, which Extend has set, from an annotation that an in-place update can change.
 func PrepareForUpdates(pod *corev1.Pod) {
 	for i := range pod.Spec.Containers {
 		c := &pod.Spec.Containers[i]
@@ -59,7 +59,7 @@ func IsPreparedForUpdates(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return readsAnnotation(&c) })
 }
 
-// FollowImages gives a prepared Pod the workspace of its present image. The annotation must be written together with that image.
+// FollowImages sets a prepared Pod's annotation to the workspace for its current image. Write the annotation and the image in one update.
 func FollowImages(pod *corev1.Pod) {
 	workspace, exists := pod.Annotations[annotationWorkspace]
 	for i := range pod.Spec.Containers {
@@ -90,8 +90,8 @@ func UpdateObstacle(pod *corev1.Pod, images map[string]string) string {
 	return ""
 }
 
-// suitsWorkspace reports whether an image can use the workspace of a Pod that was not prepared for updates. FlashInfer keeps the
-// kernels of its own versions apart, so another release of the engine can, as long as the tag names the same CUDA variant.
+// suitsWorkspace reports whether an image can use the workspace of a Pod that was not prepared for updates. FlashInfer stores kernels
+// separately for each of its versions, so another engine release can share the workspace if its tag names the same CUDA variant.
 func suitsWorkspace(pod *corev1.PodSpec, workspace, image string) bool {
 	// After an earlier update, only the init containers still have the image that the workspace belongs to.
 	return slices.ContainsFunc(slices.Concat(pod.Containers, pod.InitContainers), func(c corev1.Container) bool {

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonStandIn is shared with the control plane, which expects the capacity of such a unit to become free.
+// ReasonStandIn marks a replaced unit or an unneeded replacement in status.removals. The control plane also reads it, to learn that the
+// unit's capacity will become free.
 const ReasonStandIn = modelinfo.RemovalReasonStandIn
 
 // isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or

@@ -37,8 +37,8 @@ func (v podVersion) isAmong(pods servers.JudgedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
-// selectorOf selects the Pods of some versions. A rollout of roles leaves the Pods of an unchanged role with their earlier
-// revision, so it goes by the templates of the roles. others are versions that it must not select.
+// selectorOf returns a selector for the Pods of versions that does not match the Pods of others. A RoleRollingUpdate leaves the
+// Pods of an unchanged role at their earlier revision, so with byRole, the selector uses the roles' template hashes.
 func selectorOf(versions, others []podVersion, byRole bool) string {
 	revisions, roles, roleHashes := sets.New[string](), sets.New[string](), sets.New[string]()
 	for _, v := range versions {

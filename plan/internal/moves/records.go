@@ -82,9 +82,9 @@ func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
 	}
 }
 
-// moveBySwap records a move if a model with yieldSeconds scales to zero after a failed swap. A swap fails after only two failed
-// startups, so the replica would otherwise return to the same node for the third. The control plane reads the move, and finds
-// other nodes for the next startup.
+// moveBySwap records a move if a model with yieldSeconds scales to zero after a failed swap. A swap fails after two failed
+// startups, but an ordinary move requires three, so the replica would otherwise return to the same node. The control plane reads
+// the move, and finds other nodes for the next startup.
 func (e *Entry) moveBySwap(m *target.Model) {
 	failure := turn.Trouble(m.Status.Conditions)
 	suspects := modelinfo.SuspectedNodes(e.Record.Nodes, m.Status.AvoidedNodes)

@@ -95,7 +95,8 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
 		}
 	}
-	// A replica that is no longer wanted needs no recovery, but it can be the one that has lost a Pod.
+	// An unwanted replica does not need recovery, but it might be the replica that lost a Pod. Counting it avoids blaming another
+	// replica.
 	for _, g := range o.Groups {
 		for _, r := range g.OfRole(had.Name) {
 			if g.Gone(r) && r.HasPods() && mayHaveLostPod(g, r) {

@@ -140,8 +140,8 @@ func hasServersOnWorkers(r *state.Replica) bool {
 	return len(r.Pods) > 1 && engine.Read(&r.Entry().Spec).Ranks().AreOnWorkers()
 }
 
-// move recreates the first replica that is due to leave its node. Such a replica serves nobody, so no budget applies. It
-// waits while another model is swapped in, because the free GPUs are meant for that model.
+// move recreates the first replica that is due to leave its node. Such a replica is not serving, so no budget applies. The
+// move waits while another model is swapped in, because the free GPUs are meant for that model.
 func move(o *outcome) []proposal {
 	for _, e := range o.Moves.Entries {
 		if !e.IsDue || o.Refusal != nil || facts.MustWithhold(&o.View.Route) {

@@ -65,8 +65,9 @@ func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	}
 }
 
-// onlyAddsRoles reports whether a RoleRollingUpdate keeps all Pods of an older revision. A group with such Pods gets the added roles
-// even during a pause. If it started without them, Kueue's gang would be wrong, and would be recreated again and again.
+// onlyAddsRoles reports whether a RoleRollingUpdate keeps all Pods of an older revision. A group with such Pods gets the added roles even
+// during a pause. If the group were created without those roles, its Kueue Pod group would not match, and the planner would recreate it
+// in a loop.
 func onlyAddsRoles(m *Model, older *state.Revision) bool {
 	return m.Strategy.RollsRoles() && !slices.ContainsFunc(older.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return revision.RoleReplicas(m.ModelServing, older.Template, r.Name) > 0 && !version.SameTemplate(r.Name, older, m.Update)

@@ -12,7 +12,7 @@ import (
 // when something else needs them. A released unit loses its position and is drained, like a lost unit. Its surge is free at once, so
 // the next replacement does not wait for that drain.
 
-// Release is a standby unit that gives up its position to its replacement.
+// Release is a standby unit that is deleted, so that its replacement takes over its position.
 type Release struct {
 	Unit facts.UnitName
 	// Cause is a sentence for the user.
@@ -22,11 +22,12 @@ type Release struct {
 // standby is a unit on a terminating node whose replacement is ready to take over.
 type standby struct {
 	name facts.UnitName
-	// replicas are its own role replicas, and replacement are those of its replacement.
+	// replicas are the unit's own role replicas, and replacement contains its replacement's role replicas.
 	replicas, replacement []*state.Replica
 }
 
-// findReleases returns as many standby units as are needed to unblock everything that waits in m.
+// findReleases returns the standby units to delete. It releases only as many units as the waiting replacements, rollouts and Pods need,
+// but all of them if another model needs their capacity.
 func findReleases(m *Model) (releases []Release) {
 	if len(m.StandIns) == 0 || len(m.DepartingGroups) == 0 {
 		return nil
@@ -134,7 +135,7 @@ func missingSurge(m *Model, p *Pool, members []member) int {
 	return min(due, p.Wanted, p.Limits.MaxSurge) - p.Surge
 }
 
-// countWaitingPods returns how many wanted Pods lack a node or quota. It leaves out those of the standby units.
+// countWaitingPods returns how many wanted Pods lack a node or quota. It ignores the standby units' own Pods.
 func countWaitingPods(m *Model, onStandby []standby) (n int) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {
@@ -157,7 +158,7 @@ func countPlacedPods(replicas []*state.Replica) (n int) {
 	return n
 }
 
-// isReleased reports whether this plan takes the position of a standby unit.
+// isReleased reports whether this plan releases a standby unit.
 func (m *Model) isReleased(name facts.UnitName) bool {
 	return slices.ContainsFunc(m.Releases, func(r Release) bool { return r.Unit == name })
 }

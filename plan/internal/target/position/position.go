@@ -61,7 +61,7 @@ type Cluster interface {
 	IsRepelledBy(ordinal int, node string) bool
 	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit.
 	IsAsStrong(ordinal, other int) bool
-	// CanServeWithout reports whether a unit is reliable and as strong as another unit, so that the other can be deleted.
+	// CanServeWithout reports whether a unit is reliable and satisfies IsAsStrong, so that the other unit can be deleted.
 	CanServeWithout(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool

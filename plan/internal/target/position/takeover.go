@@ -39,7 +39,7 @@ func (t *Table) resolveReplacement(ordinal int) {
 	}
 }
 
-// hasSuccessor reports whether a replacement's position got another replacement while the first one was being deleted.
+// hasSuccessor reports whether a second replacement was added for a replacement's position while the first one was being deleted.
 func (t *Table) hasSuccessor(replacement int) bool {
 	for ordinal, record := range t.records {
 		exists := t.isWaiting(ordinal) || t.hasPods(ordinal) && !t.units[ordinal].Dismissed

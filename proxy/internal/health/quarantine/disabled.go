@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// SetDisabled replaces the backends for which the quarantine is disabled, and forgets the requests that have failed at them.
-// It does nothing for nil Records.
+// SetDisabled sets the backends for which the quarantine is disabled, and forgets the requests that have failed on those
+// backends. It does nothing for nil Records.
 func (all *Records) SetDisabled(backends map[string]bool) {
 	if all == nil {
 		return

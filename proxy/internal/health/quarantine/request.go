@@ -41,8 +41,8 @@ type Standing struct {
 	IsSuspect, IsPart bool
 }
 
-// Track returns the Request with a body as its client has sent it, which can be nil. Nil Records refuse no request, and
-// neither does a backend whose quarantine is disabled.
+// Track returns the Request for a body as the client sent it. The body can be nil. The Request is never rejected if Records is
+// nil or the backend's quarantine is disabled.
 func (all *Records) Track(identity Identity, content *body.Body) Request {
 	if all == nil || all.isDisabled(identity.Backend) {
 		return Request{}
