@@ -85,9 +85,10 @@ var (
 
 // Exceptions to the rules for creating Pods and PodGroups.
 var (
-	exceptPodGroupLost = exceptions.New("create: another client deleted the PodGroup after the pass saw it")
-	exceptStaleGroup   = exceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
-	exceptStuckPod     = exceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
+	exceptPodGroupLost  = exceptions.New("create: another client deleted the PodGroup after the pass saw it")
+	exceptStaleGroup    = exceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
+	exceptStuckRevision = exceptions.New("create: the group's Pod with another revision is stuck in Terminating, and belongs to another replica")
+	exceptStuckPod      = exceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
 )
 
 // Exceptions to the checks at rest.

@@ -395,7 +395,9 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 			continue
 		}
 		sameReplica := originalLabel(other, names.LabelRoleID) == originalLabel(pod, names.LabelRoleID)
-		if !byRole(spec) && originalLabel(other, names.LabelRevision) != originalLabel(pod, names.LabelRevision) {
+		mixesRevisions := !byRole(spec) && originalLabel(other, names.LabelRevision) != originalLabel(pod, names.LabelRevision)
+		isStuck := other.DeletionTimestamp != nil && sim.now.Sub(other.DeletionTimestamp.Time) >= stopTime
+		if mixesRevisions && !exceptStuckRevision.Applies(isStuck && !sameReplica) {
 			sim.violate("Pod %s of revision %s is created while Pod %s of revision %s exists",
 				pod.Name, originalLabel(pod, names.LabelRevision), other.Name, originalLabel(other, names.LabelRevision))
 		}
