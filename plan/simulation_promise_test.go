@@ -195,7 +195,12 @@ const drainTime = 30 * time.Second
 // isBroken reports whether the role replica of a Pod has a fault, or a pass may believe so.
 func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
 	r := sim.groups[groupOf(pod)].replicas[originalLabel(pod, names.LabelRoleID)]
-	return exceptBrokenReplica.Applies(r != nil && r.failed || sim.isReplicaFrozen(p.snapshot.Pods, pod))
+	// The cache can still show a crash after the Pod has become Ready again.
+	looksCrashed := slices.ContainsFunc(sim.manager.pass.snapshot.Pods, func(seen *corev1.Pod) bool {
+		return unitOf(seen) == unitOf(pod) && seen.DeletionTimestamp == nil && !isReady(seen) &&
+			slices.ContainsFunc(seen.Status.ContainerStatuses, hasCrashed)
+	})
+	return exceptBrokenReplica.Applies(r != nil && r.failed || looksCrashed || sim.isReplicaFrozen(p.snapshot.Pods, pod))
 }
 
 // checkDrain checks that a deletion cuts no request.
