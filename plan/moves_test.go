@@ -452,3 +452,20 @@ func TestSettingLeaveFailingNodesReplacesNoPod(t *testing.T) {
 		f.carryOut()
 	}
 }
+
+func TestAnEditForgetsTheNodesOfAReplicaThatFailedOnSeveral(t *testing.T) {
+	for moves, want := range map[int]int{1: 1, 2: 0} {
+		f := newMovingFixture(t, likeServe(oneRole(1)))
+		f.crash(1, failingPod)
+		for i := range moves {
+			f.crash(3, failingPod)
+			f.recreate(fmt.Sprint("node-", i))
+		}
+		f.ModelServing.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image = "corrected"
+		f.next()
+		f.recreate("spare")
+		if st := f.ModelServing.Status; len(st.FailedStarts) > 0 || len(st.AvoidedNodes) != want {
+			t.Errorf("after %d moves, the model avoids %v and has the records %v, want %d nodes", moves, st.AvoidedNodes, st.FailedStarts, want)
+		}
+	}
+}

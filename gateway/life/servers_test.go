@@ -74,7 +74,9 @@ func (w *world) checkServers() {
 	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
 		// More replicas do not call off a removal that has begun.
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
-		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || isLeaving && wanted < **m.replicas)
+		// The prefill servers of a replaced ServingGroup leave in a later pass than its decode servers.
+		wasLeaving := isLeaving && (wanted < **m.replicas || w.removalReason(p) == "StandIn")
+		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || wasLeaving)
 	})
 	w.served = w.servers()
 	w.extraServers = only(w.served, w.isExtra)

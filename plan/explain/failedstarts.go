@@ -93,11 +93,13 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 
 // swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
 func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
+	isExhausted := func(r workloadv1alpha1.FailedStartsStatus) bool { return len(moves.Nodes(r.Moves)) >= modelinfo.MaxMoves }
+	mayMove := modelinfo.LeavesFailingNodes(&x.ms.Spec) && !slices.ContainsFunc(x.ms.Status.FailedStarts, isExhausted)
 	isSwappableAndDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
-	if !isSwappableAndDown || !modelinfo.LeavesFailingNodes(&x.ms.Spec) || exitlog.IsUnrelatedToNode(errorOf(failure)) {
+	if !mayMove || !isSwappableAndDown || exitlog.IsUnrelatedToNode(errorOf(failure)) {
 		return nil
 	}
-	why := "the model shares its GPUs, so an idle model on another node is swapped out for it when it has a request"
+	why := "when this model gets a request, Gangway swaps out an idle model on another node if necessary"
 	if next := facts.SwapState(&x.snapshot.Route).Failure.NextExclusion; next.After(x.Now) {
 		why += ", but not before " + next.Format(time.RFC3339) + ", because its last swap failed too; kubectl gangway restart ends that backoff"
 	}
@@ -259,7 +261,7 @@ func (x *explanation) avoidedNodes() (findings []Finding) {
 	if meta.IsStatusConditionTrue(x.plan.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		for _, record := range x.plan.Status.FailedStarts {
 			for _, move := range record.Moves {
-				add(move, "it has not served on any node since")
+				add(move, "the replica has not served on any node since")
 			}
 		}
 	}

@@ -161,8 +161,8 @@ func TestModelServing(t *testing.T) {
 				  why: the taint karpenter.sh/disrupted is a termination notice
 				  why: it hosts Pod ms-0-a-0-0
 				  why: a replacement is serving, so new requests no longer go to Pod ms-0-a-0-0
-				  why: the standby replica keeps its GPUs, its quota and any stored responses until a replacement, a rollout or a waiting model needs its capacity
-				  advice: to free the node, run kubectl delete pod -n default ms-0-a-0-0, which also discards the stored responses; to keep the node and use the old replica again, have the taint removed
+				  why: the standby replica keeps its GPUs, its quota and any stored responses until its capacity is needed
+				  advice: to free the node, run kubectl delete pod -n default ms-0-a-0-0, which also discards the stored responses; to keep the node and use the old replica again, remove the taint
 				ServingGroup ms-1: added as a replacement
 				  why: node spot has the taint karpenter.sh/disrupted, and the model sets maxSurge
 				  next: waits for the replacement to serve and the replica on node spot to stop; if that replica keeps its node, the replacement is deleted | keeps the ServingGroup and deletes the replica that it replaces

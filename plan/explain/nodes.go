@@ -43,7 +43,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 		f.Why = append(f.Why, "it hosts "+words.Plural(len(own), "Pod ", "Pods ")+list(podNames))
 		if standby := x.standbyPods(own, pods); len(standby) > 0 && nodestate.MayGoAway(node) {
 			f.Why = append(f.Why, "a replacement is serving, so new requests no longer go to "+words.Plural(len(standby), "Pod ", "Pods ")+list(standby))
-			f.Why = append(f.Why, "the standby replica keeps its GPUs, its quota and any stored responses until a replacement, a rollout or a waiting model needs its capacity")
+			f.Why = append(f.Why, "the standby replica keeps its GPUs, its quota and any stored responses until its capacity is needed")
 			f.Advice = x.adviceForStandby(own, pods)
 		}
 		findings = append(findings, *f)
@@ -59,7 +59,7 @@ func (x *explanation) adviceForStandby(onNode, all []*corev1.Pod) string {
 			podNames = append(podNames, pod.Name)
 		}
 	}
-	return fmt.Sprintf("to free the node, run kubectl delete pod -n %s %s, which also discards the stored responses; to keep the node and use the old replica again, have the taint removed",
+	return fmt.Sprintf("to free the node, run kubectl delete pod -n %s %s, which also discards the stored responses; to keep the node and use the old replica again, remove the taint",
 		onNode[0].Namespace, strings.Join(podNames, " "))
 }
 

@@ -25,7 +25,7 @@ var (
 	swapBackoff = factory.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_gateway_model_swap_backoff_seconds",
 		Help: "Length of a model's latest backoff, which is 300 after one failed swap and doubles with each consecutive failure. " +
-			"The value is 0 once the model has served.",
+			"The value is 0 once the model has served, or has been edited or restarted.",
 	}, byModel)
 	swapFailures = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_gateway_model_swap_failures_total",

@@ -58,9 +58,14 @@ func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 		if len(nodes) == 0 || !m.isQueued && !isStranded {
 			continue
 		}
-		hasExcluded := p.tryExclusion(m, nodes)
+		if p.isExclusionRejected(m) {
+			p.startBackoff(m, "the scheduler found no node other than "+m.Swap.ExcludedNodes+", where it failed to start")
+			m.failure.NextExclusion, m.next.Swap.Helped = m.failure.Until, time.Time{}
+			continue
+		}
+		p.tryExclusion(m, nodes)
 		switch {
-		case isStranded && hasExcluded:
+		case isStranded && m.excluded != "":
 			// Reset the start time, or enqueue would treat the swap that led to the failing node as still in progress.
 			m.next.Swap.Began, m.next.IsAtZero = p.now, true
 			p.enqueue(m)
@@ -93,24 +98,20 @@ func (m *member) isStrandedOn(nodes []string) bool {
 }
 
 // tryExclusion makes a model exclude the given nodes, provided that it can get GPUs on other nodes soon.
-func (p *pass) tryExclusion(m *member, nodes []string) (hasExcluded bool) {
-	if p.isExclusionRejected(m) {
-		p.startBackoff(m, "the scheduler found no node other than "+m.Swap.ExcludedNodes+", where it failed to start")
-		m.failure.NextExclusion, m.next.Swap.Helped = m.failure.Until, time.Time{}
-		return false
-	}
+func (p *pass) tryExclusion(m *member, nodes []string) {
 	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == turn.Woken)
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
-		return false
+		return
 	}
+	// The estimate identifies a model by its member, so the restricted replica is tried in place and then taken back if necessary.
 	unrestricted := m.Model
-	m.Model, m.excluded = unrestricted.excluding(nodes), strings.Join(nodes, ",")
+	m.Model = unrestricted.excluding(nodes)
 	_, worst := p.selectVictims(m, p.rivalsOf(m))
 	if worst <= intermittent || isUnderWay && p.willFit(m, nil, nil) {
-		return true
+		m.excluded = strings.Join(nodes, ",")
+	} else {
+		m.Model = unrestricted
 	}
-	m.Model, m.excluded = unrestricted, ""
-	return false
 }
 
 // isExclusionRejected reports whether the scheduler has had enough time, and still finds no other node for a model. The estimate

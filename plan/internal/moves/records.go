@@ -133,7 +133,9 @@ func (e *Entry) isOver(m *target.Model) bool {
 func (l *Ledger) rememberNodes(e *Entry) {
 	isAvailable := e.Replica != nil && e.Replica.Available
 	neverServed := e.Record.State == workloadv1alpha1.ReasonRevisionUnproven && !isAvailable
-	if neverServed || e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
+	// A replica that has failed on several nodes and then gets a new revision was most likely at fault itself.
+	wasEdited := e.Replica != nil && !isAvailable && len(Nodes(e.Record.Moves)) > 1
+	if wasEdited || neverServed || e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		return
 	}
 	for _, move := range e.Record.Moves {

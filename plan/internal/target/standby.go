@@ -54,10 +54,10 @@ func findReleases(m *Model) (releases []Release) {
 				// Only a unit that holds a position can get a replacement, so the drain would never end.
 				release(s, "the node of its replacement is being drained")
 			case forReplacements > 0:
-				release(s, "another replacement needs its surge")
+				release(s, "another replacement needs its surge capacity")
 				forReplacements--
 			case forRollout > 0:
-				release(s, "the rollout needs its surge")
+				release(s, "the rollout needs its surge capacity")
 				forRollout--
 			default:
 				kept = append(kept, s)

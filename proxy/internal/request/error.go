@@ -111,8 +111,7 @@ var (
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
 		Header: http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
 		Message: fmt.Sprintf("several of the model's servers crashed while processing this request, so it may be the cause and is blocked for %.0f minutes; "+
-			"change the request, send it again after that time, or ask the model's operator to set quarantine.enabled to false in its BackendLBPolicy",
-			quarantine.Duration.Minutes()),
+			"change the request, send it again after that time, or ask the model's operator to clear the quarantine", quarantine.Duration.Minutes()),
 	}
 )
 
