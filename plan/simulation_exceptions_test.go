@@ -78,7 +78,7 @@ var (
 var (
 	exceptEvictsFailed = exceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
 	exceptLookalike    = exceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
-	exceptHiddenLoss   = exceptions.New("recovery: the deleted Pod is already stuck, and a new replica hides the loss")
+	exceptHiddenLoss   = exceptions.New("recovery: the deleted Pod is already stuck, and a new replica or an eviction hides the loss")
 	exceptMove         = exceptions.New("recovery: the replica keeps failing to start, and moves to another node")
 	exceptEscalation   = exceptions.New("recovery: the group has missed the deadline of an earlier recovery")
 )
@@ -123,6 +123,7 @@ var (
 var (
 	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
 	exceptAddedGroups     = exceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
+	exceptGrowingGroups   = exceptions.New("forecast: the order of a rollout of roles depends on which group's added replicas start first")
 	exceptEmptyGroups     = exceptions.New("forecast: the change scales all running roles to zero, so no budget limits the rollout")
 	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")
 	exceptDrainInRollout  = exceptions.New("node drain: a rollout of groups may leave fewer complete groups")

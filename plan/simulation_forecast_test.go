@@ -32,7 +32,8 @@ func runForecasts(g *generator) ([]string, error) {
 		for changes == nil || g.IntN(3) == 0 {
 			changes = append(changes, g.Change(c.modelServing()))
 		}
-		groups := *c.modelServing().Spec.Replicas
+		old := c.modelServing()
+		groups := *old.Spec.Replicas
 		predicted, observed, err := changeSpec(c, g, changes)
 		if err != nil {
 			return c.script, err
@@ -45,6 +46,10 @@ func runForecasts(g *generator) ([]string, error) {
 		spec := &c.modelServing().Spec
 		if added := int(*spec.Replicas - groups); exceptAddedGroups.Applies(byRole(spec) && added > 0 && len(predicted.Recreated) > 0) {
 			predicted.MinAvailable -= added
+		}
+		grows := func(r workloadv1alpha1.Role) bool { return int(*r.Replicas) > c.replicasOf(old, r.Name) }
+		if exceptGrowingGroups.Applies(byRole(spec) && len(predicted.Recreated) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)) {
+			predicted.Steps = nil
 		}
 		// A group without Pods counts as available until the rollout takes it, which no budget delays.
 		isWanted := func(p *corev1.Pod) bool { return hasWantedRole(spec, observed.Before, groupOf(p)) }

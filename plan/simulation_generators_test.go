@@ -70,8 +70,8 @@ var generators = []generatorEntry{
 	{
 		test: "TestForecastsInAnyOrderOfEvents", run: runForecasts, oneIn: 60, shortOneIn: 120, perRound: 1,
 		covers: map[string]uint64{comparedForecast: 100},
-		// In this one, a surge group starts on the old revision, and is replaced before the surge ends.
-		regressions: []uint64{17000022},
+		// In these, the order of the rollout depends on how fast a surge group or an added role replica starts.
+		regressions: []uint64{17000022, 19000050},
 	},
 	{
 		test: "TestSimulationWithKueue", run: runWithKueue, oneIn: 30, shortOneIn: 100, perRound: 4,

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -102,6 +103,10 @@ func (sim *simulation) observeFailures(p *pass) {
 func (sim *simulation) isLossHidden(p *pass, pod *corev1.Pod) bool {
 	if pod.DeletionTimestamp == nil || p.startedAt.Sub(pod.DeletionTimestamp.Time) < stopTime {
 		return false
+	}
+	isEvicted := func(w *kueue.Workload) bool { return w.Name == pod.Labels[kueueGroupLabel] && hasCondition(w, evicted) }
+	if slices.ContainsFunc(p.workloads(), isEvicted) {
+		return true // The eviction explains the missing replica, and stops the Workload's other Pods anyway.
 	}
 	role, complete := originalLabel(pod, names.LabelRole), int32(0)
 	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
