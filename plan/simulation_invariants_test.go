@@ -396,8 +396,7 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 		}
 		sameReplica := originalLabel(other, names.LabelRoleID) == originalLabel(pod, names.LabelRoleID)
 		mixesRevisions := !byRole(spec) && originalLabel(other, names.LabelRevision) != originalLabel(pod, names.LabelRevision)
-		isStuck := other.DeletionTimestamp != nil && sim.now.Sub(other.DeletionTimestamp.Time) >= stopTime
-		if mixesRevisions && !exceptStuckRevision.Applies(isStuck && !sameReplica) {
+		if mixesRevisions && !exceptStuckRevision.Applies(sim.isOverdue(other) && !sameReplica) {
 			sim.violate("Pod %s of revision %s is created while Pod %s of revision %s exists",
 				pod.Name, originalLabel(pod, names.LabelRevision), other.Name, originalLabel(other, names.LabelRevision))
 		}

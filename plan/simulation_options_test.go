@@ -52,7 +52,7 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 		}
 		for _, other := range sim.ownedPods() {
 			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) &&
-				!exceptStuckPod.Applies(sim.stuckPods[other.UID]) {
+				!exceptStuckPod.Applies(sim.stuckPods[other.UID] || sim.isOverdue(other)) {
 				ids[unitOf(other)] = true
 			}
 		}

@@ -120,6 +120,11 @@ func (sim *simulation) isLossHidden(p *pass, pod *corev1.Pod) bool {
 	return !slices.ContainsFunc(p.snapshot.ModelServing.Status.Roles, showsLoss)
 }
 
+// isOverdue reports whether a Pod has been terminating for so long that the planner regards it as stuck.
+func (sim *simulation) isOverdue(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp != nil && sim.now.Sub(pod.DeletionTimestamp.Time) >= stopTime
+}
+
 // isWhole reports whether the entry and all workers of a role replica exist.
 func (sim *simulation) isWhole(r *roleReplicaPods) bool {
 	t, ok := sim.template(r.hash)
