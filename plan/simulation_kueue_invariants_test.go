@@ -210,7 +210,9 @@ func (sim *simulation) runUnderKueue() {
 func (sim *simulation) checkEvictionsFinish() {
 	isUnfinished := func(w *kueue.Workload) bool {
 		group, _, _ := strings.Cut(w.Name, ".")
-		goesWithGroup := func(p *corev1.Pod) bool { return originalLabel(p, names.LabelGroup) == group && sim.isGroupRemoved(group, p) }
+		goesWithGroup := func(p *corev1.Pod) bool {
+			return originalLabel(p, names.LabelGroup) == group && sim.isGroupRemoved(group, p)
+		}
 		return hasCondition(w, evicted) && holdsQuota(w) && len(sim.membersOf(w.Name)) == 0 &&
 			!exceptGroupTerminates.Applies(slices.ContainsFunc(sim.ownedPods(), goesWithGroup))
 	}

@@ -51,7 +51,9 @@ func (m *Model) hasUpdatedPod(group string) bool {
 		}
 	}
 	_, replicas := m.FindUnit(UnitName{Group: group})
-	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return r.HasPods() && slices.Contains(targets, runningVersion(r).revision) })
+	return slices.ContainsFunc(replicas, func(r *state.Replica) bool {
+		return r.HasPods() && slices.Contains(targets, runningVersion(r).revision)
+	})
 }
 
 // canServeAgain reports whether a unit has a version that works, and all of its Pods are still Ready and unchanged.
