@@ -62,7 +62,7 @@ func budget(spec *workloadv1alpha1.ModelServingSpec) (replicas, partition, maxUn
 		surge := scaled(c.MaxSurge, replicas, true, 0)
 		partition = protectedOrdinals(c.Partition)
 		maxUnavailable = scaled(c.MaxUnavailable, replicas, false, 1)
-		if surge == 0 {
+		if surge == 0 || byRole(spec) { // A rollout of roles ignores the surge of groups.
 			maxUnavailable = max(1, maxUnavailable)
 		}
 	}
