@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -56,7 +55,7 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
-	*podstate.TemplatesIn(&s), err = readRunningTemplates(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
+	s.RunningTemplates, err = readRunningTemplates(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
 	if err != nil {
 		return fail(err)
 	}

@@ -93,7 +93,9 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 
 // swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
 func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
-	isExhausted := func(r workloadv1alpha1.FailedStartsStatus) bool { return len(moves.Nodes(r.Moves)) >= modelinfo.MaxMoves }
+	isExhausted := func(r workloadv1alpha1.FailedStartsStatus) bool {
+		return len(moves.Nodes(r.Moves)) >= modelinfo.MaxMoves
+	}
 	mayMove := modelinfo.LeavesFailingNodes(&x.ms.Spec) && !slices.ContainsFunc(x.ms.Status.FailedStarts, isExhausted)
 	isSwappableAndDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
 	if !mayMove || !isSwappableAndDown || exitlog.IsUnrelatedToNode(errorOf(failure)) {

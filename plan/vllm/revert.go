@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/internal/content"
 )
 
@@ -47,7 +46,7 @@ func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
 // findRunningTemplate returns the first running template and version of the defaults that matches accepts. It passes each template to
 // matches inside a Deployment, without Kueue's metadata.
 func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVersion) bool) (*corev1.PodTemplateSpec, defaultsVersion) {
-	templates := *podstate.TemplatesIn(&s)
+	templates := s.RunningTemplates
 	for i := range templates {
 		old := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Template: *templates[i].DeepCopy()}}
 		if isSubmitted(&old.Spec.Template, s) {

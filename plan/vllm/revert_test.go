@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
 const workingImage, wrongImage = "vllm/vllm-openai:v0.36.0", "vllm/vllm-openai:typo"
@@ -39,7 +38,7 @@ func newStuckRollout(ofOldPods, ofNewPods defaultsVersion, policy func(*corev1.P
 		return *r.Deployment.Spec.Template.DeepCopy()
 	}
 	r.working = write(workingImage, ofOldPods)
-	*podstate.TemplatesIn(&r.Snapshot) = []corev1.PodTemplateSpec{r.working, write(wrongImage, ofNewPods)}
+	r.RunningTemplates = []corev1.PodTemplateSpec{r.working, write(wrongImage, ofNewPods)}
 	r.Deployment.Status = appsv1.DeploymentStatus{ObservedGeneration: r.Deployment.Generation, Replicas: 2, UpdatedReplicas: 1, ReadyReplicas: 1}
 	return r
 }
@@ -99,7 +98,7 @@ func TestRevertRestoresWhatTheSpecDoesNotDetermine(t *testing.T) {
 	} {
 		r := newStuckRollout(defaultsNoShell, defaultsNoShell, noPolicy)
 		r.Kueue.Enabled, r.VLLMService.Labels = true, map[string]string{kueue.LabelQueue: "present"}
-		working := &(*podstate.TemplatesIn(&r.Snapshot))[0]
+		working := &r.RunningTemplates[0]
 		change(working)
 		r.setImage(wrongImage)
 		expectTemplate(t, "the revert to "+name, *working.DeepCopy(), r.setImage(workingImage))

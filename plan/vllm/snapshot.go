@@ -22,14 +22,11 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/route"
 )
-
-type runningTemplates = podstate.Carrier
 
 // Snapshot is what was observed for one VLLMService. The planner treats it as read-only.
 type Snapshot struct {
@@ -63,9 +60,10 @@ type Snapshot struct {
 	// Kueue is what was observed of Kueue.
 	// Since: Gangway 0.8.0.
 	Kueue kueue.ForDeployment
+	// RunningTemplates has the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in progress.
+	// Since: Gangway 0.9.0.
+	RunningTemplates []corev1.PodTemplateSpec
 
-	// runningTemplates has the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in progress.
-	runningTemplates
 	// submitted is the stored Deployment if withoutQueue has replaced it, and admission is what withAdmission has found.
 	submitted *appsv1.Deployment
 	admission admission

@@ -36,9 +36,7 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) De
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
 	// The state also changes while the replacement starts, or while another replica moves. An existing replacement stays in both cases.
 	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
-	cannotMove := record.State == workloadv1alpha1.ReasonNoCapacity || record.State == workloadv1alpha1.ReasonNoOtherNode
-	// A new replacement must not take the GPUs that are being freed for another model.
-	if !hasStandIn && (!cannotMove || MustWithhold(&m.View.Route)) {
+	if !hasStandIn && !m.needsNewReplacement(record) {
 		return Departure{}
 	}
 	for _, node := range suspects {
@@ -49,6 +47,12 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) De
 		}
 	}
 	return Departure{}
+}
+
+// needsNewReplacement is false during another model's swap, because the replacement would take the GPUs that are being freed.
+func (m *Model) needsNewReplacement(record *workloadv1alpha1.FailedStartsStatus) bool {
+	cannotMove := record.State == workloadv1alpha1.ReasonNoCapacity || record.State == workloadv1alpha1.ReasonNoOtherNode
+	return cannotMove && !MustWithhold(&m.View.Route)
 }
 
 // isPinned reports whether one of a role replica's Pod templates sets nodeName, so that a replacement would get the same node.

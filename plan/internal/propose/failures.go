@@ -84,12 +84,9 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
 	var claims []claim
 	var units []recovery.Incomplete
-	mayHaveLostPod := func(g *arbiter.Group, r *state.Replica) bool {
-		return r.Role == had.Name && !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) && !g.IsLosingQuota(r)
-	}
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); mayHaveLostPod(g, r.Replica) {
+		if c := (claim{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
 			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
@@ -99,7 +96,7 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 	// replica.
 	for _, g := range o.Groups {
 		for _, r := range g.OfRole(had.Name) {
-			if g.Gone(r) && r.HasPods() && mayHaveLostPod(g, r) {
+			if g.Gone(r) && r.HasPods() && mayHaveLostPod(o, g, r) {
 				units = append(units, describeIncomplete(r, false, false))
 			}
 		}
@@ -110,6 +107,10 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 		}
 	}
 	return deleted
+}
+
+func mayHaveLostPod(o *outcome, g *arbiter.Group, r *state.Replica) bool {
+	return !r.Complete && !r.Removing && !o.WasWithheld(g.Name, r.ID) && !g.IsLosingQuota(r)
 }
 
 func describeIncomplete(r *state.Replica, isGroupEmpty, isNew bool) recovery.Incomplete {

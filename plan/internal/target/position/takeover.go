@@ -6,10 +6,7 @@ import "github.com/gangway-serving/gangway/plan/internal/facts"
 func (t *Table) resolveReplacement(ordinal int) {
 	record, replacement := t.records[ordinal], t.units[ordinal]
 	hasPods := replacement != nil
-	if t.hasOnlyStuckPods(ordinal) || hasPods && (replacement.Stuck || replacement.Dismissed || replacement.FailsRequests) {
-		return
-	}
-	if !hasPods && t.hasSuccessor(ordinal) {
+	if t.isUseless(ordinal) {
 		return
 	}
 	holder, isHeld := t.holders[record.Position]
@@ -37,6 +34,15 @@ func (t *Table) resolveReplacement(ordinal int) {
 	case departure.Node != "":
 		t.await(ordinal, holder, departure)
 	}
+}
+
+// isUseless reports whether a replacement can never take over.
+func (t *Table) isUseless(replacement int) bool {
+	u := t.units[replacement]
+	if u == nil {
+		return t.hasOnlyStuckPods(replacement) || t.hasSuccessor(replacement)
+	}
+	return t.hasOnlyStuckPods(replacement) || u.Stuck || u.Dismissed || u.FailsRequests
 }
 
 // hasSuccessor reports whether a second replacement was added for a replacement's position while the first one was being deleted.
