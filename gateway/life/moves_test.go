@@ -40,6 +40,8 @@ type failingReplica struct {
 	// needless counts the crashes of each Pod since the last move of any replica, as far as nothing has stood in the way of a move.
 	needless       map[string]int
 	crashes, moves int
+	// earlierMoves is the part of moves that an earlier replica with the same name may have made.
+	earlierMoves int
 }
 
 func (m manifest) leavesFailingNodes() bool {
@@ -101,7 +103,7 @@ func (w *world) forgetStarts(pod *corev1.Pod) {
 	}
 }
 
-// forgetSupersededMoves resets the moves of each role replica whose place other replicas have taken. A later replica with the same
+// forgetSupersededMoves discounts the moves of each role replica whose place other replicas have taken. A later replica with the same
 // name is a new one, and can move three times again.
 func (w *world) forgetSupersededMoves(pods []*corev1.Pod) {
 	ms := w.modelServing()
@@ -117,7 +119,7 @@ func (w *world) forgetSupersededMoves(pods []*corev1.Pod) {
 	}
 	for name, r := range w.failing {
 		if !existing.Has(name) && existing.Len() >= wanted {
-			r.moves = 0
+			r.earlierMoves = r.moves
 		}
 	}
 }
@@ -165,7 +167,7 @@ func (w *world) checkMoves() {
 		case n == 0 || !record.Moves[n-1].Time.Time.Equal(w.now):
 		case w.team != nil && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks what follows from that.
 			if r := w.failing[replica]; r != nil {
-				r.moves = n
+				r.moves, r.earlierMoves = n, 0
 				clear(r.needless)
 			}
 		default:
@@ -174,7 +176,10 @@ func (w *world) checkMoves() {
 			w.checkMove(replica, record.Moves[n-1].Node)
 		}
 	}
-	if slices.ContainsFunc(w.modelServing().Status.AvoidedNodes, func(move workloadv1alpha1.MoveStatus) bool { return move.Time.Time.Equal(w.now) }) {
+	// A replacement also takes over if an ordinary recovery deletes the failing replica, which would have released its GPUs anyway.
+	isNew := func(move workloadv1alpha1.MoveStatus) bool { return move.Time.Time.Equal(w.now) }
+	isRecovered := func(p *corev1.Pod) bool { return w.deletedFor[p.UID] == "Recovery" }
+	if slices.ContainsFunc(w.modelServing().Status.AvoidedNodes, isNew) && !slices.ContainsFunc(w.pods(), isRecovered) {
 		w.noteMove()
 	}
 	if begun > 1 {
@@ -193,7 +198,7 @@ func (w *world) checkMove(replica, node string) {
 		w.violate("early move: %s leaves %s after %d failed starts", replica, node, r.crashes)
 	case r.neverStarts:
 		w.violate("hopeless move: %s leaves %s, although its revision has never served", replica, node)
-	case r.moves == maxMoves:
+	case r.moves-r.earlierMoves == maxMoves:
 		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
 	case moveBlamesEither.Applies(r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone &&
 		slices.ContainsFunc(own, isWorker) && slices.ContainsFunc(own, isThere)):

@@ -111,7 +111,7 @@ func (w *world) noteRemovals() {
 		return
 	}
 	leaving := map[types.UID]int32{}
-	for _, p := range only(w.served, w.isOnItsWayOut) {
+	for _, p := range only(w.served, func(p *corev1.Pod) bool { return w.isOnItsWayOut(p) || w.isUpdatedInPlace(p) }) {
 		leaving[p.UID] = cmp.Or(w.wantedAtRemoval[p.UID], *ms.Spec.Replicas)
 	}
 	w.wantedAtRemoval = leaving

@@ -240,7 +240,7 @@ func (t *team) advance(r *request) {
 		isOver = r.patience > 0 && age >= r.patience
 	case o.rules.Fallback != "" && r.askedFor == r.name && len(t.offersFor(o.rules.Fallback)) > 0:
 		r.at.checkTimeout(r)
-		if age > yieldTime && age < quietRounds*roundTime {
+		if age > yieldTime {
 			t.bouncedAt = t.now
 		}
 		r.at.divert(r)

@@ -141,7 +141,7 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	var suspects []start.EngineFailure
 	for _, r := range replicas {
 		record := x.failedStartsOf(r)
-		if record.State != workloadv1alpha1.ReasonRevisionUnproven {
+		if record.State != workloadv1alpha1.ReasonRevisionUnproven && !x.isPartlyProven(r, &record) {
 			continue
 		}
 		if failures := start.EngineFailures(r.Pods); len(failures) > 0 {
@@ -158,10 +158,20 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 		"Gangway does not move the Pod, because its revision has not served on any node yet and may itself be the cause",
 		describeError(errorOf(suspects[0])),
 	}
-	if swap != nil {
+	switch {
+	case swap != nil:
 		f.Why[1] = swap[0]
+	case len(x.ms.Status.FailedStarts) == 0:
+		f.Why[1] = "Gangway does not move the Pod, because spec.template.leaveFailingNodes is off"
 	}
 	return []Finding{f}
+}
+
+// isPartlyProven is for a model without moves, whose status does not remember whether a canary has served. It reports whether only
+// the replica's other roles suggest that it has.
+func (x *explanation) isPartlyProven(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
+	return !modelinfo.LeavesFailingNodes(&x.ms.Spec) && !r.Available && len(r.Pods) > 0 && !x.mayBeTheNode(r, record) &&
+		anyHasServed(x.snapshot.Pods, r.Pods[0].Pod, names.LabelRevision, names.LabelEntry)
 }
 
 func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {

@@ -69,6 +69,7 @@ func TestAllReasonsOfThePlannersHaveWords(t *testing.T) {
 	writes = append(writes, constants(t, "../internal/weights", "reasonAction")...)
 	writes = append(writes, constants(t, "../internal/write", "Reason")...)
 	writes = append(writes, constants(t, "../internal/facts", "Reason")...)
+	writes = append(writes, constants(t, "../../internal/modelinfo", "RemovalReason")...)
 	expectKeys(t, "writeReasons", writes, slices.Collect(maps.Keys(writeReasons)))
 
 	var waits []string
