@@ -20,6 +20,8 @@ const moveTime = 2 * time.Minute
 type lastMove struct {
 	at         time.Time
 	generation int64
+	// group is the ServingGroup that has moved. It is empty if a replacement has taken over.
+	group string
 	// lacking is the number of the model's Pods that had no node.
 	lacking int
 	// rivals are the Pods of others that were waiting.
@@ -95,6 +97,10 @@ func (w *world) checkMoveKeepsGPUs() {
 	w.lackingBeforePlan = w.lackingPods()
 	if w.Since(move.at) > moveTime || w.model().GetGeneration() != move.generation || w.lackingPods() <= move.lacking {
 		return
+	}
+	hasMovedAndWaits := func(p *corev1.Pod) bool { return replicaOf(p) == move.group && isPending(p) }
+	if move.group != "" && w.hasOutdatedPods() && !slices.ContainsFunc(w.pods(), hasMovedAndWaits) {
+		return // The Pods that wait belong to another ServingGroup, which the rollout has deleted.
 	}
 	for _, p := range only(w.allPods(), isPlaced) {
 		if move.rivals.Has(p.UID) {

@@ -68,6 +68,7 @@ var (
 
 	holdAwaitsWeights  = exceptions.New("09 holds: the held version is older than a spec that waits for weights")
 	holdWithoutRoute   = exceptions.New("09 holds: another model has taken all names")
+	oldPodsFailToo     = exceptions.New("09 holds: old Pods that are not held fail requests too, so the new version is not worse")
 	replacedBeforeHold = exceptions.New("09 holds: the replacement had begun before the hold")
 
 	moveBlamesEither = exceptions.New("10 moves: without a recovery policy, the first move can blame the entry's or the worker's node")

@@ -37,6 +37,8 @@ type rolloutTrial struct {
 	// flawedUnits had the version when the hold began, and leaving has the ServingGroups whose replacement had begun.
 	flawedUnits int
 	leaving     sets.Set[string]
+	// hasFlawedBaseline is true if an old version that was not held has failed requests too.
+	hasFlawedBaseline bool
 }
 
 func revisionOf(p *corev1.Pod) string {
@@ -114,6 +116,8 @@ func (w *world) checkHold() {
 	if t.version != w.newVersion() || t.holdRolloutOn != holdRolloutOn || **m.replicas == 0 {
 		*t = rolloutTrial{version: w.newVersion(), holdRolloutOn: holdRolloutOn}
 	}
+	isFlawedOld := func(p *corev1.Pod) bool { return !isSound(p) && !w.isOfNewVersion(p) && !w.isLastResort(p) }
+	t.hasFlawedBaseline = t.hasFlawedBaseline || slices.ContainsFunc(w.served, isFlawedOld)
 	switch saysSo := w.saysNewRevisionFails(); {
 	case saysSo && !t.isHeld:
 		w.beginHold()
@@ -122,7 +126,7 @@ func (w *world) checkHold() {
 		w.noteLastResorts()
 	case !t.isHeld && t.contradictions >= enoughContradictions && 12*t.contradictions >= t.newRequests && slices.ContainsFunc(w.served, isSound):
 		t.overdueRounds++
-		if t.overdueRounds > verdictRounds {
+		if t.overdueRounds > verdictRounds && !oldPodsFailToo.Applies(t.hasFlawedBaseline) {
 			w.violate("no hold: the new version has failed %d of %d requests that old Pods answer", t.contradictions, t.newRequests)
 		}
 	}

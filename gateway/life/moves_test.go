@@ -173,6 +173,7 @@ func (w *world) checkMoves() {
 		default:
 			begun++
 			w.noteMove()
+			w.lastMove.group = record.Group
 			w.checkMove(replica, record.Moves[n-1].Node)
 		}
 	}
