@@ -86,17 +86,19 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 // compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node
 // is no longer disrupted.
 func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.Departure, takesOver bool) {
+	// A holder that has lost a role replica can still serve, but its recovery may be about to delete the whole group.
+	isWeaker := !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)
 	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:
 		// Both must load the model, and the replacement is ahead. But the holder's other Pods stay if the replacement cannot start.
 		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
-	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)):
+	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || isWeaker):
 		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
-	case holder.Health < facts.Fresh && t.cluster.CanStart(replacement.Ordinal):
+	case (holder.Health < facts.Fresh || isWeaker) && t.cluster.CanStart(replacement.Ordinal):
 		// After a reboot, the holder has to load the model again.
 		return facts.Departure{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
 	default:
-		return facts.Departure{}, false
+		return facts.Departure{}, isWeaker && t.isBetter(replacement, holder, true)
 	}
 }
 
