@@ -274,7 +274,7 @@ func (p *pass) onlyPartnerIn(g int, role string) func(*corev1.Pod) bool {
 	isPartner := func(pod *corev1.Pod) bool {
 		return groupOf(pod) == g && isEntry(pod) && originalLabel(pod, names.LabelRole) != role && hasWantedWeights(p.snapshot.ModelServing, pod)
 	}
-	partners := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isPartner(pod) })
+	partners := slices.DeleteFunc(slices.Clone(p.snapshot.Pods), func(pod *corev1.Pod) bool { return !isPartner(pod) || isUnschedulable(pod) })
 	return func(pod *corev1.Pod) bool {
 		return len(partners) == 1 && pod == partners[0] && isStopping(&p.plan.Status, pod)
 	}

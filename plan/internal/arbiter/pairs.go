@@ -68,8 +68,19 @@ func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
 
 // strandsTooMany reports whether the budget of the other role cannot spare the replicas whose last partner is r.
 func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
-	others := k.budgets[&g.Split.Other(r.Pool).Pool]
+	other := g.Split.Other(r.Pool)
+	others := k.budgets[&other.Pool]
+	// A role with nothing left to replace has no budget. Waiting helps its replicas only if they are about to get another partner.
+	isNewPartner := func(peer *target.Replica) bool { return k.getsUpdate(g, peer) && !peer.AwaitsDependency }
+	if others == nil && slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isNewPartner) {
+		others = roleBudget(k.outcome, &k.capacity, g, other)
+	}
 	return others != nil && !others.AllowsTogether(k.strands(g, r))
+}
+
+// getsUpdate reports whether a replica has or gets the update revision, and can expect to get nodes.
+func (k *gatekeeper) getsUpdate(g *Group, r *target.Replica) bool {
+	return (r.Target() == k.outcome.Update || g.isReplaced(r)) && !r.IsSpare()
 }
 
 // takeStranded lets an admitted proposal draw on the budget of the other role.
@@ -89,14 +100,13 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 // role, and each replica that could become its partner is still the last partner of some older replicas. The replica that strands
 // the fewest is replaced.
 func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
-	o, other := k.outcome, g.Split.Other(r.Pool)
+	other := g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {
 		return false
 	}
 	cost := len(k.strands(g, r))
 	isBetter := func(peer *target.Replica) bool {
-		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
-		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
+		return k.getsUpdate(g, peer) || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
 	}
 	return k.waitsForPartner(g, other, r.Role) && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
 }
