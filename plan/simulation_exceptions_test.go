@@ -62,16 +62,17 @@ var (
 
 // Exceptions to the limits on how far a version spreads.
 var (
-	exceptNoAlternative   = exceptions.New("spread: no other revision exists and has its weights")
-	exceptEmptyVersion    = exceptions.New("spread: the group would have no Pods on an earlier revision")
-	exceptHeldPair        = exceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
-	exceptComesBack       = exceptions.New("spread: the unit already had the version")
-	exceptStandIn         = exceptions.New("spread: the unit is a replacement replica, and has the version of its original")
-	exceptRoleHasNoNodes  = exceptions.New("spread: no replica of the role has a node")
-	exceptFallbackLost    = exceptions.New("spread: another client has deleted the revisions that serve")
-	exceptRevisionUnknown = exceptions.New("spread: no object shows the revision of the group below the partition")
-	exceptRepairedGroup   = exceptions.New("spread: no group with another version works, and the rollout has deleted this group to repair it")
-	exceptAbandonedUpdate = exceptions.New("spread: the group is replaced because its in-place update has another revision")
+	exceptNoAlternative     = exceptions.New("spread: no other revision exists and has its weights")
+	exceptEmptyVersion      = exceptions.New("spread: the group would have no Pods on an earlier revision")
+	exceptHeldPair          = exceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
+	exceptComesBack         = exceptions.New("spread: the unit already had the version")
+	exceptStandIn           = exceptions.New("spread: the unit is a replacement replica, and has the version of its original")
+	exceptRoleHasNoNodes    = exceptions.New("spread: no replica of the role has a node")
+	exceptPendingInDownRole = exceptions.New("spread: the role is down, and only replicas that cannot be scheduled exceed the limit")
+	exceptFallbackLost      = exceptions.New("spread: another client has deleted the revisions that serve")
+	exceptRevisionUnknown   = exceptions.New("spread: no object shows the revision of the group below the partition")
+	exceptRepairedGroup     = exceptions.New("spread: no group with another version works, and the rollout replaces this group to repair it")
+	exceptAbandonedUpdate   = exceptions.New("spread: the group is replaced because its in-place update has another revision")
 )
 
 // Exceptions to the rules for evictions and recoveries.
@@ -88,6 +89,7 @@ var (
 	exceptPodGroupLost  = exceptions.New("create: another client deleted the PodGroup after the pass saw it")
 	exceptStaleGroup    = exceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
 	exceptStuckRevision = exceptions.New("create: the group's Pod with another revision is stuck in Terminating, and belongs to another replica")
+	exceptOnlyEvidence  = exceptions.New("create: only one Pod's label shows the revision of an incomplete group, so no client changes it")
 	exceptStuckPod      = exceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
 )
 
@@ -171,10 +173,24 @@ func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) b
 }
 
 // isDoomed reports whether another client has deleted a Pod with which the recovery policy would recreate this Pod's whole group.
-func (p *pass) isDoomed(pod *corev1.Pod) bool {
+func (sim *simulation) isDoomed(p *pass, pod *corev1.Pod) bool {
 	ms := p.snapshot.ModelServing
 	isDeleted := func(other *corev1.Pod) bool { return other.DeletionTimestamp != nil && !isRemoving(&ms.Status, other) }
-	return ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && p.recoversWith(pod, isDeleted)
+	return ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && (p.recoversWith(pod, isDeleted) || sim.hasVanishedPod(p, groupOf(pod)))
+}
+
+// hasVanishedPod reports whether a group has lost a Pod to a fault, and the Pod was already gone when a pass began.
+func (sim *simulation) hasVanishedPod(p *pass, group int) bool {
+	record, seen := sim.groups[group], sim.byReplica(p.snapshot.Pods)[group]
+	if record == nil || !record.failed {
+		return false
+	}
+	for id, r := range record.replicas {
+		if r.failed && (seen[id] == nil || !sim.isWhole(seen[id])) {
+			return true
+		}
+	}
+	return false
 }
 
 // crashMemory is how long a crash can count as a failure after its Pod has become Ready again.

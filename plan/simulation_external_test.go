@@ -28,12 +28,32 @@ func originalLabel(p *corev1.Pod, label string) string {
 	return p.Labels[label]
 }
 
+// isOnlyEvidenceOfRevision reports whether nothing but a Pod's label shows its group's revision. The hashes of the roles do not show it
+// if the group lacks a role, because two revisions can differ in that role alone.
+func (sim *simulation) isOnlyEvidenceOfRevision(pod *corev1.Pod) bool {
+	hash, roles := originalLabel(pod, names.LabelRevision), map[string]bool{}
+	for _, other := range sim.ownedPods() {
+		if groupOf(other) != groupOf(pod) || other.DeletionTimestamp != nil {
+			continue
+		}
+		if other.UID != pod.UID && other.Labels[names.LabelRevision] == hash {
+			return false
+		}
+		roles[originalLabel(other, names.LabelRole)] = true
+	}
+	t, _ := sim.template(hash)
+	return len(roles) < len(t.Roles) && sim.stores[podGroups].objects[originalLabel(pod, names.LabelGroup)] == nil
+}
+
 // editLabel changes a label on behalf of another client. Gangway must restore it. The planner cannot
 // determine the origin of a Pod when both of its hashes are wrong, or when the new hash is that of a
 // revision with an equal template, so editLabel does neither.
 func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 	twins := map[string]string{names.LabelRevision: names.LabelRoleTemplateHash, names.LabelRoleTemplateHash: names.LabelRevision}
 	if twin, ok := twins[labelPrefix+key]; ok && pod.Labels[twin] != originalLabel(pod, twin) {
+		return
+	}
+	if labelPrefix+key == names.LabelRevision && exceptOnlyEvidence.Applies(sim.isOnlyEvidenceOfRevision(pod)) {
 		return
 	}
 	if sim.revision(value) != nil {

@@ -182,7 +182,7 @@ func (p *pass) isUnresponsive(pod *corev1.Pod) bool {
 // scaleDownExceptions returns the exceptions for Pods that a scale-down may remove first, although they are Ready.
 func (sim *simulation) scaleDownExceptions(p *pass, pool unitPool) []podException {
 	isUnpaired := func(pod *corev1.Pod) bool { return pool.role != "" && sim.lacksWorkingPartner(p, pod) }
-	isDoomedGroup := func(pod *corev1.Pod) bool { return pool.role == "" && p.isDoomed(pod) }
+	isDoomedGroup := func(pod *corev1.Pod) bool { return pool.role == "" && sim.isDoomed(p, pod) }
 	return []podException{{exceptUnresponsive, p.isUnresponsive}, {exceptUnpaired, isUnpaired}, {exceptDoomed, isDoomedGroup}}
 }
 
@@ -248,14 +248,12 @@ func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[memb
 			reached[unit] = true
 		}
 	}
-	hasOtherVersion := func(unit member) bool { return before[unit] != pool.version }
 	for unit := range reached {
 		n := countInSet(reached, unit.set)
-		if !hasOtherVersion(unit) || n <= pool.unavailable+pool.more {
+		if before[unit] == pool.version || n <= pool.unavailable+pool.more {
 			continue
 		}
-		working := slices.Collect(maps.Keys(sim.workingUnits(p, pool, sim.withoutBriefFailures(p.snapshot.Pods), noPod)))
-		if !exceptRepairedGroup.Applies(pool.role == "" && !slices.ContainsFunc(working, hasOtherVersion) && sim.comesBack(p, pool, unit)) {
+		if !exceptRepairedGroup.Applies(pool.role == "" && sim.isRepairedGroup(p, pool, unit)) {
 			sim.violate("no proof: %d units of pool %q get a version that has not served, with maxUnavailable %d and maxSurge %d",
 				n, pool.role, pool.unavailable, pool.more)
 		}

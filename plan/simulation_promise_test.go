@@ -67,7 +67,7 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		if sim.isPositionServed(g, after) || lacksDecode || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
 			continue
 		}
-		isDoomedSurplus := func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && p.isDoomed(pod) }
+		isDoomedSurplus := func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && sim.isDoomed(p, pod) }
 		exempt := append(sim.budgetExceptions(p), podException{exceptDoomedSurplus, isDoomedSurplus})
 		if !isExempt(servesWithout, exempt...) && len(left.serving) < replicas-maxUnavailable {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
@@ -102,7 +102,7 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	lost := 0
 	for g, roles := range before.whole {
 		if _, removed := sim.decisions[names.Group(modelServingName, g)+"/"]; removed {
-			isDoomed := func(pod *corev1.Pod) bool { return groupOf(pod) == g && p.isDoomed(pod) }
+			isDoomed := func(pod *corev1.Pod) bool { return groupOf(pod) == g && sim.isDoomed(p, pod) }
 			if before.serving[g] != after.serving[g] && !exceptDoomed.Applies(slices.ContainsFunc(before.entries, isDoomed)) {
 				lost++
 			}

@@ -175,7 +175,8 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	}
 	isAlternative := func(r *appsv1.ControllerRevision) bool {
 		t, _ := sim.template(hashOf(r.Name))
-		return r.Name != p.plan.Status.UpdateRevision && sim.volume.has(t.Weights)
+		// A download can succeed after the spec has left its revision, which then never learns its commit.
+		return r.Name != p.plan.Status.UpdateRevision && sim.volume.has(t.Weights) && (t.Weights == nil || t.Commit != "")
 	}
 	if exceptNoAlternative.Applies(!slices.ContainsFunc(p.snapshot.Revisions, isAlternative)) {
 		// All other versions lack their weights, or another client has deleted them. checkHistory shows that the planner does not.
@@ -190,14 +191,9 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	if pool.role != "" && exceptHeldPair.Applies(p.hasOnlyNewPartners(unit.set, pool.role)) {
 		return
 	}
-	// In a role that is down, a replica without nodes takes no room of the trial.
-	hasNode := func(pod *corev1.Pod) bool {
-		return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != ""
-	}
-	isOnTrial := sim.releases.doubtful[pool.role] == pool.version &&
-		(pool.role == "" || !exceptRoleHasNoNodes.Applies(!slices.ContainsFunc(p.snapshot.Pods, hasNode)))
+	isOnTrial := sim.releases.doubtful[pool.role] == pool.version
 	switch comesBack := exceptComesBack.Applies(sim.comesBack(p, pool, unit)); {
-	case isOnTrial && n > pool.unavailable+pool.more && !comesBack:
+	case isOnTrial && n > pool.unavailable+pool.more && !comesBack && !sim.mayExceedTrial(p, pool, unit, after):
 		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
 	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
 		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
@@ -207,6 +203,41 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	case !pool.isShare && unit.ordinal < pool.partition:
 		sim.violate("partition ignored: unit %v of pool %q gets the new version", unit, pool.role)
 	}
+}
+
+// mayExceedTrial reports whether a unit may get an unproven version beyond maxUnavailable + maxSurge, because nothing else can repair
+// its pool. In a role that is down, replicas without nodes do not count, because the broken replicas may occupy those nodes.
+func (sim *simulation) mayExceedTrial(p *pass, pool unitPool, unit member, after map[member]string) bool {
+	if pool.role == "" {
+		return exceptRepairedGroup.Applies(sim.isRepairedGroup(p, pool, unit))
+	}
+	hasNode := func(pod *corev1.Pod) bool {
+		return originalLabel(pod, names.LabelRole) == pool.role && pod.Spec.NodeName != ""
+	}
+	if exceptRoleHasNoNodes.Applies(!slices.ContainsFunc(p.snapshot.Pods, hasNode)) {
+		return true
+	}
+	counted := 0
+	for other, version := range after {
+		lacksNode := func(pod *corev1.Pod) bool { return pool.has(other, pod) && isUnschedulable(pod) }
+		if other.set == unit.set && version == pool.version && !slices.ContainsFunc(p.snapshot.Pods, lacksNode) {
+			counted++
+		}
+	}
+	isDown := len(sim.workingUnits(p, pool, sim.withoutBriefFailures(p.snapshot.Pods), noPod)) == 0
+	return exceptPendingInDownRole.Applies(isDown && counted <= pool.unavailable+pool.more)
+}
+
+// isRepairedGroup reports whether no group with another version works, and the rollout has deleted a group or updates it in place.
+func (sim *simulation) isRepairedGroup(p *pass, pool unitPool, unit member) bool {
+	before := sim.versionsOf(pool, p.snapshot.Pods, &p.snapshot.ModelServing.Status)
+	for other := range sim.workingUnits(p, pool, sim.withoutBriefFailures(p.snapshot.Pods), noPod) {
+		if before[other] != pool.version {
+			return false
+		}
+	}
+	isUpdatedInPlace := func(pod *corev1.Pod) bool { return pool.has(unit, pod) && updateOf(&p.plan.Status, pod) != nil }
+	return sim.comesBack(p, pool, unit) || slices.ContainsFunc(p.snapshot.Pods, isUpdatedInPlace)
 }
 
 // nameOf returns the name of a unit's group and, for a role replica, its ID.
