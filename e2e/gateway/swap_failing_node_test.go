@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// keepsCrashSettings adds a volume to onePod, so that its engine can be told to fail at every restart.
-const keepsCrashSettings = `
+// exitCodeFromConfigMap is a patch for onePod. The test node reads the variable once for each Pod, so a Pod that starts while the
+// ConfigMap has an exit code fails at every restart.
+const exitCodeFromConfigMap = `
 spec:
   recoveryPolicy: None
   template:
@@ -21,10 +22,8 @@ spec:
     roles:
     - entryTemplate:
         spec:
-          volumes: [{name: state, emptyDir: {}}]
           containers:
-          - env: [{name: MODELSERVER_STATE_DIR, value: /state}]
-            volumeMounts: [{name: state, mountPath: /state}]`
+          - env: [{name: MODELSERVER_EXIT_CODE, value: "", valueFrom: {configMapKeyRef: {name: exit, key: code, optional: true}}}]`
 
 func TestAnIdleModelYieldsItsNodeToAModelThatFailsToStart(t *testing.T) {
 	t.Parallel()
@@ -35,15 +34,18 @@ func TestAnIdleModelYieldsItsNodeToAModelThatFailsToStart(t *testing.T) {
 			}
 			t.Parallel()
 			p := newPool(t, 2)
-			idle, failing := p.add(t, "idle", volcanoPod), p.addWith(t, "failing", shape{onePod, scheduler, 1}, takesTurns, keepsCrashSettings)
+			idle, failing := p.add(t, "idle", volcanoPod), p.addWith(t, "failing", shape{onePod, scheduler, 1}, takesTurns, exitCodeFromConfigMap)
 			idle.waitAwake(t)
 			failing.waitAwake(t)
 			healthyNode, broken := listPods(t, idle.pods...)[0].Spec.NodeName, listPods(t, failing.pods...)[0]
 
-			postToPod(t, &broken, "/crash?MODELSERVER_EXIT_CODE=1", "")
+			exit := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "exit"}, Data: map[string]string{"code": "1"}}
+			create(t, exit)
+			remove(t, &broken)
 			gangwaytesting.Eventually(t, "the model has failed to start", func(ctx context.Context) error {
 				return failing.condition(ctx, workloadv1alpha1.ConditionAsleep, metav1.ConditionFalse, turn.ReasonFailedToStart)
 			})
+			remove(t, exit)
 			failing.wantAnswer(t)
 
 			idle.waitSleepsFor(t, workloadv1alpha1.ReasonGaveWay)

@@ -11,3 +11,7 @@
     - 'chart-everything: PrometheusRule gangway: spec: groups: *: rules: adds {"alert":"ModelStartsFailing",*'
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"ModelSwapsFailing",*'
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"ModelWaitingForGPUs",*'
+- release: 0.9.0
+  reason: The manager reads a VLLMService's ReplicaSets during a rollout. The chart grants the permission, which is optional.
+  differences:
+    - 'chart-*: ClusterRole gangway: rules: adds {"apiGroups":["apps"],"resources":["replicasets"],"verbs":["get"]}'
