@@ -53,6 +53,8 @@ func earlier(a, b *Ticket) *Ticket {
 type line struct {
 	backlogs  ranking[*backlog]
 	sequences int
+	// uncached is the sum of wait.uncached. It has a meaning only for the line of a server.
+	uncached int
 }
 
 // backlog holds the requests of one client in one line, sorted by byDueTime.
@@ -95,6 +97,7 @@ func (b *backlog) freshest() *Ticket {
 
 func (l *line) add(t *Ticket) {
 	l.sequences += t.Sequences
+	l.uncached += t.uncached
 	c := t.client
 	if i := slices.IndexFunc(c.backlogs, func(b *backlog) bool { return b.line == l }); i >= 0 {
 		t.backlog = c.backlogs[i]
@@ -115,6 +118,7 @@ func (t *Ticket) leaveLine() {
 	}
 	b := t.backlog
 	b.line.sequences -= t.Sequences
+	b.line.uncached -= t.uncached
 	if b.tickets.Len() > 1 {
 		b.tickets.Remove(t.inBacklog)
 		heap.Fix(&b.line.backlogs, b.index)

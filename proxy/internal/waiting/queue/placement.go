@@ -145,7 +145,7 @@ func (q *queue) placeOn(t *Ticket, s *server) {
 		return
 	}
 	t.leaveLine()
-	t.chosen, t.turn = s, q.slots.now
+	t.chosen, t.turn, t.uncached = s, q.slots.now, q.uncachedAt(t, s)
 	if t.tied {
 		s.tied.add(t)
 	} else {
@@ -176,7 +176,7 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 			Now:       isBestChoice && v.fits(s, t),
 			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),
 			Waiting:   s.tied.sequences + s.preferring.sequences + backlog,
-			SlotWait:  v.slotWait(s, t, backlog),
+			SlotWait:  v.slotWait(s, t, backlog) + q.windowWait(s, t),
 		}
 	})
 	t.tied = only

@@ -3,6 +3,7 @@ package queue
 import (
 	"container/heap"
 	"math"
+	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
@@ -35,12 +36,31 @@ func (all *slots) readerFor(s *server) *load.Server {
 	return best
 }
 
+// uncachedAt returns how many bytes of a request's prompt must be processed if the request gets its slots on a server.
+func (q *queue) uncachedAt(t *Ticket, s *server) int {
+	if t.wholePrompt == nil {
+		return t.TextSize
+	}
+	return q.Servers.Uncached(s.ID(), t.wholePrompt)
+}
+
+// windowWait estimates how long a server with a full window needs for the prompts in its lines. Such a server has free slots, so
+// the wait for a slot alone would make its lines look short, and later requests would overtake them on other servers.
+func (q *queue) windowWait(s *server, t *Ticket) time.Duration {
+	uncached := s.tied.uncached + s.preferring.uncached
+	if uncached == 0 || t.Priority > q.slots.fullUpTo(s) {
+		return 0
+	}
+	speed, _ := q.Load.PrefillSpeed(q.prefillRole())
+	if speed == 0 {
+		return 0
+	}
+	return time.Duration(float64(uncached) / speed * float64(time.Second))
+}
+
 // chargePrompt follows the start of a request on a server.
 func (q *queue) chargePrompt(t *Ticket, s *server) {
-	size := t.TextSize
-	if t.wholePrompt != nil {
-		size = q.Servers.Uncached(s.ID(), t.wholePrompt)
-	}
+	size := q.uncachedAt(t, s)
 	t.work.AddUnread(q.slots.readerFor(s), size)
 	q.promptsAreScarce = q.promptsAreScarce || q.slots.fullUpTo(s) != load.NoPriority
 	if q.promptsAreScarce {

@@ -91,6 +91,8 @@ type wait struct {
 	due    time.Time
 	// turn is when it began to wait for the chosen server.
 	turn time.Time
+	// uncached is how many bytes of its prompt the chosen server is expected to process.
+	uncached int
 	// woke is when the first server for its name came, if the model had others before.
 	woke time.Time
 
