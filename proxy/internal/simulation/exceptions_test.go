@@ -57,6 +57,7 @@ var (
 	conversationMayMove  = exceptions.New("conversation: a model of the alias failed or was not serving")
 	leavesBusyServer     = exceptions.New("conversation: its server had no free slot, or was computing another prompt")
 	leavesSmallShare     = exceptions.New("conversation: its proxy Pod had used its share of the server's slots")
+	leavesExpectedBurst  = exceptions.New("conversation: its server would be full if each peer had just sent it as much as its proxy Pod")
 	billOfPartialAnswer  = exceptions.New("bill: an incomplete or background response is estimated")
 	billOfListCache      = exceptions.New("bill: the cached tokens of a list are estimated")
 	billOfPairCache      = exceptions.New("bill: the cached tokens of a pair are those of prefill")

@@ -17,6 +17,8 @@ const (
 	preStop = 5 * time.Second
 	// conversationClient has long conversations, each of which pauses between its turns.
 	conversationClient = "writer"
+	// peerNoticeDelay is how long a proxy Pod allows for the news of another Pod's request to arrive.
+	peerNoticeDelay = 250 * time.Millisecond
 )
 
 func restartGateway(s *setup, _ *rand.Rand) {
@@ -83,6 +85,7 @@ func (r *record) noteBusyServers(w *world) {
 	if r.gatewayRestart == 0 {
 		return
 	}
+	r.peersAt[w.now] = len(w.runningPods()) - 1
 	for _, d := range w.deployments {
 		for _, e := range d.engines {
 			for _, server := range e.servers() {
@@ -114,6 +117,31 @@ func (j *judge) mayLackShare(r *request, server *engine) bool {
 	return r.promptArrived > r.sent
 }
 
+// mayExpectBurst is an exception that docs/load-balancing.md states. A proxy Pod cannot yet know what its peers have just sent, so
+// it assumes that each has sent a server as much as it has itself. Otherwise, a burst would overfill that server.
+func (j *judge) mayExpectBurst(r *request, server *engine) bool {
+	if r.paired > 0 { // A prefill server has no slots to overfill.
+		return false
+	}
+	open, justSent := 0, 0
+	for other := range j.requests {
+		if other == r || other.promptAt != server || other.promptArrived > r.sent || other.closed < r.sent {
+			continue
+		}
+		open += other.sequences()
+		if other.pod == r.pod && r.sent-other.promptArrived < peerNoticeDelay {
+			justSent += other.sequences()
+		}
+	}
+	return justSent > 0 && open+j.peersAt[r.sent]*justSent >= server.Slots
+}
+
+func (j *judge) mayLeave(r *request, server *engine) bool {
+	return leavesBusyServer.Applies(j.wasBusyFor(r, server)) ||
+		leavesSmallShare.Applies(j.mayLackShare(r, server)) ||
+		leavesExpectedBurst.Applies(j.mayExpectBurst(r, server))
+}
+
 // conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
 // learns that a prefill has finished only when it receives the first token, so the server must also have been free a moment earlier.
 func (j *judge) conversationsKeepTheirServer() {
@@ -133,8 +161,7 @@ func (j *judge) conversationsKeepTheirServer() {
 		if earlier.pod < planes && r.pod >= planes {
 			afterRestart++
 		}
-		hasMoved := r.promptAt != earlier.promptAt
-		if hasMoved && !leavesBusyServer.Applies(j.wasBusyFor(r, earlier.promptAt)) && !leavesSmallShare.Applies(j.mayLackShare(r, earlier.promptAt)) {
+		if r.promptAt != earlier.promptAt && !j.mayLeave(r, earlier.promptAt) {
 			detail := fmt.Sprintf("%v reaches %s, and its previous turn reached %s", r, r.promptAt.name, earlier.promptAt.name)
 			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
 		}

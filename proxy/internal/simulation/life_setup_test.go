@@ -119,6 +119,8 @@ type record struct {
 	// oldVacancies has an entry for each step in which the rollout is held.
 	oldVacancies map[time.Duration]vacancy
 	wasBusy      map[serverStep]bool
+	// peersAt is the number of other proxy Pods that each Pod has, at each step of a life with a restart.
+	peersAt map[time.Duration]int
 }
 
 // run is for a twin, of which nobody asks what is left afterwards.
@@ -128,6 +130,7 @@ func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}
+	r.peersAt = map[time.Duration]int{}
 	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w

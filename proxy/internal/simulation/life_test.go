@@ -75,6 +75,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"the first parts of a list went to full engines, and the later parts kept the free slots", 16, "a flood", "queue,lists,prefill-decode,limits,fallback,two-data-planes,cache-isolation,shared-alias"},
 		{"a queue's short timeout broke a list that could no longer fail over", 19, "a model without servers", "queue,completions,lists,streams,cache-isolation,shared-alias,own-fallback"},
 		{"a check blamed a flood for the turns of other bystanders at a small canary", 531, "a flood", "queue,lists,prefill-decode,two-data-planes,shared-alias"},
+		{"a check did not know of the guess at the peers' bursts", 41000025, "a restart of the Gateway", "responses,messages,side-effects,limits,cache-isolation,shared-alias"},
 		{"long prompts lined up for one server, and later prompts overtook them on another", 41000076, "a job with long prompts", "queue"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
