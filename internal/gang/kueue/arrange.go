@@ -132,6 +132,8 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		switch {
 		case r.isQueued() && (a.queue == "" || r.Template != nil && !a.matchesCurrent(r)):
 			r.isMisplaced = true // The model's queue or priority class has changed.
+		case r.isQueued() && workloads.omits(r):
+			r.isMisplaced = true
 		case len(r.Active) > 0:
 			r.assigned = r.current // It is nil for a replica that was created outside Kueue, and stays there.
 		case a.matchesCurrent(r):

@@ -152,6 +152,16 @@ func (all workloads) admits(r *replica) bool {
 	return w != nil && w.isAdmitted()
 }
 
+// omits reports whether a replica's Pods have joined an admitted Workload that has no PodSet for them, so that Kueue would never
+// start them. Kueue can create a Workload for earlier Pods just before Gangway replaces those, and Gangway may observe it too late.
+func (all workloads) omits(r *replica) bool {
+	if r.current == nil {
+		return false
+	}
+	w := all.get(r.current.workload).observed
+	return w != nil && w.isAdmitted() && w.counts()[r.current.shape.podSet(true)] == 0
+}
+
 // total returns the value of annotationTotal. While Kueue has no Workload, it includes the leaving Pods, so that Kueue does not count
 // them in place of missing Pods.
 func (w *occupancy) total() int {
