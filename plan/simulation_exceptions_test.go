@@ -125,6 +125,7 @@ var (
 var (
 	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
 	exceptAddedGroups     = exceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
+	exceptUnscheduledPods = exceptions.New("forecast: a surge group serves while its other Pods wait for nodes, which the forecast does not expect")
 	exceptGrowingGroups   = exceptions.New("forecast: the order of a rollout of roles depends on which group's added replicas start first")
 	exceptEmptyGroups     = exceptions.New("forecast: the change scales all running roles to zero, so no budget limits the rollout")
 	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")

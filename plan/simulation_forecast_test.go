@@ -51,6 +51,11 @@ func runForecasts(g *generator) ([]string, error) {
 		if exceptGrowingGroups.Applies(byRole(spec) && len(predicted.Recreated) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)) {
 			predicted.Steps = nil
 		}
+		// The forecast assumes that all Pods are scheduled. A surge group that lacks only nodes counts toward the budget, but is not available.
+		hasSurged := len(predicted.Temporary) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)
+		if exceptUnscheduledPods.Applies(hasSurged && slices.ContainsFunc(observed.Statuses, makesRoom)) {
+			predicted.MinAvailable--
+		}
 		// A group without Pods counts as available until the rollout takes it, which no budget delays.
 		isWanted := func(p *corev1.Pod) bool { return hasWantedRole(spec, observed.Before, groupOf(p)) }
 		if exceptEmptyGroups.Applies(len(observed.Before) > 0 && !slices.ContainsFunc(observed.Before, isWanted)) {
@@ -62,6 +67,10 @@ func runForecasts(g *generator) ([]string, error) {
 		}
 	}
 	return c.script, nil
+}
+
+func makesRoom(status workloadv1alpha1.ModelServingStatus) bool {
+	return slices.ContainsFunc(status.Removals, func(r workloadv1alpha1.RemovalStatus) bool { return r.Reason == "MakeRoom" })
 }
 
 // changeSpec returns the forecast for some changes and what happened after them.
