@@ -139,12 +139,16 @@ type upgradedCluster struct {
 // It does not compare the models named in outdated, whose recorded status the manager had yet to update.
 func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...string) upgradedCluster {
 	t.Helper()
+	return storeRecord(t, recorded).upgrade(t, manager, outdated...)
+}
+
+// storeRecord starts an API server with the recorded objects, and none of today's programs.
+func storeRecord(t *testing.T, recorded []byte) upgradedCluster {
+	t.Helper()
 	c := upgradedCluster{modelCluster: startCluster(t, "../..")}
 	c.recorded = gangwaytesting.RecordedObjects(t, kubetest.AsIfRecordedAt(t, time.Now(), "renewTime", recorded))
-	var managerFlags []string
-	if slices.ContainsFunc(c.recorded, func(o *unstructured.Unstructured) bool { return o.GetKind() == workloadKind }) {
+	if c.usesKueue() {
 		c.InstallCRDs(t, kubetest.Kueue)
-		managerFlags = []string{kueueFlag}
 	}
 	for _, o := range c.recorded {
 		// The messages are cleared, so a message that returns shows that today's programs have judged the object.
@@ -154,6 +158,20 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...s
 		}
 		c.Store(t, stored)
 		noError(t, c.HasWhole(t.Context(), o))
+	}
+	return c
+}
+
+func (c upgradedCluster) usesKueue() bool {
+	return slices.ContainsFunc(c.recorded, func(o *unstructured.Unstructured) bool { return o.GetKind() == workloadKind })
+}
+
+// upgrade starts today's programs on the stored record.
+func (c upgradedCluster) upgrade(t *testing.T, manager string, outdated ...string) upgradedCluster {
+	t.Helper()
+	var managerFlags []string
+	if c.usesKueue() {
+		managerFlags = []string{kueueFlag}
 	}
 	c.controlPlane = start(t, c.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 	c.startManager(t, manager, managerFlags...)
@@ -292,12 +310,12 @@ func keyOf(model string) string {
 }
 
 // renewLeases renews the data planes' Leases, as the control plane of the release would. A new leader doubts a Lease that
-// was last renewed before the leader started.
+// was last renewed before the leader started, so the renewal is dated ahead and also counts for a leader that is still starting.
 func renewLeases(ctx context.Context, api *kubetest.APIServer) error {
 	var leases coordinationv1.LeaseList
 	err := api.Client.List(ctx, &leases, client.HasLabels{gatewayv1.GatewayNameLabelKey})
 	for i := range leases.Items {
-		leases.Items[i].Spec.RenewTime = new(metav1.NowMicro())
+		leases.Items[i].Spec.RenewTime = new(metav1.NewMicroTime(time.Now().Add(time.Minute)))
 		err = errors.Join(err, api.Client.Update(ctx, &leases.Items[i]))
 	}
 	return err

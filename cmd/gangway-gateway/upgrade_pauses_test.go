@@ -34,7 +34,10 @@ func TestUpgradeKeepsPausesAndReservations(t *testing.T) {
 	startServers(t)
 
 	gangwaytesting.ForEachRelease(t, pausesFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded)
+		// A leader without a current report ends every pause to be safe, so the Lease must be current for its first decision.
+		c := storeRecord(t, recorded)
+		noError(t, renewLeases(t.Context(), c.APIServer))
+		c = c.upgrade(t, manager)
 		c.awaitSwapDecision(t, "large")
 
 		recordedTurn := func(model string) turn.Turn {
