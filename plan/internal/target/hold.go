@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -55,10 +56,15 @@ func oldReplicaNeedsCapacity(f *facts.Model) bool {
 }
 
 // FreesFailingCapacity reports whether Pods that fail requests are being removed, so that their nodes will soon have free capacity.
+// A Pod on a lost node frees nothing, and can be terminating for many minutes.
 func (m *Model) FreesFailingCapacity() bool {
+	freesCapacity := func(p *state.Pod) bool {
+		_, isOnLostNode := recovery.Stuck(p.Pod, m.View.Nodes)
+		return !isOnLostNode
+	}
 	return slices.ContainsFunc(m.Groups, func(g *Group) bool {
 		return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
-			return m.FailsRequests(r) && (!g.Wanted || g.isSurplus(r) || r.ActivePods == 0)
+			return m.FailsRequests(r) && (!g.Wanted || g.isSurplus(r) || r.ActivePods == 0) && slices.ContainsFunc(r.Pods, freesCapacity)
 		})
 	})
 }
