@@ -97,12 +97,26 @@ func (p *pass) serve(queue []*member) {
 			others = append(others, m)
 		}
 	}
-	for _, m := range others {
+	for i, m := range others {
 		p.claimOrWait(m)
+		if m.victims != nil && m.next.Swap.Phase != turn.Waiting {
+			p.offerFreedCapacity(others[:i])
+		}
 	}
 	p.swapIn()
 	waiting := slices.DeleteFunc(others, func(m *member) bool { return m.next.Swap.Phase != turn.Waiting || m.victims != nil })
 	p.recordIdleness(append(waiting, stranded...))
+}
+
+// offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been
+// allowed to swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs.
+func (p *pass) offerFreedCapacity(ahead []*member) {
+	for _, m := range ahead {
+		hasNoVictims := m.next.Swap.Phase == turn.Waiting && m.victims == nil && m.reserved == nil
+		if hasNoVictims && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
+			p.claim(m)
+		}
+	}
 }
 
 // removeTooLarge takes the models that no swap can help out of the queue. They get Pods anyway, so that the scheduler can

@@ -77,6 +77,7 @@ func (p *pass) keepPausesForRetries() {
 			continue
 		}
 		for _, v := range paused {
+			v.reservedFor, m.reserved = m, paused
 			p.pause(v, m)
 		}
 	}
