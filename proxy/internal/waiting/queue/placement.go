@@ -28,15 +28,35 @@ func (q *queue) placeAll() {
 			q.place(t)
 			continue
 		}
-		switch {
-		case next == nil, q.nextParts.comeBefore(next, q.slots.now):
+		if next == nil || q.nextParts.comeBefore(next, q.slots.now) {
 			return
-		case next.chosen == nil:
-			q.place(next)
-		default:
-			q.placeOn(next, next.chosen)
 		}
+		q.placeNext(next)
 	}
+}
+
+// placeNext places a request that next has returned.
+func (q *queue) placeNext(t *Ticket) {
+	if t.chosen == nil {
+		q.place(t)
+	} else {
+		q.placeOn(t, t.chosen)
+	}
+}
+
+// placeAheadOf places one request with a higher priority than t, which is about to be refused, and reports whether it did.
+// While the next part of a list is expected, slots stay free although requests wait for them. admitAnywhere would give such
+// a slot to t, ahead of all those requests.
+func (q *queue) placeAheadOf(t *Ticket) bool {
+	if !q.isOpen() || !q.nextParts.comeBefore(t, q.slots.now) {
+		return false
+	}
+	next, v := q.next(), q.slots.vacancy(t.Priority)
+	if next == nil || next.Priority <= t.Priority || !v.fitsAnywhere(t) {
+		return false
+	}
+	q.placeNext(next)
+	return true
 }
 
 // next returns the first request that has a use for a free slot, or nil.

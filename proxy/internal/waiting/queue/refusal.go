@@ -104,7 +104,7 @@ func (q *queue) enforceLimits(t *Ticket) {
 	case t.size > all.maxBytes:
 		q.refuse(t, Full)
 	case !t.Buffered() && q.isOverfull():
-		q.refuse(q.clients.withMostRequests().newest(), Full)
+		q.shorten()
 	}
 	// All models share the next two limits. Buffered requests go to their servers first, so that they never cause a rejection.
 	for all.bytes > all.maxBytes || all.hasTooManyWaiting() {
@@ -122,6 +122,17 @@ func (q *queue) enforceLimits(t *Ticket) {
 		largest := all.largest(q, func(q *queue) int64 { return int64(q.waiting) })
 		largest.refuse(largest.clients.withMostRequests().newest(), Full)
 	}
+}
+
+// shorten removes one request from an overfull queue. If a higher priority can begin, no request has to be refused.
+func (q *queue) shorten() {
+	last, before := q.clients.withMostRequests().newest(), q.waiting
+	for q.placeAheadOf(last) {
+		if q.waiting < before {
+			return
+		}
+	}
+	q.refuse(last, Full)
 }
 
 func (all *Queues) hasTooManyWaiting() bool {
@@ -215,6 +226,9 @@ func (t *Ticket) onAlarm() {
 	case t.queue.waitsForAbandonedWork(t):
 		t.alarm.Reset(reviewInterval)
 	default:
+		for t.queue.placeAheadOf(t) {
+			// Every higher priority that can begin does so before this request may take a slot.
+		}
 		t.queue.refuse(t, TimedOut)
 	}
 }
