@@ -69,6 +69,7 @@ var (
 	ejectedByImpatience   = exceptions.New("slots: an engine was ejected after its clients gave up")
 	dueToOtherPlane       = exceptions.New("slots: a higher priority in the other data plane waits for the free slot")
 	movedByEjection       = exceptions.New("slots: the server of a request was ejected just after the request got its slot")
+	startsBesideHigher    = exceptions.New("slots: after a long wait, several sequences begin on the slots that higher priorities leave")
 	reserveAtFrozenEngine = exceptions.New("slots: work at a frozen or ejected engine uses the slots outside the reserve")
 	keptForUnevenPeer     = exceptions.New("slots: no engine would have room if the other data plane's work were spread evenly")
 	keptForMovedRequest   = exceptions.New("slots: the free slot offsets a request that an ejection has moved to a full engine")

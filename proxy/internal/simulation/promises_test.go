@@ -12,6 +12,8 @@ const (
 	sharesMove = 5 * time.Second
 	// preferencePerByte is how long a request waits for the server that has its prompt: a second for each 4 KB.
 	preferencePerByte = time.Second / 4000
+	// waitForHigher is how long a request with several sequences waits for slots that higher priorities occupy.
+	waitForHigher = 10 * time.Second
 )
 
 // promises are checked for each model after each step.
@@ -65,7 +67,8 @@ func noSlotIsGivenTwice(m moment) error {
 	for _, j := range m.arrivals {
 		r := j.request
 		held := m.slotsHeld(through(r.plane), j.engine)
-		if held > max(m.Slots, m.StatedSlots) && !movedByEjection.Applies(j.mayHaveMoved) {
+		isOverfull := held > max(m.Slots, m.StatedSlots)
+		if isOverfull && !movedByEjection.Applies(j.mayHaveMoved) && !startsBesideHigher.Applies(m.hasStartedBesideHigher(r.plane, j.engine)) {
 			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
 		}
 		healthy := m.withoutSilentEngines(m.healthyEngines(m.now), m.now) // The probe of an ejected engine has a slot of its own.
@@ -75,6 +78,23 @@ func noSlotIsGivenTwice(m moment) error {
 		}
 	}
 	return nil
+}
+
+// hasStartedBesideHigher reports whether a request has just begun on fewer slots than it needs, as docs/queue.md allows so that
+// a trickle of higher priorities cannot starve it. It must have waited long, at least one slot must have been free, and higher
+// priorities must occupy all the others.
+func (m moment) hasStartedBesideHigher(plane int, e *engine) bool {
+	return slices.ContainsFunc(m.arrivals, func(j *job) bool {
+		r := j.request
+		if r.plane != plane || j.engine != e || j.arrived-r.sent < waitForHigher {
+			return false
+		}
+		higher := m.slotsHeld(func(other *request) bool { return other.plane == plane && other.Priority > r.Priority }, e)
+		hasOnlyHigherBeside := !slices.ContainsFunc(e.jobs, func(other *job) bool {
+			return other != j && other.request != nil && other.request.plane == plane && other.request.Priority <= r.Priority
+		})
+		return hasOnlyHigherBeside && higher > 0 && higher < max(m.Slots, m.StatedSlots)
+	})
 }
 
 // slotsHeld returns those of the selected requests. The choices of one prompt cannot be split, so they hold at most the slots

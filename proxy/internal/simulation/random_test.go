@@ -23,12 +23,14 @@ func TestRandomScenarios(t *testing.T) {
 	}
 }
 
-// TestScenariosThatHaveFailed has scenarios beyond the usual seeds in which a check was once wrong.
+// TestScenariosThatHaveFailed has scenarios beyond the usual seeds in which a check or the product was once wrong.
 func TestScenariosThatHaveFailed(t *testing.T) {
 	for name, seed := range map[string]uint64{
-		"the trial of a list ends as its client gives up":   1000889,
-		"an ejection moves a request to a full engine":      1000916,
-		"a slow reader's response ends just after a freeze": 1000982,
+		"the trial of a list ends as its client gives up":    1000889,
+		"an ejection moves a request to a full engine":       1000916,
+		"a slow reader's response ends just after a freeze":  1000982,
+		"a full queue has a slot that is kept for a list":    41000242,
+		"several choices wait long behind a higher priority": 41000266,
 	} {
 		t.Run(name, func(t *testing.T) { run(t, randomScenario(rand.New(rand.NewPCG(seed, 1))), seed) })
 	}
