@@ -136,7 +136,11 @@ func (m *member) observe() {
 	if m.hasPlacedReplica() {
 		m.helpedAt, m.hadNodesAt = time.Time{}, m.now
 	}
-	if m.asleep().Reason == turn.ReasonFailedToStart {
+	isStarting := func(p *corev1.Pod) bool { return isPlaced(p) && !isReady(p) }
+	switch {
+	case m.hasPlacedReplica() && !slices.ContainsFunc(m.pods(), isStarting):
+		m.failedAt = time.Time{} // Its engines have started after all, even if it is swapped out before it gets a request.
+	case m.asleep().Reason == turn.ReasonFailedToStart:
 		m.failedAt = cmp.Or(m.failedAt, m.now)
 	}
 }
