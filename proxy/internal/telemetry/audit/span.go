@@ -80,14 +80,7 @@ func (r *Record) span(given *Facts) *tracepb.Span {
 		// The replacement is one byte long, so that it cannot make the message longer than the space reserved for it.
 		span.Status.Message = strings.ToValidUTF8(failure.Message[:min(len(failure.Message), maxErrorMessage)], "?")
 	}
-	add(span, semconv.GenAISystemInstructionsKey, r.content.SystemInstructions())
-	add(span, semconv.GenAIToolDefinitionsKey, r.content.Tools())
-	add(span, semconv.GenAIInputMessagesKey, r.content.Messages())
-	add(span, semconv.GenAIOutputMessagesKey, r.content.Output())
-	add(span, "gangway.request.parameters", r.content.Parameters())
-	if r.content.Truncated {
-		span.Attributes = append(span.Attributes, convertAttribute(attribute.Bool("gangway.audit.truncated", true)))
-	}
+	addContent(span, &r.content)
 	return span
 }
 
