@@ -8,14 +8,34 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
 )
 
-// addContent appends the attributes that hold the prompt and the response. Together, their values are at most c.Size() bytes long.
+const (
+	parametersKey attribute.Key = "gangway.request.parameters"
+	// omittedKey names the kinds of content that are deliberately not recorded.
+	omittedKey attribute.Key = "gangway.audit.omitted"
+)
+
+// addContent appends the attributes that hold the prompt and the response. Together, their values are at most c.Size() bytes long,
+// plus genai.MaxOmittedSize for the list of omissions.
+//
+// It does not add OpenInference's input.value and output.value, which Phoenix suggests for searches. Phoenix can also search the
+// attributes here. Copies would double the size of a record, and excerpts would make a search miss records without any warning.
 func addContent(span *tracepb.Span, c *genai.Content) {
 	add(span, semconv.GenAISystemInstructionsKey, c.SystemInstructions())
 	add(span, semconv.GenAIToolDefinitionsKey, c.Tools())
 	add(span, semconv.GenAIInputMessagesKey, c.Messages())
 	add(span, semconv.GenAIOutputMessagesKey, c.Output())
-	add(span, "gangway.request.parameters", c.Parameters())
+	add(span, parametersKey, c.Parameters())
+	add(span, omittedKey, c.Omitted())
 	if c.Truncated {
 		span.Attributes = append(span.Attributes, convertAttribute(attribute.Bool("gangway.audit.truncated", true)))
 	}
+}
+
+// isContent reports whether an attribute holds text from the prompt or the response.
+func isContent(key string) bool {
+	switch attribute.Key(key) {
+	case semconv.GenAISystemInstructionsKey, semconv.GenAIToolDefinitionsKey, semconv.GenAIInputMessagesKey, semconv.GenAIOutputMessagesKey, parametersKey:
+		return true
+	}
+	return false
 }

@@ -1,10 +1,12 @@
 // Package genai converts prompts and responses to the JSON that OpenTelemetry's semantic conventions for generative AI define.
 //
 // [ReadInput] converts a request, and an [Output] assembles a response while it passes. Both recognize Chat Completions,
-// Completions, Responses and Anthropic's Messages by the shape of their JSON, because engines mix these APIs. Whatever they do not
-// recognize is copied as it is, so that a new field or API is not silently left out. Media and credentials are
-// removed where an API defines a place for them, but not from text that the model reads.
+// Completions, Responses and Anthropic's Messages by the shape of their JSON, because engines mix these APIs.
 //
-// Strings keep their JSON escapes from start to finish. That saves decoding them, and joins a surrogate pair that a stream has
-// split between two events.
+// Nothing is left out silently. A converter takes the members that it knows out of an object, and the rest is copied to a part of
+// the type "other", so that a new field or API is still recorded. Media and credentials are removed where an API defines a place
+// for them, but not from text that the model reads. [Content.Omitted] names what was removed.
+//
+// Strings keep their JSON escapes until they are written to an attribute. Most text then needs no decoding and only one copy, and
+// a surrogate pair that a stream has split between two events is joined again.
 package genai

@@ -3,10 +3,7 @@ package genai
 import (
 	"encoding/json"
 	"fmt"
-	"strconv"
 	"strings"
-	"unicode/utf16"
-	"unicode/utf8"
 )
 
 // encoder writes valid JSON in valid UTF-8, whatever its input is. One invalid byte would make a collector refuse a whole batch.
@@ -14,15 +11,38 @@ type encoder struct {
 	// limit is the most that the result can keep. It bounds the work for larger input.
 	limit     int
 	truncated bool
+	omitted   omissions
 }
+
+// workLimit is the length of the longest escaped text that could fit into the limit after it is normalized.
+func (e *encoder) workLimit() int { return e.limit * unicodeEscapeSize }
 
 // minItemSize is less than the smallest encoded message or part.
 const minItemSize = 24
 
 func (e *encoder) object(v value) object {
-	o, isComplete := v.members(make(object, 0, 8))
+	if !v.isObject() {
+		return nil
+	}
+	return e.appendMembers(make(object, 0, 4), v)
+}
+
+// appendMembers lets the caller provide the memory, which matters for the events of a stream.
+func (e *encoder) appendMembers(o object, v value) object {
+	o, isComplete := v.members(o)
 	e.truncated = e.truncated || !isComplete
 	return o
+}
+
+// flatten replaces the first of the named members that is an object with the members inside it.
+func (e *encoder) flatten(o *object, names ...string) {
+	for _, name := range names {
+		if o.get(name).isObject() {
+			inner := o.take(name)
+			*o = e.appendMembers(*o, inner)
+			return
+		}
+	}
 }
 
 // lastItems returns the items of an array, except for early ones that could not fit into the limit.
@@ -37,146 +57,129 @@ func (e *encoder) lastItems(v value) (items []value) {
 	return items
 }
 
-// quote returns a JSON string for text that already has JSON escapes.
-func (e *encoder) quote(escaped string) string {
-	if len(escaped) > e.limit {
-		escaped, e.truncated = cutMiddle(escaped, e.limit), true
-	}
-	return `"` + repair(escaped) + `"`
+// clean normalizes text that already has JSON escapes, and cuts it to the limit.
+func (e *encoder) clean(escaped string) string {
+	return e.cut(normalize(e.cut(escaped, e.workLimit())), e.limit)
 }
+
+func (e *encoder) cut(escaped string, limit int) string {
+	e.truncated = e.truncated || len(escaped) > limit
+	return cutMiddle(escaped, limit)
+}
+
+// escape is like clean, but takes arbitrary bytes.
+func (e *encoder) escape(plain string) string {
+	return normalize(strings.ReplaceAll(e.cutPlain(plain, e.limit), `\`, `\\`))
+}
+
+func (e *encoder) cutPlain(plain string, limit int) string {
+	if len(plain) <= limit {
+		return plain
+	}
+	e.truncated = true
+	return plain[:limit/2] + cutMarker + plain[len(plain)-limit/2:]
+}
+
+// quote returns a JSON string for text that already has JSON escapes.
+func (e *encoder) quote(escaped string) string { return `"` + e.clean(escaped) + `"` }
 
 // quotePlain returns a JSON string for arbitrary bytes.
-func (e *encoder) quotePlain(plain string) string {
-	if len(plain) > e.limit {
-		plain, e.truncated = plain[:e.limit/2]+cutMarker+plain[len(plain)-e.limit/2:], true
-	}
-	return `"` + repair(strings.ReplaceAll(plain, `\`, `\\`)) + `"`
-}
+func (e *encoder) quotePlain(plain string) string { return `"` + e.escape(plain) + `"` }
 
 // copyOf returns a value as valid JSON. Malformed JSON becomes a string.
-func (e *encoder) copyOf(v value) string { return e.copyWith(v, e.quote) }
+func (e *encoder) copyOf(v value) string { return e.copyWith(v, e.clean) }
 
 // copyWithoutMedia is for values whose meaning is unknown. It replaces long base64 strings with their size, and removes
 // the credentials from URLs.
 func (e *encoder) copyWithoutMedia(v value) string {
 	return e.copyWith(v, func(text string) string {
 		if _, data := splitDataURL(text); isBase64(data) {
-			return fmt.Sprintf(`"[%d bytes of binary data]"`, decodedSize(data))
+			e.omitted |= omittedBinaryData
+			return fmt.Sprintf("[%d bytes of binary data]", decodedSize(data))
 		}
 		if isLink := strings.HasPrefix(text, "http") && !strings.Contains(text, " "); isLink && strings.ContainsAny(text, "?@") {
-			return e.quotePlain(withoutCredentials(value(`"` + text + `"`).decoded()))
+			return e.escape(e.withoutCredentials(value(`"` + text + `"`).decoded()))
 		}
-		return e.quote(text)
+		return e.clean(text)
 	})
 }
 
-func (e *encoder) copyWith(v value, quote func(string) string) string {
+// Parsers limit the depth of JSON and the length of its numbers. Phoenix shows no message of a conversation in which one value
+// exceeds 200 levels or 4,300 digits. Such values are recorded as strings.
+const (
+	maxDepth       = 64
+	maxLiteralSize = 256
+)
+
+// copyWith copies a value, and replaces the text of each string with the result of convert.
+func (e *encoder) copyWith(v value, convert func(string) string) string {
 	switch {
 	case v == "":
 		return "null"
 	case v.isString():
-		return quote(v.text())
-	case json.Valid([]byte(v)):
-		return mapStrings(string(v), quote)
+		return `"` + convert(v.text()) + `"`
 	}
-	return e.quotePlain(string(v))
+	var out strings.Builder
+	out.Grow(min(len(v), e.limit))
+	// The outline is the copy without the text of its strings. Those are valid already, and validating them would be slow.
+	var outline []byte
+	depth := 0
+	for rest, size := string(v), 0; rest != ""; rest = rest[size:] {
+		size = 1
+		isExcessive := false
+		switch c := rest[0]; {
+		case c == '"':
+			if size = stringSize(rest); size == 0 {
+				return e.quotePlain(mapStrings(string(v), convert))
+			}
+			out.WriteByte('"')
+			out.WriteString(convert(rest[1 : size-1]))
+			out.WriteByte('"')
+			outline = append(outline, `""`...)
+			continue
+		case (c == '{' || c == '[') && depth == maxDepth:
+			size, isExcessive = containerSize(rest), true
+		case c == '{', c == '[':
+			depth++
+		case c == '}', c == ']':
+			depth--
+		case isLiteral[c]:
+			size = literalSize(rest)
+			isExcessive = size > maxLiteralSize
+		}
+		if isExcessive {
+			out.WriteString(e.quotePlain(mapStrings(rest[:size], convert)))
+			outline = append(outline, `""`...)
+		} else {
+			out.WriteString(rest[:size])
+			outline = append(outline, rest[:size]...)
+		}
+	}
+	if !json.Valid(outline) {
+		return e.quotePlain(mapStrings(string(v), convert))
+	}
+	return out.String()
 }
 
-// mapStrings replaces each string in valid JSON with the result of quote, which gets the string without its quotes.
-func mapStrings(text string, quote func(string) string) string {
+// mapStrings replaces the text of each string in JSON with the result of convert.
+func mapStrings(text string, convert func(string) string) string {
 	var out strings.Builder
 	for {
-		before, rest, found := strings.Cut(text, `"`)
-		out.WriteString(before)
-		if !found {
+		start := strings.IndexByte(text, '"')
+		if start < 0 {
+			out.WriteString(text)
 			return out.String()
 		}
-		end := 0
-		for rest[end] != '"' {
-			if rest[end] == '\\' {
-				end++
-			}
-			end++
+		out.WriteString(text[:start+1])
+		size := stringSize(text[start:])
+		if size == 0 {
+			out.WriteString(convert(text[start+1:]))
+			return out.String()
 		}
-		out.WriteString(quote(rest[:end]))
-		text = rest[end+1:]
+		out.WriteString(convert(text[start+1 : start+size-1]))
+		out.WriteByte('"')
+		text = text[start+size:]
 	}
-}
-
-// repair makes text valid between the quotes of a JSON string. It returns valid text unchanged, without copying it.
-func repair(text string) string {
-	var out []byte
-	copied := 0
-	for i := 0; i < len(text); {
-		if isPlain[text[i]] {
-			i++
-			continue
-		}
-		size, replacement := nextCharacter(text[i:])
-		if replacement != "" {
-			out = append(append(out, text[copied:i]...), replacement...)
-			copied = i + size
-		}
-		i += size
-	}
-	if copied == 0 {
-		return text
-	}
-	return string(append(out, text[copied:]...))
-}
-
-var isPlain = func() (table [256]bool) {
-	for c := ' '; c < utf8.RuneSelf; c++ {
-		table[c] = c != '"' && c != '\\'
-	}
-	return table
-}()
-
-// nextCharacter returns the size of the character or escape that starts a text, and a replacement if it is invalid in JSON.
-func nextCharacter(text string) (size int, replacement string) {
-	switch c := text[0]; {
-	case c == '\\':
-		return nextEscape(text)
-	case c == '"':
-		return 1, `\"`
-	case c == '\n':
-		return 1, `\n`
-	case c < ' ':
-		return 1, fmt.Sprintf(`\u%04x`, c)
-	}
-	r, size := utf8.DecodeRuneInString(text)
-	if r == utf8.RuneError && size == 1 {
-		return 1, string(utf8.RuneError)
-	}
-	return size, ""
-}
-
-const unicodeEscapeSize = len(`\u0000`)
-
-func nextEscape(text string) (size int, replacement string) {
-	if len(text) > 1 && strings.IndexByte(`"\/bfnrt`, text[1]) >= 0 {
-		return 2, ""
-	}
-	first, isUnicode := unicodeEscape(text)
-	switch {
-	case !isUnicode:
-		return 1, `\\`
-	case !utf16.IsSurrogate(first):
-		return unicodeEscapeSize, ""
-	}
-	if second, _ := unicodeEscape(text[unicodeEscapeSize:]); utf16.DecodeRune(first, second) != utf8.RuneError {
-		return 2 * unicodeEscapeSize, ""
-	}
-	// JSON's grammar allows half of a surrogate pair, but many parsers and databases reject it.
-	return unicodeEscapeSize, string(utf8.RuneError)
-}
-
-func unicodeEscape(text string) (_ rune, ok bool) {
-	if len(text) < unicodeEscapeSize || !strings.HasPrefix(text, `\u`) {
-		return 0, false
-	}
-	code, err := strconv.ParseUint(text[2:unicodeEscapeSize], 16, 16)
-	return rune(code), err == nil
 }
 
 // objectOf joins names with encoded values. It omits members whose value is "".

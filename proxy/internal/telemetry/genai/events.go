@@ -3,13 +3,14 @@ package genai
 import (
 	"bytes"
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// maxErrorEvent bounds the memory that the message of an error event keeps.
-const maxErrorEvent = 2 << 10
+// maxErrorMessage is how much of an error's message a record keeps.
+const maxErrorMessage = 2 << 10
 
 func (o *Output) splitEvents(p []byte) {
 	splitter := &o.stream.splitter
@@ -58,13 +59,12 @@ func (o *Output) readEvent(raw sse.Event) {
 	if len(data) == 0 || string(data) == "[DONE]" {
 		return
 	}
+	e := &o.encoder
 	var space [12]member
-	event, _ := view(data).members(space[:0])
+	event := e.appendMembers(space[:0], view(data))
 	kind := event.get("type").text()
-	if kind == "error" || kind == "response.failed" || !event.get("error").isEmpty() || event.get("object") == `"error"` {
-		o.readFailure(raw.Name(), data)
-	}
-	e := &encoder{limit: o.limit}
+	isFailure := kind == "error" || kind == "response.failed" || !event.get("error").isEmpty() || event.get("object") == `"error"`
+	isFailure = isFailure && o.readFailure(raw.Name(), data)
 	switch {
 	case event.get("choices") != "":
 		o.readChunk(e, event)
@@ -72,76 +72,100 @@ func (o *Output) readEvent(raw sse.Event) {
 		o.readResponsesEvent(e, kind[len("response."):], event)
 	case strings.HasPrefix(kind, "message_"), strings.HasPrefix(kind, "content_block_"):
 		o.readMessagesEvent(e, kind, event)
-	case kind != "ping" && kind != "keepalive" && o.Failure == nil:
-		o.addText(blockKey{kind: unknownBlock}, string(data)+"\n")
+	case isFailure:
+		e.omitErrorDetails(view(data), o.Failure.Message)
+	case kind != "ping" && kind != "keepalive":
+		o.addText(blockKey{kind: unknownBlock}, normalizeRaw(string(data))+"\n")
 	}
 }
 
-func (o *Output) readFailure(name string, data []byte) {
-	if _, failure := o.operation.ReadEvent(name, data); failure != nil {
-		failure.Code, failure.Message = shortCopy(failure.Code), strings.Clone(failure.Message[:min(len(failure.Message), maxErrorEvent)])
-		o.Failure = failure
+// readFailure reports whether the event describes a failure.
+func (o *Output) readFailure(name string, data []byte) bool {
+	_, failure := o.operation.ReadEvent(name, data)
+	if failure == nil {
+		return false
 	}
+	if len(failure.Message) > maxErrorMessage {
+		failure.Message = failure.Message[:maxErrorMessage]
+		o.encoder.omitted |= omittedErrorDetails
+	}
+	failure.Code, failure.Message = shortCopy(failure.Code), strings.Clone(failure.Message)
+	o.Failure = failure
+	return true
 }
 
 // readChunk reads an event of Chat Completions or Completions.
 func (o *Output) readChunk(e *encoder, chunk object) {
 	o.summarize(e, chunk)
-	for item := range chunk.get("choices").items {
+	for item := range chunk.take("choices").items {
 		var choiceSpace, deltaSpace [8]member
-		choice, _ := item.members(choiceSpace[:0])
-		delta, _ := choice.get("delta").members(deltaSpace[:0])
+		choice := e.appendMembers(choiceSpace[:0], item)
 		index := choice.get("index").number()
-		o.addText(blockKey{choice: index, kind: reasoningBlock}, delta.first("reasoning", "reasoning_content").text())
-		o.addText(blockKey{choice: index, kind: textBlock}, cmp.Or(delta.get("content").text(), choice.get("text").text()))
-		o.addText(blockKey{choice: index, kind: refusalBlock}, delta.get("refusal").text())
-		for _, m := range delta {
-			if !m.value.isEmpty() && !isKnownDelta(m) {
-				o.addText(blockKey{choice: index, kind: unknownBlock}, e.join(object{m}, func(m member) string { return e.copyWithoutMedia(m.value) })+"\n")
-			}
-		}
-		for item := range delta.first("tool_calls", "function_call").items {
-			call := e.object(item)
-			function := e.object(cmp.Or(call.first("function", "custom"), item))
-			key := blockKey{choice: index, index: call.get("index").number()}
-			o.addToolCall(key, call.get("id"), function.get("name"), function.first("arguments", "input"))
+		o.addText(blockKey{choice: index, kind: textBlock}, choice.takeString("text").text())
+		if choice.get("delta").isObject() {
+			o.readDelta(e, index, e.appendMembers(deltaSpace[:0], choice.take("delta")))
 		}
 		o.end(index, choice.get("finish_reason"))
+		o.addExtra(index, 0, e.restOfResponse(choice))
 	}
+	o.addExtra(0, 0, e.restOfResponse(chunk))
 }
 
-// isKnownDelta is false for extensions, such as audio transcripts or content that is a list of parts.
-func isKnownDelta(m member) bool {
-	switch m.name {
-	case "role", "content", "reasoning", "reasoning_content", "refusal":
-		return m.value.isString()
+func (o *Output) readDelta(e *encoder, choice int64, delta object) {
+	delta.takeString("role")
+	reasoning, alias := delta.takeString("reasoning"), delta.takeString("reasoning_content")
+	o.addText(blockKey{choice: choice, kind: reasoningBlock}, reasoning.text())
+	if alias != reasoning { // vLLM can send the same text under both names.
+		o.addText(blockKey{choice: choice, kind: reasoningBlock}, alias.text())
 	}
-	return m.name == "tool_calls" || m.name == "function_call"
+	o.addText(blockKey{choice: choice, kind: textBlock}, delta.takeString("content").text())
+	o.addText(blockKey{choice: choice, kind: refusalBlock}, delta.takeString("refusal").text())
+	for item := range delta.takeFirst("tool_calls", "function_call").items {
+		call := e.object(item)
+		id := call.takeString("id")
+		e.flatten(&call, "function", "custom")
+		key := blockKey{choice: choice, index: call.get("index").number()}
+		o.addToolCall(key, id, call.takeString("name"), cmp.Or(call.takeString("arguments"), call.takeString("input")))
+		o.addExtra(choice, key.index, e.rest(call))
+	}
+	// Extensions, such as audio transcripts, arrive piece by piece like text. They are collected in one part, in their order.
+	delta.drop(isBookkeeping)
+	if len(delta) > 0 {
+		o.addText(blockKey{choice: choice, kind: unknownBlock}, e.rest(delta).text+"\n")
+	}
 }
 
 // readMessagesEvent reads an event of Anthropic's API.
 func (o *Output) readMessagesEvent(e *encoder, kind string, event object) {
 	index := event.get("index").number()
 	var space [8]member
-	content, _ := event.first("delta", "content_block", "message").members(space[:0])
+	raw := event.takeFirst("delta", "content_block", "message")
+	content := e.appendMembers(space[:0], raw)
 	switch kind {
 	case "message_start":
 		o.summarize(e, content)
+		o.addParts(0, e.parts(content.take("content")))
+		content.drop(isResponseMetadata)
 	case "message_delta":
 		o.summarize(e, event)
 		o.end(0, content.get("stop_reason"))
+		content.drop(isResponseMetadata)
 	case "content_block_start", "content_block_delta":
 		switch blockType := content.get("type").text(); {
 		case blockType == "text", blockType == "text_delta":
-			o.addText(blockKey{index: index, kind: textBlock}, content.get("text").text())
-		case blockType == "thinking", blockType == "thinking_delta":
-			o.addText(blockKey{index: index, kind: reasoningBlock}, content.get("thinking").text())
+			o.addText(blockKey{index: index, kind: textBlock}, content.takeString("text").text())
+		case blockType == "thinking", blockType == "thinking_delta", blockType == "signature_delta":
+			o.addText(blockKey{index: index, kind: reasoningBlock}, content.takeString("thinking").text())
+			e.omit(omittedSignatures, &content, "signature")
 		case strings.HasSuffix(blockType, "tool_use"), blockType == "input_json_delta":
-			o.addToolCall(blockKey{index: index}, content.get("id"), content.get("name"), content.get("partial_json"))
+			o.addToolCall(blockKey{index: index}, content.takeString("id"), content.takeString("name"), content.takeString("partial_json"))
 		case kind == "content_block_start":
-			o.addText(blockKey{index: index, kind: wholeBlock}, string(event.get("content_block")))
+			o.addParts(index, mergeOutput(e.messages(raw)).parts)
+			content = nil
 		}
 	}
+	o.addExtra(0, index, e.rest(content))
+	o.addExtra(0, index, e.restOfResponse(event))
 }
 
 // responseDeltas maps the events of the Responses API that carry text to their kind of block.
@@ -150,43 +174,87 @@ var responseDeltas = map[string]blockKind{
 	"refusal.delta": refusalBlock, "function_call_arguments.delta": toolCallBlock, "custom_tool_call_input.delta": toolCallBlock,
 }
 
+// isRepeatedByItem is true for the events of the Responses API whose content is also in the event that ends their item.
+func isRepeatedByItem(kind string) bool {
+	subject, _, _ := strings.Cut(kind, ".")
+	switch subject {
+	case "output_item", "content_part", "reasoning_part", "reasoning_summary_part", "mcp_call_arguments", "code_interpreter_call_code":
+		return true
+	}
+	return responseDeltas[subject+".delta"] != ""
+}
+
 func (o *Output) readResponsesEvent(e *encoder, kind string, event object) {
+	s := &o.stream
 	key := blockKey{index: event.get("output_index").number(), subindex: event.first("content_index", "summary_index").number()}
 	if key.kind = responseDeltas[kind]; key.kind != "" {
 		if key.kind == toolCallBlock {
 			key.subindex = 0
 		}
-		o.addText(key, event.get("delta").text())
+		o.addText(key, event.takeString("delta").text())
+		o.addExtra(0, key.index, e.restOfResponse(event))
 		return
 	}
 	item := e.object(event.get("item"))
 	itemType := item.get("type").text()
-	isToolCall := itemType == "function_call" || itemType == "custom_tool_call"
 	switch {
-	case kind == "output_item.added" && isToolCall:
+	case kind == "output_item.added" && (itemType == "function_call" || itemType == "custom_tool_call"):
 		o.addToolCall(key, item.first("call_id", "id"), item.get("name"), "")
-	case kind == "output_item.done" && !isToolCall && itemType != "message" && itemType != "reasoning":
-		// The item is converted now, because it can hold a generated image.
-		key.kind = wholeBlock
-		o.addText(key, e.copyWithoutMedia(event.get("item")))
+	case kind == "output_item.done":
+		o.readFinishedItem(e, key.index, event.get("item"))
 	case event.get("response").isObject():
 		response := e.object(event.get("response"))
 		o.summarize(e, response)
 		if kind == "completed" || kind == "incomplete" || kind == "failed" {
 			o.end(0, cmp.Or(e.endOfResponse(response), value(`"`+kind+`"`)))
-			o.keepFinalResponse(response)
+			o.keepFinalResponse(e, response)
+		}
+	case kind == "output_text.annotation.added":
+		o.addExtra(0, key.index, e.restOfResponse(event))
+	case isRepeatedByItem(kind):
+		s.awaitsItem = s.awaitsItem || !s.hasDeltas[key.index] && !strings.HasSuffix(kind, ".added")
+	default:
+		event.drop(isResponseMetadata)
+		if len(event) > 0 {
+			e.omitted |= omittedStreamEvents
 		}
 	}
 }
 
+// readFinishedItem adds what the deltas of an item did not contain. The item is converted now, because it can hold a large image.
+func (o *Output) readFinishedItem(e *encoder, index int64, item value) {
+	s := &o.stream
+	parts := mergeOutput(e.messages(item)).parts
+	call := s.blocks[blockKey{index: index, kind: toolCallBlock}]
+	switch {
+	case !s.hasDeltas[index]:
+	case call != nil && len(call.text) == 0 && len(parts) > 0:
+		// The call was announced, but its arguments were not streamed. The whole call replaces it, and an empty part is not recorded.
+		delete(s.blocks, call.blockKey)
+		call.kind = partBlock
+	default:
+		parts = slices.DeleteFunc(parts, func(p part) bool { return p.head != otherHead })
+	}
+	o.addParts(index, parts)
+	s.awaitsItem = false
+}
+
 // keepFinalResponse prefers the last event to the deltas, as the SDKs do. The two can differ, for example in the IDs of tool calls.
-func (o *Output) keepFinalResponse(response object) {
-	output := response.get("output")
-	if !output.isArray() || output.isEmpty() || len(output) > o.limit || o.document != nil {
-		return
+func (o *Output) keepFinalResponse(e *encoder, response object) {
+	output := response.take("output")
+	response.drop(repeatsRequest)
+	response.drop(isResponseMetadata)
+	if output.isArray() && !output.isEmpty() && len(output) <= o.limit && o.document == nil {
+		members := append(object{{"output", output}, {"status", o.stream.ends[0]}}, response...)
+		final := e.join(members, func(m member) string { return string(m.value) })
+		if len(final) <= o.limit && o.allocate(len(final)) {
+			o.document, o.truncated, e.truncated = []byte(final), false, false
+			return
+		}
 	}
-	final := objectOf("output", string(output), "status", string(o.stream.ends[0]))
-	if o.allocate(len(final)) {
-		o.document, o.truncated = []byte(final), false
+	// Without the final response, the record would lack the items that were never streamed.
+	if !output.isEmpty() && len(o.stream.order) == 0 {
+		o.truncated = true
 	}
+	o.addExtra(0, 0, e.restOfResponse(response))
 }

@@ -16,6 +16,7 @@ type Content struct {
 	messages, system, tools, parameters, output list
 	// Truncated says that something was left out for lack of space.
 	Truncated bool
+	omitted   omissions
 }
 
 // Messages returns the value of gen_ai.input.messages. Like the other attributes, it is "" if there is nothing to record.
@@ -28,12 +29,15 @@ func (c *Content) SystemInstructions() string { return c.system.String() }
 func (c *Content) Tools() string { return c.tools.String() }
 
 // Parameters returns a JSON object with the other members of the request.
-func (c *Content) Parameters() string { return strings.Join(c.parameters, "") }
+func (c *Content) Parameters() string { return strings.Join(c.parameters.items, "") }
 
 // Output returns the value of gen_ai.output.messages.
 func (c *Content) Output() string { return c.output.String() }
 
-// Size is an upper bound for the length of all attributes together.
+// Omitted returns a sorted JSON array of the kinds of content that were deliberately not recorded, or "" if there are none.
+func (c *Content) Omitted() string { return c.omitted.String() }
+
+// Size is an upper bound for the length of all attributes together, except for Omitted.
 func (c *Content) Size() int { return c.inputSize() + c.output.size() }
 
 func (c *Content) inputSize() int {
@@ -55,6 +59,15 @@ func (c *Content) Fit(limit int) {
 	c.messages = c.messages.newest(limit-c.system.size()-c.tools.size()-c.parameters.size(), wrapMessage)
 }
 
+// FitOutput is like Fit, but shortens only the response. If the prompt alone exceeds the limit, so does the result.
+func (c *Content) FitOutput(limit int) {
+	if c.Size() <= limit || c.output.size() == 0 {
+		return
+	}
+	c.Truncated = true
+	c.output = c.output.newest(limit-c.inputSize(), wrapMessage)
+}
+
 // promptMembers can hold a prompt, in the order in which they are recorded. Truncation keeps the last ones. Messages from a member
 // that is marked get its name, so that a reader can tell a reranker's query from its documents.
 var promptMembers = []struct {
@@ -66,14 +79,15 @@ var promptMembers = []struct {
 func ReadInput(p *payload.Request, limit int) Content {
 	e := &encoder{limit: limit}
 	if p.Form {
-		return e.content(Content{messages: list{e.form(p).String()}})
+		return e.content(e.form(p.Data))
 	}
 	request := e.object(view(bytes.TrimSpace(p.Data)))
-	request.take("model")
-	c := Content{system: slices.Concat(e.parts(request.take("system")), e.parts(request.take("instructions")))}
-	for _, definition := range slices.Concat(e.lastItems(request.take("tools")), e.lastItems(request.take("functions"))) {
-		c.tools = append(c.tools, e.tool(definition))
+	request.takeString("model")
+	c := Content{
+		system: partList(slices.Concat(e.parts(request.take("system")), e.parts(request.take("instructions")))),
+		tools:  stringList(slices.Concat(e.tools(request.take("tools")), e.tools(request.take("functions")))),
 	}
+	var prompt newestFirst
 	for _, m := range slices.Backward(promptMembers) {
 		if m.name == "text" && request.get(m.name).isObject() {
 			continue // SGLang has its prompt here, but the Responses API has the format of the output.
@@ -82,76 +96,60 @@ func ReadInput(p *payload.Request, limit int) Content {
 		if m.isNamed {
 			name = e.quote(m.name)
 		}
-		c.messages = e.prependPrompt(c.messages, request.take(m.name), name)
+		e.addPrompt(&prompt, request.take(m.name), name)
 	}
-	if len(request) > 0 {
-		c.parameters = list{e.parameters(request)}
-	}
+	slices.Reverse(prompt.messages)
+	c.messages, c.parameters = messageList(prompt.messages), e.parameters(request)
 	return e.content(c)
 }
 
-// prependPrompt converts the newest items first, and stops when the limit is reached.
-func (e *encoder) prependPrompt(later list, prompt value, name string) list {
+// newestFirst collects messages in reverse, so that the conversion can stop when the limit is reached.
+type newestFirst struct {
+	messages []message
+	size     int
+}
+
+func (e *encoder) addPrompt(to *newestFirst, prompt value, name string) {
+	if prompt == "" {
+		return
+	}
 	items := []value{prompt}
 	if isTokens := prompt.isArray() && value(strings.TrimSpace(string(prompt[1:]))).isNumber(); !isTokens {
 		items = e.lastItems(prompt)
 	}
-	var reversed list
-	size := later.size()
 	for _, item := range slices.Backward(items) {
-		if size > e.limit {
+		if to.size > e.limit {
 			e.truncated = true
 			break
 		}
 		for _, m := range slices.Backward(e.messages(item)) {
 			m.name = cmp.Or(m.name, name)
-			reversed = append(reversed, m.String())
-			size += len(reversed[len(reversed)-1])
+			to.messages, to.size = append(to.messages, m), to.size+m.minSize()
 		}
 	}
-	slices.Reverse(reversed)
-	return append(reversed, later...)
-}
-
-// form converts a transcription or an image edit.
-func (e *encoder) form(p *payload.Request) message {
-	m := message{role: user}
-	if prompt := p.Raw(payload.Prompt); len(prompt) > 0 {
-		m.parts = append(m.parts, e.plainPart(prompt))
-	}
-	mimeType, size := "multipart/form-data", len(p.Data)
-	if file := p.Data[p.File.Start:p.File.End]; len(file) > 0 {
-		mimeType, size = http.DetectContentType(file), len(file)
-	}
-	m.parts = append(m.parts, e.mediaPart(cmp.Or(modalityOf(mimeType), "document"), mimeType, size))
-	return m
 }
 
 // ReadUnparsed records a body that is not a JSON object or a form. A more lenient server may still find a prompt in it.
 func ReadUnparsed(data []byte, limit int) Content {
 	e, mimeType := &encoder{limit: limit}, http.DetectContentType(data)
-	var part string
+	var p part
 	if modality := modalityOf(mimeType); modality != "" {
-		part = e.mediaPart(modality, mimeType, len(data))
+		p = e.mediaPart(modality, mimeType, len(data))
 	} else {
-		part = e.plainPart(data)
+		p = e.rawPart(data)
 	}
-	return e.content(Content{messages: list{message{role: user, parts: []string{part}}.String()}})
+	return e.content(Content{messages: messageList([]message{{role: user, parts: []part{p}}})})
 }
 
 // Unread is the Content for a body that could not be loaded.
 func Unread() Content { return Content{Truncated: true} }
 
-func (e *encoder) plainPart(data []byte) string {
-	return objectOf("type", `"text"`, "content", e.quotePlain(string(view(data))))
-}
-
 func (e *encoder) content(c Content) Content {
 	c.Fit(e.limit)
-	c.Truncated = c.Truncated || e.truncated
+	c.Truncated, c.omitted = c.Truncated || e.truncated, e.omitted
 	return c
 }
 
 // view avoids copying a body of many megabytes. The bytes must not change while the result is in use, and everything that is
-// kept must be a copy. objectOf makes that copy.
+// kept must be a copy. newList makes that copy.
 func view(data []byte) value { return value(unsafe.String(unsafe.SliceData(data), len(data))) } //nolint:gosec // See above.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"mime/multipart"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -42,11 +43,27 @@ func wantValid(t testing.TB, c *Content, limit int) {
 		if attribute != "" && (!json.Valid([]byte(attribute)) || !utf8.ValidString(attribute)) {
 			t.Fatalf("an attribute is not valid JSON in UTF-8: %.2000q", attribute)
 		}
+		if escape := needlessEscape(attribute); escape != "" {
+			t.Fatalf("an attribute contains the escape %s: %.2000s", escape, attribute)
+		}
 		size += len(attribute)
 	}
 	if size > c.Size() || c.Size() > limit {
 		t.Fatalf("the attributes have %d bytes, Size is %d, and the limit is %d", size, c.Size(), limit)
 	}
+}
+
+var escapes = regexp.MustCompile(`\\(u....|.)`)
+
+// needlessEscape returns the first escape that stands for NUL, or that JSON does not require.
+func needlessEscape(encoded string) string {
+	for _, escape := range escapes.FindAllString(encoded, -1) {
+		isControl := strings.HasPrefix(escape, `\u000`) || strings.HasPrefix(escape, `\u001`)
+		if escape == `\/` || escape == `\u0000` || escape[1] == 'u' && !isControl {
+			return escape
+		}
+	}
+	return ""
 }
 
 func wantJSON(t *testing.T, what, got, want string) {
@@ -157,25 +174,33 @@ func TestReadInput(t *testing.T) {
 	}
 }
 
-func TestAFormHasItsPromptAndTheSizeOfItsFile(t *testing.T) {
+func TestAFormHasItsFieldsAndTheNamesAndSizesOfItsFiles(t *testing.T) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
-	_ = form.WriteField("prompt", "a \"name\"\r\n\\")
-	file, _ := form.CreateFormFile("file", "a.wav")
+	for _, field := range [][2]string{{"model", "m"}, {"prompt", "a \"name\"\r\n\\\x00"}, {"language", "de"}, {"api_key", "secret"}} {
+		_ = form.WriteField(field[0], field[1])
+	}
+	file, _ := form.CreateFormFile("file", "größe.wav")
 	_, _ = file.Write([]byte("RIFF0000WAVEsound"))
+	mask, _ := form.CreateFormFile("mask", "mask.gif")
+	_, _ = mask.Write([]byte("GIF89a\r\n\r\n"))
 	_ = form.Close()
 	p, err := payload.Scan(body.Bytes(), form.FormDataContentType())
 	if err != nil {
 		t.Fatal(err)
 	}
 	c := ReadInput(p, roomy)
-	wantJSON(t, "messages", c.Messages(),
-		`[{"role":"user","parts":[{"type":"text","content":"a \"name\"\r\n\\"},{"type":"blob","modality":"audio","mime_type":"audio/wave","content":"","size":17}]}]`)
+	clear(body.Bytes())
+	wantJSON(t, "messages", c.Messages(), `[{"role":"user","parts":[{"type":"text","content":"a \"name\"\r\n\\␀"},
+		{"type":"blob","modality":"audio","mime_type":"audio/wave","content":"","size":17},{"type":"other","value":{"field":"file","filename":"größe.wav"}},
+		{"type":"blob","modality":"image","mime_type":"image/gif","content":"","size":10},{"type":"other","value":{"field":"mask","filename":"mask.gif"}}]}]`)
+	wantJSON(t, "parameters", c.Parameters(), `{"language":"de","api_key":"[redacted]"}`)
+	wantJSON(t, "omissions", c.Omitted(), `["credentials","media"]`)
 }
 
 func TestAnUnparsedBodyIsText(t *testing.T) {
 	c := ReadUnparsed([]byte("{\"prompt\":\"a\\n\",\"seed\":NaN}\x00"), roomy)
-	wantJSON(t, "messages", c.Messages(), "["+userText(`{\"prompt\":\"a\\n\",\"seed\":NaN}\u0000`)+"]")
+	wantJSON(t, "messages", c.Messages(), "["+userText(`{\"prompt\":\"a\\n\",\"seed\":NaN}␀`)+"]")
 }
 
 func TestTruncationKeepsTheNewestMessagesAndTheResponse(t *testing.T) {
@@ -208,13 +233,44 @@ func TestOneLongMessageKeepsBothEnds(t *testing.T) {
 	}
 }
 
+func TestFitReachesAnyLimit(t *testing.T) {
+	text := strings.Repeat(`ä\"\u0001`, 100)
+	whole := read(t, `{"system":"`+text+`","tools":[{"description":"`+text+`"}],"x":"`+text+`","prompt":["`+text+`","b"]}`, roomy)
+	assemble(t, whole, "completions", "application/json", roomy, `{"choices":[{"text":"`+text+`"}]}`)
+	for limit := 0; limit <= whole.Size(); limit += 7 {
+		c := *whole
+		c.Fit(limit)
+		wantValid(t, &c, limit)
+	}
+}
+
+func TestFitOutputNeverShortensThePrompt(t *testing.T) {
+	whole := read(t, `{"system":"Be brief.","prompt":"`+strings.Repeat("a", 5000)+`"}`, roomy)
+	promptSize := whole.Size()
+	whole.FitOutput(0)
+	if whole.Truncated {
+		t.Error("a prompt without a response is marked as truncated")
+	}
+	assemble(t, whole, "completions", "application/json", roomy, `{"choices":[{"text":"`+strings.Repeat("b", 5000)+`"}]}`)
+	for limit, wantsOutput := range map[int]bool{0: false, promptSize: false, promptSize + 1000: true, whole.Size() - 1: true, whole.Size(): true} {
+		c := *whole
+		c.FitOutput(limit)
+		wantValid(t, &c, max(limit, promptSize))
+		isPromptWhole := c.Messages() == whole.Messages() && c.SystemInstructions() == whole.SystemInstructions()
+		if !isPromptWhole || (c.Output() != "") != wantsOutput || c.Truncated != (limit < whole.Size()) {
+			t.Errorf("limit %d: the prompt has %d bytes, the output has %d, and Truncated is %t", limit, len(c.Messages()), len(c.Output()), c.Truncated)
+		}
+	}
+}
+
 // randomJSON combines the names and types of all APIs with values of any shape.
 func randomJSON(random *rand.Rand, depth int) string {
 	names := strings.Fields(`type role content text messages input prompt tools system function arguments tool_calls name source data url image_url
 		output choices delta message index response item content_block summary mcp_servers x\"y usage finish_reason`)
 	texts := []string{
 		"text", "user", "tool", "tool_result", "tool_use", "image", "reasoning", "function_call", "function_call_output", "content_block_start",
-		"content_block_delta", "response.output_item.done", "response.completed", `{\"a\":\"\\ud800\"}`, "\xff\xc3", `\ud83d`, `\\`, "data:a/b;base64,AA", "",
+		"content_block_delta", "response.output_item.done", "response.completed", `{\"a\":\"\\ud800\"}`, "\xff\xc3", `\ud83d`, `\\`, `\u0000\u00e9\/`,
+		"response.function_call_arguments.delta", "response.output_item.added", "message_start", "data:a/b;base64,AA", "",
 	}
 	var items []string
 	switch shape := random.IntN(10); {

@@ -17,35 +17,40 @@ var modalities = map[string]string{
 	"file": "document", "input_file": "document", "document": "document",
 }
 
-// media converts an image, a sound, a video or a file. It returns "" for a part that holds none in a known place.
-func (e *encoder) media(modality string, part object) string {
-	source := part.first("image_url", "audio_url", "video_url", "file_url", "input_audio", "file", "file_data", "source", "result")
+// media converts an image, a sound, a video or a file, and leaves members such as a file name in o. It returns no part if the
+// object holds no media in a known place.
+func (e *encoder) media(modality string, o *object) part {
+	source := o.takeFirst("image_url", "audio_url", "video_url", "file_url", "input_audio", "file", "file_data", "source", "result")
 	if source.isObject() {
-		part = e.object(source)
-		source = part.first("url", "data", "file_data")
+		*o = e.appendMembers(*o, source)
+		source = o.takeFirst("url", "data", "file_data")
 	}
 	mimeType, data := splitDataURL(source.text())
+	declaredType := o.takeString("media_type").text()
 	switch {
-	case part.get("type") == `"text"`: // Anthropic's documents can be plain text.
+	case !source.isEmpty() && !source.isString():
+		return part{}
+	case o.get("type") == `"text"`: // Anthropic's documents can be plain text.
 		return e.textPart("text", source.text())
-	case data == "" && part.get("file_id").isString():
-		return objectOf("type", `"file"`, "modality", e.quote(modality), "file_id", e.copyOf(part.get("file_id")))
+	case data == "" && o.get("file_id").isString():
+		return part{head: objectOf("type", `"file"`, "modality", e.quote(modality), "file_id", e.copyOf(o.take("file_id")))}
 	case data == "":
-		return ""
+		return part{}
 	case mimeType == "" && strings.Contains(data, ":"):
-		return objectOf("type", `"uri"`, "modality", e.quote(modality), "uri", e.quotePlain(withoutCredentials(source.decoded())))
+		return part{head: objectOf("type", `"uri"`, "modality", e.quote(modality), "uri", e.quotePlain(e.withoutCredentials(source.decoded())))}
 	}
-	if format := part.get("format").text(); format != "" {
+	if format := o.takeString("format").text(); format != "" {
 		mimeType = cmp.Or(mimeType, modality+"/"+format)
 	}
-	return e.mediaPart(modality, cmp.Or(mimeType, part.get("media_type").text()), decodedSize(data))
+	return e.mediaPart(modality, cmp.Or(mimeType, declaredType), decodedSize(data))
 }
 
 // mediaPart is a blob with a size and without its bytes. A custom type would be more precise, but Phoenix hides such parts, and a
 // reader would not see that a message had an attachment.
-func (e *encoder) mediaPart(modality, mimeType string, size int) string {
-	return objectOf("type", `"blob"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)),
-		"content", `""`, "size", strconv.Itoa(size))
+func (e *encoder) mediaPart(modality, mimeType string, size int) part {
+	e.omitted |= omittedMedia
+	return part{head: objectOf("type", `"blob"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)),
+		"content", `""`, "size", strconv.Itoa(size))}
 }
 
 // modalityOf returns the modality of a MIME type, or "" if the type is not for media.
@@ -83,10 +88,14 @@ func decodedSize(data string) int {
 }
 
 // withoutCredentials removes the user and the query, where signed URLs have their token.
-func withoutCredentials(link string) string {
+func (e *encoder) withoutCredentials(link string) string {
 	u, err := url.Parse(link)
 	if err != nil || u.Opaque != "" {
+		e.omitted |= omittedURLParts
 		return Redacted
+	}
+	if u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+		e.omitted |= omittedURLParts
 	}
 	return (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}).String()
 }

@@ -10,15 +10,45 @@ import (
 // message is a message of the conventions. Its fields are encoded.
 type message struct {
 	role, name string
-	parts      []string
+	parts      []part
 	// finishReason is set only for output.
 	finishReason string
 }
 
 const user, assistant, tool = `"user"`, `"assistant"`, `"tool"`
 
-func (m message) String() string {
-	return objectOf("role", m.role, "name", m.name, "parts", arrayOf(m.parts), "finish_reason", m.finishReason)
+// part is an encoded part of a message, in three pieces. The text is usually a view of the body, so a long prompt is copied only
+// once, when its list is built. The zero value means that there is no part.
+type part struct{ head, text, tail string }
+
+func (p part) String() string { return p.head + p.text + p.tail }
+
+// appendPieces appends the strings that together are the message's JSON.
+func (m message) appendPieces(pieces []string) []string {
+	pieces = append(pieces, `{"role":`, m.role)
+	if m.name != "" {
+		pieces = append(pieces, `,"name":`, m.name)
+	}
+	pieces = append(pieces, `,"parts":[`)
+	for i, p := range m.parts {
+		if i > 0 {
+			pieces = append(pieces, ",")
+		}
+		pieces = append(pieces, p.head, p.text, p.tail)
+	}
+	if m.finishReason != "" {
+		return append(pieces, `],"finish_reason":`, m.finishReason, "}")
+	}
+	return append(pieces, "]}")
+}
+
+// minSize is less than the length of the message's JSON.
+func (m message) minSize() int {
+	size := len(m.role) + len(m.name) + len(`{"role":,"parts":[]}`)
+	for _, p := range m.parts {
+		size += len(p.head) + len(p.text) + len(p.tail)
+	}
+	return size
 }
 
 // messages converts a prompt, a chat message, or an item of the Responses API.
@@ -29,154 +59,219 @@ func (e *encoder) messages(item value) []message {
 	case o.get("role").isString():
 		return e.chatMessage(o)
 	case strings.HasSuffix(kind, "_output"):
-		return []message{e.toolResult(o.get("call_id"), o.get("output"))}
+		return []message{e.toolResult(o, "call_id", "output")}
 	case kind == "reasoning", strings.HasSuffix(kind, "_call"):
-		return []message{{role: assistant, parts: e.part(item)}}
+		return []message{{role: assistant, parts: e.partsOf(item, o)}}
 	}
-	return []message{{role: user, parts: e.part(item)}}
+	return []message{{role: user, parts: e.partsOf(item, o)}}
 }
 
 // chatMessage gives each tool result its own message, as OpenAI's API does. Viewers show nothing else in a message with a result.
 func (e *encoder) chatMessage(o object) (all []message) {
-	m := message{role: e.quote(o.take("role").text()), name: e.optional(o.take("name"))}
+	m := message{role: e.quote(o.take("role").text()), name: e.optional(o.takeString("name"))}
 	for _, name := range [...]string{"reasoning", "reasoning_content"} {
 		// vLLM can send the same text under both names.
-		if part := e.textOrOther("reasoning", o.take(name)); part != "" && !slices.Contains(m.parts, part) {
-			m.parts = append(m.parts, part)
+		if p := e.textOrOther("reasoning", o.take(name)); !slices.Contains(m.parts, p) {
+			m.parts = appendPart(m.parts, p)
 		}
 	}
 	if m.role == tool {
-		all = append(all, e.toolResult(o.take("tool_call_id"), o.take("content")))
+		result := e.toolResultPart(o.takeString("tool_call_id"), o.take("content"))
+		all = append(all, message{role: tool, name: m.name, parts: []part{result}})
+		m.name = ""
 	}
-	for _, part := range e.lastItems(o.take("content")) {
-		if block := e.object(part); block.get("type") == `"tool_result"` {
-			all = append(all, e.toolResult(block.get("tool_use_id"), block.get("content")))
+	for _, item := range e.lastItems(o.take("content")) {
+		if block := e.object(item); block.get("type") == `"tool_result"` {
+			all = append(all, e.toolResult(block, "tool_use_id", "content"))
 		} else {
-			m.parts = append(m.parts, e.partOf(part, block)...)
+			m.parts = append(m.parts, e.partsOf(item, block)...)
 		}
 	}
 	m.parts = appendPart(m.parts, e.textOrOther("refusal", o.take("refusal")))
 	for _, call := range slices.Concat(e.lastItems(o.take("tool_calls")), e.lastItems(o.take("function_call"))) {
-		m.parts = append(m.parts, e.toolCall(e.object(call)))
+		if call.isObject() {
+			m.parts = append(m.parts, e.toolCall(e.object(call))...)
+		} else {
+			m.parts = append(m.parts, otherPart(e.copyWithoutMedia(call)))
+		}
 	}
-	// A chat template can print any member of a message, so the rest is content too.
-	o = slices.DeleteFunc(o, func(m member) bool { return m.value.isEmpty() || isBookkeeping(m) })
-	if len(o) > 0 {
-		m.parts = append(m.parts, otherPart(e.join(o, func(m member) string { return e.copyWithoutMedia(m.value) })))
-	}
+	m.parts = appendPart(m.parts, e.rest(o))
 	if len(m.parts) > 0 || len(all) == 0 {
 		all = append(all, m)
 	}
 	return all
 }
 
-// isBookkeeping is true for the members that the Responses API adds to every message.
-func isBookkeeping(m member) bool {
-	return len(m.value) <= minStringSize && (m.name == "type" || m.name == "id" || m.name == "status")
+// rest returns a part with the members that no converter has taken, if there are any. A chat template can print any member of a
+// message, and a client can read any member of a response.
+func (e *encoder) rest(o object) part {
+	o.drop(isBookkeeping)
+	if len(o) == 0 {
+		return part{}
+	}
+	return otherPart(e.join(o, func(m member) string {
+		if m.name == "tools" && m.value.isArray() { // A tool search returns definitions, which can contain credentials.
+			return arrayOf(e.tools(m.value))
+		}
+		return e.copyWithoutMedia(m.value)
+	}))
 }
 
-func (e *encoder) parts(content value) (parts []string) {
+func (e *encoder) parts(content value) (parts []part) {
 	for _, item := range e.lastItems(content) {
-		parts = append(parts, e.part(item)...)
+		parts = append(parts, e.partsOf(item, e.object(item))...)
 	}
 	return parts
 }
 
-func (e *encoder) part(item value) []string { return e.partOf(item, e.object(item)) }
-
-// partOf converts one part of a message's content. o has the members of the item.
-func (e *encoder) partOf(item value, o object) []string {
-	var part string
+// partsOf converts one item of a message's content. It consumes o, which has the item's members.
+func (e *encoder) partsOf(item value, o object) []part {
+	var known part
 	switch kind := o.get("type").text(); kind {
 	case "":
 		return appendPart(nil, e.textOrOther("text", item))
 	case "text", "input_text", "output_text":
-		return appendPart(nil, e.textOrOther("text", o.get("text")))
+		known = e.textOrOther("text", o.take("text"))
+		e.omit(omittedLogprobs, &o, "logprobs")
 	case "thinking":
-		return appendPart(nil, e.textOrOther("reasoning", o.get("thinking")))
+		known = e.textOrOther("reasoning", o.take("thinking"))
+		e.omit(omittedSignatures, &o, "signature")
+	case "redacted_thinking":
+		e.omit(omittedEncryptedReasoning, &o, "data")
 	case "refusal":
-		return appendPart(nil, e.textOrOther("refusal", o.get("refusal")))
+		known = e.textOrOther("refusal", o.take("refusal"))
 	case "reasoning":
 		return e.reasoning(o)
 	case "tool_use", "server_tool_use", "mcp_tool_use", "function_call", "custom_tool_call":
-		part = e.toolCall(o)
+		return e.toolCall(o)
 	default:
 		if modality := modalities[kind]; modality != "" {
-			part = e.media(modality, o)
+			known = e.media(modality, &o)
+		}
+		if known == (part{}) {
+			return []part{otherPart(e.copyWithoutMedia(item))}
 		}
 	}
-	if part == "" {
-		part = otherPart(e.copyWithoutMedia(item))
-	}
-	return []string{part}
+	return appendPart(appendPart(nil, known), e.rest(o))
 }
 
 // reasoning converts an item of the Responses API. Its encrypted content is of no use to a reader.
-func (e *encoder) reasoning(o object) (parts []string) {
-	for _, item := range slices.Concat(e.lastItems(o.get("summary")), e.lastItems(o.get("content"))) {
-		parts = appendPart(parts, e.textOrOther("reasoning", cmp.Or(e.object(item).get("text"), item)))
+func (e *encoder) reasoning(o object) (parts []part) {
+	for _, item := range slices.Concat(e.lastItems(o.take("summary")), e.lastItems(o.take("content"))) {
+		inner := e.object(item)
+		if item.isObject() {
+			item = inner.take("text")
+		}
+		parts = appendPart(appendPart(parts, e.textOrOther("reasoning", item)), e.rest(inner))
 	}
-	return parts
+	e.omit(omittedEncryptedReasoning, &o, "encrypted_content")
+	return appendPart(parts, e.rest(o))
 }
 
-func (e *encoder) toolCall(call object) string {
-	id := call.first("call_id", "id")
-	if inner := call.first("function", "custom"); inner.isObject() {
-		call = e.object(inner)
-	}
-	return e.toolCallPart(id, call.get("name"), cmp.Or(call.get("arguments"), call.get("input")))
+func (e *encoder) toolCall(call object) []part {
+	id := cmp.Or(call.takeString("call_id"), call.takeString("id"))
+	e.flatten(&call, "function", "custom")
+	name, arguments := call.takeString("name"), call.takeFirst("arguments", "input")
+	arguments = cmp.Or(arguments, call.get("arguments"), call.get("input")) // A tool without parameters has empty arguments.
+	return appendPart([]part{e.toolCallPart(id, name, arguments)}, e.rest(call))
 }
 
-func (e *encoder) toolCallPart(id, name, arguments value) string {
-	// The conventions prefer structured arguments. Invalid ones, such as those in an interrupted stream, stay a string.
-	if parsed := value(strings.TrimSpace(value(e.quote(arguments.text())).decoded())); parsed.isObject() && json.Valid([]byte(parsed)) {
-		arguments = parsed
-	}
-	return objectOf("type", `"tool_call"`, "id", e.optional(id), "name", e.quote(name.text()), "arguments", e.copyOf(arguments))
+func (e *encoder) toolCallPart(id, name, arguments value) part {
+	encoded := e.idMember(id) + `"name":` + e.quote(name.text()) + `,"arguments":` + e.arguments(arguments)
+	return part{toolCallHead, encoded, "}"}
 }
 
-func (e *encoder) toolResult(id, content value) message {
-	response := e.quote(content.text())
-	if !content.isString() {
-		response = arrayOf(e.parts(content))
+// arguments parses a string that contains a JSON object, because the conventions prefer structured arguments. Invalid ones, such
+// as those in an interrupted stream, stay a string.
+func (e *encoder) arguments(v value) string {
+	if !v.isString() || len(v) > e.workLimit() {
+		return e.copyOf(v)
 	}
-	return message{role: tool, parts: []string{objectOf("type", `"tool_call_response"`, "id", e.optional(id), "response", response)}}
+	text := v.decoded()
+	switch parsed := value(strings.TrimSpace(text)); {
+	case !parsed.isObject():
+		return e.copyOf(v)
+	case json.Valid([]byte(parsed)):
+		return e.copyOf(parsed)
+	}
+	return e.quotePlain(normalizeRaw(text))
 }
 
-// textOrOther returns "" for an empty value.
-func (e *encoder) textOrOther(kind string, v value) string {
+const toolCallHead = `{"type":"tool_call",`
+
+// toolResult converts an object that holds the result of a call, given the names of its two known members.
+func (e *encoder) toolResult(o object, idName, contentName string) message {
+	result := e.toolResultPart(o.takeString(idName), o.take(contentName))
+	return message{role: tool, parts: appendPart([]part{result}, e.rest(o))}
+}
+
+func (e *encoder) toolResultPart(id, content value) part {
+	head := `{"type":"tool_call_response",` + e.idMember(id) + `"response":`
+	if content.isString() {
+		return part{head + `"`, e.clean(content.text()), `"}`}
+	}
+	return part{head, cmp.Or(partList(e.parts(content)).String(), "[]"), "}"}
+}
+
+// idMember returns the optional "id" of a tool call or its result, followed by a comma.
+func (e *encoder) idMember(id value) string {
+	if id.text() == "" {
+		return ""
+	}
+	return `"id":"` + e.clean(id.text()) + `",`
+}
+
+// textOrOther returns no part for an empty value.
+func (e *encoder) textOrOther(kind string, v value) part {
 	switch {
 	case v.isEmpty():
-		return ""
+		return part{}
 	case v.isString():
 		return e.textPart(kind, v.text())
 	}
 	return otherPart(e.copyWithoutMedia(v))
 }
 
-func (e *encoder) textPart(kind, escaped string) string {
-	if kind == "refusal" {
+const textHead = `{"type":"text","content":"`
+
+// textPart returns a part of the kind "text", "reasoning" or "refusal".
+func (e *encoder) textPart(kind, escaped string) part {
+	p := part{textHead, e.clean(escaped), `"}`}
+	switch kind {
+	case "reasoning":
+		p.head = `{"type":"reasoning","content":"`
+	case "refusal":
 		// The conventions have no part for a refusal, and Phoenix would show a custom one as an empty response.
-		return objectOf("type", `"text"`, "content", e.quote(escaped), "refusal", "true")
+		p.tail = `","refusal":true}`
 	}
-	return objectOf("type", `"`+kind+`"`, "content", e.quote(escaped))
+	return p
 }
 
-// otherPart holds content for which the conventions have no part.
-func otherPart(encoded string) string { return objectOf("type", `"other"`, "value", encoded) }
+// plainPart returns a text part for arbitrary bytes.
+func (e *encoder) plainPart(plain string) part { return part{textHead, e.escape(plain), `"}`} }
 
-func appendPart(parts []string, part string) []string {
-	if part == "" {
+// rawPart returns a text part for a body in an unknown format, which is often JSON.
+func (e *encoder) rawPart(body []byte) part {
+	return e.plainPart(normalizeRaw(e.cutPlain(string(view(body)), e.workLimit())))
+}
+
+const otherHead = `{"type":"other","value":`
+
+// otherPart holds content for which the conventions have no part.
+func otherPart(encoded string) part { return part{otherHead, encoded, "}"} }
+
+func appendPart(parts []part, p part) []part {
+	if p == (part{}) {
 		return parts
 	}
-	return append(parts, part)
+	return append(parts, p)
 }
 
 // join encodes members whose names come from a client.
 func (e *encoder) join(o object, encode func(member) string) string {
 	pairs := make([]string, 0, 2*len(o))
 	for _, m := range o {
-		pairs = append(pairs, value(e.quotePlain(m.name)).text(), encode(m))
+		pairs = append(pairs, e.escape(m.name), encode(m))
 	}
 	return objectOf(pairs...)
 }

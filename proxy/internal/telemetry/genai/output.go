@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -27,6 +28,8 @@ type Output struct {
 	mimeType  string
 	format    format
 	received  int
+	// encoder notes what was left out, both while a stream passes and in Finish.
+	encoder encoder
 
 	// document is the whole body, or the final state of a stream from the Responses API.
 	document []byte
@@ -46,7 +49,7 @@ const (
 // NewOutput returns an Output that keeps at most limit bytes. It calls reserve with the total size before it uses more memory.
 // If that fails, the rest of the response is truncated.
 func NewOutput(operation inference.Operation, limit int, reserve func(total int) bool) *Output {
-	return &Output{operation: &operation, memory: memory{limit: limit, reserve: reserve}}
+	return &Output{operation: &operation, memory: memory{limit: limit, reserve: reserve}, encoder: encoder{limit: limit}}
 }
 
 // Begin is called with the status and the headers that the client receives.
@@ -56,12 +59,18 @@ func (o *Output) Begin(status int, h http.Header) {
 	switch name := o.operation.Name; {
 	case sse.Compressed(h):
 		o.format, o.truncated = notRecorded, true
+		o.encoder.omitted |= omittedCompressedResponse
 	case status >= http.StatusBadRequest:
 		o.format = asDocument
 	case strings.HasPrefix(name, "images/"), name == "audio/speech", modalityOf(o.mimeType) != "":
 		o.format = asMedia
 	case o.operation.Work == inference.Reads && len(o.operation.Batch) > 0: // Vectors and scores tell a reader nothing.
 		o.format = notRecorded
+		if strings.Contains(name, "embed") || name == "encode" || name == "pooling" {
+			o.encoder.omitted |= omittedEmbeddings
+		} else {
+			o.encoder.omitted |= omittedScores
+		}
 	case o.mimeType == "text/event-stream":
 		o.format = asEvents
 	}
@@ -84,34 +93,37 @@ func (o *Output) Write(p []byte) {
 
 // Finish adds the response to the Content, which may then need a Fit. isComplete says that the client received the whole body.
 func (o *Output) Finish(c *Content, isComplete bool) {
-	e := &encoder{limit: o.limit}
+	e := &o.encoder
 	o.finishEvents()
 	var messages []message
 	switch {
 	case o.status >= http.StatusBadRequest:
 		o.Failure = inference.ReadError(o.status, string(o.document))
+		e.omitErrorDetails(view(bytes.TrimSpace(o.document)), o.Failure.Message)
 	case o.format == asMedia:
 		modality := cmp.Or(modalityOf(o.mimeType), strings.TrimSuffix(strings.Split(o.operation.Name, "/")[0], "s"))
-		messages = []message{{role: assistant, parts: []string{e.mediaPart(modality, o.mimeType, o.received)}, finishReason: endOf(isComplete)}}
+		messages = []message{{role: assistant, parts: []part{e.mediaPart(modality, o.mimeType, o.received)}, finishReason: endOf(isComplete)}}
+		if o.mimeType == "application/json" || o.mimeType == "text/event-stream" {
+			e.omitted |= omittedMediaMetadata
+		}
 	case len(o.document) > 0:
 		messages = o.readDocument(e, isComplete)
 	default:
 		messages = o.stream.messages(e, isComplete)
 	}
-	for _, m := range messages {
-		c.output = append(c.output, m.String())
-	}
+	c.output, c.omitted = messageList(messages), c.omitted|e.omitted
 	c.Truncated = c.Truncated || o.truncated || e.truncated
 }
 
 func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	text := view(bytes.TrimSpace(o.document))
+	_, afterFirstValue := nextValue(string(text))
 	if o.format == asDocument && (o.truncated || !isComplete) {
-		text += `…"` // gjson tolerates open objects, but would skip a string without its closing quote.
+		text += `…"` // An open object is tolerated, but a string without its closing quote would be skipped.
 	}
 	response := e.object(text)
 	o.summarize(e, response)
-	finishReason := func(given value, parts []string) string {
+	finishReason := func(given value, parts []part) string {
 		if given.isEmpty() && o.truncated && isComplete {
 			return `"unknown"` // The client received the reason, but it is in the truncated part.
 		}
@@ -119,26 +131,42 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	}
 	var messages []message
 	switch {
+	case afterFirstValue != "": // A body such as JSON Lines is recorded as text, because only its first object was read.
 	case response.get("choices").isArray():
-		for _, item := range e.lastItems(response.get("choices")) {
+		for _, item := range e.lastItems(response.take("choices")) {
 			choice := e.object(item)
-			m := mergeOutput(e.messages(cmp.Or(choice.get("message"), choice.get("text"), item)))
+			if item.isObject() {
+				item = choice.takeFirst("message", "text")
+			}
+			m := mergeOutput(e.messages(item))
 			m.finishReason = finishReason(choice.get("finish_reason"), m.parts)
+			m.parts = appendPart(m.parts, e.restOfResponse(choice))
 			messages = append(messages, m)
 		}
-		return messages
 	case response.get("output").isArray():
-		for _, item := range e.lastItems(response.get("output")) {
+		for _, item := range e.lastItems(response.take("output")) {
 			messages = append(messages, e.messages(item)...)
 		}
 		m := mergeOutput(messages)
 		m.finishReason = finishReason(e.endOfResponse(response), m.parts)
-		return []message{m}
+		messages = []message{m}
+		response.drop(repeatsRequest)
 	case response.get("content").isArray():
-		parts := e.parts(response.get("content"))
-		return []message{{role: assistant, parts: parts, finishReason: finishReason(response.get("stop_reason"), parts)}}
+		parts := e.parts(response.take("content"))
+		messages = []message{{role: assistant, parts: parts, finishReason: finishReason(response.get("stop_reason"), parts)}}
 	}
-	return []message{{role: assistant, parts: []string{e.plainPart(o.document)}, finishReason: endOf(isComplete)}}
+	if len(messages) == 0 {
+		return []message{{role: assistant, parts: []part{e.rawPart(o.document)}, finishReason: endOf(isComplete)}}
+	}
+	messages[0].parts = appendPart(messages[0].parts, e.restOfResponse(response))
+	return messages
+}
+
+// restOfResponse is like rest for a response, a choice or an event. It finds additions such as a list of citations.
+func (e *encoder) restOfResponse(o object) part {
+	o.drop(isResponseMetadata)
+	e.omit(omittedLogprobs, &o, "logprobs", "prompt_logprobs")
+	return e.rest(o)
 }
 
 // mergeOutput returns one message, because the conventions have exactly one for each choice.
@@ -182,12 +210,12 @@ var finishReasons = map[string]string{
 	"refusal": "content_filter", "failed": "error", "": "error",
 }
 
-func (e *encoder) finishReason(given value, parts []string) string {
+func (e *encoder) finishReason(given value, parts []part) string {
 	if given != `"completed"` {
 		return e.quote(cmp.Or(finishReasons[given.text()], given.text()))
 	}
 	// The Responses API has one status for both cases.
-	if len(parts) > 0 && strings.HasPrefix(parts[len(parts)-1], `{"type":"tool_call",`) {
+	if slices.ContainsFunc(parts, func(p part) bool { return strings.HasPrefix(p.head, toolCallHead) }) {
 		return `"tool_call"`
 	}
 	return `"stop"`

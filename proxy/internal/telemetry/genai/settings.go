@@ -3,44 +3,78 @@ package genai
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"slices"
+	"strings"
 )
 
 // Redacted replaces a credential.
 const Redacted = "[redacted]"
 
-var credentialName = regexp.MustCompile(`(?i)((^|api.?|access.?|secret.?|extra.?)key|authorization|token|secrets?|password|credentials?|connection_string|headers|salt)$`)
+var (
+	credentialSuffixes = []string{"authorization", "token", "secret", "secrets", "password", "credential", "credentials", "connection_string", "headers", "salt"}
+	// secretKeys tells a name such as api_key from one such as prompt_cache_key.
+	secretKeys = []string{"api", "access", "secret", "extra"}
+)
+
+// isCredential runs for every member of every tool, where a regular expression would cost more than the rest of the conversion.
+func isCredential(name string) bool {
+	name = strings.ToLower(name)
+	prefix, isKey := strings.CutSuffix(name, "key")
+	if !isKey {
+		return slices.ContainsFunc(credentialSuffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) })
+	}
+	return prefix == "" || slices.ContainsFunc(secretKeys, func(kind string) bool {
+		return strings.HasSuffix(prefix, kind) || strings.HasSuffix(prefix[:len(prefix)-1], kind) // Any separator can precede "key".
+	})
+}
+
+func (e *encoder) tools(definitions value) (encoded []string) {
+	for _, definition := range e.lastItems(definitions) {
+		encoded = append(encoded, e.tool(definition))
+	}
+	return encoded
+}
 
 // tool converts a tool definition. Only a tool that the server runs, such as an MCP server, can have credentials.
 func (e *encoder) tool(definition value) string {
 	o := e.object(definition)
-	kind := cmp.Or(o.take("type").text(), "function")
-	if inner := o.get(kind); inner.isObject() {
-		o = e.object(inner) // Chat Completions nests the definition.
+	if !definition.isObject() {
+		o = object{{"value", definition}}
 	}
-	name := cmp.Or(o.take("name").text(), o.get("server_label").text(), kind)
+	kind := cmp.Or(o.takeString("type").text(), "function")
+	e.flatten(&o, kind) // Chat Completions nests the definition.
+	name := cmp.Or(o.takeString("name").text(), o.get("server_label").text(), kind)
+	for i, m := range o {
+		if m.name == "type" || m.name == "name" { // A second member with one of these names would replace the known one in a viewer.
+			o[i].name = "other_" + m.name
+		}
+	}
 	known := object{{"type", value(`"` + kind + `"`)}, {"name", value(`"` + name + `"`)}}
 	if schema := o.take("input_schema"); schema != "" {
 		o = append(o, member{"parameters", schema})
 	}
-	return e.join(append(known, slices.DeleteFunc(o, func(m member) bool { return m.value.isEmpty() })...), e.setting)
+	o.drop(func(m member) bool { return m.name == "cache_control" && isBookkeeping(m) })
+	return e.join(append(known, o...), e.setting)
 }
 
 // parameters encodes the members of a request that are not messages or tools.
-func (e *encoder) parameters(request object) string {
-	return e.join(request, func(m member) string {
+func (e *encoder) parameters(request object) list {
+	if len(request) == 0 {
+		return list{}
+	}
+	encoded := e.join(request, func(m member) string {
 		if m.name == "mcp_servers" || m.name == "data_sources" { // Anthropic and Azure take the credentials for other services here.
-			const maxDepth = 6
-			return e.nestedSetting(m, maxDepth)
+			const levels = 6
+			return e.nestedSetting(m, levels)
 		}
 		return e.setting(m)
 	})
+	return stringList([]string{encoded})
 }
 
 func (e *encoder) nestedSetting(m member, depth int) string {
 	switch {
-	case depth == 0, credentialName.MatchString(m.name):
+	case depth == 0, isCredential(m.name):
 	case m.value.isObject():
 		return e.join(e.object(m.value), func(inner member) string { return e.nestedSetting(inner, depth-1) })
 	case m.value.isArray():
@@ -58,14 +92,20 @@ func (e *encoder) nestedSetting(m member, depth int) string {
 func (e *encoder) setting(m member) string {
 	switch {
 	case m.value.isEmpty(), m.value.isNumber(), m.value == "true", m.value == "false":
-	case credentialName.MatchString(m.name):
+	case isCredential(m.name):
+		e.omitted |= omittedCredentials
 		return e.quote(Redacted)
 	case m.name == "url", m.name == "server_url": // Some MCP servers have their secret in the path.
 		u, err := url.Parse(m.value.decoded())
 		if err != nil {
+			e.omitted |= omittedURLParts
 			return e.quote(Redacted)
 		}
-		return e.quotePlain((&url.URL{Scheme: u.Scheme, Host: u.Host}).String())
+		origin := (&url.URL{Scheme: u.Scheme, Host: u.Host}).String()
+		if origin != strings.TrimSuffix(m.value.decoded(), "/") {
+			e.omitted |= omittedURLParts
+		}
+		return e.quotePlain(origin)
 	}
 	return e.copyWithoutMedia(m.value)
 }

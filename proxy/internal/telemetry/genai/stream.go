@@ -2,6 +2,7 @@ package genai
 
 import (
 	"cmp"
+	"hash/maphash"
 	"maps"
 	"slices"
 
@@ -16,6 +17,13 @@ type stream struct {
 	order []*block
 	// ends holds the finish reason of each choice.
 	ends map[int64]value
+
+	// hasDeltas holds the indexes of the items whose content has arrived in blocks.
+	hasDeltas map[int64]bool
+	// awaitsItem says that events were skipped because the end of their item repeats them.
+	awaitsItem bool
+	// extraSize is the memory that addExtra has used.
+	extraSize int
 
 	template template
 	// added counts the texts that the current event has added. The last of them was lastText, in lastBlock.
@@ -38,8 +46,8 @@ const (
 	summaryBlock   blockKind = "summary"
 	refusalBlock   blockKind = "refusal"
 	toolCallBlock  blockKind = "tool_call"
-	// wholeBlock is the JSON of a part that arrived in one event.
-	wholeBlock blockKind = "whole"
+	// partBlock is a part that arrived in one event, and is already encoded.
+	partBlock blockKind = "part"
 	// unknownBlock collects the data of events from other APIs.
 	unknownBlock blockKind = "unknown"
 )
@@ -49,7 +57,7 @@ type block struct {
 	id, name, text []byte
 }
 
-// blockOverhead covers a block and its entry in the map.
+// blockOverhead covers a block and its entries in the maps.
 const blockOverhead = 256
 
 // block returns the block with a key, or nil if there is no space for another.
@@ -62,7 +70,10 @@ func (o *Output) block(key blockKey) *block {
 		return b
 	}
 	if s.blocks == nil {
-		s.blocks = map[blockKey]*block{}
+		s.blocks, s.hasDeltas = map[blockKey]*block{}, map[int64]bool{}
+	}
+	if key.kind != partBlock {
+		s.hasDeltas[key.index] = true
 	}
 	b := &block{blockKey: key}
 	s.blocks[key], s.order = b, append(s.order, b)
@@ -83,6 +94,52 @@ func (o *Output) addText(key blockKey, text string) {
 	if b := o.block(key); b != nil {
 		b.text = o.extend(b.text, text)
 		o.stream.added, o.stream.lastText, o.stream.lastBlock = o.stream.added+1, text, b
+	}
+}
+
+// addPart adds an encoded part. It is kept whole or shortened as JSON, because a plain cut would make the record invalid.
+func (o *Output) addPart(key blockKey, p part) {
+	if o.truncated {
+		return
+	}
+	encoded, left := p.String(), o.limit-o.length
+	if len(encoded) > left {
+		if left < minShortenedSize {
+			o.truncated = true
+			return
+		}
+		encoded, o.encoder.truncated = shorten(encoded, left, wrapPart), true
+	}
+	key.kind = partBlock
+	if b := o.block(key); b != nil && len(b.text) == 0 {
+		b.text = o.extend(nil, encoded)
+	}
+}
+
+// addParts adds the parts of an item that arrived in one event.
+func (o *Output) addParts(index int64, parts []part) {
+	for _, p := range parts {
+		o.addPart(blockKey{index: index, subindex: int64(len(o.stream.order))}, p)
+	}
+}
+
+var extraSeed = maphash.MakeSeed()
+
+// addExtra adds what an event contains besides the known content, if anything. Some servers repeat the same citations in every
+// event, so equal parts are added once. Others repeat all text so far, so these parts can use only a quarter of the limit.
+func (o *Output) addExtra(choice, index int64, p part) {
+	if p == (part{}) {
+		return
+	}
+	s := &o.stream
+	key := blockKey{choice: choice, index: index, subindex: int64(maphash.String(extraSeed, p.text)), kind: partBlock} //nolint:gosec // It is a hash.
+	switch size := len(p.text) + blockOverhead; {
+	case s.blocks[key] != nil:
+	case s.extraSize+size > o.limit/4:
+		o.encoder.omitted |= omittedStreamEvents
+	default:
+		s.extraSize += size
+		o.addPart(key, p)
 	}
 }
 
@@ -123,12 +180,15 @@ func (o *Output) end(choice int64, reason value) {
 
 // messages returns one message for each choice.
 func (s *stream) messages(e *encoder, isComplete bool) (messages []message) {
-	parts := map[int64][]string{}
+	if s.awaitsItem {
+		e.omitted |= omittedStreamEvents
+	}
+	parts := map[int64][]part{}
 	for choice := range s.ends {
 		parts[choice] = nil
 	}
 	for _, b := range s.order {
-		parts[b.choice] = append(parts[b.choice], b.parts(e)...)
+		parts[b.choice] = appendPart(parts[b.choice], b.part(e))
 	}
 	isUnknownAPI := len(s.order) == 1 && s.order[0].kind == unknownBlock
 	for _, choice := range slices.Sorted(maps.Keys(parts)) {
@@ -141,19 +201,19 @@ func (s *stream) messages(e *encoder, isComplete bool) (messages []message) {
 	return messages
 }
 
-func (b *block) parts(e *encoder) []string {
+func (b *block) part(e *encoder) part {
 	quoted := func(text []byte) value { return value(`"` + string(text) + `"`) }
 	switch b.kind {
 	case toolCallBlock:
-		return []string{e.toolCallPart(quoted(b.id), quoted(b.name), cmp.Or(emptyArguments(b.text), quoted(b.text)))}
-	case wholeBlock:
-		return mergeOutput(e.messages(view(b.text))).parts
+		return e.toolCallPart(quoted(b.id), quoted(b.name), cmp.Or(emptyArguments(b.text), quoted(b.text)))
+	case partBlock:
+		return part{head: string(view(b.text))}
 	case unknownBlock:
-		return []string{e.plainPart(b.text)}
+		return e.plainPart(string(view(b.text)))
 	case summaryBlock:
-		return []string{e.textPart(string(reasoningBlock), string(b.text))}
+		return e.textPart(string(reasoningBlock), string(view(b.text)))
 	default:
-		return []string{e.textPart(string(b.kind), string(b.text))}
+		return e.textPart(string(b.kind), string(view(b.text)))
 	}
 }
 

@@ -15,43 +15,23 @@ const (
 	minShortenedSize = 512
 )
 
-// list holds the encoded items of one attribute, oldest first.
-type list []string
-
-// size is an upper bound for the length of the JSON array.
-func (l list) size() int {
-	size := len("[]")
-	for _, item := range l {
-		size += len(item) + len(",")
-	}
-	return size
-}
-
-// String returns a JSON array, or "" for an empty list.
-func (l list) String() string {
-	if len(l) == 0 {
-		return ""
-	}
-	return arrayOf(l)
-}
-
 // wrapFunc builds an item of a list's schema around a JSON string. It is used for items that are too large even with short strings.
 type wrapFunc func(item, quoted string) string
 
 // newest returns the last items that fit into a size. The oldest of them may be shortened.
 func (l list) newest(limit int, wrap wrapFunc) list {
-	left := limit - len("[]")
-	for i, item := range slices.Backward(l) {
+	left := limit - len("[]") + len(",") // The first item has no comma.
+	for i, item := range slices.Backward(l.items) {
 		left -= len(",")
 		if len(item) <= left {
 			left -= len(item)
 			continue
 		}
-		kept := slices.Clone(l[i+1:]) // The old array would keep the dropped items in memory.
+		kept := slices.Clone(l.items[i+1:])
 		if left >= minShortenedSize {
 			kept = slices.Insert(kept, 0, shorten(item, left, wrap))
 		}
-		return kept
+		return stringList(kept)
 	}
 	return l
 }
@@ -74,10 +54,10 @@ func shorten(item string, limit int, wrap wrapFunc) string {
 	}
 	if !fits(minStringSize) {
 		e := encoder{limit: limit}
-		return wrap(item, `"`+cutMiddle(value(e.quotePlain(item)).text(), limit-len(wrap(item, `""`)))+`"`)
+		return wrap(item, `"`+cutMiddle(e.escape(item), limit-len(wrap(item, `""`)))+`"`)
 	}
 	maxString := sort.Search(limit+1, func(size int) bool { return !fits(size) }) - 1
-	return mapStrings(item, func(text string) string { return `"` + cutMiddle(text, maxString) + `"` })
+	return mapStrings(item, func(text string) string { return cutMiddle(text, maxString) })
 }
 
 // cutMiddle shortens escaped text to a size. It keeps both ends, because a long prompt has its question at one of them.
@@ -86,16 +66,8 @@ func cutMiddle(text string, limit int) string {
 		return text
 	}
 	half := max(0, limit-len(cutMarker)) / 2
-	head, tail := 0, 0
-	for tail < len(text)-half {
-		size := 1
-		if !isPlain[text[tail]] {
-			size, _ = nextCharacter(text[tail:])
-		}
-		if tail += size; tail <= half {
-			head = tail
-		}
-	}
+	head, _ := characterAt(text, half)
+	_, tail := characterAt(text, len(text)-half-1)
 	return text[:head] + cutMarker + text[tail:]
 }
 

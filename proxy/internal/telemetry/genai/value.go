@@ -25,8 +25,14 @@ func (v value) text() string {
 	return string(v[1 : len(v)-1])
 }
 
-// decoded returns a string without its escapes. It returns "" for other values.
-func (v value) decoded() string { return gjson.Parse(string(v)).Str }
+// decoded returns a normalized string without its escapes. It returns "" for other values.
+func (v value) decoded() string {
+	text := normalize(v.text())
+	if !strings.Contains(text, `\`) {
+		return text
+	}
+	return gjson.Parse(`"` + text + `"`).Str
+}
 
 func (v value) number() int64 { return gjson.Parse(string(v)).Int() }
 
@@ -34,7 +40,11 @@ func (v value) number() int64 { return gjson.Parse(string(v)).Int() }
 func (v value) items(yield func(value) bool) {
 	switch {
 	case v.isArray():
-		gjson.Parse(string(v)).ForEach(func(_, item gjson.Result) bool { return yield(value(item.Raw)) })
+		for item, rest := nextValue(string(v[1:])); item != ""; item, rest = nextValue(rest) {
+			if !yield(item) {
+				return
+			}
+		}
 	case !v.isEmpty():
 		yield(v)
 	}
@@ -53,17 +63,25 @@ const maxMembers = 1024
 
 // members appends the members of an object to o, and reports whether all of them were kept.
 func (v value) members(o object) (_ object, isComplete bool) {
-	isComplete = true
 	if !v.isObject() {
-		return o, isComplete
+		return o, true
 	}
-	gjson.Parse(string(v)).ForEach(func(name, v gjson.Result) bool {
-		if isComplete = len(o) < maxMembers; isComplete {
-			o = append(o, member{name.Str, value(v.Raw)})
+	for rest := string(v[1:]); ; {
+		var name, content value
+		name, rest = nextValue(rest)
+		content, rest = nextValue(rest)
+		if name == "" || content == "" {
+			return o, true
 		}
-		return isComplete
-	})
-	return o, isComplete
+		if len(o) >= maxMembers {
+			return o, false
+		}
+		m := member{name.text(), content}
+		if strings.Contains(m.name, `\`) {
+			m.name = name.decoded()
+		}
+		o = append(o, m)
+	}
 }
 
 // get returns the last member with a name. Engines also use the last one, so a duplicate cannot hide a prompt.
@@ -90,9 +108,40 @@ func (o object) first(names ...string) value {
 func (o *object) take(name string) value {
 	for i, m := range slices.Backward(*o) {
 		if m.name == name {
-			*o = slices.Delete(*o, i, i+1)
+			copy((*o)[i:], (*o)[i+1:])
+			*o = (*o)[:len(*o)-1]
 			return m.value
 		}
 	}
 	return ""
+}
+
+// takeString is like take, but leaves a member that is not a string for the unrecognized members.
+func (o *object) takeString(name string) value {
+	if !o.get(name).isString() {
+		return ""
+	}
+	return o.take(name)
+}
+
+// takeFirst takes the first of the members that is not empty.
+func (o *object) takeFirst(names ...string) value {
+	for _, name := range names {
+		if !o.get(name).isEmpty() {
+			return o.take(name)
+		}
+	}
+	return ""
+}
+
+// drop removes the members that are empty or that match a condition.
+func (o *object) drop(isUnwanted func(member) bool) {
+	kept := 0
+	for _, m := range *o {
+		if !m.value.isEmpty() && !isUnwanted(m) {
+			(*o)[kept] = m
+			kept++
+		}
+	}
+	*o = (*o)[:kept]
 }
