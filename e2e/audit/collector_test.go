@@ -2,12 +2,15 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/tidwall/gjson"
@@ -90,51 +93,83 @@ func wantTruncated(t *testing.T, r record, sent []string) {
 	}
 }
 
-// collector is a running OpenTelemetry Collector that writes spans to a file.
+// collector is an OpenTelemetry Collector.
 type collector struct {
-	endpoints []string
-	file      string
+	endpoints   []string
+	httpAddress string
+	// file receives the spans if the configuration has the file exporter.
+	file   string
+	config string
+	env    []string
+	cmd    *exec.Cmd
 }
 
-func startCollector(t *testing.T) *collector {
+func startCollector(t *testing.T) *collector { return startCollectorWith(t, "testdata/collector.yaml") }
+
+func startCollectorWith(t *testing.T, config string, env ...string) *collector {
 	grpcAddress, httpAddress := gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t)
-	c := &collector{endpoints: []string{"grpc://" + grpcAddress, "http://" + httpAddress}, file: filepath.Join(t.TempDir(), "audit.jsonl")}
-	cmd := exec.Command(installed(t, "bin/assets/otelcol", "need-collector"), "--config=file:testdata/collector.yaml")
-	cmd.Env = append(os.Environ(), "GRPC_ADDRESS="+grpcAddress, "HTTP_ADDRESS="+httpAddress, "AUDIT_FILE="+c.file)
-	process.Start(t, "the collector", cmd, func(context.Context) error {
-		connection, err := net.Dial("tcp", httpAddress) // The receiver opens this port last.
-		if err != nil {
-			return err
-		}
-		return connection.Close()
-	})
+	c := &collector{
+		endpoints: []string{"grpc://" + grpcAddress, "http://" + httpAddress}, httpAddress: httpAddress,
+		file: filepath.Join(t.TempDir(), "audit.jsonl"), config: config,
+	}
+	c.env = slices.Concat(os.Environ(), env, []string{"GRPC_ADDRESS=" + grpcAddress, "HTTP_ADDRESS=" + httpAddress, "AUDIT_FILE=" + c.file})
+	c.start(t)
 	return c
 }
 
-// await waits until the file has a number of spans, and returns them by request ID.
-func (c *collector) await(t *testing.T, count int) map[string]record {
+func (c *collector) start(t *testing.T) {
+	c.cmd = exec.Command(installed(t, "bin/assets/otelcol", "need-collector"), "--config=file:"+c.config)
+	c.cmd.Env = c.env
+	process.Start(t, "the collector", c.cmd, c.isListening)
+}
+
+func (c *collector) isListening(context.Context) error {
+	connection, err := net.Dial("tcp", c.httpAddress) // The receiver opens this port last.
+	if err != nil {
+		return err
+	}
+	return connection.Close()
+}
+
+// kill gives the collector no chance to send what it holds in memory.
+func (c *collector) kill(t *testing.T) {
 	t.Helper()
-	var spans []gjson.Result
+	if err := c.cmd.Process.Kill(); err != nil {
+		t.Fatal(err)
+	}
+	gangwaytesting.Eventually(t, "the collector exits", func(context.Context) error {
+		return gangwaytesting.Equal(true, errors.Is(c.cmd.Process.Signal(syscall.Signal(0)), os.ErrProcessDone))
+	})
+}
+
+// await waits until the file has the records of a number of requests, and returns them by request ID.
+func (c *collector) await(t *testing.T, count int) (records map[string]record) {
+	t.Helper()
 	gangwaytesting.Eventually(t, "the collector writes all records", func(context.Context) error {
 		text, err := os.ReadFile(c.file)
 		if err != nil {
 			return err
 		}
-		spans = nil
+		records = map[string]record{}
 		for line := range strings.Lines(string(text)) {
 			if strings.HasSuffix(line, "\n") { // The collector may still be writing the last line.
-				spans = append(spans, gjson.Get(line, "resourceSpans.0.scopeSpans.0.spans").Array()...)
+				addRecords(records, line)
 			}
 		}
-		return gangwaytesting.Equal(count, len(spans))
+		return gangwaytesting.Equal(count, len(records))
 	})
-	records := map[string]record{}
-	for _, span := range spans {
+	return records
+}
+
+func addRecords(records map[string]record, export string) {
+	for _, span := range gjson.Get(export, "resourceSpans.0.scopeSpans.0.spans").Array() {
+		if span.Get("name").Str == "gangway.audit.probe" { // The proxy tests the endpoint with this span.
+			continue
+		}
 		r := record{}
 		for _, attribute := range span.Get("attributes").Array() {
 			r[attribute.Get("key").Str] = attribute.Get("value.*").String()
 		}
 		records[r[requestIDKey]] = r
 	}
-	return records
 }

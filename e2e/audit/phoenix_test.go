@@ -16,10 +16,18 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
+// Phoenix takes long to start, so its tests share one server.
+func TestPhoenix(t *testing.T) {
+	p := startPhoenix(t)
+	t.Run("shows the conversation", p.testConversation)
+	t.Run("stores a conversation with NUL", p.testNUL)
+	t.Run("stores unusual content", p.testUnusualContent)
+	t.Run("finds escaped text", p.testSearch)
+}
+
 // Phoenix converts the GenAI attributes to its own llm.* attributes, and its UI displays only those. It silently drops the parts
 // that it does not understand, so the test compares the converted attributes.
-func TestPhoenixShowsTheConversation(t *testing.T) {
-	p := startPhoenix(t)
+func (p *phoenix) testConversation(t *testing.T) {
 	want := map[string]string{
 		"llm.input_messages.0.message.role":                                       "system",
 		"llm.input_messages.0.message.content":                                    "You help with a Kubernetes cluster. Be brief.",
@@ -79,7 +87,7 @@ func withPrefix(r record, prefix string) map[string]string {
 	return selected
 }
 
-// phoenix is a running Phoenix server with an empty database.
+// phoenix is a running Phoenix server with an empty PostgreSQL database, which rejects more content than SQLite does.
 type phoenix struct {
 	url string
 	// endpoints contains the OTLP endpoint for each protocol.
@@ -95,6 +103,7 @@ func startPhoenix(t *testing.T) *phoenix {
 	cmd.Env = []string{
 		"HOME=" + t.TempDir(), "PHOENIX_WORKING_DIR=" + t.TempDir(), "PHOENIX_HOST=" + host, "PHOENIX_PORT=" + httpPort, "PHOENIX_GRPC_PORT=" + grpcPort,
 		"PHOENIX_TELEMETRY_ENABLED=false", "PHOENIX_ALLOW_EXTERNAL_RESOURCES=false", "PHOENIX_DISABLE_AGENT_ASSISTANT=true",
+		"PHOENIX_SQL_DATABASE_URL=" + startPostgres(t),
 	}
 	url := "http://" + httpAddress
 	process.Start(t, "Phoenix", cmd, process.Responds(url+"/readyz"))
@@ -109,12 +118,17 @@ func (p *phoenix) record(t *testing.T, endpoint, path, requestID, name string) r
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := startProxy(t, startMockModel(t, gjson.GetBytes(exchange, "response").Raw), endpoint)
-	post(t, "http://"+address+path, requestID, gjson.GetBytes(exchange, "request").Raw)
+	return p.send(t, endpoint, path, requestID, gjson.GetBytes(exchange, "request").Raw, gjson.GetBytes(exchange, "response").Raw)
+}
+
+// send is like record, but takes the request and the response.
+func (p *phoenix) send(t *testing.T, endpoint, path, requestID, request, response string) record {
+	t.Helper()
+	post(t, "http://"+startProxy(t, startMockModel(t, response), endpoint)+path, requestID, request)
 
 	r := record{}
 	gangwaytesting.Eventually(t, "Phoenix returns the record of "+requestID, func(ctx context.Context) error {
-		spans, err := gangwaytesting.Get(ctx, p.url+"/v1/projects/default/spans")
+		spans, err := gangwaytesting.Get(ctx, p.url+"/v1/projects/default/spans?limit=1000")
 		if err != nil {
 			return err
 		}

@@ -17,6 +17,7 @@ const (
 	toolsKey     = "gen_ai.tool.definitions"
 	requestIDKey = "gangway.request_id"
 	truncatedKey = "gangway.audit.truncated"
+	omittedKey   = "gangway.audit.omitted"
 )
 
 // record contains the attributes of a span as text.

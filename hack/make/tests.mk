@@ -109,7 +109,7 @@ e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short
 e2e-download: need-linux hub-clients need-squid ## Test the download of weights with an old and the current client of Hugging Face; requires root
 	$(GOTEST) -count=1 -parallel=4 -v ./e2e/download
 
-e2e-audit: need-root need-iproute need-phoenix need-collector ## Send the audit log to Phoenix and to the OpenTelemetry Collector, and validate its records; requires root
+e2e-audit: need-root need-iproute need-phoenix need-postgres need-collector ## Send the audit log to Phoenix on PostgreSQL and to the OpenTelemetry Collector, and validate its records; requires root
 	$(GOTEST) -count=1 -v -skip=^TestVLLM ./e2e/audit
 
 e2e-engines: need-root need-sdks llama-server need-iproute need-nginx ## Test what Gangway believes of vLLM, llama.cpp and their clients: routes, failures, flags and keep-alives; requires root

@@ -104,6 +104,10 @@ need-bucket: vllm
 need-phoenix: vllm
 	@e2e/phoenix/install.sh
 
+# Debian keeps the server's programs outside of PATH.
+need-postgres:
+	@PATH="$$PATH$$(printf ':%s' /usr/lib/postgresql/*/bin)" hack/need.sh initdb postgresql
+
 need-collector:
 	@$(PROVIDE) otelcol
 

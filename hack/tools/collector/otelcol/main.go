@@ -1,5 +1,5 @@
-// Command otelcol is the OpenTelemetry Collector with only the OTLP receiver and the file exporter. The official distributions
-// have dozens of other components, which would take much longer to compile.
+// Command otelcol is the OpenTelemetry Collector with only the OTLP receiver, and the file and OTLP/HTTP exporters. The official
+// distributions have dozens of other components, which would take much longer to compile.
 package main
 
 import (
@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/collector/confmap/provider/envprovider"
 	"go.opentelemetry.io/collector/confmap/provider/fileprovider"
 	"go.opentelemetry.io/collector/exporter"
+	"go.opentelemetry.io/collector/exporter/otlphttpexporter"
 	"go.opentelemetry.io/collector/otelcol"
 	"go.opentelemetry.io/collector/receiver"
 	"go.opentelemetry.io/collector/receiver/otlpreceiver"
@@ -31,10 +32,10 @@ func main() {
 }
 
 func factories() (otelcol.Factories, error) {
-	otlp, file := otlpreceiver.NewFactory(), fileexporter.NewFactory()
+	otlp, file, otlpHTTP := otlpreceiver.NewFactory(), fileexporter.NewFactory(), otlphttpexporter.NewFactory()
 	return otelcol.Factories{
 		Receivers: map[component.Type]receiver.Factory{otlp.Type(): otlp},
-		Exporters: map[component.Type]exporter.Factory{file.Type(): file},
+		Exporters: map[component.Type]exporter.Factory{file.Type(): file, otlpHTTP.Type(): otlpHTTP},
 		// Without its own telemetry, the collector does not open a metrics port, and has far fewer dependencies.
 		Telemetry: telemetry.NewFactory(func() component.Config { return &struct{}{} }),
 	}, nil
