@@ -53,8 +53,7 @@ func (p *phoenix) testUnusualContent(t *testing.T) {
 		"huge-exponent":   {value: `{"a":1e999999,"b":-1e-999999}`},
 		"long-number":     {value: `{"a":` + strings.Repeat("9", 5000) + `}`},
 		"NaN":             {value: `{"a":NaN,"b":-Infinity}`, isOnlyInStrings: true},
-		"nested":          {value: nested(100)},
-		"more-nested":     {value: nested(300), isOnlyInStrings: true},
+		"nested":          {value: nested(240)},
 		"deeply-nested":   {value: nested(20_000), isOnlyInStrings: true},
 	} {
 		t.Run(name, func(t *testing.T) {
