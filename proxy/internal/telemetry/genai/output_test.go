@@ -2,6 +2,7 @@ package genai
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strings"
@@ -214,5 +215,24 @@ func TestAStreamStaysWithinItsReservation(t *testing.T) {
 		if o.Finish(&c, true); held > reserved || !c.Truncated {
 			t.Errorf("%s: the stream holds %d bytes, and Truncated is %t", name, held, c.Truncated)
 		}
+	}
+}
+
+func TestMalformedResponsesGiveValidJSON(t *testing.T) {
+	const damage = "\"\\{}[],:u0 \n\x00\xff"
+	item := `{"type":"response.output_item.done","output_index":2,"item":{"type":"function_call","name":"f","arguments":"{\"a\":[1]}","x":{"y":["\u00e9"]}}}`
+	bodies := [][2]string{
+		{"application/json", `{"status":"completed","x":[{"y":"\u0000"}],"output":` + finalItems + `}`},
+		{"text/event-stream", events(append(slices.Clone(responsesDeltas), item, responsesDeltas[5])...)},
+		{"text/event-stream", events(responsesDeltas[4], item, responsesDeltas[5], `{"type":"response.failed","response":{"output":[{"x":1}],"x":"y"}}`)},
+		{"text/event-stream", events(chunk(0, `{"content":"\ud83d","x":[1],"tool_calls":[{"id":"c","x":{},"function":{"arguments":"{}"}}]}`))},
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	for i := range 8000 {
+		contentType, body := bodies[i%len(bodies)][0], []byte(bodies[i%len(bodies)][1])
+		for range 1 + random.IntN(4) {
+			body[random.IntN(len(body))] = damage[random.IntN(len(damage))]
+		}
+		assemble(t, &Content{}, "responses", contentType, 4<<10, string(body))
 	}
 }
