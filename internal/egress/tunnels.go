@@ -1,12 +1,15 @@
 package egress
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/base64"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptrace"
@@ -25,6 +28,8 @@ type ProxyError struct {
 	Reason string
 	// IsRefusal says that another attempt would fail too. Repeating a wrong password can lock the account.
 	IsRefusal bool
+	// IsUnknownCA says that the certificate which came through the proxy is the cause.
+	IsUnknownCA bool
 
 	host string
 	// detail is what has happened to the connection to the proxy.
@@ -96,6 +101,42 @@ func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.
 	return encrypted, nil
 }
 
+// connect opens a tunnel for a client that does not use net/http.
+func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error) {
+	proxy, err := t.way.Proxy.urlWithLogin()
+	if err != nil {
+		return nil, err
+	}
+	conn, err := t.dial(ctx, proxy)
+	if err != nil {
+		return nil, err
+	}
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	request := &http.Request{Method: http.MethodConnect, URL: &url.URL{Opaque: address}, Host: address, Header: http.Header{}}
+	if login := t.way.Proxy.Login; login != "" {
+		request.Header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(login)))
+	}
+	var response *http.Response
+	if err = request.Write(conn); err == nil {
+		// The server can speak first, so the reader must not consume anything after the response's headers.
+		response, err = http.ReadResponse(bufio.NewReader(byteByByte{conn}), request) //nolint:bodyclose // The body is the tunnel.
+	}
+	switch {
+	case err != nil:
+		err = explain(request.WithContext(ctx), err, false)
+	case response.StatusCode != http.StatusOK:
+		err = t.errorFor(response.StatusCode, address)
+	default:
+		return conn, nil
+	}
+	conn.Close()
+	return nil, err
+}
+
+type byteByByte struct{ io.Reader }
+
+func (r byteByByte) Read(p []byte) (int, error) { return r.Reader.Read(p[:min(len(p), 1)]) }
+
 func (t *tunnels) roundTrip(r *http.Request) (*http.Response, error) {
 	var hasPassed atomic.Bool
 	response, err := t.transport.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
@@ -139,7 +180,7 @@ func explain(r *http.Request, err error, hasPassed bool) error {
 		return ofProxy
 	}
 	if _, isUnknown := errors.AsType[x509.UnknownAuthorityError](err); isUnknown {
-		return &ProxyError{IsRefusal: true, host: r.URL.Host, Reason: "the certificate received through the HTTP proxy is signed by an unknown CA; " +
+		return &ProxyError{IsRefusal: true, IsUnknownCA: true, host: r.URL.Host, Reason: "the certificate received through the HTTP proxy is signed by an unknown CA; " +
 			"add the CA of the proxy or the server to the ConfigMap in the chart value gateway.httpProxy.caConfigMap"}
 	}
 	if hasPassed || errors.Is(context.Cause(r.Context()), context.Canceled) {

@@ -6,6 +6,10 @@ const ExportFailed Failure = "ExportFailed"
 var explanations = map[Failure]string{
 	Unreachable: "the endpoint is not responding; check that it is running, that proxy Pods can reach it, " +
 		"and that the scheme in auditLogEndpoint matches its protocol and its use of TLS",
+	CertificateError: "the endpoint's TLS certificate is not trusted, has expired or is for another host, or the endpoint requires a client certificate; " +
+		"for a private CA, add its certificate to the ConfigMap in the chart value gateway.httpProxy.caConfigMap",
+	ProxyFailed: "the export did not pass the HTTP proxy; check the chart value gateway.httpProxy, " +
+		"and that its namespaces include the Gateway's namespace if the proxy requires a password",
 	Overloaded:   "the endpoint asks for retries, for example with status 429 or 503; check its health, and raise its capacity or rate limit",
 	Unauthorized: "the endpoint does not accept the credentials; check the headers in the Secret that auditLogSecret names",
 	Refused: "the endpoint refuses the records or redirects them; check the path in auditLogEndpoint, " +

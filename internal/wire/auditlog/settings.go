@@ -8,8 +8,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
 )
 
-// EndpointParameter is the Gateway parameter that enables the audit log.
-const EndpointParameter = "auditLogEndpoint"
+const (
+	// EndpointParameter is the Gateway parameter that enables the audit log.
+	EndpointParameter = "auditLogEndpoint"
+	// SecretParameter names the Secret with the request headers for the endpoint.
+	SecretParameter = "auditLogSecret" //nolint:gosec // This is the name of a parameter, not a credential.
+	// ProxyParameter sends exports through the company's HTTP proxy.
+	ProxyParameter = "auditLogUseProxy"
+)
+
+// ReducedSizeAnnotation is on proxy Pods whose buffer or records are smaller than the parameters ask for. Its value is a sentence
+// for the Gateway's status.
+const ReducedSizeAnnotation = "gangway.dev/audit-log-size"
 
 const (
 	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
@@ -34,7 +44,9 @@ type Settings struct {
 	Endpoint otlp.Endpoint
 	// HeadersDir is a mounted Secret. Each file in it is a header of the export requests. It can be empty.
 	HeadersDir string
-	OnFailure  OnFailure
+	// ConfirmedFile is the path of the mounted ConfirmedKey. It can be empty, and the file need not exist.
+	ConfirmedFile string
+	OnFailure     OnFailure
 	// MaxRecordSize limits the encoded size of one record, in bytes.
 	MaxRecordSize int64
 	// BufferSize limits the memory for the records of open requests and for unsent records together, in bytes.

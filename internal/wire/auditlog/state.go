@@ -10,20 +10,46 @@ type State struct {
 	Dropping bool `json:"dropping,omitzero"`
 	// Rejecting says that new requests currently get status 503.
 	Rejecting bool `json:"rejecting,omitzero"`
+
+	// Process is a random ID that changes when the container restarts. It is empty for release 0.8.0, which reports none of the
+	// following fields and ignores the Filter.
+	Process string `json:"process,omitzero"`
+	// Starting says that the first export has not finished yet.
+	Starting bool `json:"starting,omitzero"`
+	// Destination is the ID of the Destination in use, once it has accepted an export.
+	Destination string `json:"destination,omitzero"`
+	// SwitchFailure says why the Pod has not switched to the wanted Destination.
+	SwitchFailure Failure `json:"switchFailure,omitzero"`
+	// Holding says that the Pod probably has records of served requests in memory, which it would lose if it stopped now.
+	Holding bool `json:"holding,omitzero"`
+	// Stripping says that the Pod has sent a record without its content in the last five minutes.
+	Stripping bool `json:"stripping,omitzero"`
 }
 
 // Failure is the reason for a failed export. It never includes the endpoint's own message, which could quote a prompt.
 type Failure string
 
 const (
-	// Unreachable means that the endpoint did not respond: a DNS, connection or TLS error, or a timeout.
+	// Unreachable means that the endpoint did not respond: a DNS or connection error, or a timeout.
 	Unreachable Failure = "Unreachable"
+	// CertificateError means that the TLS handshake failed because of a certificate.
+	CertificateError Failure = "CertificateError"
+	// ProxyFailed means that the export did not pass the company's HTTP proxy.
+	ProxyFailed Failure = "ProxyFailed"
 	// Overloaded means that the endpoint asked for a retry, for example with status 429 or 503.
 	Overloaded Failure = "Overloaded"
 	// Unauthorized means that the endpoint did not accept the credentials.
 	Unauthorized Failure = "Unauthorized"
-	// Refused means any other response that must not be retried, such as status 400 or 404, or a redirect.
+	// Refused means any other response that OTLP does not retry, such as status 400 or 404, or a redirect.
 	Refused Failure = "Refused"
 	// InvalidSecret means that the Secret is missing or empty, or that one of its keys or values is not valid in a header.
 	InvalidSecret Failure = "InvalidSecret"
 )
+
+// Sanitized returns a reported State whose text is safe to store in a Lease and to use in a condition.
+func (s State) Sanitized() State {
+	const maxID = 32
+	s.Failure, s.SwitchFailure = s.Failure.Known(), s.SwitchFailure.Known()
+	s.Process, s.Destination = s.Process[:min(len(s.Process), maxID)], s.Destination[:min(len(s.Destination), maxID)]
+	return s
+}
