@@ -7,12 +7,15 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	"golang.org/x/net/websocket"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -27,6 +30,7 @@ const (
 	auditedOutput = `[{"role":"assistant","parts":[{"type":"text","content":"At noon."}],"finish_reason":"stop"}]`
 	inputKey      = "gen_ai.input.messages"
 	outputKey     = "gen_ai.output.messages"
+	backendsKey   = "gangway.backends"
 	httpStatusKey = "http.response.status_code"
 )
 
@@ -83,12 +87,14 @@ func (b *audited) recorded() (ids []string) {
 
 func TestAnAuditRecordNamesTheClientAndTheModels(t *testing.T) {
 	h := newHost(t).fallingBack("", "").tokenPolicy("Gateway", "llm", "", "research-department")
-	b := newAudited(t, h.served(answerWith(http.StatusServiceUnavailable, ""), replyAtNoon), auditlog.Settings{})
+	s := h.served(answerWith(http.StatusServiceUnavailable, ""), replyAtNoon)
+	b := newAudited(t, s, auditlog.Settings{})
 	const key, callersTrace = "sk-research-department", "0af7651916cd43dd8448eb211c80319c"
 	span := b.wantRecord(t, auditedChat("big"), map[string]string{
 		inputKey: auditedInput, outputKey: auditedOutput, httpStatusKey: "200", "gen_ai.operation.name": "chat",
 		"gen_ai.request.model": "big", "gen_ai.response.model": "small", "gen_ai.response.id": "r1",
 		"gen_ai.usage.input_tokens": "7", "gen_ai.usage.output_tokens": "2", "gangway.api_client": "research-department", "gangway.token_policy": "ai/p0",
+		backendsKey: `["` + s.Backends[0].Name + `","` + s.Backends[1].Name + `"]`, "gangway.usage.estimated": "",
 	}, "Authorization: Bearer "+key, "Traceparent: 00-"+callersTrace+"-b7ad6b7169203331-00")
 	if fmt.Sprintf("%x", span.TraceId) == callersTrace || span.Name != "chat big" {
 		t.Errorf("the span %q is in the trace %x", span.Name, span.TraceId)
@@ -112,7 +118,7 @@ func TestFailedRequestsAreAudited(t *testing.T) {
 	const key = "Authorization: Bearer sk-ada"
 	b.wantRecord(t, auditedChat("big"), map[string]string{httpStatusKey: "401", inputKey: "", "error.type": "invalid_api_key"}, "Authorization: Bearer wrong")
 	b.wantRecord(t, auditedChat("unknown"), map[string]string{httpStatusKey: "404", inputKey: auditedInput, "gen_ai.request.model": "unknown"}, key)
-	b.wantRecord(t, auditedChat("down"), map[string]string{httpStatusKey: "503", inputKey: auditedInput, outputKey: ""}, key)
+	b.wantRecord(t, auditedChat("down"), map[string]string{httpStatusKey: "503", inputKey: auditedInput, outputKey: "", backendsKey: ""}, key)
 	b.wantRecord(t, "POST /v1/chat/completions no JSON", map[string]string{httpStatusKey: "400", inputKey: strings.Replace(auditedInput, "When?", "no JSON", 1)}, key)
 	span := b.wantRecord(t, auditedChat("big"), map[string]string{httpStatusKey: "400", inputKey: auditedInput, outputKey: ""}, key)
 	if span.Status.Message != "too long" {
@@ -148,6 +154,9 @@ func TestAnInterruptedStreamIsAuditedWithWhatWasSent(t *testing.T) {
 			span := b.Await(t, "cut")
 			if span.Get(outputKey) != want || span.Get(httpStatusKey) != "200" || span.Get("error.type") == "" || (span.Status.Message != "") != (who == "server") {
 				t.Errorf("got %v", span)
+			}
+			if span.Get("gen_ai.usage.output_tokens") == "" || span.Get("gangway.usage.estimated") != "true" {
+				t.Errorf("the server has reported no usage, so the record should have a marked estimate: %v", span)
 			}
 		})
 	}
@@ -245,7 +254,74 @@ func TestAnExcludedModelThatIsMirroredToAnotherIsAudited(t *testing.T) {
 	excluded, _ := auditlog.ParseNames("ai/web")
 	s := h.snapshotWith(func(_ string, w http.ResponseWriter, r *http.Request) { replyAtNoon(w, r) })
 	b := newAudited(t, s, auditlog.Settings{ExcludedModels: excluded})
-	b.wantRecord(t, auditedChat("m"), map[string]string{inputKey: auditedInput, outputKey: auditedOutput})
+	span := b.wantRecord(t, auditedChat("m"), map[string]string{inputKey: auditedInput, outputKey: auditedOutput})
+	if backends := span.Get(backendsKey); !strings.Contains(backends, "/ai/web") || !strings.Contains(backends, "/ai/engine") {
+		t.Errorf("the record names the backends %s", backends)
+	}
+}
+
+func TestARecordNamesAProviderThatRefusedThePrompt(t *testing.T) {
+	s := addProvider(t, snapshot(ownModel(t, http.StatusServiceUnavailable)), answerWith(http.StatusBadRequest, "{}"))
+	b := newAudited(t, s, auditlog.Settings{})
+	b.wantRecord(t, auditedChat("chat"), map[string]string{httpStatusKey: "503", "gangway.backend": "llm", backendsKey: `["llm","provider0"]`})
+}
+
+func TestAFallbackBetweenAnExcludedAndAnAuditedBackendIsAudited(t *testing.T) {
+	for _, name := range []string{"demo/own", "demo/hosted"} {
+		s := addProvider(t, snapshot(ownModel(t, http.StatusServiceUnavailable)), replyAtNoon)
+		for i, cluster := range []string{"Service/demo/own/80", "AIService/demo/hosted"} {
+			s.Backends[i].Name, s.Endpoints[i].Backend, s.Tables[0].Hosts[0].Routes[0].Backends[i].Backend = cluster, cluster, cluster
+		}
+		excluded, _ := auditlog.ParseNames(name)
+		b := newAudited(t, s, auditlog.Settings{ExcludedModels: excluded, OnFailure: auditlog.Reject})
+		b.wantRecord(t, auditedChat("chat"), map[string]string{
+			inputKey: auditedInput, outputKey: auditedOutput, backendsKey: `["Service/demo/own/80","AIService/demo/hosted"]`,
+		})
+	}
+}
+
+func (b *audited) openWebSocket(t *testing.T, path, id string) net.Conn {
+	t.Helper()
+	return b.begin(t, "80", "GET "+path+" HTTP/1.1\r\nHost: llm\r\nX-Request-Id: "+id+"\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"+
+		"Origin: http://llm\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n")
+}
+
+func TestAWebSocketToAModelIsAuditedWhenItOpens(t *testing.T) {
+	echoing := websocket.Handler(func(c *websocket.Conn) { _, _ = io.Copy(c, c) })
+	ownRoute := newHost(t).route("", `{backendRefs: [{name: web, port: 80}]}`)
+	for _, tc := range []struct {
+		snapshot   *ir.Snapshot
+		path, want string
+	}{
+		{newHost(t).fallingBack("", "").served(echoing.ServeHTTP, nil), "/v1/realtime?model=big", "open"},
+		{ownRoute.snapshotWith(func(_ string, w http.ResponseWriter, r *http.Request) { echoing.ServeHTTP(w, r) }), "/v1/realtime", "open"},
+		{ownRoute.snapshotWith(func(_ string, w http.ResponseWriter, r *http.Request) { echoing.ServeHTTP(w, r) }), "/chat", ""},
+	} {
+		b := newAudited(t, tc.snapshot, auditlog.Settings{OnFailure: auditlog.Reject})
+		conn := b.openWebSocket(t, tc.path, "open")
+		expectStatus(t, conn, http.StatusSwitchingProtocols)
+		if tc.want != "" {
+			if span := b.Await(t, "open"); span.Get(httpStatusKey) != "101" || span.Get(backendsKey) == "" || span.Get(inputKey)+span.Get(outputKey) != "" {
+				t.Errorf("%s: the record is %v", tc.path, span)
+			}
+		}
+		conn.Close()
+		if got := strings.Join(b.recorded(), " "); got != tc.want {
+			t.Errorf("%s: got the records %q, want %q", tc.path, got, tc.want)
+		}
+	}
+}
+
+func TestQueuedRequestsTakeNoSpaceInTheAuditLog(t *testing.T) {
+	const waiting = 10
+	b := newAudited(t, queued(countingSnapshot(t)), auditlog.Settings{OnFailure: auditlog.Reject, BufferSize: 1 << 20})
+	b.occupy(t)
+	for i := range waiting { // Together, these prompts are larger than the buffer.
+		b.enqueue(t, i+1, `{"model":"m","prompt":"`+strings.Repeat("z", 200<<10)+`"}`)
+	}
+	if state := b.auditLogState(); state.Rejecting {
+		t.Errorf("the state is %+v", state)
+	}
 }
 
 func TestRejectStopsRequestsBeforeTheModel(t *testing.T) {
@@ -266,10 +342,11 @@ func TestRejectStopsRequestsBeforeTheModel(t *testing.T) {
 	}
 	b := newAudited(t, newHost(t).fallingBack("", "").served(big, replyAtNoon),
 		auditlog.Settings{Endpoint: otlp.Endpoint{URL: endpoint.URL}, OnFailure: auditlog.Reject, ExcludedModels: excluded})
-	gangwaytesting.Eventually(t, "the first probe fails", func(context.Context) error {
-		return gangwaytesting.Equal(auditlog.State{Enabled: true, Failure: auditlog.Unauthorized, Rejecting: true}, b.auditLogState())
-	})
 	b.expectAnswers(t, map[string]string{auditedChat("big"): `^503 .*"audit_log_unavailable"`, auditedChat("small"): "^200 "})
+	expectStatus(t, b.openWebSocket(t, "/v1/realtime?model=big", "rejected"), http.StatusServiceUnavailable)
+	if state := b.auditLogState(); state.Failure != auditlog.Unauthorized || !state.Rejecting {
+		t.Errorf("the state is %+v", state)
+	}
 	isExpired.Store(false)
 	gangwaytesting.Eventually(t, "a probe succeeds", func(context.Context) error { return gangwaytesting.Equal("", b.auditLogState().Failure) })
 	b.expectAnswers(t, map[string]string{auditedChat("big"): "^200 "})

@@ -51,7 +51,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
 		{Link: link.Func(policycheck.Link), For: link.All},
 		{Link: auth.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
-		{Link: auditing.New(p.audit), For: link.All}, // It reads the prompt before any plugin can change it.
+		{Link: auditing.New(p.audit), For: link.All}, // It keeps the prompt as it was before any plugin.
 		{Link: allowed.New(p.policies, p.catalog), For: link.Forwarded | link.Local},
 		{Link: link.Func(share.Link), For: link.All},
 		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
@@ -96,6 +96,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(rank.Link), For: link.Forwarded},
 		{Link: link.Func(prefill.Link), For: link.Forwarded},
 		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
+		{Link: auditing.Admit(p.audit), For: link.Forwarded | link.Fallback}, // No backend gets a request before this.
 		{Link: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
 		{Link: link.Func(retry.Link), For: link.Forwarded, Filter: filter.Retry},
 		// An AIService is last, so that no mirror gets its credential.

@@ -123,7 +123,7 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
 	}
 
-	defer req.Body.Release()
+	defer req.ReleaseBody()
 	err := e.server.limits.admit(e, r)
 	if err == nil {
 		err = e.claims.open(req)

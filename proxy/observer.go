@@ -34,6 +34,14 @@ func (s *observation) firstByte(l *accesslog.Record) {
 	s.metrics.firstByte.Observe(l.FirstByte)
 }
 
+// webSocketOpened ends the audit record of a WebSocket, which would otherwise stay in memory for as long as the connection.
+func (s *observation) webSocketOpened(req *request.Request) {
+	if req.Audit != nil {
+		req.CompleteLog()
+		auditing.End(s.audit, req, spanResult(req))
+	}
+}
+
 // observe counts, traces and logs a request that has ended.
 func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 	l := &req.Log

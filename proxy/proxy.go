@@ -68,6 +68,9 @@ type Proxy struct {
 	stopping, closed bool
 	// latest has the backends in force, also for the servers of listeners that were removed.
 	latest atomic.Pointer[request.Config]
+	// reported signals the start of each load report to a goroutine that waits for it. isReporting says that there are any.
+	reported    chan struct{}
+	isReporting atomic.Bool
 }
 
 // socket is an open address.
@@ -110,6 +113,7 @@ func New(o Options) *Proxy {
 		ledger:    ledger.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log),
 		config:    config{Config: &request.Config{}},
 		servers:   map[string]socket{},
+		reported:  make(chan struct{}),
 	}
 	if o.ControlPlane != nil {
 		p.policies.SignIn.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
@@ -148,6 +152,7 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	}
 	p.policies.Configure(table)
 	p.providers.Configure(table)
+	p.configureAuditLog(table)
 	p.quarantine.SetDisabled(withoutQuarantine(table))
 	p.use(table)
 	return nil
@@ -249,7 +254,13 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 
 // ReportLoad tells the control plane the load of this node once a second, and follows its advice, until ctx is done.
 func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
+	p.isReporting.Store(true)
+	defer p.isReporting.Store(false)
 	addState := func(m *loadexchange.Message) {
+		select {
+		case p.reported <- struct{}{}:
+		default:
+		}
 		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.auditLogState()
 	}
 	p.upstream.Load().Report(ctx, controlPlane, node, addState, p.options.Log)
@@ -299,8 +310,9 @@ func (p *Proxy) drain(s socket) {
 }
 
 // Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout. Meanwhile Apply
-// still changes the backends, so that requests which wait for a model get its servers.
+// still changes the backends, so that requests which wait for a model get its servers, and the endpoint of the audit log.
 func (p *Proxy) Close() {
+	drainEnd := time.Now().Add(p.options.DrainTimeout)
 	p.mu.Lock()
 	for _, s := range p.servers {
 		p.drain(s)
@@ -311,12 +323,12 @@ func (p *Proxy) Close() {
 	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.queues.Stop)
 	p.draining.Wait()
 	refusal.Stop()
+	p.closeAuditLog(drainEnd)
 	p.mu.Lock()
 	p.closed = true
 	p.mu.Unlock()
 	upstream.Clusters(&routing.Table{}, p.config.Clusters, nil) // It ends the health checks.
 	p.chain.Close()
 	p.ledger.Close()
-	p.audit.Close()
 	p.providers.Configure(&routing.Table{})
 }

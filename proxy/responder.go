@@ -27,7 +27,7 @@ type responder struct {
 	chunks net.Conn
 	// flushed says that net/http has sent the headers, and holds nothing back.
 	flushed bool
-	// req has the audit record, which gets exactly what the client is sent.
+	// req has the audit record, which gets everything before the client does.
 	req *request.Request
 }
 
@@ -58,6 +58,9 @@ func (o *responder) writeHeader(status int) {
 }
 
 func (o *responder) write(p []byte, flush bool) (err error) {
+	if audit := o.req.Audit; audit != nil && audit.Write(p) != nil {
+		return request.ErrNotRecorded
+	}
 	o.setDeadline()
 	if isEvent := flush && 0 < len(p) && len(p) <= smallBuffer; isEvent && o.chunks != nil && o.flushed {
 		err = o.writeChunk(p)
@@ -70,9 +73,6 @@ func (o *responder) write(p []byte, flush bool) (err error) {
 		return request.ErrSlowReader
 	default:
 		return request.ErrDisconnected
-	}
-	if audit := o.req.Audit; audit != nil {
-		audit.Write(p)
 	}
 	if o.http2 && o.timeout > 0 {
 		// Here a deadline also ends a stream that waits for its server.

@@ -46,10 +46,13 @@ func (e *exchange) endBody(err error) error {
 	case failure.Code == request.ErrNoResponse.Code:
 		failure = &brokenStream
 	}
-	if err := e.sendFailure(*failure); err != nil || e.req.Operation().Known() {
+	// The client of an unknown API may take the event for a part of the response. The part that the audit log has withheld may
+	// have included the last event, after which the stream adds no error event.
+	isEventEnough := e.req.Operation().Known() && !errors.Is(err, request.ErrNotRecorded)
+	if err := e.sendFailure(*failure); err != nil || isEventEnough {
 		return err
 	}
-	return err // The client of an unknown API may take the event for a part of the answer.
+	return err
 }
 
 // sendFailure ends the stream with an error event. The keep-alives must have stopped.

@@ -24,6 +24,7 @@ func (e *exchange) switchProtocols(r *http.Response) error {
 	defer client.Close()
 	defer context.AfterFunc(e.req.Context, func() { _ = client.Close() })()
 	e.server.firstByte(&e.req.Log)
+	e.server.webSocketOpened(&e.req)
 	// Flush reports their errors.
 	_, _ = buffered.WriteString("HTTP/1.1 101 Switching Protocols\r\n")
 	_ = r.Header.Write(buffered)

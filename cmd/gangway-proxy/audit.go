@@ -25,7 +25,7 @@ func (a *auditFlags) addFlags(sets *cliflag.NamedFlagSets) {
 	fs.StringVar(&a.endpoint, "audit-log-endpoint", "",
 		"The `URL` of an OTLP endpoint that receives every prompt and response, with the scheme http, https, grpc or grpcs. Default: the audit log is disabled.")
 	fs.StringVar(&a.headersDir, "audit-log-headers", "",
-		"A `directory` in which each file is a header for --audit-log-endpoint. The files are read again for each export. Default: none.")
+		"A `directory` in which each file is a header for --audit-log-endpoint. Changed files take effect without a restart, once the endpoint accepts them. Default: none.")
 	fs.StringVar(&a.onFailure, "audit-log-on-failure", string(auditlog.Drop),
 		"The `action` for a request that cannot be recorded: Drop serves it without a record, and Reject responds with status 503.")
 	fs.StringVar(&a.maxRecordSize, "audit-log-max-record-size", quantity(auditlog.DefaultMaxRecordSize),

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"path/filepath"
 	"sync/atomic"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -13,6 +14,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
@@ -41,6 +43,9 @@ func runProxy(ctx context.Context, o options) error {
 	options.ControlPlane, options.Node = connection, o.node
 	if options.AuditLog, _ = o.audit.parse(); options.AuditLog != nil {
 		options.AuditLog.Resource = resourceOf(o.node)
+		if o.tlsDir != "" {
+			options.AuditLog.ConfirmedFile = filepath.Join(o.tlsDir, auditlog.ConfirmedKey)
+		}
 	}
 	limitResources().fit(&options)
 	if o.accessLog == accessLogJSON {

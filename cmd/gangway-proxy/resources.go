@@ -49,6 +49,11 @@ func (r resources) fit(o *proxy.Options) {
 	o.BodyBufferBudget = cmp.Or(o.BodyBufferBudget, min(defaults.BodyBufferBudget, r.memory/4))
 	if s := o.AuditLog; s != nil {
 		s.BufferSize = cmp.Or(s.BufferSize, min(auditlog.DefaultBufferSize, r.memory/8))
+		// The control plane has already fitted the buffer to the Pod's resources, but a LimitRange can add a lower limit.
+		if most := r.memory / 2; s.BufferSize > most {
+			o.Log.Info("The audit log buffer is reduced to half of the memory limit", "size", quantity(most))
+			s.BufferSize = most
+		}
 	}
 	// Each request has a second connection, to its server.
 	connections := min(int64(defaults.MaxConnections), r.memory/2/connectionMemory, (r.files-ownFiles)/2)

@@ -30,6 +30,9 @@ type Receiver struct {
 // Span is a received span.
 type Span struct{ *tracepb.Span }
 
+// IsProbe reports whether the span is a synthetic record with which a proxy tests its endpoint.
+func (s Span) IsProbe() bool { return s.GetName() == "gangway.audit.probe" }
+
 // Get returns an attribute as text, or "".
 func (s Span) Get(key string) string {
 	i := slices.IndexFunc(s.GetAttributes(), func(a *commonpb.KeyValue) bool { return a.GetKey() == key })
@@ -92,10 +95,10 @@ func (r *Receiver) Export(_ context.Context, request *collectorpb.ExportTraceSer
 func (r *Receiver) add(spans []Span) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.spans = append(r.spans, spans...)
+	r.spans = append(r.spans, slices.DeleteFunc(spans, Span.IsProbe)...)
 }
 
-// Spans returns the spans that have arrived so far.
+// Spans returns the records that have arrived so far, without probes.
 func (r *Receiver) Spans() []Span {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -25,7 +25,8 @@ type Error struct {
 	Header http.Header
 	// Limit is the label of gangway_proxy_refused_total, or empty.
 	Limit string
-	// ByPolicy says that the client is over a limit or a budget of its own. No fallback must get it around that.
+	// ByPolicy says that the backend is not at fault: the client is over a limit or a budget, or the audit log cannot record the
+	// request. No fallback may get the client around that.
 	ByPolicy bool
 	// Cause takes the place of the Message in the access log. Optional.
 	Cause error

@@ -53,7 +53,7 @@ type Request struct {
 	// Log becomes the line in the access log. Span is nil while tracing is off.
 	Log  accesslog.Record
 	Span *spans.Request
-	// Audit is nil unless the audit log records the content of the request.
+	// Audit is nil unless the audit log may record the request. The parts of a list share it.
 	Audit *Audit
 	// Replied says that the data plane has made the response itself.
 	Replied bool
@@ -263,11 +263,16 @@ func (req *Request) ModelName() string { return cmp.Or(req.Model.Name, req.Body.
 // AtEnd calls f after the response.
 func (req *Request) AtEnd(f func()) { req.cleanups = append(req.cleanups, f) }
 
-// End calls the functions of AtEnd, and completes the Log with the client and the attempts.
+// End calls the functions of AtEnd, and completes the Log.
 func (req *Request) End() {
 	for _, f := range req.cleanups {
 		f()
 	}
+	req.CompleteLog()
+}
+
+// CompleteLog adds the client and the attempts to the Log.
+func (req *Request) CompleteLog() {
 	log := &req.Log
 	who := req.Client.Accounts.Verified()
 	log.Client, log.APIClient, log.User, log.Key = req.Client.Address, who.Client, who.User, who.KeyEnds

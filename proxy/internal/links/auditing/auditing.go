@@ -1,54 +1,68 @@
-// Package auditing is the middleware that decides which requests the audit log records, and reads their prompts.
+// Package auditing is the middleware that decides which requests the audit log records, and keeps unrecorded ones from the backends.
 //
-// It runs after authentication, so that strangers cannot put content into the log, and before plugins, so that it sees what the
-// client sent. The response is recorded where it is written to the client, which includes errors and events that the proxy adds.
+// [New] runs after authentication, so that strangers cannot put content into the log, and before plugins, so that it sees what the
+// client sent. [Admit] runs after the queue, so that waiting requests take no space in the log's buffer. The response is recorded
+// where it is written to the client, which includes errors and events that the proxy adds.
 package auditing
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
-	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-var errUnavailable = &request.Error{
-	Status: http.StatusServiceUnavailable, Code: "audit_log_unavailable", Format: request.API, Header: http.Header{"Retry-After": {"5"}},
-	Message: "the request was not served, because the gateway's audit log cannot record it; try again later, or contact the gateway's operator",
-}
-
-// New returns the middleware. log is nil if the audit log is off.
+// New returns the middleware that begins a record. log is nil if the audit log is off.
 func New(log *audit.Log) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
-		if log == nil {
+		isRequired := log != nil && requiresRecord(log, t)
+		if log == nil || !isRequired && reachesOnlyExcludedModels(log, t) {
 			return next
 		}
-		isMirrored := mirrorsToAuditedModel(log, t)
-		if !isMirrored && reachesOnlyExcludedModels(log, t) {
-			return next
-		}
+		owner, mayBeServed := ownerOf(t), isRequired && t.Destination != nil
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			// A request that moves to a fallback model passes here again, and keeps its record.
-			needsRecord := req.Audit == nil && isInference(req, r.Method, r.Body != nil) && !isExcludedClient(log, req)
-			if needsRecord {
+			if req.Audit == nil && needsRecord(log, req, r) {
+				if mayBeServed && log.Check(r.Context(), owner) != nil {
+					req.Audit = &request.Audit{Record: log.Begin(req.Operation(), audit.Prompt{}), IsRequired: true}
+					return nil, request.ErrNotRecorded
+				}
 				if err := begin(log, req, r); err != nil {
 					return nil, err
 				}
 			}
 			if req.Audit != nil {
-				req.Audit.IsRequired = req.Audit.IsRequired || isMirrored || !isExcludedModel(log, attempt.Backend())
+				req.Audit.IsRequired = req.Audit.IsRequired || isRequired
 				attempt.NeedPlainResponse(r)
+			}
+			return next(req, attempt, r)
+		}
+	}
+}
+
+// Admit returns the middleware that reserves space for the record just before a backend gets the request.
+func Admit(log *audit.Log) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		if log == nil {
+			return next
+		}
+		owner, isRequired := ownerOf(t), requiresRecord(log, t)
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			a := req.Audit
+			if a != nil && isRequired && !a.IsRequired { // An excluded model has fallen back to an AIService that is not excluded.
+				a.IsRequired = true
+			}
+			if a != nil && a.IsRequired && a.Admit(r.Context(), owner) != nil {
+				return nil, request.ErrNotRecorded
 			}
 			return next(req, attempt, r)
 		}
@@ -57,15 +71,25 @@ func New(log *audit.Log) link.Func {
 
 // End completes the record of a request. A request that was refused before it reached the middleware is recorded without content.
 func End(log *audit.Log, req *request.Request, result spans.Result) {
-	isExcluded := isExcludedModel(log, req.Attempt.Backend())
-	switch method := req.Log.Method; {
-	case req.Audit != nil && isExcluded && !req.Audit.IsRequired:
-		req.Audit.Discard()
-	case req.Audit != nil:
+	if req.Audit != nil {
 		req.Audit.End(factsOf(req, result))
-	case !isExcluded && !isExcludedClient(log, req) && isInference(req, method, method == http.MethodPut):
-		log.AddUnserved(req.Operation(), factsOf(req, result))
+		return
 	}
+	isExcluded := isExcludedModel(log, req.Attempt.Backend()) || isExcludedClient(log, req)
+	if method := req.Log.Method; !isExcluded && isInference(req, method, method == http.MethodPut) {
+		log.Begin(req.Operation(), audit.Prompt{}).End(factsOf(req, result))
+	}
+}
+
+func needsRecord(log *audit.Log, req *request.Request, r *http.Request) bool {
+	return (isInference(req, r.Method, r.Body != nil) || isWebSocketToModel(req, r)) && !isExcludedClient(log, req)
+}
+
+// isWebSocketToModel recognizes an ordinary Service only by the path of the Realtime API. Many other applications have WebSockets
+// with paths such as /chat or /messages.
+func isWebSocketToModel(req *request.Request, r *http.Request) bool {
+	isModel := req.Attempt.ToModel() || req.Model.SelectsRoute || strings.HasSuffix(req.BackendPath(), "/v1/realtime")
+	return isModel && req.Client.MayUpgrade && request.IsWebSocket(r.Header)
 }
 
 // isInference judges an ordinary Service by the path alone, because users' own routes do not say whether they lead to a model.
@@ -89,20 +113,28 @@ func isExcludedModel(log *audit.Log, cluster string) bool {
 
 // reachesOnlyExcludedModels is false if a fallback or another backend of the route could still need a record.
 func reachesOnlyExcludedModels(log *audit.Log, t link.Target) bool {
-	needsRecord := func(d routing.Destination) bool { return !isExcludedModel(log, d.Cluster) }
-	return t.Destination != nil && !slices.ContainsFunc(t.Route.Forward.Destinations(), needsRecord)
+	isAudited := func(d routing.Destination) bool { return !isExcludedModel(log, d.Cluster) }
+	return t.Destination != nil && !slices.ContainsFunc(t.Route.Forward.Destinations(), isAudited)
 }
 
-func mirrorsToAuditedModel(log *audit.Log, t link.Target) bool {
+// requiresRecord reports whether the backend of a target, or one of its mirrors, is not excluded.
+func requiresRecord(log *audit.Log, t link.Target) bool {
 	if t.Destination == nil {
-		return false
+		return true
 	}
 	for i := range t.Route.Forward.Mirrors {
 		if !isExcludedModel(log, t.Route.Forward.Mirrors[i].Cluster) {
 			return true
 		}
 	}
-	return false
+	return !isExcludedModel(log, t.Destination.Cluster)
+}
+
+func ownerOf(t link.Target) pool.Owner {
+	if t.Destination == nil {
+		return pool.Owner{}
+	}
+	return pool.OwnerOf(t.Destination.Cluster)
 }
 
 func isExcludedClient(log *audit.Log, req *request.Request) bool {
@@ -112,53 +144,11 @@ func isExcludedClient(log *audit.Log, req *request.Request) bool {
 }
 
 func begin(log *audit.Log, req *request.Request, r *http.Request) error {
-	input, model, err := readInput(req, r, log.ContentLimit())
-	if err != nil {
-		return err
+	prompt, err := findPrompt(req, r)
+	if err == nil {
+		req.Audit = &request.Audit{Record: log.Begin(req.Operation(), prompt)}
 	}
-	record, err := log.Begin(req.Operation(), model, input)
-	if err != nil {
-		return errUnavailable
-	}
-	req.Audit = &request.Audit{Record: record}
-	return nil
-}
-
-// readInput fails for a body that cannot be buffered. A caller could otherwise hide a prompt by padding it.
-func readInput(req *request.Request, r *http.Request, limit int) (_ genai.Content, model string, _ error) {
-	if p := req.Body.Scanned(); p != nil {
-		return genai.ReadInput(p, limit), p.Model, nil
-	}
-	if r.Body == nil {
-		return genai.Content{}, "", nil
-	}
-	contentType := strings.Join(r.Header["Content-Type"], ",")
-	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil
-	if req.Attempt.Destination == nil && !isLoaded(r) {
-		return genai.Unread(), "", nil // The request reaches no backend, so its body is not worth the memory.
-	}
-	if isUpload && !body.Of(r).TryLoad() {
-		return genai.Unread(), "", nil // The log would keep only the size of a file, so a large one is not rejected.
-	}
-	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
-	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
-		return genai.Content{}, "", err
-	}
-	// Body.Payload would tell later middleware that it may edit the request, and the audit log should not change what a server gets.
-	data, _ := body.Of(r).Borrow()
-	p, err := payload.Scan(data, contentType)
-	switch {
-	case isUpload && errors.Is(err, payload.ErrSyntax):
-		return genai.Unread(), "", nil
-	case err != nil:
-		return genai.ReadUnparsed(data, limit), "", nil
-	}
-	return genai.ReadInput(p, limit), p.Model, nil
-}
-
-func isLoaded(r *http.Request) bool {
-	_, isInMemory := body.Of(r).Borrow()
-	return isInMemory
+	return err
 }
 
 func factsOf(req *request.Request, result spans.Result) *audit.Facts {
@@ -166,6 +156,7 @@ func factsOf(req *request.Request, result spans.Result) *audit.Facts {
 	facts := &audit.Facts{
 		Start: l.Time, Result: result, RequestedModel: l.Model, Policy: who.FoundBy,
 		User: cmp.Or(who.User, who.Subject), Issuer: l.Issuer, Subject: l.Subject, TraceID: l.TraceID, Credentials: req.Client.VerifiedCredentials(),
+		Backends: req.Backends(), IsEstimated: l.Estimated,
 	}
 	// The body of a response names the alias that the client asked for, not the model behind it.
 	if req.Route != nil && !req.Replied {

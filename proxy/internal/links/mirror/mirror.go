@@ -73,6 +73,9 @@ func (l *Link) start(req *request.Request, operation *inference.Operation, m *ro
 	default:
 		return
 	}
+	if req.Audit != nil {
+		req.Audit.AddMirror(m.Cluster)
+	}
 	// The copy continues after the response to the client, until the listener is removed or its own time-out.
 	ctx, cancel := context.WithTimeout(req.Listener.Context(), cmp.Or(req.Route.Forward.Timeout, math.MaxInt64))
 	c := r.Clone(ctx)

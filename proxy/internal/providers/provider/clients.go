@@ -57,6 +57,9 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	return c
 }
 
+// HTTPProxy returns the company's proxy and authorities from the last configuration.
+func (c *Clients) HTTPProxy() egress.Proxy { return c.exit.Load().proxy }
+
 // Configure makes the Clients those of a Table. Open requests continue.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()

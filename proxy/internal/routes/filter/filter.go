@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
@@ -39,7 +40,10 @@ func Has(name string) bool { return slices.Contains(Known, name) || slices.Conta
 func Features() []string {
 	const prefix = "gangway.dev/filter/"
 	// These are no steps of a request.
-	features := []string{prefix + egress.ClusterFilter, prefix + egress.ProxyFilter, prefix + egress.LoginFilter, prefix + balancing.CheckKeyFilter, reach.ChoiceFeature}
+	features := []string{
+		prefix + egress.ClusterFilter, prefix + egress.ProxyFilter, prefix + egress.LoginFilter, prefix + balancing.CheckKeyFilter,
+		prefix + auditlog.Filter, reach.ChoiceFeature,
+	}
 	for _, name := range slices.Concat(Known, Guards) {
 		features = append(features, prefix+name)
 	}

@@ -3,91 +3,88 @@ package audit
 import (
 	"slices"
 	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+)
+
+const (
+	// entryOverhead covers an entry's place in the queue and the allocator's rounding.
+	entryOverhead = 192
+	// holdingMemory smooths State.Holding, because each change of it is a write to the Pod's Lease.
+	holdingMemory = 30 * time.Second
 )
 
 // entry is an encoded record that waits for its export.
 type entry struct {
 	data []byte
-	// isUnserved marks the record of a request that was refused before it could reserve space.
-	isUnserved bool
+	*claim
 }
 
-// entryOverhead covers an entry's place in the queue and the allocator's rounding.
-const entryOverhead = 128
-
-func (e entry) size() int { return len(e.data) + entryOverhead }
-
-// buffer bounds the memory of open and unsent records together.
+// buffer bounds the memory of open and unsent records together. Its mutex guards the budgets and their claims.
 type buffer struct {
-	limit int
 	// changed wakes the exporter.
 	changed chan struct{}
+	// emptied is closed when the buffer is closed and no record holds any space.
+	emptied     chan struct{}
+	markEmptied func()
 
 	mu    sync.Mutex
 	queue []entry
-	// used includes reservations, the queue, and the batches that are being exported. unserved is a part of it.
-	used, unserved int
-	// records counts those that hold any of the used space.
-	records  int
+	// unserved is for requests that ended without reaching a backend. Anyone can cause such records, so they have a separate
+	// budget, and never take the space of served requests.
+	served, unserved budget
+	// lastHeld is when a served record was last released.
+	lastHeld time.Time
 	isClosed bool
 }
 
-func newBuffer(limit int) *buffer { return &buffer{limit: limit, changed: make(chan struct{}, 1)} }
+func newBuffer(limit int) *buffer {
+	b := &buffer{changed: make(chan struct{}, 1), emptied: make(chan struct{}), served: newBudget(limit - limit/16), unserved: newBudget(limit / 16)}
+	b.markEmptied = sync.OnceFunc(func() { close(b.emptied) })
+	return b
+}
 
-// open reserves space for a new record. The last eighth of the buffer is left for responses that outgrow their reservation.
-func (b *buffer) open(size int) bool {
+func (b *buffer) wouldFit(from *budget, owner pool.Owner, size int, r ratio) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.used+size > b.limit-b.limit/8 {
+	return from.fits(owner, size, r)
+}
+
+// open reserves space for a new record, or returns nil.
+func (b *buffer) open(from *budget, owner pool.Owner, size int, r ratio) *claim {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !from.fits(owner, size, r) {
+		return nil
+	}
+	c := &claim{budget: from, owner: owner}
+	c.resize(size)
+	from.records++
+	return c
+}
+
+// grow reports whether a claim has, or has been given, at least a size. Only the claim's record may call it.
+func (b *buffer) grow(c *claim, size int) bool {
+	if size <= c.size {
+		return true
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !c.budget.fits(c.owner, size-c.size, forResponses) {
 		return false
 	}
-	b.used += size
-	b.records++
+	c.resize(size)
 	return true
 }
 
-func (b *buffer) grow(size int) bool {
+// commit queues a record, and gives back the part of its claim that it does not need.
+func (b *buffer) commit(c *claim, data []byte) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.used+size > b.limit {
-		return false
-	}
-	b.used += size
-	return true
-}
-
-// cancel frees the reservation of a record that will not be exported.
-func (b *buffer) cancel(reserved int) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.used -= reserved
-	b.records--
+	c.resize(len(data) + entryOverhead)
+	b.queue = append(b.queue, entry{data, c})
 	b.notify()
-}
-
-// commit replaces a reservation with a record, which must fit into it.
-func (b *buffer) commit(reserved int, data []byte) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	e := entry{data: data}
-	b.used += e.size() - reserved
-	b.queue = append(b.queue, e)
-	b.notify()
-}
-
-// addUnserved adds a record without a reservation. Anyone can cause these, so together they get only a sixteenth of the buffer.
-func (b *buffer) addUnserved(data []byte) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	e := entry{data: data, isUnserved: true}
-	if b.unserved+e.size() > b.limit/16 || b.used+e.size() > b.limit {
-		return false
-	}
-	b.used, b.unserved = b.used+e.size(), b.unserved+e.size()
-	b.records++
-	b.queue = append(b.queue, e)
-	b.notify()
-	return true
 }
 
 // take removes the oldest records that fit into a size from the queue. They keep their space until they are released.
@@ -99,58 +96,82 @@ func (b *buffer) take(limit int) []entry {
 		limit -= len(b.queue[n].data)
 		n++
 	}
-	batch := slices.Clone(b.queue[:n])
+	taken := slices.Clone(b.queue[:n])
 	clear(b.queue[:n])
 	b.queue = b.queue[n:]
-	return batch
+	return taken
 }
 
-// putBack returns a batch to the front of the queue.
-func (b *buffer) putBack(batch []entry) {
+// release frees the space of a record that was exported or given up.
+func (b *buffer) release(c *claim) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.queue = append(batch, b.queue...)
-}
-
-func (b *buffer) release(batch []entry) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for _, e := range batch {
-		b.used -= e.size()
-		if e.isUnserved {
-			b.unserved -= e.size()
-		}
+	c.resize(0)
+	c.budget.records--
+	if c.budget == &b.served {
+		b.lastHeld = time.Now()
 	}
-	b.records -= len(batch)
+	b.checkEmptied()
 }
 
-// status reports whether records are queued, and whether the buffer is closed and empty.
-func (b *buffer) status() (hasQueued, isDone bool) {
+func (b *buffer) hasQueued() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return len(b.queue) > 0, b.isClosed && b.records == 0
+	return len(b.queue) > 0
+}
+
+// isHolding reports whether there are records of served requests. Until the buffer is closed, recent ones count too.
+func (b *buffer) isHolding() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.served.records > 0 || !b.isClosed && isRecent(b.lastHeld, holdingMemory)
 }
 
 func (b *buffer) size() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.used
+	return b.served.used + b.unserved.used
 }
 
-// close lets the exporter stop once the buffer is empty.
+func (b *buffer) limit() int { return b.served.limit + b.unserved.limit }
+
 func (b *buffer) close() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.isClosed = true
-	b.notify()
+	b.checkEmptied()
 }
 
-// abandon forgets the remaining records, and returns their number.
-func (b *buffer) abandon() (records int) {
+func (b *buffer) isClosing() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	records, b.records, b.queue = b.records, 0, nil
-	return records
+	return b.isClosed
+}
+
+func (b *buffer) checkEmptied() {
+	if b.isClosed && b.served.records+b.unserved.records == 0 {
+		b.markEmptied()
+	}
+}
+
+// awaitEmpty is called after close.
+func (b *buffer) awaitEmpty(timeout time.Duration) (isEmpty bool) {
+	select {
+	case <-b.emptied:
+		return true
+	case <-time.After(timeout):
+		return false
+	}
+}
+
+// abandon forgets the remaining records, and returns their numbers.
+func (b *buffer) abandon() (served, unserved int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	served, unserved = b.served.records, b.unserved.records
+	b.served.records, b.unserved.records, b.queue = 0, 0, nil
+	b.markEmptied()
+	return served, unserved
 }
 
 func (b *buffer) notify() {

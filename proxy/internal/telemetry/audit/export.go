@@ -1,12 +1,9 @@
 package audit
 
 import (
-	"context"
 	"math/rand/v2"
 	"sync"
 	"time"
-
-	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 const (
@@ -18,183 +15,220 @@ const (
 	minBackoff, maxBackoff = 250 * time.Millisecond, 5 * time.Second
 	// maxRetryAfter keeps a wrong Retry-After from stopping the log for days.
 	maxRetryAfter = 5 * time.Minute
-	// trialInterval is how often one record tests an endpoint that has refused every probe since the Pod started.
-	trialInterval = time.Minute
-	// batchEnvelope is the space in an export request that is left for the resource.
-	batchEnvelope = 2 << 10
+	// probeValidity is how long after a successful probe a refusal is attributed to the records and not to the endpoint.
+	probeValidity = 5 * time.Second
 )
 
 // exporter is the state of the goroutine that empties the buffer.
 //
-// OTLP forbids retrying a refused batch, so records are not spent on testing a failing endpoint. They wait until the endpoint
-// accepts a probe, which is an export without spans. Probes also show a wrong endpoint at startup, and a recovery without traffic.
+// A refusal, such as status 400 or 500, does not show whether the endpoint or a record is at fault, so a probe follows it. If the
+// probe fails too, all records wait until a probe succeeds. Otherwise, the refused batch is retried beside the other records.
+// Probes also reveal a wrong endpoint at startup, and a recovery without traffic.
 type exporter struct {
 	*Log
-	backoff time.Duration
-	// hasAcceptedProbe is false for an endpoint that may refuse empty exports but accept records.
-	hasAcceptedProbe bool
-	// refusals counts the attempts in a row in which records were refused, without a failed probe in between.
-	refusals    int
-	lastRefusal time.Time
+	// endpoint is the one that the other fields describe.
+	endpoint *endpoint
+	delays   backoff
+	retries  retries
+	// isSuspect says that records were refused, and that the probe is still to come.
+	isSuspect bool
+	lastProbe time.Time
+	// retriesFirst alternates, so that new records and retries cannot starve each other.
+	retriesFirst bool
 }
 
-func (l *Log) export(ctx context.Context) {
-	defer close(l.stopped)
+func (l *Log) export() {
 	x := &exporter{Log: l}
-	x.probe(ctx)
-	for x.waitForWork(ctx) {
-		if x.needsProbe() && !x.probe(ctx) {
-			continue
-		}
-		if batches := x.takeBatches(); len(batches) > 0 {
-			x.send(ctx, batches)
+	for l.ctx.Err() == nil {
+		l.followFlags()
+		current, failure, hasAccepted := l.status()
+		x.use(current)
+		if x.isSuspect || !hasAccepted || isPermanent(failure) {
+			x.probe()
+		} else if batches := x.takeBatches(); len(batches) > 0 {
+			x.send(batches)
+		} else if failure != "" {
+			x.probe()
 		} else {
-			x.conclude(ctx, outcome{}) // The probe has succeeded, and there is no record to confirm the recovery.
+			x.waitForRecords()
 		}
+	}
+	x.use(nil)
+}
+
+func (x *exporter) use(e *endpoint) {
+	if e == x.endpoint {
+		return
+	}
+	if x.endpoint != nil {
+		x.endpoint.disconnect()
+	}
+	x.endpoint, x.delays, x.isSuspect = e, backoff{}, false
+	x.retries.forgive()
+}
+
+func (x *exporter) waitForRecords() {
+	var due <-chan time.Time
+	if next, exists := x.retries.nextDue(); exists {
+		due = time.After(time.Until(next))
+	}
+	select {
+	case <-x.buffer.changed:
+		x.pause(batchDelay)
+	case <-due:
+	case <-x.ctx.Done():
 	}
 }
 
-// waitForWork returns false when the exporter should stop.
-func (x *exporter) waitForWork(ctx context.Context) bool {
-	for isIdle := false; ctx.Err() == nil; isIdle = true {
-		hasQueued, isDone := x.buffer.status()
-		switch {
-		case isDone:
-			return false
-		case hasQueued && isIdle:
-			x.pause(ctx, batchDelay)
-			return true
-		case hasQueued, x.needsProbe():
-			return true
-		}
-		select {
-		case <-x.buffer.changed:
-		case <-ctx.Done():
-		}
-	}
-	return false
-}
-
-// needsProbe reports whether the endpoint is failing, unless only a record can show that it works.
-func (x *exporter) needsProbe() bool {
-	failure := x.lastFailure()
-	hasQueued, _ := x.buffer.status()
-	// The records of rejected requests test such an endpoint, so it can recover even if no request is served.
-	refusesOnlyRecords := x.refusals >= 2
-	mayRefuseOnlyProbes := failure == auditlog.Refused && !x.hasAcceptedProbe && hasQueued && time.Since(x.lastRefusal) >= trialInterval
-	return failure != "" && !refusesOnlyRecords && !mayRefuseOnlyProbes
-}
-
-// pause ends early if the Log is closed and has nothing left to send.
-func (x *exporter) pause(ctx context.Context, d time.Duration) {
+// pause ends early if the Log switches to another endpoint.
+func (x *exporter) pause(d time.Duration) {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
-	for _, isDone := x.buffer.status(); !isDone; _, isDone = x.buffer.status() {
+	for current, _, _ := x.status(); current == x.endpoint; current, _, _ = x.status() {
 		select {
 		case <-x.buffer.changed:
 		case <-timer.C:
 			return
-		case <-ctx.Done():
+		case <-x.ctx.Done():
 			return
 		}
 	}
 }
 
-func (x *exporter) takeBatches() (batches [][]entry) {
-	most, size := x.senders, int(x.settings.MaxRecordSize)-batchEnvelope
-	if failure := x.lastFailure(); isPermanent(failure) {
-		most, size = 1, 0 // A batch always has at least one record, and another refusal should cost no more.
-	} else if failure != "" {
+func (x *exporter) probe() {
+	result := x.endpoint.export(x.ctx, x.envelope.wrap(newProbe()))
+	x.isSuspect = false
+	if result.failure != "" {
+		x.retries.forgive()
+		x.backOff(result)
+		return
+	}
+	x.lastProbe = time.Now()
+	x.publish(x.endpoint, result)
+}
+
+// backOff reports a failure of the endpoint, and waits.
+func (x *exporter) backOff(result outcome) {
+	x.publish(x.endpoint, result)
+	x.endpoint.disconnect()
+	x.pause(x.delays.after(result))
+}
+
+func (x *exporter) takeBatches() (batches []*batch) {
+	most := x.senders
+	if _, failure, _ := x.status(); failure != "" {
 		most = 1
 	}
-	for range most {
-		if batch := x.buffer.take(size); len(batch) > 0 {
-			batches = append(batches, batch)
-		}
+	if x.retriesFirst = !x.retriesFirst; x.retriesFirst {
+		batches = x.retries.takeDue(most)
 	}
-	return batches
+	for len(batches) < most && x.buffer.hasQueued() {
+		batches = append(batches, &batch{entries: x.buffer.take(int(x.settings.MaxRecordSize) - batchEnvelope)})
+	}
+	return append(batches, x.retries.takeDue(most-len(batches))...)
 }
 
-// probe gives up when the Log is done, because a silent endpoint should not delay a shutdown that has nothing to flush.
-func (x *exporter) probe(ctx context.Context) (isAccepted bool) {
-	probeCtx, cancel := context.WithCancel(ctx)
-	var result outcome
+// send exports batches concurrently, and decides what their results say about the endpoint.
+func (x *exporter) send(batches []*batch) {
+	results := make([]attempt, len(batches))
 	var sending sync.WaitGroup
-	sending.Go(func() {
-		defer cancel()
-		result = x.client.export(probeCtx, nil)
-	})
-	x.pause(probeCtx, 2*exportTimeout)
-	isAbandoned := probeCtx.Err() == nil
-	cancel()
-	sending.Wait()
-	switch {
-	case isAbandoned:
-		return false
-	case result.failure != "":
-		x.refusals = 0
-		x.conclude(ctx, result)
-		return false
+	for i, b := range batches {
+		mayStrip := x.retries.mayStrip(b, len(batches) == 1, x.buffer.isClosing())
+		sending.Go(func() { results[i] = x.attempt(b, mayStrip) })
 	}
-	x.hasAcceptedProbe = true
-	return true
-}
+	sending.Wait()
 
-func (x *exporter) send(ctx context.Context, batches [][]entry) {
-	results := make([]outcome, len(batches))
-	var sending sync.WaitGroup
-	for i, batch := range batches {
-		sending.Go(func() { results[i] = x.client.export(ctx, batch) })
-	}
-	sending.Wait()
-	var worst outcome
+	var transient outcome
+	var wasAccepted, wasRefused bool
 	for i, result := range results {
 		x.settle(batches[i], result)
-		if result.failure != "" && (worst.failure == "" || isPermanent(result.failure) || result.retryAfter > worst.retryAfter) {
-			worst = result
+		switch {
+		case result.failure == "":
+			wasAccepted = true
+		case isRefusal(result.failure):
+			wasRefused = true
+		case result.retryAfter >= transient.retryAfter:
+			transient = result.outcome
 		}
 	}
-	if worst.isRefusal() {
-		x.refusals, x.lastRefusal = x.refusals+1, time.Now()
-	} else {
-		x.refusals = 0
+	x.reportRefusedRecords()
+	if wasAccepted {
+		x.delays = backoff{}
 	}
-	x.conclude(ctx, worst)
-	if hasQueued, _ := x.buffer.status(); worst.failure == "" && hasQueued && len(batches) < x.senders {
-		x.pause(ctx, batchDelay)
-	}
-}
-
-// settle counts and frees a batch, or queues it again.
-func (x *exporter) settle(batch []entry, result outcome) {
-	refused := min(result.rejected, len(batch))
+	// With Drop, each refusal costs records, so the endpoint is always tested before it gets more.
+	x.isSuspect = wasRefused && (x.mayDrop() || !wasAccepted && !isRecent(x.lastProbe, probeValidity))
 	switch {
-	case result.isRefusal():
-		refused = len(batch)
-	case result.failure != "":
-		x.buffer.putBack(batch)
-		return
+	case transient.failure != "":
+		x.backOff(transient)
+	case wasRefused:
+		x.pause(batchDelay)
+	default:
+		x.publish(x.endpoint, outcome{})
+		if len(batches) < x.senders && !x.retries.hasDue() {
+			x.pause(batchDelay)
+		}
 	}
-	x.buffer.release(batch)
-	x.countLost(x.metrics.refused, refused)
-	x.metrics.exported.Add(float64(len(batch) - refused))
 }
 
-// conclude publishes the result of an export, and waits after a failure.
-func (x *exporter) conclude(ctx context.Context, result outcome) {
-	if ctx.Err() != nil {
-		return
+// attempt is the result of sending a batch.
+type attempt struct {
+	outcome
+	// isStripped says that the endpoint has accepted the batch's only record without its content.
+	isStripped bool
+}
+
+// attempt gives up a record's content only if the endpoint accepts the rest immediately after it has refused the whole record.
+func (x *exporter) attempt(b *batch, mayStrip bool) attempt {
+	records := make([][]byte, len(b.entries))
+	for i, e := range b.entries {
+		records[i] = e.data
 	}
-	before := x.failure.Swap(result.failure)
-	if result.failure == "" {
-		if x.backoff = 0; before != result.failure {
-			x.log.Info("The audit log endpoint accepts records again")
+	result := x.endpoint.export(x.ctx, x.envelope.wrap(records...))
+	if mayStrip && isRefusal(result.failure) {
+		stripped, err := withoutContent(records[0])
+		if err == nil && x.endpoint.export(x.ctx, x.envelope.wrap(stripped)).failure == "" {
+			x.log.Error(result.cause, "Sent an audit record without its content, because the endpoint keeps refusing it", "bytes", len(records[0]))
+			return attempt{isStripped: true}
 		}
+	}
+	return attempt{outcome: result}
+}
+
+// settle counts and frees a batch, or keeps it for a retry.
+func (x *exporter) settle(b *batch, result attempt) {
+	size := len(b.entries)
+	switch {
+	case result.isStripped:
+		x.count(x.metrics.stripped, size, &x.lastStripped)
+	case result.failure == "":
+		x.metrics.exported.Add(float64(size))
+		x.retries.noteAccepted(b)
+	case isRefusal(result.failure) && x.mayDrop():
+		refused := size
+		if result.rejected > 0 {
+			refused = min(result.rejected, size)
+		}
+		x.count(x.metrics.refused, refused, &x.lastLoss)
+		x.metrics.exported.Add(float64(size - refused))
+	default:
+		x.retries.add(b, result.failure)
 		return
 	}
-	if before != result.failure {
-		x.log.Error(result.cause, "Cannot export audit records", "reason", result.failure, "endpoint", x.settings.Endpoint.URL)
+	for _, e := range b.entries {
+		x.buffer.release(e.claim)
 	}
-	x.backoff = min(max(2*x.backoff, minBackoff), maxBackoff)
-	x.pause(ctx, max(x.backoff-rand.N(x.backoff/2), min(result.retryAfter, maxRetryAfter)))
+}
+
+func (x *exporter) reportRefusedRecords() {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.hasRefusedRecords = x.retries.hasRefused()
+}
+
+// backoff returns the delays between the attempts to reach a failing endpoint. Its zero value is ready for use.
+type backoff struct{ last time.Duration }
+
+func (b *backoff) after(result outcome) time.Duration {
+	b.last = min(max(2*b.last, minBackoff), maxBackoff)
+	return max(b.last-rand.N(b.last/2), min(result.retryAfter, maxRetryAfter))
 }

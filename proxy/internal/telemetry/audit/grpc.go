@@ -1,15 +1,18 @@
 package audit
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"net"
 	"net/http"
-	"strings"
+	"net/url"
+	"sync/atomic"
 
 	collectorpb "go.opentelemetry.io/proto/otlp/collector/trace/v1"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/backoff"
+	grpcbackoff "google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -17,52 +20,72 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 type grpcTransport struct {
 	conn *grpc.ClientConn
-	// err is set instead of conn if gRPC does not accept the address.
-	err error
+	// connectErr is the latest error in opening a connection. gRPC reports only its text, which does not show the kind of failure.
+	connectErr atomic.Pointer[error]
 }
 
-func newGRPCTransport(url string) *grpcTransport {
-	scheme, address, _ := strings.Cut(url, "://")
-	security := insecure.NewCredentials()
-	if scheme == "https" {
-		security = credentials.NewTLS(nil)
+func newGRPCTransport(u *url.URL, network *egress.Unguarded) (transport, error) {
+	t, security := &grpcTransport{}, insecure.NewCredentials()
+	if u.Scheme == "https" {
+		security = &observedHandshake{credentials.NewTLS(network.TLSConfig()), t}
 	}
-	// By default, gRPC waits up to two minutes before it reconnects, and its DNS resolver has a similar backoff. The passthrough
-	// resolver looks the name up for each connection instead.
-	reconnect := backoff.DefaultConfig
-	reconnect.BaseDelay, reconnect.MaxDelay = minBackoff, maxBackoff/2
-	conn, err := grpc.NewClient("passthrough:///"+address, grpc.WithTransportCredentials(security), grpc.WithUserAgent(userAgent),
-		grpc.WithConnectParams(grpc.ConnectParams{Backoff: reconnect, MinConnectTimeout: exportTimeout}))
-	return &grpcTransport{conn, err}
+	dial := func(ctx context.Context, address string) (net.Conn, error) {
+		conn, err := network.Dial(ctx, address)
+		t.connectErr.Store(&err)
+		return conn, err
+	}
+	// The passthrough resolver leaves the name to the dialer, which may hand it to the HTTP proxy.
+	var err error
+	t.conn, err = grpc.NewClient("passthrough:///"+u.Host, grpc.WithTransportCredentials(security), grpc.WithUserAgent(userAgent),
+		grpc.WithContextDialer(dial), grpc.WithConnectParams(grpc.ConnectParams{Backoff: reconnect, MinConnectTimeout: exportTimeout}))
+	if err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+// reconnect keeps gRPC from retrying a connection by itself, because the exporter decides when to try again.
+var reconnect = grpcbackoff.Config{BaseDelay: exportTimeout, Multiplier: 1, MaxDelay: exportTimeout}
+
+type observedHandshake struct {
+	credentials.TransportCredentials
+	transport *grpcTransport
+}
+
+func (h *observedHandshake) ClientHandshake(ctx context.Context, authority string, raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
+	conn, info, err := h.TransportCredentials.ClientHandshake(ctx, authority, raw)
+	h.transport.connectErr.Store(&err)
+	return conn, info, err
 }
 
 func (t *grpcTransport) close() {
-	if t.conn != nil {
-		_ = t.conn.Close() // It fails only if it is closed already.
-	}
+	_ = t.conn.Close() // It fails only if it is closed already.
 }
 
-func (t *grpcTransport) export(ctx context.Context, request *collectorpb.ExportTraceServiceRequest, headers http.Header) outcome {
-	if t.err != nil {
-		return outcome{failure: auditlog.Unreachable, cause: t.err}
-	}
+func (t *grpcTransport) export(ctx context.Context, request [][]byte, headers http.Header) outcome {
 	for name := range headers {
 		ctx = metadata.AppendToOutgoingContext(ctx, name, headers.Get(name))
 	}
+	// Unknown fields are marshaled as they are, so the records need not be parsed again.
+	var message collectorpb.ExportTraceServiceRequest
+	message.ProtoReflect().SetUnknown(bytes.Join(request, nil))
 	var server peer.Peer
-	response, err := collectorpb.NewTraceServiceClient(t.conn).Export(ctx, request, grpc.Peer(&server))
-	switch {
+	response, err := collectorpb.NewTraceServiceClient(t.conn).Export(ctx, &message, grpc.Peer(&server))
+	switch connectErr := t.connectErr.Load(); {
 	case err == nil:
-		return accepted(response)
-	case server.Addr == nil: // The request was not sent, so the message is gRPC's own.
-		return outcome{failure: auditlog.Unreachable, cause: err}
+		return readPartialSuccess(response)
+	case server.Addr != nil:
+		return readStatus(status.Convert(err))
+	case connectErr != nil && *connectErr != nil:
+		return readNetworkError(*connectErr)
 	}
-	return readStatus(status.Convert(err))
+	return readNetworkError(err) // The request was not sent, so the message is gRPC's own.
 }
 
 // readStatus follows the table of retryable codes in the OTLP specification.

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/internal/wire/otlp"
 )
 
 // scripted responds with the error that the header "case" names.
@@ -47,14 +48,15 @@ func TestGRPCStatusesFollowTheSpecification(t *testing.T) {
 	go func() { _ = server.Serve(listener) }()
 	defer server.Stop()
 	export := func(name string) outcome {
-		transport := newGRPCTransport("http://" + listener.Addr().String())
-		defer transport.close()
-		result := transport.export(t.Context(), &collectorpb.ExportTraceServiceRequest{}, http.Header{"Case": {name}})
+		e := &endpoint{dial: (&net.Dialer{}).DialContext}
+		e.Endpoint, e.Headers = otlp.Endpoint{GRPC: true, URL: "http://" + listener.Addr().String()}, http.Header{"Case": {name}}
+		defer e.disconnect()
+		result := e.export(t.Context(), nil)
 		result.cause = nil
 		return result
 	}
 	for name, want := range map[string]outcome{
-		"partial":           {rejected: 2},
+		"partial":           {failure: auditlog.Refused, rejected: 2},
 		"throttled":         {failure: auditlog.Overloaded, retryAfter: time.Minute},
 		"Unavailable":       {failure: auditlog.Overloaded},
 		"ResourceExhausted": {failure: auditlog.Refused},

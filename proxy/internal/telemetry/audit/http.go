@@ -1,11 +1,13 @@
 package audit
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
+	"maps"
+	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +15,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/retryafter"
 )
@@ -21,39 +24,34 @@ const maxResponseSize = 64 << 10
 
 // httpTransport does not follow redirects, which could send prompts and credentials to another host.
 type httpTransport struct {
-	url       string
-	transport *http.Transport
+	url     string
+	network *egress.Unguarded
 }
 
-func newHTTPTransport(url string, dial DialFunc) *httpTransport {
-	return &httpTransport{url, &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DialContext: dial, MaxIdleConnsPerHost: maxSenders, IdleConnTimeout: time.Minute,
-	}}
-}
+func (t *httpTransport) close() { t.network.CloseIdleConnections() }
 
-func (t *httpTransport) close() { t.transport.CloseIdleConnections() }
-
-func (t *httpTransport) export(ctx context.Context, request *collectorpb.ExportTraceServiceRequest, headers http.Header) outcome {
-	data, err := proto.Marshal(request)
+func (t *httpTransport) export(ctx context.Context, request [][]byte, headers http.Header) outcome {
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, t.url, nil)
 	if err != nil {
-		return outcome{failure: auditlog.Refused, cause: fmt.Errorf("encode the request: %w", err)}
+		return outcome{failure: auditlog.Unreachable, cause: err}
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, t.url, bytes.NewReader(data))
-	if err != nil {
-		return outcome{failure: auditlog.Refused, cause: err}
+	newBody := func() io.ReadCloser { return io.NopCloser(new(net.Buffers(slices.Clone(request)))) }
+	r.Body, r.GetBody = newBody(), func() (io.ReadCloser, error) { return newBody(), nil }
+	for _, piece := range request {
+		r.ContentLength += int64(len(piece))
 	}
-	r.Header = headers
+	maps.Copy(r.Header, headers)
 	r.Header.Set("Content-Type", "application/x-protobuf")
 	r.Header.Set("User-Agent", userAgent)
 	r.Header["Idempotency-Key"] = nil // This lets net/http resend the request if the endpoint has just closed an idle connection.
-	response, err := t.transport.RoundTrip(r)
+	response, err := t.network.RoundTrip(r)
 	if err != nil {
-		return outcome{failure: auditlog.Unreachable, cause: err}
+		return readNetworkError(err)
 	}
 	defer response.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseSize))
 	if err != nil && response.StatusCode/100 == 2 {
-		return outcome{failure: auditlog.Unreachable, cause: err}
+		return readNetworkError(err)
 	}
 	return readResponse(response, body)
 }
@@ -78,5 +76,5 @@ func readResponse(response *http.Response, body []byte) outcome {
 	} else {
 		_ = proto.Unmarshal(body, &result)
 	}
-	return accepted(&result)
+	return readPartialSuccess(&result)
 }

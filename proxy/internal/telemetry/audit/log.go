@@ -1,64 +1,81 @@
 // Package audit sends one OpenTelemetry span for each inference request, with its prompt and response, to an OTLP endpoint.
 //
-// A [Record] reserves space in the buffer before its request is served, so a served request never loses its record for lack of
-// space. At worst, the record is truncated. The space is freed when the endpoint has accepted or refused the record.
+// A [Record] reserves space in the buffer before its request is sent to a backend, so a served request never loses its prompt for
+// lack of space. With Reject, that space is freed only when an endpoint has confirmed the record. With Drop, it is also freed when
+// the endpoint refuses the record, as OTLP specifies.
 package audit
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"net"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 const (
 	// flushTimeout ends within the ten seconds that a Pod's grace period leaves after the drain.
 	flushTimeout = 8 * time.Second
+	// startTimeout is how long after startup requests wait for the first export. Rejecting them at once would make every rolling
+	// update fail some requests, and waiting for the export before becoming Ready would block updates during an outage.
+	startTimeout = 10 * time.Second
 	// lossMemory and rejectionMemory are how long the State reports a lost record and a rejected request.
 	lossMemory, rejectionMemory = 5 * time.Minute, 10 * time.Second
 )
 
-// ErrUnavailable means that a request must be rejected, because it cannot be recorded.
+// ErrUnavailable means that a request must be rejected or interrupted, because it cannot be recorded.
 var ErrUnavailable = errors.New("the audit log cannot record requests")
 
 // Log is the audit log of a proxy Pod.
 type Log struct {
 	settings auditlog.Settings
 	log      logr.Logger
+	dial     DialFunc
 	buffer   *buffer
-	client   *client
 	metrics  *metrics
+	envelope envelope
+	process  string
 	// senders is the number of concurrent exports.
 	senders int
 
-	failure                atomic.Value
-	lastLoss, lastRejected atomic.Pointer[time.Time]
-
+	// ctx ends the exporter and the trial of a new destination, and workers waits for both.
+	ctx     context.Context
 	stop    context.CancelFunc
-	stopped chan struct{}
+	workers sync.WaitGroup
+	// starting ends when requests no longer wait for the first export.
+	starting    context.Context
+	endStarting context.CancelFunc
+
+	mu sync.Mutex
+	destinations
+	// hasRefusedRecords says that the endpoint works, but refuses some of the waiting records.
+	hasRefusedRecords                    bool
+	lastLoss, lastStripped, lastRejected time.Time
 }
 
-// DialFunc opens a connection to the endpoint.
+// DialFunc opens a connection to the endpoint, or to the HTTP proxy.
 type DialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
-// New starts exporting. The registry and dial can be nil.
+// New returns a Log that starts exporting at the first call of Configure. The registry and dial can be nil.
 func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, dial DialFunc) *Log {
 	s = s.WithDefaults()
-	l := &Log{settings: s, log: log, client: newClient(&s, dial), stopped: make(chan struct{})}
+	if dial == nil {
+		dial = (&net.Dialer{}).DialContext
+	}
+	l := &Log{settings: s, log: log, dial: dial, envelope: newEnvelope(s.Resource), process: rand.Text()[:8]}
 	l.senders = int(min(max(s.BufferSize/(16*s.MaxRecordSize), 1), maxSenders))
-	// An export holds two copies of its batch: the joined records, and the encoded request.
+	// An export over gRPC holds two copies of its batch: the joined records, and the encoded request.
 	l.buffer = newBuffer(int(s.BufferSize - 2*int64(l.senders)*s.MaxRecordSize))
-	l.failure.Store(auditlog.Failure(""))
 	l.metrics = newMetrics(registry, l)
-	ctx, stop := context.WithCancel(context.Background())
-	l.stop = stop
-	go l.export(ctx)
+	l.ctx, l.stop = context.WithCancel(context.Background())
+	l.starting, l.endStarting = context.WithCancel(l.ctx)
 	return l
 }
 
@@ -70,44 +87,96 @@ func (l *Log) State() auditlog.State {
 	if l == nil {
 		return auditlog.State{}
 	}
-	isRejecting := l.rejectsAll() || isRecent(l.lastRejected.Load(), rejectionMemory)
-	return auditlog.State{Enabled: true, Failure: l.lastFailure(), Dropping: isRecent(l.lastLoss.Load(), lossMemory), Rejecting: isRejecting}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := auditlog.State{
+		Enabled: true, Process: l.process, Failure: l.failure, Starting: !l.hasAccepted && l.failure == "", Holding: l.buffer.isHolding(),
+		Dropping: isRecent(l.lastLoss, lossMemory), Stripping: isRecent(l.lastStripped, lossMemory),
+		Rejecting: l.rejectsAll() && l.starting.Err() != nil || isRecent(l.lastRejected, rejectionMemory),
+	}
+	if s.Failure == "" && l.hasRefusedRecords {
+		s.Failure = auditlog.Refused
+	}
+	if l.hasAccepted {
+		s.Destination = l.currentID
+	}
+	if l.candidate != nil {
+		s.SwitchFailure = l.candidate.failure
+	}
+	return s
 }
 
-func isRecent(t *time.Time, period time.Duration) bool { return t != nil && time.Since(*t) < period }
+func isRecent(t time.Time, period time.Duration) bool { return !t.IsZero() && time.Since(t) < period }
 
-func (l *Log) lastFailure() auditlog.Failure { return l.failure.Load().(auditlog.Failure) }
+func (l *Log) mayDrop() bool { return l.settings.OnFailure == auditlog.Drop }
 
-// rejectsAll reports whether OnFailure is Reject and the last export failed permanently.
-func (l *Log) rejectsAll() bool {
-	return l.settings.OnFailure == auditlog.Reject && isPermanent(l.lastFailure())
+// rejectsAll reports whether Reject applies although the buffer may have space: the endpoint has never worked, or it is failing in
+// a way that needs someone to act. The caller holds the mutex.
+func (l *Log) rejectsAll() bool { return !l.mayDrop() && (!l.hasAccepted || isPermanent(l.failure)) }
+
+func isPermanent(f auditlog.Failure) bool { return isRefusal(f) || f == auditlog.InvalidSecret }
+
+// isRefusal reports whether the endpoint has responded in a way that OTLP does not retry.
+func isRefusal(f auditlog.Failure) bool { return f == auditlog.Refused || f == auditlog.Unauthorized }
+
+// Check returns ErrUnavailable if a request to a model would certainly be rejected now. It lets a caller reject the request
+// before it waits in a queue or causes a cold start.
+func (l *Log) Check(ctx context.Context, owner pool.Owner) error {
+	if l.mayDrop() || l.acceptsRequests(ctx) && l.buffer.wouldFit(&l.buffer.served, owner, l.leastReservation(), forNewRecords) {
+		return nil
+	}
+	return l.reject()
 }
 
-func isPermanent(f auditlog.Failure) bool {
-	return f != "" && f != auditlog.Unreachable && f != auditlog.Overloaded
+// acceptsRequests waits for the first export if the Pod has just started.
+func (l *Log) acceptsRequests(ctx context.Context) bool {
+	if l.mayDrop() {
+		return true
+	}
+	select {
+	case <-l.starting.Done():
+	case <-ctx.Done():
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return !l.rejectsAll()
 }
 
-func (l *Log) countLost(result prometheus.Counter, records int) {
-	if records > 0 {
-		result.Add(float64(records))
-		l.lastLoss.Store(new(time.Now()))
+func (l *Log) reject() error {
+	l.count(l.metrics.rejected, 1, &l.lastRejected)
+	return ErrUnavailable
+}
+
+// count adds to a metric, and notes the time for the State.
+func (l *Log) count(metric prometheus.Counter, n int, last *time.Time) {
+	if n > 0 {
+		metric.Add(float64(n))
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		*last = time.Now()
 	}
 }
 
-// Close exports the remaining records, and counts those that are still unsent after flushTimeout. The Log can be nil.
-func (l *Log) Close() {
+// Close exports the remaining records, and counts those that it could not send. It waits for flushTimeout. With Reject, it waits
+// for extraTime longer if records of served requests remain. The Log can be nil.
+func (l *Log) Close(extraTime time.Duration) {
 	if l == nil {
 		return
 	}
-	timeout := time.AfterFunc(flushTimeout, l.stop)
-	defer timeout.Stop()
 	l.buffer.close()
-	<-l.stopped
-	l.stop()
-	l.client.close()
-	if unsent := l.buffer.abandon(); unsent > 0 {
-		l.countLost(l.metrics.unsent, unsent)
+	if isEmpty := l.buffer.awaitEmpty(flushTimeout); !isEmpty && !l.mayDrop() && l.buffer.isHolding() && extraTime > 0 {
+		l.log.Info("Waiting for the audit log endpoint before stopping", "timeout", extraTime.Round(time.Second).String())
+		l.buffer.awaitEmpty(extraTime)
+	}
+	l.mu.Lock()
+	l.stop() // The mutex keeps Configure from starting a worker after this.
+	l.mu.Unlock()
+	l.workers.Wait()
+	served, unserved := l.buffer.abandon()
+	l.metrics.skipped.Add(float64(unserved))
+	if served > 0 {
+		l.count(l.metrics.unsent, served, &l.lastLoss)
 		// Prometheus will not scrape this Pod again, so the count is logged too.
-		l.log.Error(nil, "Audit records are lost, because they could not be sent before shutdown", "records", unsent, "reason", l.lastFailure())
+		l.log.Error(nil, "Audit records are lost, because they could not be sent before shutdown", "records", served, "reason", l.State().Failure)
 	}
 }

@@ -1,115 +1,209 @@
 package audit
 
 import (
+	"context"
 	"net/http"
-	"time"
+	"slices"
+	"sync"
+
+	"google.golang.org/protobuf/proto"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 const (
-	// metadataSize covers everything in a record except its content. Each of those attributes has a maximum length.
+	// metadataSize is reserved for everything in a record except its content. A typical record needs a tenth of it.
 	metadataSize = 10 << 10
+	// contentOverhead covers the keys of the content attributes, and the markers that describe the content.
+	contentOverhead = 1 << 10
 	// responseReserve holds about 6,000 tokens. Reserving the maximum record size would limit a Pod to about 100 streams.
 	responseReserve = 32 << 10
+	// unreservedOutput is for what a client gets while its record has no space in the buffer: keep-alives, or an error.
+	unreservedOutput = 4 << 10
 )
 
-// Record collects the audit record of one request. Its methods must not be called concurrently.
+// Prompt is a request body that has not been converted yet. A queued request already holds its body, so the conversion waits until
+// the request leaves the queue.
+type Prompt struct {
+	// Model is the model that the body names.
+	Model string
+	// Size is the length of the body.
+	Size int
+	// Read converts the body. It is nil if there is nothing to record.
+	Read func(limit int) genai.Content
+}
+
+// Record collects the audit record of one request. It is safe for concurrent use, because keep-alives and the parts of a list of
+// prompts have their own goroutines.
 type Record struct {
 	log       *Log
 	operation inference.Operation
-	model     string
-	content   genai.Content
-	// output is nil if the record was dropped.
-	output *genai.Output
-	status int
-	// reserved is the record's space in the buffer, and fixed is the part of it that the response cannot use.
-	reserved, fixed int
+
+	mu      sync.Mutex
+	prompt  Prompt
+	content genai.Content
+	output  *genai.Output
+	status  int
+	mirrors []string
+	// claim is nil until the record has space in the buffer. fixed is the part of that space that the response cannot use.
+	claim *claim
+	fixed int
+	// isBodyReleased says that it is too late to read the prompt, and isStarved that the buffer had no space for the response.
+	isBodyReleased, isStarved, isEnded bool
 }
 
-// ContentLimit is the most that a record can hold of a prompt and a response together.
-func (l *Log) ContentLimit() int { return int(l.settings.MaxRecordSize) - batchEnvelope - metadataSize }
+// contentLimit is the most that a record can hold of a prompt and a response together.
+func (l *Log) contentLimit() int { return int(l.settings.MaxRecordSize) - batchEnvelope - metadataSize }
 
-// Begin reserves space for the record of a request. If there is none, it returns ErrUnavailable with Reject. With Drop, it returns
-// a Record that does nothing.
-func (l *Log) Begin(operation *inference.Operation, model string, input genai.Content) (*Record, error) {
-	r := &Record{log: l, operation: *operation, model: model, content: input, fixed: metadataSize + input.Size()}
-	r.reserved = r.fixed + min(responseReserve, l.ContentLimit())
+func (l *Log) leastReservation() int { return metadataSize + min(responseReserve, l.contentLimit()) }
+
+// Begin returns the Record of a request. It takes no space in the buffer yet.
+func (l *Log) Begin(operation *inference.Operation, prompt Prompt) *Record {
+	r := &Record{log: l, operation: *operation, prompt: prompt}
+	r.output = genai.NewOutput(r.operation, l.contentLimit(), r.reserve)
+	return r
+}
+
+// Admit reserves space for the record, and must be called before each backend gets the request. If the request cannot be recorded,
+// it returns ErrUnavailable with Reject. With Drop, it gives up the record instead.
+func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
+	l := r.log
+	acceptsRequests := l.acceptsRequests(ctx)
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	switch {
-	case !l.rejectsAll() && l.buffer.open(r.reserved):
-		r.output = genai.NewOutput(r.operation, l.ContentLimit(), r.reserve)
-		return r, nil
-	case l.settings.OnFailure == auditlog.Reject:
-		l.metrics.rejected.Inc()
-		l.lastRejected.Store(new(time.Now()))
-		return nil, ErrUnavailable
+	case r.isServed(), r.isEnded && l.mayDrop():
+		return nil
+	case r.isBodyReleased, r.isEnded:
+		return ErrUnavailable // This is a late part of a list whose request has already failed.
+	case acceptsRequests && r.capture(&l.buffer.served, owner, l.leastReservation(), forNewRecords):
+		return nil
+	case !l.mayDrop():
+		return l.reject()
 	}
-	l.countLost(l.metrics.dropped, 1)
-	return &Record{}, nil
+	r.isEnded = true
+	l.count(l.metrics.dropped, 1, &l.lastLoss)
+	return nil
 }
 
-// reserve makes sure that the reservation includes this much space for the response.
-func (r *Record) reserve(response int) bool {
-	missing := r.fixed + response - r.reserved
-	if missing > 0 && !r.log.buffer.grow(missing) {
+func (r *Record) isServed() bool { return r.claim != nil && r.claim.budget == &r.log.buffer.served }
+
+// capture converts the prompt if a budget has space for it and for some extra bytes.
+func (r *Record) capture(from *budget, owner pool.Owner, extra int, ratio ratio) bool {
+	var content genai.Content
+	if r.prompt.Read != nil {
+		content = r.prompt.Read(r.log.contentLimit())
+	}
+	if r.claim = r.log.buffer.open(from, owner, content.Size()+extra, ratio); r.claim == nil {
 		return false
 	}
-	r.reserved += max(0, missing)
+	r.content, r.fixed, r.prompt.Read = content, content.Size()+metadataSize, nil
 	return true
+}
+
+// ReleaseBody must be called before the request's body is freed. A request that has not reached a backend keeps its prompt only
+// if there is space for it.
+func (r *Record) ReleaseBody(owner pool.Owner) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if b := r.log.buffer; r.prompt.Read != nil && !r.isEnded {
+		// The estimate saves converting the prompts of a flood only to throw them away.
+		mayFit := b.wouldFit(&b.unserved, owner, min(r.prompt.Size, r.log.contentLimit()), forOptionalContent)
+		if !mayFit || !r.capture(&b.unserved, owner, metadataSize, forOptionalContent) {
+			r.content = genai.Unread()
+		}
+	}
+	r.prompt.Read, r.isBodyReleased = nil, true
+}
+
+// AddMirror notes a backend that gets a copy of the request.
+func (r *Record) AddMirror(backend string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !slices.Contains(r.mirrors, backend) {
+		r.mirrors = append(r.mirrors, backend)
+	}
+}
+
+// reserve makes sure that the claim includes this much space for the response.
+func (r *Record) reserve(response int) bool {
+	if r.claim == nil {
+		return response <= unreservedOutput
+	}
+	hasSpace := r.log.buffer.grow(r.claim, r.fixed+response)
+	r.isStarved = r.isStarved || !hasSpace
+	return hasSpace
 }
 
 // WriteHeader is called with the status and the headers that the client is sent.
 func (r *Record) WriteHeader(status int, h http.Header) {
-	if r.output != nil {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.isEnded {
 		r.status = status
 		r.output.Begin(status, h)
 	}
 }
 
-// Write is called with each part of the body that the client was sent.
-func (r *Record) Write(p []byte) {
-	if r.output != nil && len(p) > 0 {
-		r.output.Write(p)
+// Write is called with each part of the body before the client is sent it. With Reject, it returns ErrUnavailable if the buffer has
+// no space for that part, and the caller must end the response.
+func (r *Record) Write(p []byte) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.isEnded || len(p) == 0 {
+		return nil
 	}
+	wasStarved := r.isStarved
+	r.output.Write(p)
+	if r.isStarved && !wasStarved && r.isServed() && !r.log.mayDrop() {
+		return r.log.reject() // This happens only once, so that the client can still be told why its response ends.
+	}
+	return nil
 }
 
-// Discard ends a Record without exporting it.
+// Discard ends a Record that was never admitted, without exporting it.
 func (r *Record) Discard() {
-	if r.output != nil {
-		r.log.buffer.cancel(r.reserved)
-	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.isEnded, r.prompt.Read = true, nil
 }
 
-// End queues the record for export.
+// End queues the record for export. Only the first call counts.
 func (r *Record) End(facts *Facts) {
-	if r.output == nil {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.isEnded {
 		return
 	}
+	r.isEnded = true
 	l := r.log
 	r.output.Finish(&r.content, facts.Result.ErrorType == "")
-	r.content.Fit(l.ContentLimit())
-	if !r.reserve(metadataSize + r.content.Size() - r.fixed) {
-		r.content.Fit(r.reserved - metadataSize)
+	span := r.span(facts)
+	overhead := proto.Size(span) + contentOverhead
+	r.content.Fit(min(l.contentLimit(), int(l.settings.MaxRecordSize)-batchEnvelope-overhead))
+	if r.claim == nil {
+		r.claim = l.buffer.open(&l.buffer.unserved, pool.OwnerOf(facts.Result.Backend), overhead+r.content.Size(), forNewRecords)
+	}
+	if r.claim == nil {
+		l.metrics.skipped.Inc()
+		return
+	}
+	if !l.buffer.grow(r.claim, overhead+r.content.Size()) {
+		r.content.FitOutput(r.claim.size - overhead)
 	}
 	if r.content.Truncated {
 		l.metrics.truncated.Inc()
 	}
-	data, err := encodeSpan(r.span(facts), facts.Credentials)
+	addContent(span, &r.content)
+	data, err := encodeSpan(span, facts.Credentials)
+	r.content, r.output = genai.Content{}, nil // A WebSocket keeps its Record for long.
 	if err != nil {
-		l.buffer.cancel(r.reserved)
-		l.countLost(l.metrics.dropped, 1)
+		l.buffer.release(r.claim)
+		l.count(l.metrics.dropped, 1, &l.lastLoss)
 		l.log.Error(err, "Cannot encode an audit record")
 		return
 	}
-	l.buffer.commit(r.reserved, data)
-}
-
-// AddUnserved records a request that was refused before Begin, without its content.
-func (l *Log) AddUnserved(operation *inference.Operation, facts *Facts) {
-	data, err := encodeSpan(newSpan(operation, facts), facts.Credentials)
-	if err != nil || !l.buffer.addUnserved(data) {
-		l.metrics.skipped.Inc()
-	}
+	l.buffer.commit(r.claim, data)
 }

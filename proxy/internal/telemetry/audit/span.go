@@ -3,6 +3,8 @@ package audit
 import (
 	"cmp"
 	"crypto/rand"
+	"encoding/json"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +24,10 @@ const (
 	maxErrorMessage = 2 << 10
 	// minCredential leaves shorter keys alone, because they could be ordinary words. Redacting a key also never makes a record longer.
 	minCredential = 16
+	// maxBackends is more than the fallbacks and mirrors of a route can add up to. It only bounds the size of a record.
+	maxBackends = 32
+
+	probeName = "gangway.audit.probe"
 )
 
 // Facts are what the proxy knows about a request when it ends. Empty values are left out.
@@ -37,18 +43,26 @@ type Facts struct {
 	TraceID string
 	// Credentials are the client's verified API keys and tokens. They are removed wherever they appear in the record.
 	Credentials []string
+	// Backends are all those that the request was sent to, in order, except for mirrors.
+	Backends []string
+	// IsEstimated says that the token counts are not all the server's own.
+	IsEstimated bool
 }
 
-// newSpan returns a span without content. It starts its own trace, so that a caller's traceparent has no effect on it.
-func newSpan(operation *inference.Operation, f *Facts) *tracepb.Span {
+// newRootSpan returns a span that ends now. It starts its own trace, so that a caller's traceparent has no effect on it.
+func newRootSpan(name string, start time.Time) *tracepb.Span {
 	ids := make([]byte, 16+8)
 	_, _ = rand.Read(ids) // It never fails.
-	name, modelAttributes := spans.DescribeModel(operation, f.RequestedModel)
-	span := &tracepb.Span{
-		TraceId: ids[:16], SpanId: ids[16:], Name: cmp.Or(name, "inference"), Kind: tracepb.Span_SPAN_KIND_SERVER,
-		StartTimeUnixNano: uint64(f.Start.UnixNano()), EndTimeUnixNano: uint64(time.Now().UnixNano()),
+	return &tracepb.Span{
+		TraceId: ids[:16], SpanId: ids[16:], Name: withoutNUL(name), Kind: tracepb.Span_SPAN_KIND_SERVER,
+		StartTimeUnixNano: uint64(start.UnixNano()), EndTimeUnixNano: uint64(time.Now().UnixNano()),
 		Status: &tracepb.Status{Code: tracepb.Status_STATUS_CODE_OK},
 	}
+}
+
+func newSpan(operation *inference.Operation, f *Facts) *tracepb.Span {
+	name, modelAttributes := spans.DescribeModel(operation, f.RequestedModel)
+	span := newRootSpan(cmp.Or(name, "inference"), f.Start)
 	if f.Result.ErrorType != "" {
 		span.Status.Code = tracepb.Status_STATUS_CODE_ERROR
 	}
@@ -61,26 +75,33 @@ func newSpan(operation *inference.Operation, f *Facts) *tracepb.Span {
 	addShort(span, "gangway.token.issuer", f.Issuer)
 	addShort(span, "gangway.token.subject", f.Subject)
 	addShort(span, "gangway.trace_id", f.TraceID)
+	if len(f.Backends) > 0 {
+		names, _ := json.Marshal(f.Backends[:min(len(f.Backends), maxBackends)]) // Strings cannot fail to encode.
+		add(span, "gangway.backends", string(names))
+	}
+	if f.IsEstimated {
+		addFlag(span, "gangway.usage.estimated")
+	}
 	return span
 }
 
-// span completes the Facts from the response, because the proxy does not meter the responses of ordinary Services.
+// span returns the span without its content. It completes the Facts from the response, because the proxy does not meter the
+// responses of ordinary Services.
 func (r *Record) span(given *Facts) *tracepb.Span {
 	f, response := *given, &r.output.Summary
-	f.RequestedModel, f.RespondingModel = cmp.Or(f.RequestedModel, r.model), cmp.Or(f.RespondingModel, response.Model)
+	f.RequestedModel, f.RespondingModel = cmp.Or(f.RequestedModel, r.prompt.Model), cmp.Or(f.RespondingModel, response.Model)
 	f.Result.InputTokens = cmp.Or(f.Result.InputTokens, response.InputTokens)
 	f.Result.OutputTokens = cmp.Or(f.Result.OutputTokens, response.OutputTokens)
 	f.Result.Status = cmp.Or(r.status, f.Result.Status) // After a keep-alive, even a failed request has the status 200.
 	if failure := response.Failure; failure != nil {
 		f.Result.ErrorType = cmp.Or(f.Result.ErrorType, strconv.Itoa(failure.Status))
 	}
+	f.Backends = slices.Concat(f.Backends, slices.DeleteFunc(r.mirrors, func(name string) bool { return slices.Contains(f.Backends, name) }))
 	span := newSpan(&r.operation, &f)
 	addShort(span, semconv.GenAIResponseIDKey, response.ID)
 	if failure := response.Failure; failure != nil {
-		// The replacement is one byte long, so that it cannot make the message longer than the space reserved for it.
-		span.Status.Message = strings.ToValidUTF8(failure.Message[:min(len(failure.Message), maxErrorMessage)], "?")
+		span.Status.Message = withoutNUL(strings.ToValidUTF8(failure.Message[:min(len(failure.Message), maxErrorMessage)], "?"))
 	}
-	addContent(span, &r.content)
 	return span
 }
 
@@ -90,7 +111,16 @@ func add(span *tracepb.Span, key attribute.Key, value string) {
 	}
 }
 
-func addShort(span *tracepb.Span, key attribute.Key, value string) { add(span, key, spans.Text(value)) }
+func addShort(span *tracepb.Span, key attribute.Key, value string) {
+	add(span, key, withoutNUL(spans.Text(value)))
+}
+
+func addFlag(span *tracepb.Span, key attribute.Key) {
+	span.Attributes = append(span.Attributes, convertAttribute(key.Bool(true)))
+}
+
+// withoutNUL replaces a character that PostgreSQL cannot store. Phoenix would confirm such a record, and then lose it.
+func withoutNUL(text string) string { return strings.ReplaceAll(text, "\x00", genai.NULMarker) }
 
 func stringAttribute(key, value string) *commonpb.KeyValue {
 	return &commonpb.KeyValue{Key: key, Value: &commonpb.AnyValue{Value: &commonpb.AnyValue_StringValue{StringValue: value}}}
@@ -106,7 +136,7 @@ func convertAttribute(a attribute.KeyValue) *commonpb.KeyValue {
 	case attribute.FLOAT64:
 		value.Value = &commonpb.AnyValue_DoubleValue{DoubleValue: a.Value.AsFloat64()}
 	default:
-		return stringAttribute(string(a.Key), a.Value.AsString())
+		return stringAttribute(string(a.Key), withoutNUL(a.Value.AsString()))
 	}
 	return &commonpb.KeyValue{Key: string(a.Key), Value: &value}
 }
@@ -132,17 +162,22 @@ func redact(span *tracepb.Span, credential string) {
 	}
 }
 
-// joinRecords passes the encoded spans as unknown fields, which are marshaled without being parsed again.
-func joinRecords(batch []entry) *tracepb.ScopeSpans {
-	size := 0
-	for _, e := range batch {
-		size += len(e.data)
+// newProbe returns a synthetic record that tests an endpoint. An empty export would not do: some endpoints refuse it although they
+// work, and others accept it without trying their storage.
+func newProbe() []byte {
+	data, _ := encodeSpan(newRootSpan(probeName, time.Now()), nil) // Only invalid UTF-8 could fail.
+	return data
+}
+
+// withoutContent returns an encoded record without any text from its prompt and its response.
+func withoutContent(data []byte) ([]byte, error) {
+	var scope tracepb.ScopeSpans
+	if err := proto.Unmarshal(data, &scope); err != nil {
+		return nil, err
 	}
-	joined := make([]byte, 0, size)
-	for _, e := range batch {
-		joined = append(joined, e.data...)
-	}
-	scope := &tracepb.ScopeSpans{Scope: &commonpb.InstrumentationScope{Name: "gangway.audit"}, SchemaUrl: semconv.SchemaURL}
-	scope.ProtoReflect().SetUnknown(joined)
-	return scope
+	span := scope.Spans[0]
+	span.Status.Message = "" // An engine's error can quote the prompt.
+	span.Attributes = slices.DeleteFunc(span.Attributes, func(a *commonpb.KeyValue) bool { return isContent(a.Key) })
+	addFlag(span, "gangway.audit.content_refused")
+	return encodeSpan(span, nil)
 }

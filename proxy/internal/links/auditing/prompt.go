@@ -1,0 +1,54 @@
+package auditing
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+)
+
+var unread = audit.Prompt{Read: func(int) genai.Content { return genai.Unread() }}
+
+// findPrompt returns a Prompt that is valid until the request's body is released. It fails for a body that cannot be buffered,
+// because a caller could otherwise hide a prompt by padding it.
+func findPrompt(req *request.Request, r *http.Request) (audit.Prompt, error) {
+	if p := req.Body.Scanned(); p != nil {
+		return promptOf(*p), nil
+	}
+	if r.Body == nil {
+		return audit.Prompt{}, nil
+	}
+	contentType := strings.Join(r.Header["Content-Type"], ",")
+	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil
+	if _, isLoaded := body.Of(r).Borrow(); req.Attempt.Destination == nil && !isLoaded {
+		return unread, nil // The request reaches no backend, so its body is not worth the memory.
+	}
+	if isUpload && !body.Of(r).TryLoad() {
+		return unread, nil // The log would keep only the size of a file, so a large one is not rejected.
+	}
+	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
+	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
+		return audit.Prompt{}, err
+	}
+	// Body.Payload would tell later middleware that it may edit the request, and the audit log should not change what a server gets.
+	held := body.Of(r).Clone()
+	req.Body.Hold(held)
+	data, _ := held.Borrow()
+	p, err := payload.Scan(data, contentType)
+	switch {
+	case isUpload && errors.Is(err, payload.ErrSyntax):
+		return unread, nil
+	case err != nil:
+		return audit.Prompt{Size: len(data), Read: func(limit int) genai.Content { return genai.ReadUnparsed(data, limit) }}, nil
+	}
+	return promptOf(*p), nil
+}
+
+func promptOf(p payload.Request) audit.Prompt {
+	return audit.Prompt{Model: strings.Clone(p.Model), Size: len(p.Data), Read: func(limit int) genai.Content { return genai.ReadInput(&p, limit) }}
+}

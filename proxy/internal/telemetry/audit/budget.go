@@ -1,0 +1,58 @@
+package audit
+
+import "github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+
+// budget shares an amount of memory among models and their namespaces.
+//
+// As with request bodies, whoever holds the most is refused first, and a team gains little by spreading its load over several
+// models. A pool.Pool achieves that by evicting requests, but the record of a served request cannot be evicted. So an owner must
+// always leave memory free, in proportion to what it holds. With a ratio of 7, one model can take 7/8 of the memory. A second
+// model can take 7/8 of the rest, and so on.
+type budget struct {
+	limit, used int
+	byModel     map[pool.Owner]int
+	byNamespace map[string]int
+	// records is the number of claims.
+	records int
+}
+
+// ratio is how many bytes a model may hold for each byte that stays free. A namespace may hold twice as many.
+type ratio int
+
+const (
+	// forOptionalContent leaves space for many records without content.
+	forOptionalContent ratio = 1
+	forNewRecords      ratio = 7
+	// forResponses lets the responses of open requests grow after new requests are no longer admitted.
+	forResponses ratio = 31
+)
+
+func newBudget(limit int) budget {
+	return budget{limit: limit, byModel: map[pool.Owner]int{}, byNamespace: map[string]int{}}
+}
+
+func (b *budget) fits(owner pool.Owner, size int, r ratio) bool {
+	allowed := int(r) * (b.limit - b.used - size)
+	return b.byModel[owner]+size <= allowed && b.byNamespace[owner.Namespace]+size <= 2*allowed
+}
+
+// claim is the part of a budget that one record holds.
+type claim struct {
+	budget *budget
+	owner  pool.Owner
+	size   int
+}
+
+func (c *claim) resize(size int) {
+	b, change := c.budget, size-c.size
+	c.size = size
+	b.used += change
+	addTo(b.byModel, c.owner, change)
+	addTo(b.byNamespace, c.owner.Namespace, change)
+}
+
+func addTo[K comparable](amounts map[K]int, key K, change int) {
+	if amounts[key] += change; amounts[key] == 0 {
+		delete(amounts, key)
+	}
+}
