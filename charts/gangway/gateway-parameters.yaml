@@ -9,6 +9,7 @@
 - auditLogMaxRecordSize
 - auditLogOnFailure
 - auditLogSecret
+- auditLogUseProxy
 - bodyBufferBudget
 - clientTimeout
 - clusterRanges

@@ -220,12 +220,37 @@ groups:
       description: The proxy Pods buffer records in memory and lose them if they stop. When a buffer is full, records are dropped or requests are rejected.
   - alert: GangwayAuditLogLosesRecords
     # Skipped records do not count, because any unauthenticated caller could trigger the alert with them.
-    expr: sum by (namespace, gateway, result) (increase(gangway_proxy_audit_records_total{result=~"dropped|refused|unsent"}[15m])) > 0
+    expr: sum by (namespace, gateway, result) (increase(gangway_proxy_audit_records_total{result=~"dropped|refused|stripped|unsent"}[15m])) > 0
     labels:
       severity: critical
     annotations:
       summary: Audit records of Gateway {{ $labels.namespace }}/{{ $labels.gateway }} were {{ $labels.result }}
       description: The audit log is incomplete, and the records cannot be recovered.
+  - alert: GangwayAuditLogStoppedWithRecords
+    # Prometheus does not scrape a Pod after it has stopped, so the control plane reports this loss.
+    expr: max by (gateway) (gangway_gateway_audit_log_problem{reason="PodStopped"})
+    labels:
+      severity: critical
+    annotations:
+      summary: A proxy Pod of Gateway {{ $labels.gateway }} stopped with audit records in memory
+      description: Requests that the Pod served shortly before it stopped may have no record.
+  - alert: GangwayAuditLogNotRecording
+    # After the audit log is turned on, the old Pods can drain for 10 minutes.
+    expr: max by (gateway) (gangway_gateway_audit_log_problem{reason="NotRecording"})
+    for: 15m
+    labels:
+      severity: critical
+    annotations:
+      summary: Gateway {{ $labels.gateway }} should have an audit log, but serves requests without one
+      description: The Gateway's parameters set auditLogEndpoint, but a proxy Pod does not record its requests.
+  - alert: GangwayAuditLogNewSettingsFail
+    expr: max by (gateway) (gangway_gateway_audit_log_problem{reason="NewSettingsFail"})
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: The new audit log endpoint or credentials of Gateway {{ $labels.gateway }} do not work
+      description: The proxy Pods keep sending records with the previous settings.
   - alert: GangwayAuditLogRejectsRequests
     expr: sum by (namespace, gateway) (rate(gangway_proxy_audit_rejected_requests_total[2m])) > 0
     for: 3m

@@ -296,6 +296,7 @@ tests:
   input_series:
   - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="dropped"}', values: "0x5 1x30"}
   - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="refused"}', values: "0x35"}
+  - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="stripped"}', values: "0x5 1x30"}
   - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="exported"}', values: "0+100x35"}
   - {series: 'gangway_proxy_audit_records_total{namespace="ai",gateway="llm",result="skipped"}', values: "0+100x35"}
   promql_expr_test:
@@ -303,9 +304,26 @@ tests:
     eval_time: 10m
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayAuditLogLosesRecords",alertstate="firing",severity="critical",namespace="ai",gateway="llm",result="dropped"}', value: 1}
+    - {labels: 'ALERTS{alertname="GangwayAuditLogLosesRecords",alertstate="firing",severity="critical",namespace="ai",gateway="llm",result="stripped"}', value: 1}
   - expr: ALERTS{alertname="GangwayAuditLogLosesRecords"}
     eval_time: 30m
     exp_samples: []
+
+- name: GangwayAuditLogStoppedWithRecords, GangwayAuditLogNotRecording and GangwayAuditLogNewSettingsFail
+  interval: 1m
+  input_series:
+  - {series: 'gangway_gateway_audit_log_problem{gateway="ai/killed",reason="PodStopped"}', values: "_x17 1x5"}
+  - {series: 'gangway_gateway_audit_log_problem{gateway="ai/envoy",reason="NotRecording"}', values: "1x30"}
+  - {series: 'gangway_gateway_audit_log_problem{gateway="ai/rolling",reason="NotRecording"}', values: "_x10 1x11"}
+  - {series: 'gangway_gateway_audit_log_problem{gateway="ai/typo",reason="NewSettingsFail"}', values: "1x30"}
+  - {series: 'gangway_gateway_audit_log_problem{gateway="ai/rotating",reason="NewSettingsFail"}', values: "_x18 1x2"}
+  promql_expr_test:
+  - expr: ALERTS{alertname=~"GangwayAuditLog.*",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAuditLogStoppedWithRecords",alertstate="firing",severity="critical",gateway="ai/killed"}', value: 1}
+    - {labels: 'ALERTS{alertname="GangwayAuditLogNotRecording",alertstate="firing",severity="critical",gateway="ai/envoy"}', value: 1}
+    - {labels: 'ALERTS{alertname="GangwayAuditLogNewSettingsFail",alertstate="firing",severity="warning",gateway="ai/typo"}', value: 1}
 
 - name: GangwayAuditLogRejectsRequests
   interval: 1m

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -19,19 +18,16 @@ import (
 
 const (
 	keyAuditEndpoint   = auditlog.EndpointParameter
-	keyAuditSecret     = "auditLogSecret"
+	keyAuditSecret     = auditlog.SecretParameter
 	keyAuditRecordSize = "auditLogMaxRecordSize"
 	keyAuditBufferSize = "auditLogBufferSize"
-
-	auditHeaders = "/etc/gangway/audit-log"
-	// auditFlushSeconds is the time after the drain in which a Pod exports its remaining records.
-	auditFlushSeconds = 10
 )
 
 // auditSettings are separate from the other settings because, by default, only a GatewayClass can set them.
 var auditSettings = map[string]setting{
 	keyAuditEndpoint:         {"audit-log-endpoint", auditEndpoint},
 	keyAuditSecret:           {"audit-log-headers", auditSecret},
+	auditlog.ProxyParameter:  {"", boolean}, // It has no flag, because the proxy's address comes over xDS too.
 	"auditLogOnFailure":      {"audit-log-on-failure", checked(auditlog.ParseOnFailure)},
 	keyAuditRecordSize:       {"audit-log-max-record-size", size(quantity(auditlog.MinRecordSize), quantity(auditlog.MaxRecordSize))},
 	keyAuditBufferSize:       {"audit-log-buffer-size", size(quantity(auditlog.MinBufferSize), quantity(auditlog.MaxBufferSize))},
@@ -112,7 +108,7 @@ func validateClassAuditLog(p *Parameters, data map[string]string) field.ErrorLis
 	return validateAuditSizes(p, data)
 }
 
-// validateGatewayAuditLog does the same for a Gateway, whose parameters p include those from inheritAuditLog.
+// validateGatewayAuditLog checks those of a Gateway, whose parameters p include those from inheritAuditLog.
 func validateGatewayAuditLog(p, class *Parameters, data map[string]string) field.ErrorList {
 	if !p.hasAuditLog() {
 		return requireAuditEndpoint(p, data)
@@ -122,7 +118,7 @@ func validateGatewayAuditLog(p, class *Parameters, data map[string]string) field
 		return field.ErrorList{invalidValue(keyAuditSecret, secret,
 			"contains the credentials for the GatewayClass's "+keyAuditEndpoint+"; create another Secret for the Gateway's own endpoint")}
 	}
-	return validateAuditSizes(p, data)
+	return nil // fitAuditSizes resolves conflicts between sizes.
 }
 
 // requireAuditEndpoint keeps a ConfigMap from looking as if it enabled the audit log when it does not.
@@ -133,34 +129,31 @@ func requireAuditEndpoint(p *Parameters, data map[string]string) (errs field.Err
 	return errs
 }
 
-// validateAuditSizes compares the record size, the buffer size and the memory limit. The class and the Gateway can each set some
-// of them, so an error is attached to one that is in data, which is the ConfigMap being checked.
+// validateAuditSizes compares the record size, the buffer size and the memory limit of a GatewayClass.
 func validateAuditSizes(p *Parameters, data map[string]string) field.ErrorList {
-	invalid := func(rule string, keys ...string) field.ErrorList {
-		key := keys[max(0, slices.IndexFunc(keys, func(key string) bool { _, isSet := data[key]; return isSet }))]
-		return field.ErrorList{invalidValue(key, data[key], rule)}
-	}
+	invalid := func(key, rule string) field.ErrorList { return field.ErrorList{invalidValue(key, data[key], rule)} }
 	record, hasRecordSize := p.bytes(keyAuditRecordSize, auditlog.DefaultMaxRecordSize)
 	buffer, hasBufferSize := p.bytes(keyAuditBufferSize, auditlog.DefaultBufferSize)
 	leastBuffer, limit := auditlog.RecordsPerBuffer*record, p.Resources.Limits.Memory()
-	// An exact comparison with a quantity such as 1e999999999 takes minutes.
-	isLimitBelow := func(bytes int64) bool { return !limit.IsZero() && limit.AsApproximateFloat64() < float64(bytes) }
 	switch {
 	case buffer < leastBuffer:
-		return invalid(fmt.Sprintf("%s (%s) must be at least %d times %s (%s); raise the buffer size to %s, or lower the record size",
-			keyAuditBufferSize, quantity(buffer), auditlog.RecordsPerBuffer, keyAuditRecordSize, quantity(record), quantity(leastBuffer)),
-			keyAuditBufferSize, keyAuditRecordSize)
-	case hasBufferSize && isLimitBelow(2*buffer):
-		return invalid(fmt.Sprintf("%s (%s) must be at most half of the memory limit (%s); raise the limit to %s, or lower the buffer size",
-			keyAuditBufferSize, quantity(buffer), limit, quantity(2*buffer)),
-			keyAuditBufferSize, "resources")
-	case hasRecordSize && !hasBufferSize && isLimitBelow(8*leastBuffer):
-		// The proxy would silently lower the record size to fit its default buffer.
-		return invalid(fmt.Sprintf("%s (%s) needs a buffer of %s, but the default buffer is an eighth of the memory limit (%s); raise the limit to %s, or set %s",
-			keyAuditRecordSize, quantity(record), quantity(leastBuffer), limit, quantity(8*leastBuffer), keyAuditBufferSize),
-			keyAuditRecordSize, "resources", keyAuditBufferSize)
+		return invalid(keyAuditBufferSize, fmt.Sprintf("%s (%s) must be at least %d times %s (%s); raise the buffer size to %s, or lower the record size",
+			keyAuditBufferSize, quantity(buffer), auditlog.RecordsPerBuffer, keyAuditRecordSize, quantity(record), quantity(leastBuffer)))
+	case hasBufferSize && p.isMemoryLimitBelow(2*buffer):
+		return invalid(keyAuditBufferSize, fmt.Sprintf("%s (%s) must be at most half of the memory limit (%s); raise the limit to %s, or lower the buffer size",
+			keyAuditBufferSize, quantity(buffer), limit, quantity(2*buffer)))
+	case hasRecordSize && !hasBufferSize && p.isMemoryLimitBelow(8*leastBuffer):
+		return invalid(keyAuditRecordSize, fmt.Sprintf(
+			"%s (%s) needs a buffer of %s, but the default buffer is an eighth of the memory limit (%s); raise the limit to %s, or set %s",
+			keyAuditRecordSize, quantity(record), quantity(leastBuffer), limit, quantity(8*leastBuffer), keyAuditBufferSize))
 	}
 	return nil
+}
+
+func (p *Parameters) isMemoryLimitBelow(bytes int64) bool {
+	// An exact comparison with a quantity such as 1e999999999 takes minutes.
+	limit := p.Resources.Limits.Memory()
+	return !limit.IsZero() && limit.AsApproximateFloat64() < float64(bytes)
 }
 
 // bytes returns the value of a setting that is a size, or its default.
@@ -170,23 +163,4 @@ func (p *Parameters) bytes(key string, byDefault int64) (_ int64, isSet bool) {
 		return byDefault, false
 	}
 	return n, true
-}
-
-// addAuditLog enables the audit log in a proxy Pod. Without an endpoint, the other settings are only a class's defaults.
-func (p *Parameters) addAuditLog(pod *corev1.PodSpec) {
-	if !p.hasAuditLog() {
-		return
-	}
-	*pod.TerminationGracePeriodSeconds += auditFlushSeconds
-	c := &pod.Containers[0]
-	for _, key := range p.auditKeys() {
-		value := p.Settings[key]
-		if key == keyAuditSecret {
-			value = auditHeaders
-		}
-		c.Args = append(c.Args, "--"+auditSettings[key].flag+"="+value)
-	}
-	if secret := p.Settings[keyAuditSecret]; secret != "" {
-		mountOptionalSecret(pod, "audit-log", secret, auditHeaders)
-	}
 }

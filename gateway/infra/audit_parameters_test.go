@@ -13,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 const collector = "https://collector.example"
@@ -27,7 +28,7 @@ func audited(more configData) configData {
 }
 
 func podWith(p Parameters) corev1.PodSpec {
-	return dataPlane{gateway: &gatewayv1.Gateway{}, parameters: p}.pod()
+	return dataPlane{gateway: &gatewayv1.Gateway{}, parameters: p}.template().Spec
 }
 
 // auditOf returns the audit log flags of a Pod, followed by the Secret that it mounts for them.
@@ -83,9 +84,25 @@ func TestAuditLogSizesFitTogether(t *testing.T) {
 	} {
 		mustParse(t, audited(data), nil)
 	}
-	// The author of a Gateway can change its memory limit but not the class's buffer, so the error is about the limit.
-	_, errs := ParseGatewayParameters(configData{"resources": smallPod}, mustParse(t, audited(configData{keyAuditBufferSize: "1Gi"}), nil))
-	checkRefused(t, errs, "resources", "raise the limit to 2Gi")
+}
+
+func TestASmallGatewayGetsASmallerBuffer(t *testing.T) {
+	for _, c := range []struct {
+		class                configData
+		limit, flags, remark string
+	}{
+		{configData{keyAuditBufferSize: "1Gi"}, "2Gi", " --audit-log-buffer-size=1073741824", ""},
+		{configData{keyAuditBufferSize: "1Gi"}, "256Mi", " --audit-log-buffer-size=134217728", "The buffer is 128Mi instead of 1Gi (auditLogBufferSize)"},
+		{configData{keyAuditBufferSize: "1Gi"}, "1", " --audit-log-buffer-size=1048576 --audit-log-max-record-size=262144", "truncated at 256Ki instead of 1Mi"},
+		{configData{keyAuditRecordSize: "16Mi"}, "256Mi", " --audit-log-max-record-size=8388608", "truncated at 8Mi instead of 16Mi"},
+	} {
+		p := mustParse(t, audited(c.class), configData{"resources": "limits: {memory: " + c.limit + "}"})
+		template := dataPlane{gateway: &gatewayv1.Gateway{}, parameters: p}.template()
+		flags, remark := strings.Replace(" "+auditOf(template.Spec), " --audit-log-endpoint="+collector, "", 1), template.Annotations[auditlog.ReducedSizeAnnotation]
+		if flags != c.flags || !strings.Contains(remark, c.remark) || (remark == "") != (c.remark == "") {
+			t.Errorf("%v with %s: the Pod has %q and the remark %q", c.class, c.limit, flags, remark)
+		}
+	}
 }
 
 func TestOnlyTheClassSetsTheAuditLogByDefault(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -39,6 +40,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -106,12 +108,17 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err != nil {
 		return fmt.Errorf("select the data plane objects: %w", err)
 	}
+	ofProxyPods, err := labels.Parse(names.LabelGatewayClass)
+	if err != nil {
+		return fmt.Errorf("select the Leases of proxy Pods: %w", err)
+	}
 	owned, err := cache.New(mgr.GetConfig(), cache.Options{
 		Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient(),
 		DefaultLabelSelector: ofDataPlanes,
 		DefaultTransform:     cache.TransformStripManagedFields(),
 		ByObject: map[client.Object]cache.ByObject{
-			&corev1.ConfigMap{}: {Label: labels.Everything(), Namespaces: map[string]cache.Config{opts.Namespace: {}}},
+			&corev1.ConfigMap{}:     {Label: labels.Everything(), Namespaces: map[string]cache.Config{opts.Namespace: {}}},
+			&coordinationv1.Lease{}: {Label: ofProxyPods},
 		},
 	})
 	if err != nil {
@@ -130,6 +137,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		WatchesRawSource(served.Kind(mgr, &gatewayv1.GatewayClass{}, all, predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(served.Kind(mgr, &gatewayv1.ListenerSet{}, handler.EnqueueRequestsFromMapFunc(ofListenerSet))).
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.ConfigMap{}, all)).
+		WatchesRawSource(source.Kind[client.Object](owned, &coordinationv1.Lease{}, handler.EnqueueRequestsFromMapFunc(r.ofLease), auditReportChanges)).
 		Watches(&corev1.ConfigMap{}, handler.EnqueueRequestsFromMapFunc(r.ofConfigMap), builder.OnlyMetadata).
 		Watches(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(r.ofNamespace), builder.WithPredicates(predicate.AnnotationChangedPredicate{})).
 		WatchesRawSource(source.Channel(opts.Identity.Changes(), all))
@@ -218,11 +226,16 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		return time.Time{}, err
 	}
 	d := dataPlane{gateway: gateway, controlPlaneAddress: r.ControlPlaneAddress, certificate: certificate, secretUID: secret.UID}
+	d.auditDestination = auditlog.DecodeDestination(secret.Data[auditlog.ConfirmedKey])
 	if d.parameters, err = r.parameters(ctx, gateway, class); err == nil {
 		d.listenerSets, err = r.listenerSets(ctx, gateway)
 	}
 	if err != nil {
-		if err := r.renew(ctx, d, secret); err != nil {
+		var auditErr error
+		if byUser, _ := errors.AsType[userError](err); byUser.inParameters {
+			auditErr = r.enforceAuditLog(ctx, &d, class)
+		}
+		if err := errors.Join(auditErr, r.renew(ctx, d, secret)); err != nil {
 			return time.Time{}, err
 		}
 		return renewAt, err
@@ -237,6 +250,9 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		return time.Time{}, err
 	}
 	if err := r.joinStore(ctx, &d, secret); err != nil {
+		return time.Time{}, err
+	}
+	if err := r.stageAuditLog(ctx, &d); err != nil {
 		return time.Time{}, err
 	}
 	var errs []error
@@ -287,7 +303,7 @@ func stalled(d *appsv1.Deployment) error {
 	return err
 }
 
-// renew changes only the certificate of data planes that run. They continue while their parameters are invalid.
+// renew changes only the Secret of data planes that run. They continue while their parameters are invalid.
 func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Secret) error {
 	if !metav1.IsControlledBy(existing, d.gateway) {
 		return nil
@@ -295,6 +311,7 @@ func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Se
 	d.storePassword = passwordIn(existing)
 	secret := d.secret()
 	files := maps.Clone(existing.Data)
+	delete(files, auditlog.ConfirmedKey)
 	maps.Copy(files, secret.Data)
 	secret.Data = files
 	return r.apply(ctx, d.gateway, secret)

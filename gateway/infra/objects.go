@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/infra/envoy"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -31,6 +32,7 @@ const (
 	// exit is the time for the proxy to end after its drain.
 	exit = 10
 
+	proxyCommand = "/gangway-proxy"
 	certificates = "/etc/gangway/tls"
 	state        = "/var/lib/gangway"
 )
@@ -48,6 +50,8 @@ type dataPlane struct {
 	secretUID types.UID
 	// storePassword is that of the Gateway's user in the built-in store, or empty.
 	storePassword string
+	// auditDestination is the last one that the proxy Pods have confirmed, or nil.
+	auditDestination *auditlog.Destination
 }
 
 // objects returns all objects that run the data planes, in the order in which they are created.
@@ -72,10 +76,7 @@ func (d dataPlane) objects() []client.Object {
 			Strategy: appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{
 				MaxUnavailable: ptr.To(intstr.FromInt32(0)), MaxSurge: ptr.To(intstr.FromInt32(1)),
 			}},
-			Template: corev1.PodTemplateSpec{
-				ObjectMeta: metav1.ObjectMeta{Labels: d.meta().Labels, Annotations: d.meta().Annotations},
-				Spec:       d.pod(),
-			},
+			Template: d.template(),
 		}},
 	}
 }
@@ -89,6 +90,7 @@ func (d dataPlane) secret() *corev1.Secret {
 	secret := &corev1.Secret{ObjectMeta: d.meta(), Type: corev1.SecretTypeTLS, Data: files}
 	secret.UID = d.secretUID
 	d.addStoreUser(secret)
+	d.addAuditDestination(secret)
 	return secret
 }
 
@@ -174,6 +176,12 @@ func (d dataPlane) ports() []corev1.ServicePort {
 	return slices.CompactFunc(ports, func(a, b corev1.ServicePort) bool { return a.Name == b.Name })
 }
 
+func (d dataPlane) template() corev1.PodTemplateSpec {
+	template := corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: d.meta().Labels, Annotations: d.meta().Annotations}, Spec: d.pod()}
+	d.addAuditLog(&template)
+	return template
+}
+
 func (d dataPlane) pod() corev1.PodSpec {
 	probe := func(path string) corev1.ProbeHandler {
 		return corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path, Port: intstr.FromString("admin")}}
@@ -200,7 +208,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 		Containers: []corev1.Container{{
 			Name:    "proxy",
 			Image:   d.parameters.Image,
-			Command: []string{"/gangway-proxy"},
+			Command: []string{proxyCommand},
 			Args: append([]string{
 				"--control-plane=" + d.controlPlaneAddress,
 				"--node=" + d.gateway.Namespace + "/" + d.gateway.Name + "/$(POD_NAME)",
@@ -231,7 +239,6 @@ func (d dataPlane) pod() corev1.PodSpec {
 		},
 	}
 	d.parameters.mountStoreSecret(&pod)
-	d.parameters.addAuditLog(&pod)
 	if d.parameters.Proxy == ProxyEnvoy {
 		d.useEnvoy(&pod.Containers[0])
 	}

@@ -117,7 +117,8 @@ func (r *Registry) Report(report discovery.Report) {
 		refused := len(report.Errors) > 0 && !maps.Equal(report.Errors, n.Errors)
 		unhealthy := !ptr.Deref(report.Healthy, true) && ptr.Deref(n.Healthy, true)
 		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(report.Load.ByModel, n.Load.ByModel)
-		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || otherDemand
+		otherAuditState := report.Load.AuditLog != n.Load.AuditLog // The last report of a Pod must be written before the Pod is gone.
+		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || otherDemand || otherAuditState
 	})
 }
 

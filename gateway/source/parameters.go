@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/infra"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 // parametersOf returns the ConfigMap with the parameters of a GatewayClass or Gateway, or an empty name.
@@ -39,7 +40,7 @@ func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.
 		if name := parametersOf(class); name.Namespace == controlPlaneNamespace {
 			inherited = data[name]
 		}
-		parsed, _ := infra.ParseParameters(inherited, infra.DefaultParameters("", 1))
+		parsed, errs := infra.ParseParameters(inherited, infra.DefaultParameters("", 1))
 		for _, g := range r.Gateways {
 			if string(g.Spec.GatewayClassName) != class.Name {
 				continue
@@ -52,6 +53,9 @@ func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.
 				if parsed.OfGateways.Has(key) {
 					values[key] = strings.TrimSpace(value)
 				}
+			}
+			if len(errs) == 0 && values[auditlog.EndpointParameter] != "" {
+				values[auditlog.TargetParameter] = auditTarget(parsed, g, data)
 			}
 			all[client.ObjectKeyFromObject(g)] = values
 		}

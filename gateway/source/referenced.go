@@ -55,7 +55,7 @@ func newReferenced[T client.Object](s *Source, name string, empty T, sameData fu
 	k.used = func(o *metav1.PartialObjectMetadata) bool {
 		key := keyOf(o)
 		return len(s.gateways.having(byReference, key))+len(s.listenerSets.having(byReference, key))+len(s.gatewayClasses.having(byReference, key)) > 0 ||
-			s.usedByPolicy(key) || s.usedByProxy(key) || key == s.cacheKey.reference().key() || hasKeysOfIssuer(o)
+			s.usedByPolicy(key) || s.usedByProxy(key) || s.usedByAuditLog(key) || key == s.cacheKey.reference().key() || hasKeysOfIssuer(o)
 	}
 	return &referenced[T]{kind: k, empty: empty, sameData: sameData}
 }

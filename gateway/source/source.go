@@ -9,10 +9,12 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/wait"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -70,6 +72,8 @@ type Source struct {
 	proxy      readProxy
 	cacheKey   *cacheKey
 	kinds      []watcher
+	// auditSecrets has the keys of the references in the last translation's audit log parameters. Informers read it.
+	auditSecrets atomic.Pointer[sets.Set[string]]
 	objects
 	published map[types.NamespacedName]*xds.Resources
 	limited   map[translate.RouteName]string
@@ -238,13 +242,14 @@ func (s *Source) build(ctx context.Context) error {
 	}
 	references.Insert(s.proxyReferences())
 	references.Insert(s.cacheKey.reference())
-	if r.Secrets, err = s.secrets.objects(ctx, references); err != nil {
-		return err
-	}
 	if r.ConfigMaps, err = s.configMaps.objects(ctx, references); err != nil {
 		return err
 	}
 	r.Parameters = parameters(r, s.options.Namespace)
+	references.Insert(s.auditReferences(r)...)
+	if r.Secrets, err = s.secrets.objects(ctx, references); err != nil {
+		return err
+	}
 	r.KeySets = s.keySets(r)
 	s.addHTTPProxy(ctx, r)
 	s.cacheKey.addTo(ctx, r)

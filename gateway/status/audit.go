@@ -4,16 +4,23 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -34,6 +41,10 @@ type auditLog struct {
 	// pods have reported a state, and silentPods may be serving requests without having reported one. Both are sorted by name.
 	pods       []auditedPod
 	silentPods []string
+	// running has the names of all Pods that have not stopped.
+	running sets.Set[string]
+	// recentStop describes a Pod that has just stopped with records, and sizeNote a buffer that is smaller than the parameters say.
+	recentStop, sizeNote string
 }
 
 type auditedPod struct {
@@ -41,54 +52,113 @@ type auditedPod struct {
 	auditlog.State
 }
 
-// withAuditLog returns the translated conditions with the actual state of the audit log.
-func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *dataPlanes, translated []metav1.Condition) ([]metav1.Condition, error) {
+// auditProblems has series only in the leader. The label gateway is NAMESPACE/NAME.
+var auditProblems = promauto.With(ctrlmetrics.Registry).NewGaugeVec(prometheus.GaugeOpts{
+	Name: "gangway_gateway_audit_log_problem",
+	Help: "Equals 1 for each problem in a Gateway's `gangway.dev/AuditLogReady` condition, by its reason. " +
+		"The reason `PodStopped` means that a proxy Pod has stopped with unsent records in the last five minutes.",
+}, []string{"gateway", "reason"})
+
+// withAuditLog returns the translated conditions with the actual state of the audit log, and when they change by themselves.
+func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *dataPlanes, translated []metav1.Condition) (
+	_ []metav1.Condition, recheck time.Duration, _ error,
+) {
+	name, now, history := client.ObjectKeyFromObject(g), time.Now(), w.auditHistoryOf(g)
 	a := auditLog{isWanted: meta.FindStatusCondition(translated, conditions.AuditLogReady) != nil, updateProblem: d.problem}
-	if !a.isWanted && !slices.ContainsFunc(d.nodes, func(r *discovery.Report) bool { return r.Load.AuditLog.Enabled }) {
-		return translated, nil
-	}
-	// The Pods are listed too, because a new Pod has no Lease yet, and a Lease can outlive its Pod.
-	planes, err := w.loads.Of(ctx, client.ObjectKeyFromObject(g))
-	if err != nil {
-		return nil, fmt.Errorf("read the proxy Pods: %w", err)
-	}
-	reports := map[string]*discovery.Report{} // Unlike plane.Report, these leave out Pods that have been disconnected for long.
+	reports := map[string]auditlog.State{} // Unlike plane.Report, these leave out Pods that have been disconnected for long.
 	for _, r := range d.nodes {
-		reports[path.Base(r.Node)] = r
-	}
-	for _, plane := range planes {
-		name := path.Base(plane.Name)
-		switch r := reports[name]; {
-		case r != nil && r.Load.CanReport:
-			a.pods = append(a.pods, auditedPod{name, r.Load.AuditLog})
-		case plane.IsReady(), plane.IsTerminating() && r != nil:
-			a.silentPods = append(a.silentPods, name)
+		if r.Load.CanReport {
+			reports[path.Base(r.Node)] = r.Load.AuditLog
 		}
 	}
+	if a.isWanted || anyRecords(reports) || anyRecords(history.pods) {
+		// The Pods are listed too, because a new Pod has no Lease yet, and a Lease can outlive its Pod.
+		planes, err := w.loads.Of(ctx, name)
+		if err != nil {
+			return nil, 0, fmt.Errorf("read the proxy Pods: %w", err)
+		}
+		a.addPods(planes, reports, d)
+	}
+	history.update(reports, a.running.Has, now)
+	a.recentStop = history.recentStop(now)
+
 	result := slices.Clone(translated)
 	meta.RemoveStatusCondition(&result, conditions.AuditLogReady)
 	if c, exists := a.condition(); exists {
-		c.ObservedGeneration = g.Generation
 		result = append(result, c)
 	}
-	return result, nil
+	if history.loss != nil {
+		result = append(result, *history.loss)
+	}
+	for i := range result {
+		result[i].ObservedGeneration = g.Generation
+	}
+	history.publish(name, a.reasons())
+	return result, history.nextChange(now), nil
 }
 
-// condition has the reason of the first problem, and describes all of them. It contains no counts or times, which would cause
-// a write for every report.
+func anyRecords(pods map[string]auditlog.State) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(pods)), func(s auditlog.State) bool { return s.Enabled })
+}
+
+func (a *auditLog) addPods(planes []fleet.Plane, reports map[string]auditlog.State, d *dataPlanes) {
+	a.running = sets.New[string]()
+	for _, plane := range planes {
+		name := path.Base(plane.Name)
+		a.running.Insert(name)
+		hasLease := slices.ContainsFunc(d.nodes, func(r *discovery.Report) bool { return path.Base(r.Node) == name })
+		switch state, hasReported := reports[name]; {
+		case hasReported:
+			a.pods = append(a.pods, auditedPod{name, state})
+		case plane.IsReady(), plane.IsTerminating() && hasLease:
+			a.silentPods = append(a.silentPods, name)
+		}
+		if !plane.IsTerminating() {
+			a.sizeNote = cmp.Or(a.sizeNote, plane.Annotation(auditlog.ReducedSizeAnnotation))
+		}
+	}
+}
+
+// problems returns the reason and the message of each problem, the most urgent first.
+func (a *auditLog) problems(yield func(reason, message string) bool) {
+	for _, check := range []func() (reason, message string){a.checkEnabled, a.checkSwitch, a.checkExports, a.checkRejections, a.checkLosses, a.checkContent} {
+		if reason, message := check(); reason != "" && !yield(reason, message) {
+			return
+		}
+	}
+}
+
+// reasons returns the values for the label reason of auditProblems.
+func (a *auditLog) reasons() sets.Set[string] {
+	reasons := sets.New[string]()
+	for reason := range a.problems {
+		reasons.Insert(reason)
+	}
+	if !a.isWanted {
+		reasons.Delete(conditions.ReasonNotRecording)
+	}
+	if a.recentStop != "" {
+		reasons.Insert(conditions.ReasonPodStopped)
+	}
+	return reasons
+}
+
+// condition has the reason of the first problem, and describes all of them. It contains no counts, which would cause a write
+// for every report.
 func (a *auditLog) condition() (_ metav1.Condition, exists bool) {
 	if !a.isWanted && !slices.ContainsFunc(a.pods, func(p auditedPod) bool { return p.Enabled }) {
 		return metav1.Condition{}, false
 	}
 	c := metav1.Condition{Type: conditions.AuditLogReady, Status: metav1.ConditionFalse}
 	var sentences []string
-	for _, check := range []func() (reason, message string){a.checkEnabled, a.checkExports, a.checkRejections, a.checkLosses} {
-		if reason, message := check(); reason != "" {
-			c.Reason, sentences = cmp.Or(c.Reason, reason), append(sentences, message)
-		}
+	for reason, message := range a.problems {
+		c.Reason, sentences = cmp.Or(c.Reason, reason), append(sentences, message)
 	}
-	switch {
+	switch starting := a.podsWhere(func(s auditlog.State) bool { return s.Starting }); {
 	case c.Reason != "":
+	case len(starting) > 0:
+		c.Status, c.Reason = metav1.ConditionUnknown, conditions.ReasonAuditLogPending
+		sentences = []string{"Waiting for the first export from " + describePods(starting) + "."}
 	case len(a.silentPods) > 0:
 		c.Status, c.Reason = metav1.ConditionUnknown, conditions.ReasonAuditLogPending
 		sentences = []string{"Waiting for a report from " + describePods(a.silentPods) + "."}
@@ -98,6 +168,9 @@ func (a *auditLog) condition() (_ metav1.Condition, exists bool) {
 	default:
 		c.Status, c.Reason = metav1.ConditionTrue, conditions.ReasonRecording
 		sentences = []string{"All proxy Pods record requests in the audit log."}
+	}
+	if a.sizeNote != "" {
+		sentences = append(sentences, a.sizeNote)
 	}
 	if a.updateProblem != "" {
 		sentences = append(sentences, "Changes to the parameters are not in effect, because the proxy Pods could not be updated: "+a.updateProblem)
@@ -124,14 +197,31 @@ func (a *auditLog) checkEnabled() (reason, message string) {
 	return conditions.ReasonNotRecording, message
 }
 
-func (a *auditLog) checkExports() (reason, message string) {
-	first := slices.IndexFunc(a.pods, func(p auditedPod) bool { return p.Failure != "" })
-	if first < 0 {
+func (a *auditLog) checkSwitch() (reason, message string) {
+	failure, pods := a.firstFailure(func(s auditlog.State) auditlog.Failure { return s.SwitchFailure })
+	if failure == "" {
 		return "", ""
 	}
-	failure := a.pods[first].Failure.Known()
-	pods := a.podsWhere(func(s auditlog.State) bool { return s.Failure.Known() == failure })
+	return conditions.ReasonNewSettingsFail, fmt.Sprintf("The previous endpoint and credentials stay in use on %s, because the new settings fail (%s): %s.",
+		describePods(pods), failure, failure.Explain())
+}
+
+func (a *auditLog) checkExports() (reason, message string) {
+	failure, pods := a.firstFailure(func(s auditlog.State) auditlog.Failure { return s.Failure })
+	if failure == "" {
+		return "", ""
+	}
 	return string(failure), fmt.Sprintf("Exports from %s are failing: %s. The proxy's log contains the error.", describePods(pods), failure.Explain())
+}
+
+// firstFailure returns the failure of the first Pod that has one, and all Pods with that failure.
+func (a *auditLog) firstFailure(of func(auditlog.State) auditlog.Failure) (_ auditlog.Failure, pods []string) {
+	first := slices.IndexFunc(a.pods, func(p auditedPod) bool { return of(p.State) != "" })
+	if first < 0 {
+		return "", nil
+	}
+	failure := of(a.pods[first].State).Known()
+	return failure, a.podsWhere(func(s auditlog.State) bool { return of(s).Known() == failure })
 }
 
 func (a *auditLog) checkRejections() (reason, message string) {
@@ -139,18 +229,33 @@ func (a *auditLog) checkRejections() (reason, message string) {
 	if len(pods) == 0 {
 		return "", ""
 	}
+	advice := " The buffer, or a model's share of it, is full; raise auditLogBufferSize, or add capacity to the endpoint."
+	if slices.ContainsFunc(a.pods, func(p auditedPod) bool { return p.Rejecting && p.Starting }) {
+		advice = " The endpoint has not responded to the first export yet."
+	}
 	return conditions.ReasonRejectingRequests,
-		"Requests to " + describePods(pods) + " get status 503, because they cannot be recorded and auditLogOnFailure is Reject." +
-			a.unlessExportsFail(" The buffer is full; raise auditLogBufferSize, or add capacity to the endpoint.")
+		"Requests to " + describePods(pods) + " get status 503, because they cannot be recorded and auditLogOnFailure is Reject." + a.unlessExportsFail(advice)
 }
 
 func (a *auditLog) checkLosses() (reason, message string) {
 	pods := a.podsWhere(func(s auditlog.State) bool { return s.Dropping })
-	if len(pods) == 0 {
+	switch {
+	case a.recentStop != "":
+		return conditions.ReasonRecordsLost, a.recentStop
+	case len(pods) == 0:
 		return "", ""
 	}
 	return conditions.ReasonRecordsLost, "Records were lost in the last five minutes on " + describePods(pods) + "." +
 		a.unlessExportsFail(" If gangway_proxy_audit_records_total counts them as dropped, raise auditLogBufferSize; if it counts them as refused, check the endpoint's log.")
+}
+
+func (a *auditLog) checkContent() (reason, message string) {
+	pods := a.podsWhere(func(s auditlog.State) bool { return s.Stripping })
+	if len(pods) == 0 {
+		return "", ""
+	}
+	return conditions.ReasonContentRefused, "In the last five minutes, records from " + describePods(pods) + " were sent without their prompt and response, " +
+		"because the endpoint kept refusing them; check the endpoint's log, and that it accepts requests as large as auditLogMaxRecordSize."
 }
 
 // unlessExportsFail leaves out advice that would distract from the fix for the failing endpoint.

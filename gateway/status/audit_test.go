@@ -2,6 +2,7 @@ package status_test
 
 import (
 	"context"
+	"errors"
 	"os"
 	"strings"
 	"testing"
@@ -60,6 +61,15 @@ func (b auditBed) addPod(name string, ready corev1.ConditionStatus) *corev1.Pod 
 	return pod
 }
 
+func (b auditBed) removePod(pod *corev1.Pod) {
+	b.Helper()
+	b.get(pod)
+	pod.Finalizers = nil
+	if err := errors.Join(b.client.Update(b.Context(), pod), client.IgnoreNotFound(b.client.Delete(b.Context(), pod))); err != nil {
+		b.Fatal(err)
+	}
+}
+
 func (b auditBed) report(pod string, state auditlog.State) {
 	b.nodes.Report(discovery.Report{Node: b.ns + "/llm/" + pod, Version: "1", Load: demand.Stored{CanReport: true, ByModel: demand.Report{}, AuditLog: state}})
 }
@@ -106,11 +116,7 @@ func TestAuditLogIsReadyOnlyWhenAllPodsRecord(t *testing.T) {
 	b.writer.SetInfrastructure(b.g, "", false)
 
 	// Neither the Lease of the deleted Pod nor the Pod that is starting counts.
-	b.get(old)
-	old.Finalizers = nil
-	if err := b.client.Update(t.Context(), old); err != nil {
-		t.Fatal(err)
-	}
+	b.removePod(old)
 	b.expectAudit("True Recording")
 }
 
@@ -124,6 +130,12 @@ func TestAuditLogConditionDescribesEachProblem(t *testing.T) {
 		{auditlog.State{Failure: auditlog.Unreachable}, "False Unreachable: Exports from proxy Pod pod-0 are failing: the endpoint is not responding"},
 		{auditlog.State{Failure: auditlog.Overloaded}, "False Overloaded"},
 		{auditlog.State{Failure: auditlog.Refused}, "False Refused"},
+		{auditlog.State{Failure: auditlog.CertificateError}, "False CertificateError: Exports from proxy Pod pod-0 are failing: the endpoint's TLS certificate"},
+		{auditlog.State{Failure: auditlog.ProxyFailed}, "False ProxyFailed"},
+		{auditlog.State{Starting: true}, "Unknown Pending: Waiting for the first export from proxy Pod pod-0."},
+		{auditlog.State{Stripping: true}, "False ContentRefused"},
+		{auditlog.State{SwitchFailure: auditlog.Refused}, "False NewSettingsFail: The previous endpoint and credentials stay in use on proxy Pod pod-0, " +
+			"because the new settings fail (Refused): the endpoint refuses"},
 		{auditlog.State{Failure: auditlog.InvalidSecret}, "False InvalidSecret"},
 		{auditlog.State{Failure: "a reason of a later release"}, "False ExportFailed"},
 		{auditlog.State{Rejecting: true}, "False RejectingRequests: Requests to proxy Pod pod-0 get status 503"},
@@ -155,6 +167,37 @@ func TestAuditLogConditionEndsWithTheLastPodThatRecords(t *testing.T) {
 	b.expectAudit("False NotRecording: Requests to proxy Pod new are not recorded. The parameters no longer set auditLogEndpoint.")
 	b.report("pod-0", auditlog.State{})
 	b.expectNoAudit()
+}
+
+func TestALossOutlivesItsPod(t *testing.T) {
+	t.Parallel()
+	b := newAuditBed(t)
+	failing := auditlog.State{Enabled: true, Process: "1", Holding: true, Failure: auditlog.Unreachable}
+	b.report("pod-0", recording)
+
+	flushed := b.addPod("flushed", corev1.ConditionTrue)
+	b.report("flushed", failing)
+	b.expectAudit("False Unreachable")
+	b.report("flushed", auditlog.State{Enabled: true, Process: "1", Stripping: true})
+	b.expectAudit("False ContentRefused")
+	b.removePod(flushed)
+	b.expectAudit("True Recording")
+	if c := meta.FindStatusCondition(b.g.Status.Conditions, conditions.AuditRecordsLost); c != nil {
+		t.Errorf("a Pod that has exported everything counts as a loss: %v", c)
+	}
+
+	killed := b.addPod("killed", corev1.ConditionTrue)
+	b.report("killed", failing)
+	b.expectAudit("False Unreachable")
+	b.removePod(killed)
+	b.expectAudit("False RecordsLost")
+	loss := func() []metav1.Condition { return b.g.Status.Conditions }
+	b.expect(b.g, loss, conditions.AuditRecordsLost, "proxy Pod killed stopped without confirming that all records were exported")
+
+	b.report("pod-0", failing)
+	b.expectAudit("False Unreachable")
+	b.report("pod-0", auditlog.State{Enabled: true, Process: "restarted"})
+	b.expect(b.g, loss, conditions.AuditRecordsLost, "proxy Pod pod-0 stopped")
 }
 
 func TestAuditLogOfAPodThatDoesNotReport(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=gateways,verbs=get;list;watch
@@ -58,11 +59,16 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	}
 	translated.Conditions = slices.Concat(translated.Conditions, lagging)
 	d := &dataPlanes{infrastructure, servicesOf(g, services.Items), versions, reports}
-	if translated.Conditions, err = w.withAuditLog(ctx, g, d, translated.Conditions); err != nil {
+	var auditDue time.Duration
+	if translated.Conditions, auditDue, err = w.withAuditLog(ctx, g, d, translated.Conditions); err != nil {
 		return reconcile.Result{}, err
 	}
 	next := g.DeepCopy()
 	next.Status = d.merge(g, translated, d.programmed(g))
+	if loss := meta.FindStatusCondition(translated.Conditions, conditions.AuditRecordsLost); loss != nil {
+		// A further loss does not change the condition's status, so merging would keep the time of the first.
+		*meta.FindStatusCondition(next.Status.Conditions, loss.Type) = *loss
+	}
 	next.Status.Addresses = d.addresses()
 	next.Status.AttachedListenerSets = translated.AttachedListenerSets
 	changes := &changes{}
@@ -71,7 +77,7 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 		return reconcile.Result{}, err
 	}
 	wait, err := w.write(ctx, name, changes)
-	return reconcile.Result{RequeueAfter: cmp.Or(wait, sooner(stale, lagDue))}, err
+	return reconcile.Result{RequeueAfter: cmp.Or(wait, sooner(sooner(stale, lagDue), auditDue))}, err
 }
 
 func ofGateway(name types.NamespacedName) []client.ListOption {

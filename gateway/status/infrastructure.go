@@ -41,6 +41,10 @@ func (w *Writer) forget(name types.NamespacedName) {
 	delete(w.infrastructure, name)
 	delete(w.lags, name)
 	delete(w.counting, name)
+	if history := w.auditHistories[name]; history != nil {
+		history.publish(name, nil)
+		delete(w.auditHistories, name)
+	}
 }
 
 // known reports whether it is known if the parameters of a Gateway are valid. Until then, its status is not written.

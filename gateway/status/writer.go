@@ -73,6 +73,7 @@ type Writer struct {
 	counting       map[types.NamespacedName]*counting
 	infrastructure map[types.NamespacedName]infrastructure
 	lags           map[types.NamespacedName]lag
+	auditHistories map[types.NamespacedName]*auditHistory
 }
 
 // SetupWithManager adds a Writer to the manager. Each kind has a queue of its own, so that they do not wait for each
@@ -102,7 +103,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	w := &Writer{
 		options: o, client: mgr.GetClient(), live: mgr.GetAPIReader(), dataPlanes: dataPlanes, shared: sharedKinds(), checked: lru.New(maxChecked),
 		counting: map[types.NamespacedName]*counting{}, infrastructure: map[types.NamespacedName]infrastructure{},
-		lags: map[types.NamespacedName]lag{},
+		lags: map[types.NamespacedName]lag{}, auditHistories: map[types.NamespacedName]*auditHistory{},
 	}
 	var replicas client.Reader
 	if o.ReplicasArePods {
@@ -207,7 +208,7 @@ var optionalConditions = sets.New(
 	string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteConditionPartiallyInvalid), conditions.IgnoredFields,
 	conditions.DataPlanesBehind, conditions.DetachedGuard, conditions.StoreUnavailable, conditions.Slots, names.ConditionEnvoy,
 	conditions.Closed, conditions.Shadowed, conditions.FallbackResolved, conditions.UsageAtRisk, conditions.UnpricedModels, conditions.UnmatchedPrices,
-	conditions.GuardsDiffer, conditions.AuditLogReady, conditions.SharedCaches,
+	conditions.GuardsDiffer, conditions.AuditLogReady, conditions.AuditRecordsLost, conditions.SharedCaches,
 )
 
 // mergeConditions returns the current conditions with ours as they are next, and the time at which their status has changed.

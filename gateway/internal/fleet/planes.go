@@ -62,6 +62,9 @@ func GatewayOf(o client.Object) types.NamespacedName {
 // IsReady reports whether the Service of the Gateway sends it new requests.
 func (p Plane) IsReady() bool { return isReady(p.pod) }
 
+// Annotation returns an annotation of the Pod.
+func (p Plane) Annotation(key string) string { return p.pod.Annotations[key] }
+
 // IsTerminating reports whether the Pod is being deleted. It can still serve requests on open connections.
 func (p Plane) IsTerminating() bool { return p.pod.DeletionTimestamp != nil }
 

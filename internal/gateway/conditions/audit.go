@@ -11,8 +11,23 @@ const (
 	ReasonAuditLogPending = "Pending"
 	// ReasonNotRecording means that a proxy Pod serves requests without an audit log.
 	ReasonNotRecording = "NotRecording"
+	// ReasonNewSettingsFail means that a proxy Pod keeps its previous endpoint or credentials, because the new ones do not work.
+	ReasonNewSettingsFail = "NewSettingsFail"
 	// ReasonRejectingRequests means that a proxy Pod responds with status 503 to requests that it cannot record.
 	ReasonRejectingRequests = "RejectingRequests"
 	// ReasonRecordsLost means that a proxy Pod has lost a record in the last five minutes.
 	ReasonRecordsLost = "RecordsLost"
+	// ReasonContentRefused means that a proxy Pod has sent a record without its content in the last five minutes.
+	ReasonContentRefused = "ContentRefused"
+)
+
+// AuditRecordsLost is on a Gateway for a week after its latest loss of audit records, and is always True. Its lastTransitionTime is
+// the time of that loss.
+const AuditRecordsLost = "gangway.dev/AuditRecordsLost"
+
+const (
+	// ReasonPodStopped means that a proxy Pod stopped or restarted while it probably had records in memory.
+	ReasonPodStopped = "PodStopped"
+	// ReasonRecordsDropped means that a running proxy Pod reported the loss.
+	ReasonRecordsDropped = "RecordsDropped"
 )

@@ -3,9 +3,11 @@
 package assembly
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -22,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -150,7 +153,13 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 	if g.UID != "" {
 		add(ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
 	}
-	if !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
+	audit := in.auditDestination(name)
+	if audit != nil {
+		add(ir.Filter{Name: auditlog.Filter, Secret: audit.Encode()})
+	}
+	// The Pods keep their audit log while its parameters are invalid, and then still need the company's proxy and authorities.
+	mayExport := in.Cluster.Parameter(name, auditlog.EndpointParameter) != ""
+	if !mayExport && !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
 		return &all
 	}
 	// No provider may have an address of the cluster.
@@ -165,4 +174,14 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 		add(ir.Filter{Name: egress.LoginFilter, Secret: []byte(proxy.Login)})
 	}
 	return &all
+}
+
+// auditDestination returns nil unless a Gateway has valid parameters for an audit log.
+func (in Input) auditDestination(gateway types.NamespacedName) *auditlog.Destination {
+	target := auditlog.DecodeTarget(in.Cluster.Parameter(gateway, auditlog.TargetParameter))
+	if target.Endpoint == "" {
+		return nil
+	}
+	secret := cmp.Or(in.Cluster.Secrets.Get(types.NamespacedName{Namespace: gateway.Namespace, Name: target.Secret}), &corev1.Secret{})
+	return new(target.WithSecret(string(secret.UID), secret.Data))
 }

@@ -1,0 +1,183 @@
+package infra
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Replacing a proxy Pod loses the audit records that it cannot export, and a Pod with a wrong endpoint rejects every request. So a
+// change of the endpoint or its Secret takes three steps:
+//
+//  1. The running Pods get the new destination over xDS, and switch to it once it has accepted an export.
+//  2. They report that in their Leases. Until all have, the Deployment keeps the previous endpoint, but gets all other changes.
+//  3. The Deployment gets the new endpoint, and the Pods' Secret gets a copy of the destination for new Pods to fall back to.
+
+// +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=list;watch
+
+// annotationAuditDestination is on a Secret with a confirmed destination. Without it, the Secret would not be applied when the
+// destination is removed, because annotationApplied does not cover data.
+const annotationAuditDestination = "gangway.dev/audit-destination"
+
+// auditReport is what the rollout needs to know of a connected proxy Pod.
+type auditReport struct {
+	hasReported, canSwitch bool
+	destination            string
+}
+
+func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bool) {
+	r, until, err := nodes.Read(lease)
+	if err != nil || !until.IsZero() {
+		return auditReport{}, false
+	}
+	return auditReport{r.Load.CanReport, r.Load.AuditLog.Process != "", r.Load.AuditLog.Destination}, true
+}
+
+// auditReportChanges ignores the frequent changes of a Lease that only concern the load.
+var auditReportChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	before, wasConnected := readAuditReport(e.ObjectOld.(*coordinationv1.Lease))
+	after, isConnected := readAuditReport(e.ObjectNew.(*coordinationv1.Lease))
+	return before != after || wasConnected != isConnected
+}}
+
+// ofLease returns the Gateway of a proxy Pod's Lease, if its Deployment has an audit log.
+func (r *reconciler) ofLease(ctx context.Context, lease client.Object) []reconcile.Request {
+	gateway, running := client.ObjectKey{Namespace: lease.GetNamespace(), Name: lease.GetLabels()[names.LabelGateway]}, &appsv1.Deployment{}
+	name := client.ObjectKey{Namespace: gateway.Namespace, Name: names.DataPlane(gateway.Name, lease.GetLabels()[names.LabelGatewayClass])}
+	if r.owned.Get(ctx, name, running, client.UnsafeDisableDeepCopy) != nil || auditTargetOf(&running.Spec.Template.Spec).Endpoint == "" {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: gateway}}
+}
+
+// stageAuditLog decides which destination the Deployment and the Secret get.
+func (r *reconciler) stageAuditLog(ctx context.Context, d *dataPlane) error {
+	if !d.parameters.hasAuditLog() {
+		d.auditDestination = nil
+		return nil
+	}
+	// A stale cache could undo a change that the last pass has made.
+	name, running, own := client.ObjectKey{Namespace: d.gateway.Namespace, Name: d.meta().Name}, &appsv1.Deployment{}, &corev1.Secret{}
+	for _, object := range []client.Object{running, own} {
+		if err := r.live.Get(ctx, name, object); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("read the audit log settings of the proxy Pods: %w", err)
+		}
+	}
+	target, headers := auditlog.TargetOf(d.parameters.Settings), &corev1.Secret{}
+	if target.Secret != "" {
+		if err := r.live.Get(ctx, client.ObjectKey{Namespace: name.Namespace, Name: target.Secret}, headers); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("read Secret %s: %w", target.Secret, err)
+		}
+	}
+	var leases coordinationv1.LeaseList
+	if err := r.owned.List(ctx, &leases, client.InNamespace(name.Namespace), client.MatchingLabels(d.selector()), client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("list the Leases of the proxy Pods: %w", err)
+	}
+	var reports []auditReport
+	for i := range leases.Items {
+		if report, isConnected := readAuditReport(&leases.Items[i]); isConnected {
+			reports = append(reports, report)
+		}
+	}
+	d.auditDestination = auditlog.DecodeDestination(own.Data[auditlog.ConfirmedKey])
+	d.stageAuditDestination(target.WithSecret(string(headers.UID), headers.Data), reports, running)
+	return nil
+}
+
+// stageAuditDestination replaces the confirmed destination with the wanted one, or puts the running endpoint back into the parameters.
+func (d *dataPlane) stageAuditDestination(wanted auditlog.Destination, reports []auditReport, running *appsv1.Deployment) {
+	canSwitch := slices.ContainsFunc(reports, func(r auditReport) bool { return r.canSwitch })
+	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.canSwitch && r.destination != wanted.ID })
+	// An upgrade can come with a mistake in the endpoint, so the image has to be rolled out before it counts as too old.
+	isImageTooOld := len(reports) > 0 && !canSwitch && !isPending && hasRolledOut(running, d.parameters.Image)
+	hasNeverWorked := len(reports) == 0 && d.auditDestination == nil
+	switch current := auditTargetOf(&running.Spec.Template.Spec); {
+	case d.auditDestination != nil && d.auditDestination.ID == wanted.ID:
+	case canSwitch && !isPending:
+		d.auditDestination = &wanted
+	case isImageTooOld, hasNeverWorked, current.Endpoint == "":
+		d.auditDestination = nil
+	default:
+		d.parameters.set(keyAuditEndpoint, current.Endpoint)
+		d.parameters.set(keyAuditSecret, current.Secret)
+	}
+}
+
+func hasRolledOut(d *appsv1.Deployment, image string) bool {
+	hasImage := slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == image })
+	return hasImage && d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas == d.Status.Replicas
+}
+
+// addAuditDestination adds the confirmed destination to the Secret of the proxy Pods.
+func (d dataPlane) addAuditDestination(secret *corev1.Secret) {
+	if confirmed := d.auditDestination; confirmed != nil {
+		secret.Data[auditlog.ConfirmedKey] = confirmed.Encode()
+		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationAuditDestination, confirmed.ID)
+	}
+}
+
+// enforceAuditLog gives the running Deployment the audit log of its GatewayClass, and changes nothing else. It is for a Gateway
+// whose own parameters are invalid, because its owner could otherwise avoid the audit log by breaking them.
+func (r *reconciler) enforceAuditLog(ctx context.Context, d *dataPlane, class *gatewayv1.GatewayClass) error {
+	p, err := ClassParameters(ctx, r.owned, r.Namespace, class, r.Defaults)
+	if err != nil {
+		return err
+	}
+	running := &appsv1.Deployment{}
+	if err := r.live.Get(ctx, client.ObjectKey{Namespace: d.gateway.Namespace, Name: d.meta().Name}, running); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	next, err := lastApplied(running)
+	if err != nil {
+		return fmt.Errorf("read the applied fields of Deployment %s: %w", running.Name, err)
+	}
+	template, before := &next.Spec.Template, next.Spec.Template.DeepCopy()
+	mayHaveOwnSettings := auditlog.AllowsOwnSettings(p.OfGateways) && auditTargetOf(&template.Spec).Endpoint != ""
+	if containers := template.Spec.Containers; mayHaveOwnSettings || len(containers) == 0 || !slices.Contains(containers[0].Command, proxyCommand) {
+		return nil
+	}
+	p.Image, p.Resources = template.Spec.Containers[0].Image, template.Spec.Containers[0].Resources
+	d.parameters = p
+	if err := r.stageAuditLog(ctx, d); err != nil {
+		return err
+	}
+	removeAuditLog(template)
+	d.addAuditLog(template)
+	if equality.Semantic.DeepEqual(before, template) {
+		return nil
+	}
+	return r.apply(ctx, d.gateway, next)
+}
+
+// lastApplied returns a Deployment with only the fields that this controller has applied.
+func lastApplied(running *appsv1.Deployment) (*appsv1.Deployment, error) {
+	extracted, err := appsv1ac.ExtractDeployment(running, fieldOwner)
+	if err != nil {
+		return nil, err
+	}
+	encoded, err := json.Marshal(extracted)
+	if err != nil {
+		return nil, err
+	}
+	applied := &appsv1.Deployment{}
+	err = json.Unmarshal(encoded, applied)
+	delete(applied.Annotations, annotationApplied)
+	return applied, err
+}
