@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -32,15 +34,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-const (
-	auditCredential = "Bearer audit-token"
-	// auditLatency is how long an export takes. A Pod that exited without waiting for its exports would lose them.
-	auditLatency = 300 * time.Millisecond
-)
+// auditLatency is how long an export takes. A Pod that exited without waiting for its exports would lose them.
+const auditLatency = 300 * time.Millisecond
 
-// auditReceiver is an OTLP endpoint that requires auditCredential.
+// auditReceiver is an OTLP endpoint that requires a credential.
 type auditReceiver struct {
 	*httptest.Server
+	credential string
+	// isDown makes it ask for retries, and hasSeenOtherCredential says that it got one that is not its own.
+	isDown, hasSeenOtherCredential atomic.Bool
+
 	mu sync.Mutex
 	// spans are keyed by their ID, because delivery is at least once.
 	spans map[string]*tracepb.Span
@@ -49,16 +52,18 @@ type auditReceiver struct {
 	flushes int
 }
 
-func startAuditReceiver(t *testing.T, ns string) *auditReceiver {
+// startAuditReceiver also creates a Secret with the name and the credential.
+func startAuditReceiver(t *testing.T, ns, name string) *auditReceiver {
 	t.Helper()
 	// The address of a Service is one of this machine that Pods can reach.
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "collector"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
 	create(t, service)
 	socket, err := net.Listen("tcp", net.JoinHostPort(service.Spec.ClusterIP, "0"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &auditReceiver{spans: map[string]*tracepb.Span{}}
+	r := &auditReceiver{credential: "Bearer token-of-" + name, spans: map[string]*tracepb.Span{}}
+	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name}, StringData: map[string]string{"Authorization": r.credential}})
 	r.Server = &httptest.Server{Listener: socket, Config: &http.Server{Handler: r, ReadHeaderTimeout: timeout}}
 	r.Start()
 	t.Cleanup(r.Close)
@@ -66,8 +71,16 @@ func startAuditReceiver(t *testing.T, ns string) *auditReceiver {
 }
 
 func (r *auditReceiver) ServeHTTP(w http.ResponseWriter, request *http.Request) {
-	if request.Header.Get("Authorization") != auditCredential {
+	switch {
+	case request.Header.Get("Authorization") != r.credential:
+		r.hasSeenOtherCredential.Store(true)
 		w.WriteHeader(http.StatusUnauthorized)
+		return
+	case request.URL.Path != "/v1/traces":
+		w.WriteHeader(http.StatusNotFound)
+		return
+	case r.isDown.Load():
+		w.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
 	var export collectorpb.ExportTraceServiceRequest
@@ -179,12 +192,12 @@ func TestAuditLogOfAGatewayClass(t *testing.T) {
 	t.Parallel()
 	requiresGangway(t)
 	ns := namespace(t, nil)
-	receiver := startAuditReceiver(t, ns)
+	receiver := startAuditReceiver(t, ns, "collector")
 	s, g := slowModelServing(t, ns, refTo(hostOf(ns, "llm"))), makeGateway(ns, listener(nil))
 	g.Spec.GatewayClassName = classWith(t, ns, map[string]string{
 		"auditLogEndpoint": receiver.URL, "auditLogSecret": "collector", "preStop": "3s", "drainTimeout": "10s",
 	})
-	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "collector"}, StringData: map[string]string{"Authorization": auditCredential}}, g, s.Object)
+	create(t, g, s.Object)
 	address, c := s.waitReady(t), httpClient(g, nil)
 	awaitTwoDataPlanes(t, ns)
 	waitServed(t, c, address, "llm")
@@ -232,4 +245,58 @@ func TestAuditLogOfAGatewayClass(t *testing.T) {
 		t.Fatalf("without the endpoint, a request got status %d: %v", response.Code, err)
 	}
 	t.Log(awaitAuditCondition(t, g, "False Unreachable: Exports from proxy Pod"))
+}
+
+func TestAuditLogWithRejectSurvivesMistakesAndMoves(t *testing.T) {
+	t.Parallel()
+	requiresGangway(t)
+	ns := namespace(t, nil)
+	first, second := startAuditReceiver(t, ns, "first"), startAuditReceiver(t, ns, "second")
+	s, g := slowModelServing(t, ns, refTo(hostOf(ns, "llm"))), makeGateway(ns, listener(nil))
+	g.Spec.GatewayClassName = classWith(t, ns, map[string]string{
+		"auditLogEndpoint": first.URL, "auditLogSecret": "first", "auditLogOnFailure": "Reject", "preStop": "3s", "drainTimeout": "3s",
+	})
+	create(t, g, s.Object)
+	address, c := s.waitReady(t), httpClient(g, nil)
+	awaitTwoDataPlanes(t, ns)
+	waitServed(t, c, address, "llm")
+	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: names.DataPlane(g.Name, ns)}}
+	awaitText(t, "audit-log.json", func(context.Context) string { return kubectl(t, "-n", ns, "describe", "secret", deployment.Name) })
+	setParameters := func(data map[string]string) {
+		edit(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: ns}}, func(c *corev1.ConfigMap) { maps.Copy(c.Data, data) })
+	}
+	stop := modelserver.StartLoad(t.Context(), c, address, "llm")
+	defer stop()
+
+	// Even new Pods keep recording after a typo in the path and the loss of the Secret.
+	setParameters(map[string]string{"auditLogEndpoint": first.URL + "/v1/trace"})
+	awaitAuditCondition(t, g, "False NewSettingsFail")
+	kubectl(t, "-n", ns, "delete", "secret", "first")
+	awaitAuditCondition(t, g, "the new settings fail (InvalidSecret)")
+	restart(t, deployment)
+
+	// The records that wait during an outage follow to the next endpoint.
+	first.isDown.Store(true)
+	awaitAuditCondition(t, g, "the endpoint asks for retries")
+	setParameters(map[string]string{"auditLogEndpoint": second.URL, "auditLogSecret": "second"})
+	awaitText(t, second.URL, func(context.Context) string { return kubectl(t, "-n", ns, "describe", "deployment", deployment.Name) })
+	load := stop()
+	if len(load.Failed) > 0 || load.Sent < 10 || load.Sent >= modelserver.MaxLoadRequests {
+		t.Fatalf("%d of %d requests failed, among them %q; want none of 10 to %d", len(load.Failed), load.Sent, load.Failed[:min(3, len(load.Failed))], modelserver.MaxLoadRequests)
+	}
+	awaitRollout(t, deployment)
+	awaitAuditCondition(t, g, "True Recording")
+	if got := first.count("one two three") + second.count("one two three"); got != load.Sent || second.hasSeenOtherCredential.Load() {
+		t.Errorf("%d requests have %d records; the new endpoint has seen the old credential: %t", load.Sent, got, second.hasSeenOtherCredential.Load())
+	}
+
+	// A restart during an outage is not blocked, and the status shows what it has cost.
+	second.isDown.Store(true)
+	response, err := modelserver.Request(t.Context(), c, http.MethodPost, address+"/v1/chat/completions", modelserver.ChatBody("llm", "hello", false))
+	if err != nil || response.Code != http.StatusOK {
+		t.Fatalf("during the outage, a request got status %d: %v", response.Code, err)
+	}
+	restart(t, deployment)
+	second.isDown.Store(false)
+	t.Log(awaitAuditCondition(t, g, "False RecordsLost"))
 }

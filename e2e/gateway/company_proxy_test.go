@@ -25,6 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/oidctest"
+	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/testing/squid"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
 )
@@ -91,7 +92,9 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	issuer.Publish(key.Public())
 	p := &proxyPage{namespace: namespace(t, nil), dir: t.TempDir()}
 	// The addresses of Pods are those of this machine, and no Pod gets the last one.
+	records := &otlptest.Receiver{}
 	p.squid = squid.Start(t, squid.Options{IP: "10.244.255.254", Intercepts: true, Servers: map[string]http.Handler{
+		"audit.example.com":   records,
 		"login.example.com":   issuer,
 		"plugins.example.com": http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(module) }),
 		"api.openai.com": http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -101,6 +104,7 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	}})
 	issuer.URL = p.squid.HTTPS("login.example.com")
 	g, ns := makeGateway(p.namespace, listener(nil)), p.namespace
+	g.Spec.GatewayClassName = classWith(t, ns, map[string]string{"auditLogEndpoint": p.squid.HTTPS("audit.example.com"), "auditLogUseProxy": "true"})
 	create(t, g)
 	objects := fmt.Sprintf(behindProxy, g.Name, issuer.URL, p.squid.HTTPS("api.openai.com"), p.squid.HTTPS("plugins.example.com"), sha256.Sum256(module))
 	if err := errors.Join(os.WriteFile(filepath.Join(p.dir, "company-ca.pem"), p.squid.Authority, 0o600),
@@ -125,6 +129,7 @@ func TestGuideToACompanysProxy(t *testing.T) {
 		return kubectl(t, "-n", ns, "get", "deployments", "-o", "jsonpath={.items[*].metadata.generation}")
 	}
 	before := dataPlanes()
+	awaitAuditCondition(t, g, "False ProxyFailed")
 
 	p.follow(t, "Configure the proxy")
 	defer kubectl(t, "-n", controlPlane.Namespace, "delete", "secret/http-proxy", "configmap/company-ca")
@@ -142,7 +147,9 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	p.squid.Restart(t)
 	awaitAnswer("hello", "rejected the username or password (status 407)")
 	p.follow(t, "Change the password")
-	awaitAnswer("hello", "from outside")
+	awaitAnswer("hello again", "from outside")
+	awaitText(t, "hello again", func(context.Context) string { return fmt.Sprint(records.Spans()) })
+	awaitAuditCondition(t, g, "True Recording")
 
 	bundle := filepath.Join(p.dir, "bundle.tar.gz")
 	command(t, "bin/kubectl-gangway", "debug", "-n", ns, "--file="+bundle)

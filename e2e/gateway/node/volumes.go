@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
+	"k8s.io/utils/ptr"
 )
 
 // writeVolumes writes the volumes of a Pod to the root directory of its container, for a user.
@@ -46,6 +48,9 @@ func volumeFiles(ctx context.Context, k8s kubernetes.Interface, pod *corev1.Pod,
 	switch {
 	case v.Secret != nil:
 		files, err := secretFiles(ctx, k8s, pod.Namespace, v.Secret.SecretName)
+		if apierrors.IsNotFound(err) && ptr.Deref(v.Secret.Optional, false) {
+			return nil, nil
+		}
 		return selectItems(files, v.Secret.Items), err
 	case v.ConfigMap != nil:
 		files, err := configMapFiles(ctx, k8s, pod.Namespace, v.ConfigMap.Name)
