@@ -25,7 +25,12 @@ import (
 
 const gatewayName = "gateway/llm"
 
-func (m *model) policyName(name string) string { return "TokenPolicy/" + m.Team + "/" + name }
+func (m *model) policyName(name string) string {
+	if m.IsNeighbor {
+		name += "-of-" + m.Name
+	}
+	return "TokenPolicy/" + m.Team + "/" + name
+}
 
 func (m *model) key() string { return "ModelServing/" + m.Team + "/" + m.name() }
 
@@ -38,9 +43,10 @@ func (w *world) configuration() *ir.Snapshot {
 		Tables:    []ir.RouteTable{{Name: "http"}},
 		Filters:   []ir.Filter{{Name: balancing.ResponsesFilter, Policy: "Gateway/" + gatewayName, Secret: []byte("uid")}},
 	}
+	s.Filters = append(s.Filters, w.audit.filters()...)
 	for _, d := range w.deployments {
-		if d.Name == "" {
-			s.Filters = append(s.Filters, d.tokenPolicy(w.KeepsUsage))
+		if d.Name == "" || d.IsNeighbor {
+			s.Filters = append(s.Filters, d.tokenPolicy(w.KeepsUsage && !d.IsNeighbor))
 			s.Filters = append(s.Filters, d.isolationFilters()...)
 		}
 		d.addRoutes(s)

@@ -89,6 +89,7 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	a := newAnswer(w, apiPath(r.URL.Path), body)
 	a.model, a.reportsCache = api.engine.model.name(), api.engine.PricesCache
 	sender := api.senderOf(r, data)
+	api.world.noteReceipt(api.engine, sender)
 	switch {
 	case sender == nil && api.engine.isProvider: // The client has just left.
 		return

@@ -4,7 +4,18 @@ import "github.com/gangway-serving/gangway/internal/testing/exceptions"
 
 // Each exception is explained where it applies. TestLives and TestRandomScenarios print the counts with -v.
 
-var auditRecordIsTruncated = exceptions.New("audit log: the record is truncated")
+// These exceptions excuse a missing or incomplete audit record.
+var (
+	recordLostAtShutdown   = exceptions.New("audit log: with Drop, a proxy Pod has stopped while its exports were failing")
+	bufferOfStoppedPod     = exceptions.New("audit log: with Drop, the buffer belongs to a proxy Pod that has given up its records")
+	recordDroppedAsRefused = exceptions.New("audit log: with Drop, the endpoint has refused the record")
+	recordDroppedForSpace  = exceptions.New("audit log: with Drop, the request's own team has filled the buffer")
+	contentIsRefused       = exceptions.New("audit log: the endpoint has refused the record because of its size or content")
+	unservedLacksRecord    = exceptions.New("audit log: there was no space for the record of a request that was not served")
+	unservedLacksPrompt    = exceptions.New("audit log: there was no space for the prompt of a request that was not served")
+	unroutedLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a client for which a private model does not exist")
+	rejectedLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a request that it had to reject")
+)
 
 // These exceptions excuse a failed request.
 var (
@@ -19,10 +30,12 @@ var (
 	failedWithoutStandIn  = exceptions.New("failed call: its model is down, and the provider lacks its API")
 	failedAfterEffects    = exceptions.New("failed call: it has side effects, and an engine returned an error")
 	failedOnPurpose       = exceptions.New("failed call: it got status 429")
+	failedAtAuditLog      = exceptions.New("failed call: the audit log had to reject it")
 	twinHangsToo          = exceptions.New("failed calls: calls also hang in the twin")
 	lostUnnoticed         = exceptions.New("outage: a lost request met an outage that the data plane had not yet detected")
 	lostWithoutStandIn    = exceptions.New("outage: the provider lacks the API of a lost request")
 	lostAfterEffects      = exceptions.New("outage: a lost request has side effects, and an engine returned an error")
+	lostAtAuditLog        = exceptions.New("outage: the audit log had to reject a lost request")
 	lostAtBusyModel       = exceptions.New("outage: a lost request got status 429, or waited at a working model")
 	lostAsProbe           = exceptions.New("outage: a lost request was its data plane's probe")
 	canaryNeedsReplicas   = exceptions.New("further model: it is compared with its twin only during an outage")

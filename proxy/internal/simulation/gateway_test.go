@@ -155,7 +155,7 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 		},
 	}
 	if s.HasAuditLog {
-		w.enableAuditLog(&options)
+		w.enableAuditLog(t, &options, pod)
 	}
 	p := proxy.New(options)
 	closeProxy := sync.OnceFunc(p.Close)
@@ -176,6 +176,7 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	hasStopped := new(atomic.Bool)
 	stop := func() {
 		closeProxy()
+		w.audit.noteStop(pod)
 		hasStopped.Store(true)
 		disconnect()
 		w.controlPlane.removeLease(planeName(pod))

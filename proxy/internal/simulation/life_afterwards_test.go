@@ -25,6 +25,8 @@ type afterwards struct {
 	leftovers, unused []string
 	// overLimit is nil, or the only open request of a client, which its limit on open requests has kept from an answer.
 	overLimit *request
+	// auditCounters are by the number of the proxy Pod.
+	auditCounters map[int]auditCounters
 }
 
 // endTrouble is for a world whose clients have left.
@@ -39,14 +41,16 @@ func (r *record) endTrouble(t *testing.T) {
 	for end := w.now + logTime; w.hasWork() && w.now < end; { // Engines that were frozen finish what they have kept.
 		w.generate()
 	}
-	time.Sleep(recoveryTime)
-	w.settled(func() { w.now += recoveryTime })
+	pause := max(recoveryTime, w.timeUntilAuditLogRecovers())
+	time.Sleep(pause)
+	w.settled(func() { w.now += pause })
 	r.findLeftovers()
 	for plane := range max(1, len(r.client("app").Planes)) {
-		for _, d := range w.deployments {
+		for _, d := range r.ownDeployments() {
 			r.useEachServer(t, d, plane)
 		}
 	}
+	r.auditCounters = w.awaitAuditRecords()
 }
 
 func (w *world) hasWork() bool {

@@ -1,109 +1,181 @@
 package simulation
 
 import (
-	"context"
 	"fmt"
 	"math/rand/v2"
-	"net"
-	"net/http"
-	"strconv"
-	"strings"
-	"testing"
+	"slices"
 	"time"
 
-	"github.com/tidwall/gjson"
-
-	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
-	"github.com/gangway-serving/gangway/proxy"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 )
 
-// This file adds the audit log to a life, and compares its records with what the clients sent and received.
+// This file adds the audit log to a life, with failures of its endpoint, a second team, and a flood of large prompts.
 
-const auditAddress = "10.9.9.9:4318"
+const (
+	// auditRecordSize holds the largest prompt of any life, so no record may be truncated.
+	auditRecordSize = 256 << 10
+	// The small buffer holds about 70 open requests, and the large one holds the requests of any trouble.
+	smallAuditBuffer, largeAuditBuffer = 4 << 20, 32 << 20
+	exportRetryAfter                   = 7 * time.Second
+	// exportPause is the longest time between two attempts to export to a failing endpoint.
+	exportPause = exportRetryAfter
+	// exportTimeout is how long a proxy Pod waits for a silent endpoint.
+	exportTimeout = 30 * time.Second
+	// deliveryTime covers the retries after which a poison record is sent without its content.
+	deliveryTime = time.Minute
+)
 
 type auditSettings struct {
-	// HasAuditLog turns on the audit log. Its endpoint fails for the first AuditOutage.
-	HasAuditLog bool
-	AuditOutage time.Duration
+	HasAuditLog     bool
+	AuditOnFailure  auditlog.OnFailure
+	AuditBufferSize int
+	// AuditExcludes is the value of auditLogExcludeModels.
+	AuditExcludes string
+	// AuditFailures are in the order of their start. If two overlap, the earlier one applies.
+	AuditFailures []failureWindow
+	AuditMove     endpointMove
+}
+
+// endpointMove is an outage from which the original host never recovers. The operator first names a host that does not work either,
+// and then a working one. The zero value means that the endpoint does not move.
+type endpointMove struct {
+	begins                         time.Duration
+	ofOriginalHost, ofMistypedHost endpointFailure
+}
+
+// These times count from the start of an endpointMove.
+const mistypedAfter, correctedAfter = 2 * time.Second, 5 * time.Second
+
+func (m endpointMove) hostAt(now time.Duration) auditHost {
+	switch {
+	case m.begins == 0 || now < m.begins+mistypedAfter:
+		return originalHost
+	case now < m.begins+correctedAfter:
+		return mistypedHost
+	}
+	return newHost
 }
 
 func addAuditLog(s *setup, random *rand.Rand) {
-	s.HasAuditLog, s.AuditOutage = true, pick(random, 0, 10*time.Second)
-	s.before(fmt.Sprintf("Set auditLogEndpoint and auditLogOnFailure: Reject. The endpoint responds with status 503 for the first %v.", s.AuditOutage))
-}
-
-func (w *world) startAuditEndpoint(t *testing.T) {
-	end := time.Now().Add(w.AuditOutage)
-	server := &http.Server{ReadHeaderTimeout: time.Hour, Handler: http.HandlerFunc(func(response http.ResponseWriter, r *http.Request) {
-		if time.Now().Before(end) {
-			response.WriteHeader(http.StatusServiceUnavailable)
-			return
-		}
-		w.audit.ServeHTTP(response, r)
-	})}
-	listener := w.network.listen(auditAddress)
-	go func() { _ = server.Serve(listener) }()
-	t.Cleanup(func() { _ = server.Close() })
-}
-
-func (w *world) enableAuditLog(options *proxy.Options) {
-	// The buffer holds the largest burst of any trouble, so that the audit log rejects nothing.
-	options.AuditLog = &auditlog.Settings{Endpoint: otlp.Endpoint{URL: "http://" + auditAddress}, OnFailure: auditlog.Reject, BufferSize: 1 << 30}
-	twin.Of(options).DialAuditLog = func(ctx context.Context, _, address string) (net.Conn, error) { return w.network.dial(ctx, address) }
-}
-
-// awaitAuditRecords lets the simulated clock pass the delay of the last batch.
-func (w *world) awaitAuditRecords() {
-	if w.HasAuditLog {
-		time.Sleep(time.Second)
-		w.settled(func() { w.now += time.Second })
+	s.HasAuditLog, s.AuditOnFailure, s.AuditBufferSize = true, auditlog.Reject, largeAuditBuffer
+	if oneIn(random, 6) {
+		s.AuditOnFailure = auditlog.Drop
 	}
-}
-
-func (j *judge) eachRequestHasOneAuditRecord() {
-	if !j.world.HasAuditLog {
-		return
+	s.AuditExcludes = pick(random, "", "a/"+providerName, "a/"+providerName+",a/"+spareName, "a/"+modelName)
+	search := &client{Name: "search", PerSecond: 0.8, Tokens: 5, PromptBytes: 200}
+	secondTeam := s.addNeighbor("b", "search", search)
+	if oneIn(random, 2) {
+		s.AuditBufferSize, search.From = smallAuditBuffer, step
+		s.floodAuditLog(pick(random, 4*time.Second, 12*time.Second, s.duration-8*time.Second))
 	}
-	records := map[string][]otlptest.Span{}
-	for _, span := range j.world.audit.Spans() {
-		if span.Get("http.request.method") == http.MethodPost { // Fetching a background response has a record of its own.
-			records[span.Get("gangway.request_id")] = append(records[span.Get("gangway.request_id")], span)
+	s.before(fmt.Sprintf("Set auditLogEndpoint, auditLogSecret, auditLogOnFailure: %s, auditLogBufferSize: %d, auditLogMaxRecordSize: %d and auditLogExcludeModels: %q.",
+		s.AuditOnFailure, s.AuditBufferSize, auditRecordSize, s.AuditExcludes))
+	s.before(fmt.Sprintf("Send %v short requests a second to a model in the namespace %s.", search.PerSecond, secondTeam.Team))
+	s.failAuditEndpoint(random)
+	for _, window := range s.AuditFailures {
+		if window.failure == refusesPoisonRecord {
+			poison := &client{Name: poisonClient, From: window.From, AtOnce: pick(random, 1, 2), Tokens: 5, SystemBytes: 100, PromptBytes: 200}
+			secondTeam.Clients = append(secondTeam.Clients, poison)
 		}
 	}
-	for r := range j.requests {
-		own := records[strconv.Itoa(r.number)]
-		// A request whose client left before the proxy read it has no line in the access log either.
-		if want := len(j.world.log.lines[r.number]); len(own) != want {
-			j.violate(violation{kind: "a request does not have one record", detail: fmt.Sprintf("%v has %d instead of %d", r, len(own), want)}, r)
-		} else if want == 1 && (r.seenBy != nil || r.result.outcome == answered) {
-			j.compareAuditRecord(r, own[0])
-		}
+	if oneIn(random, 3) {
+		s.moveAuditEndpoint(random)
 	}
 }
 
-func (j *judge) compareAuditRecord(r *request, span otlptest.Span) {
-	expect := func(holds bool, kind string) {
-		if !holds {
-			j.violate(violation{kind: kind, detail: fmt.Sprintf("%v %s with %d tokens, and has the record %.3000v", r, r.result.outcome, r.receivedTokens, span)}, r)
+// addNeighbor adds a model whose engine has capacity for all requests, so that they affect the others only through the audit log.
+func (s *setup) addNeighbor(team, name string, clients ...*client) *model {
+	m := &model{Team: team, Name: name, IsNeighbor: true, Engines: 1, Slots: 1000, NoQueue: true, StreamInterval: 100, Clients: clients}
+	s.neighbors = append(s.neighbors, m)
+	return m
+}
+
+// floodAuditLog lets the first team ask for more than the small buffer holds. Shorter prompts then take the space that is left.
+func (s *setup) floodAuditLog(at time.Duration) {
+	large := &client{Name: "archive", From: at, AtOnce: 30, Tokens: 40, PromptBytes: 80_000}
+	short := &client{Name: "archive", From: at + step, AtOnce: 20, Tokens: 40, PromptBytes: 2000}
+	s.addNeighbor(s.Team, "batch", large, short)
+	s.at(at, "Send %d prompts of %d bytes, and then %d of %d bytes, to another model in the namespace %s. Each response takes %v.",
+		large.AtOnce, large.PromptBytes, short.AtOnce, short.PromptBytes, s.Team, time.Duration(large.Tokens)*step)
+}
+
+// failAuditEndpoint adds up to three failures: before the proxy Pods start, around the time of a Gateway restart, and at the end.
+// Only the last one can be long, so that most requests still reach the life's trouble.
+func (s *setup) failAuditEndpoint(random *rand.Rand) {
+	middle, late := pick(random, 7*time.Second, 11*time.Second), s.duration-5*time.Second
+	periods := []period{
+		{From: 0, Until: pick(random, time.Second, 3*time.Second)},
+		{From: middle, Until: middle + pick(random, 3*time.Second, 7*time.Second)},
+		{From: late, Until: late + pick(random, 4*time.Second, 20*time.Second, 50*time.Second)},
+	}
+	// A model that scales up from zero only after the rollout of a bad version has begun would have no old replicas.
+	mustStartEarly := s.Sleeps && s.Defect.Status != 0
+	if oneIn(random, 2) || mustStartEarly {
+		periods = periods[1:]
+	}
+	for _, p := range periods {
+		s.AuditFailures = append(s.AuditFailures, failureWindow{p, pick(random, endpointFailures...)})
+	}
+	// Consecutive seeds cover all failures, as they cover all troubles.
+	s.AuditFailures[len(periods)-1-random.IntN(2)].failure = endpointFailures[s.seed%uint64(len(endpointFailures))]
+	for _, window := range s.AuditFailures {
+		s.at(window.From, "Until %v, the audit log's endpoint %s.", window.Until, window.failure)
+	}
+}
+
+func (s *setup) moveAuditEndpoint(random *rand.Rand) {
+	m := endpointMove{
+		begins:         pick(random, 5*time.Second, 10*time.Second, 18*time.Second),
+		ofOriginalHost: pick(random, isDown, isDownWithDelay, refusesConnections, isSilent, deniesAccess, failsRecords),
+		ofMistypedHost: pick(random, refusesConnections, isSilent, deniesAccess, lacksPath),
+	}
+	s.AuditMove = m
+	s.at(m.begins, "From now on, the audit log's endpoint %s.", m.ofOriginalHost)
+	s.at(m.begins+mistypedAfter, "Change auditLogEndpoint and its Secret to a host that %s.", m.ofMistypedHost)
+	s.at(m.begins+correctedAfter, "Change auditLogEndpoint and its Secret to a working host.")
+}
+
+// auditCounters are the metrics of one proxy Pod at the end of a life.
+type auditCounters struct {
+	bufferBytes float64
+	// records is by the label result.
+	records map[string]int
+}
+
+// timeUntilAuditLogRecovers returns how long it can still take until each proxy Pod has seen the endpoint work again.
+func (w *world) timeUntilAuditLogRecovers() time.Duration {
+	if !w.HasAuditLog {
+		return 0
+	}
+	return w.AuditFailures[len(w.AuditFailures)-1].Until + exportTimeout + exportPause - w.now
+}
+
+// awaitAuditRecords waits until the buffers are empty, at most for deliveryTime. It returns the counters of each proxy Pod.
+func (w *world) awaitAuditRecords() (all map[int]auditCounters) {
+	const interval = 5 * time.Second
+	for end, isWaiting := w.now+deliveryTime, w.HasAuditLog; isWaiting && w.now < end; {
+		time.Sleep(interval)
+		w.settled(func() { w.now += interval })
+		all, isWaiting = map[int]auditCounters{}, false
+		for _, p := range slices.Concat(w.dataPlanes[:], w.restart.replaced) {
+			all[p.pod] = p.auditCounters()
+			isWaiting = isWaiting || all[p.pod].bufferBytes > 0 && !p.hasStopped.Load()
 		}
 	}
-	input, output := span.Get("gen_ai.input.messages"), span.Get("gen_ai.output.messages")
-	isTruncated := auditRecordIsTruncated.Applies(span.Get("gangway.audit.truncated") != "")
-	const word = "why "
-	expect(gjson.Valid(input) && (isTruncated || strings.Count(input, word) == strings.Count(string(r.body()), word)), "the record has another prompt")
-	expect(span.Get("gen_ai.request.model") == r.way().name, "the record names another requested model")
-	expect(!strings.Contains(span.String(), r.apiKey()), "the record contains the API key")
+	return all
+}
 
-	// A client that leaves or loses its connection has not read everything that it was sent.
-	tokens, hasReadAll := strings.Count(output, tokenText), r.result.outcome == answered || r.result.outcome == refused
-	expect(isTruncated || tokens == r.receivedTokens || tokens > r.receivedTokens && !hasReadAll, "the record has another response")
-	expect(r.result.outcome != refused || span.Get("error.type") != "", "the record of a failed request shows no error")
-	if r.result.outcome == answered {
-		name, backend := r.answerer()
-		expect(span.Get("gangway.backend") == backend, "the record names another backend")
-		expect(r.lastEngine().isProvider || span.Get("gen_ai.response.model") == name, "the record names another responding model")
+func (p dataPlane) auditCounters() auditCounters {
+	counters := auditCounters{records: map[string]int{}}
+	for _, family := range must(p.Gather()) {
+		for _, series := range family.GetMetric() {
+			switch family.GetName() {
+			case "gangway_proxy_audit_buffer_bytes":
+				counters.bufferBytes = series.GetGauge().GetValue()
+			case "gangway_proxy_audit_records_total":
+				counters.records[series.GetLabel()[0].GetValue()] = int(series.GetCounter().GetValue())
+			}
+		}
 	}
+	return counters
 }

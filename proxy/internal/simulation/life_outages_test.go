@@ -77,7 +77,7 @@ func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 			continue
 		}
 		isExcused := lostWithoutStandIn.Applies(try.hasNoStandIn()) || lostAfterEffects.Applies(try.failedWithSideEffects()) ||
-			lostUnnoticed.Applies(r.metUnnoticedOutage(try))
+			lostUnnoticed.Applies(r.metUnnoticedOutage(try)) || lostAtAuditLog.Applies(r.wasRightlyRejected(try))
 		if !isExcused {
 			lost = append(lost, try)
 		}

@@ -34,6 +34,9 @@ var lifePromises = []struct {
 		(*judge).oldVersionAnswers, (*judge).failedVersionComesLast, (*judge).onlyBadVersionsAreBlamed, (*judge).badVersionsAreHeld,
 	}},
 	{"Each request has one audit record that matches what its client saw", []func(*judge){(*judge).eachRequestHasOneAuditRecord}},
+	{"The audit log survives failures of its endpoint and busy neighbors", []func(*judge){
+		(*judge).nothingIsServedBeforeFirstExport, (*judge).auditLogRejectsOnlyWithReason, (*judge).auditBuffersAreFreed, (*judge).credentialsStayWithTheirHost,
+	}},
 	{"Side effects happen at most once", []func(*judge){(*judge).sideEffectsHappenOnce}},
 	{"No two clients ever share a salt", []func(*judge){(*judge).saltsHaveOneOwner}},
 	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
@@ -96,7 +99,7 @@ func (j *judge) violate(v violation, r *request) {
 
 // storyOf returns the events and the lines in the access log for all tries of a call.
 func (r *record) storyOf(c *call) (story string) {
-	for try := range r.requests {
+	for try := range r.allRequests {
 		if try.call != c {
 			continue
 		}
@@ -119,8 +122,12 @@ func (r *request) events() (lines string) {
 	return lines
 }
 
-// requests yields those of all clients, in their order.
+// requests yields the requests of all clients except those of the neighbors, in their order.
 func (r *record) requests(yield func(*request) bool) {
+	r.allRequests(func(try *request) bool { return try.deployment.IsNeighbor || yield(try) })
+}
+
+func (r *record) allRequests(yield func(*request) bool) {
 	for number := 1; number <= len(r.world.requests); number++ {
 		if !yield(r.world.requests[number]) {
 			return
@@ -161,7 +168,8 @@ func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 // excusesFailure is for the last try of a call that has failed.
 func (r *record) excusesFailure(last *request) bool {
 	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutStandIn.Applies(last.hasNoStandIn()) ||
-		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last))
+		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last)) ||
+		failedAtAuditLog.Applies(r.wasRightlyRejected(last))
 }
 
 func (j *judge) noFeatureLosesCalls() {

@@ -20,6 +20,9 @@ type setup struct {
 	*model
 	// models has that first model, and then the further models of its host.
 	models []*model
+	// neighbors only compete for the audit log, so the other promises ignore them and their requests.
+	neighbors []*model
+	seed      uint64
 	recipe
 	auditSettings
 	// duration is how long the clients begin calls.
@@ -37,7 +40,7 @@ type setup struct {
 // setup returns a model with its ordinary clients, and then adds the trouble and the features.
 func (l life) setup() *setup {
 	random := l.random("setup")
-	s := &setup{duration: 30 * time.Second, model: &model{
+	s := &setup{seed: l.seed, duration: 30 * time.Second, model: &model{
 		Team: "a", Engines: 4, Slots: 4, StatedSlots: 4, NoQueue: true, PrefixAware: true, PromptsTakeTime: true,
 		LoadingTime: 3 * time.Second, ListsDraining: true,
 		// So a stream pauses after its first token, as it does while an engine collects the call of a tool.
@@ -131,7 +134,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}
 	r.peersAt = map[time.Duration]int{}
-	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
+	s := &scenario{Duration: r.duration, Models: slices.Concat(r.models, r.neighbors), SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w
 		d := w.deployments[0]
@@ -144,7 +147,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 			}
 			w.sendRequests(t)
 			w.settled(func() {
-				r.neglect.watch(w.deployments, w.now)
+				r.neglect.watch(r.ownDeployments(), w.now)
 				r.watchOldServers(d, w.now)
 				r.sharersWereServing[w.now] = w.sharersAreServing()
 				r.noteRoutedEngines(w)
@@ -158,11 +161,13 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 		w.awaitLog()
 		then(r, t)
 		w.awaitLog()
-		w.awaitAuditRecords()
 		r.ledger = w.readLedger()
 	})
 	return r
 }
+
+// ownDeployments leaves out the neighbors.
+func (r *record) ownDeployments() []*deployment { return r.world.deployments[:len(r.models)] }
 
 func (w *world) awaitLog() {
 	for end := w.now + logTime; w.log.requests() < len(w.requests) && w.now < end; {

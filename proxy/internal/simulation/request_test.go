@@ -51,7 +51,10 @@ type request struct {
 	promptArrived time.Duration
 	// seenBy are the Pods that have got any of it, also for prefill.
 	seenBy []*engine
-	told   told
+	// receipts has an entry for each call that a backend has received for it, even if the backend has rejected that call.
+	receipts []receipt
+	bodySize int
+	told     told
 	// receivedTokens is how many tokens its client has read in the response.
 	receivedTokens int
 	// salts has an entry for each call that an engine or a provider has got for it.
@@ -162,6 +165,7 @@ func (r *request) exchange() *result {
 		_ = r.conn.SetDeadline(in.deadline)
 	}
 	body, protocol := r.body(), "HTTP/1.1"
+	r.bodySize = len(body)
 	if r.UsesHTTP10 {
 		protocol = "HTTP/1.0"
 	}

@@ -27,7 +27,12 @@ const (
 // way is where a call goes, and the name that it asks for.
 type way struct{ host, name string }
 
-func (m *model) host() string { return m.Team + ".example.com" }
+func (m *model) host() string {
+	if m.IsNeighbor {
+		return m.Name + "." + m.Team + ".example.com"
+	}
+	return m.Team + ".example.com"
+}
 
 // ways returns those among which the calls of the model's clients are divided evenly.
 func (m *model) ways() []way {

@@ -41,6 +41,8 @@ type model struct {
 	Team string
 	// Name is for the further models of a team, which have the TokenPolicy and the clients of its first model.
 	Name string
+	// IsNeighbor gives a named model its own host, TokenPolicy and clients. It shares only the proxy Pods with the others.
+	IsNeighbor bool
 	// Engines is 0 for a model that has scaled to zero, and is still loading at the end.
 	Engines, Slots int
 	Freezes        []freeze

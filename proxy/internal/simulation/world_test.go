@@ -15,7 +15,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
@@ -31,7 +30,8 @@ type world struct {
 	restart      restart
 	callers      []*caller
 	log          accessLog
-	audit        otlptest.Receiver
+	// audit is nil without an audit log.
+	audit *auditEndpoint
 
 	// mu guards the following, with all engines and requests.
 	mu          sync.Mutex
@@ -120,7 +120,7 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 	}
 	w.controlPlane = startControlPlane(t, &w.network, w.Models)
 	if w.HasAuditLog {
-		w.startAuditEndpoint(t)
+		w.audit = newAuditEndpoint(t, w)
 	}
 	for plane := range planes {
 		w.dataPlanes[plane] = w.startDataPlane(t, plane)
@@ -128,6 +128,7 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 		time.Sleep(time.Duration(w.order.placeOf("the start of", plane) % uint64(demand.Interval)))
 	}
 	time.Sleep(sharesMove)
+	w.audit.begin()
 }
 
 func (w *world) startEngine(t *testing.T, e *engine) {
@@ -170,9 +171,9 @@ func (w *world) manage(t *testing.T) {
 	w.publish(t)
 }
 
-// publish gives the data planes a new configuration if the standing of a model has changed.
+// publish gives the data planes a new configuration if the standing of a model or the audit log's endpoint has changed.
 func (w *world) publish(t *testing.T) {
-	hasChanged := false
+	hasChanged := w.audit.publish(w.now)
 	w.locked(func() {
 		for _, d := range w.deployments {
 			next := d.standing(w.now)

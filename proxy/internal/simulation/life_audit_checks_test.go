@@ -1,0 +1,285 @@
+package simulation
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/tidwall/gjson"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/gangway-serving/gangway/internal/testing/otlptest"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+)
+
+// This file compares the audit records with what the clients sent, what the backends received, and what the endpoint responded.
+
+const (
+	// An open request reserves about openRecordSize in addition to its prompt, and a finished one keeps at most finishedRecordSize.
+	openRecordSize, finishedRecordSize = 44 << 10, 4 << 10
+	// firstExportWait is how long after its start a proxy Pod holds requests until its first export has a result.
+	firstExportWait = 10 * time.Second
+)
+
+// auditedRequests yields the requests of all teams, if the life has an audit log.
+func (r *record) auditedRequests(yield func(*request) bool) {
+	if r.HasAuditLog {
+		r.allRequests(yield)
+	}
+}
+
+func (r *record) mayDrop() bool { return r.AuditOnFailure == auditlog.Drop }
+
+func (r *record) auditRecordOf(try *request) *exportedRecord {
+	return r.world.audit.recordWithID(strconv.Itoa(try.number))
+}
+
+func (r *record) isAudited(backend string) bool {
+	_, name, _ := strings.Cut(backend, "/")
+	name = strings.TrimSuffix(name, fmt.Sprint("/", enginePort))
+	return !slices.Contains(strings.Split(r.AuditExcludes, ","), name)
+}
+
+// involvesAuditedBackend reports whether a request was routed to a backend that is not excluded, or has reached one.
+func (r *record) involvesAuditedBackend(try *request) bool {
+	isExcluded := func(m *model) bool { return !r.isAudited(m.backendName()) }
+	if try.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(try.way()), isExcluded) {
+		return true
+	}
+	// If an alias has both kinds of models, only the access log shows which of them was chosen.
+	return slices.ContainsFunc(try.receipts, func(got receipt) bool { return r.isAudited(got.backend) }) ||
+		slices.ContainsFunc(r.modelsTriedBy(try), func(m *model) bool { return !isExcluded(m) })
+}
+
+// inProxy returns the period in which a proxy Pod had a request. It can continue after the client has left.
+func (r *record) inProxy(try *request) period {
+	p := period{From: try.sent, Until: try.sent + step}
+	for _, line := range r.world.log.lines[try.number] {
+		p.Until += time.Duration(line.Duration * float64(time.Second))
+	}
+	return p
+}
+
+func (p period) overlaps(other period) bool { return p.From <= other.Until && other.From <= p.Until }
+
+// bufferUse returns an upper estimate of the space that the selected requests of a proxy Pod needed at one time.
+func (r *record) bufferUse(pod int, at time.Duration, openSize int, selected func(*request) bool) (size int) {
+	for other := range r.allRequests {
+		if other.sent > at {
+			break
+		}
+		if other.pod != pod || !selected(other) {
+			continue
+		}
+		if at <= r.inProxy(other).Until {
+			size += other.bodySize + openSize
+		} else if at <= r.releaseOf(other)+step {
+			size += other.bodySize + finishedRecordSize
+		}
+	}
+	return size
+}
+
+// releaseOf returns when the record of a finished request no longer needed space in the buffer.
+func (r *record) releaseOf(try *request) time.Duration {
+	record := r.auditRecordOf(try)
+	if record.confirmed == never && r.stoppedDuringFailure(try.pod) {
+		return never
+	}
+	return min(record.confirmed, record.lastSent)
+}
+
+// teamFillsBuffer reports whether a request's own team needed more than half of the buffer while the request was open. What other
+// teams need is never an excuse.
+func (r *record) teamFillsBuffer(try *request) bool {
+	open := r.inProxy(try)
+	for at := open.From; at <= open.Until; at += step {
+		use := r.bufferUse(try.pod, at, openRecordSize, func(other *request) bool {
+			// A request takes no space while it waits in a queue. With Drop, a served request may have no record.
+			return other == try || other.deployment.Team == try.deployment.Team && other.receipts != nil && other.receipts[0].at <= at+step
+		})
+		if use > r.AuditBufferSize/2 {
+			return true
+		}
+	}
+	return false
+}
+
+// unservedFillBuffer reports whether the requests that reached no backend were short of space when one of them ended. They share
+// a sixteenth of the buffer, and their prompts may use half of that.
+func (r *record) unservedFillBuffer(try *request) bool {
+	end := r.inProxy(try).Until
+	use := r.bufferUse(try.pod, end, openRecordSize/4, func(other *request) bool {
+		return other.receipts == nil && r.inProxy(other).Until <= end+step
+	})
+	return use > r.AuditBufferSize/40
+}
+
+// stoppedDuringFailure reports whether a proxy Pod with Drop has stopped while its exports were failing. With Reject, a Pod must wait
+// for the endpoint until its drain timeout, which is longer than any failure in a life.
+func (r *record) stoppedDuringFailure(pod int) bool {
+	p := r.world.audit.pods[pod]
+	return r.mayDrop() && p.stopped != never && p.stopped-p.lastFailed <= exportPause
+}
+
+// wasRejectedByAuditLog looks at the access log, because the client can get the error of an earlier attempt instead.
+func (r *record) wasRejectedByAuditLog(try *request) bool {
+	for _, line := range r.world.log.lines[try.number] {
+		if strings.Contains(line.Error+line.Fallback, "audit log cannot record") {
+			return true
+		}
+	}
+	return false
+}
+
+// wasRightlyRejected reports whether the audit log has rejected a request for one of the reasons that Reject allows.
+func (r *record) wasRightlyRejected(try *request) bool {
+	if !r.HasAuditLog || r.mayDrop() || !r.wasRejectedByAuditLog(try) {
+		return false
+	}
+	p, open := r.world.audit.pods[try.pod], r.inProxy(try)
+	// A healthy endpoint confirms the first export at once, and requests must wait for that.
+	hasNeverWorked := p.firstConfirmed > p.started+step && try.sent <= p.firstConfirmed
+	return hasNeverWorked || slices.ContainsFunc(p.lockouts, open.overlaps) || r.teamFillsBuffer(try)
+}
+
+// waitedForFirstExport reports whether a request arrived at a new proxy Pod whose first export had no result yet.
+func (r *record) waitedForFirstExport(try *request) bool {
+	if !r.HasAuditLog || r.mayDrop() {
+		return false
+	}
+	p := r.world.audit.pods[try.pod]
+	return try.sent+step < min(p.firstConfirmed, p.started+firstExportWait)
+}
+
+// wasDelayedByAuditLog reports whether the audit log had to reject or hold one of the tries of a call.
+func (r *record) wasDelayedByAuditLog(c *call) bool {
+	for try := range r.auditedRequests {
+		if try.call == c && (r.wasRightlyRejected(try) || r.waitedForFirstExport(try)) {
+			return true
+		}
+	}
+	return false
+}
+
+func (j *judge) auditLogRejectsOnlyWithReason() {
+	for r := range j.auditedRequests {
+		if j.wasRejectedByAuditLog(r) && !j.wasRightlyRejected(r) {
+			detail := fmt.Sprintf("%v is rejected, although the endpoint does not refuse its proxy Pod and team %s does not fill the buffer", r, r.deployment.Team)
+			j.violate(violation{kind: "a request of team " + r.deployment.Team + " is rejected without a reason", detail: detail}, r)
+		}
+	}
+}
+
+func (j *judge) nothingIsServedBeforeFirstExport() {
+	for r := range j.auditedRequests {
+		isEarly := slices.ContainsFunc(r.receipts, func(got receipt) bool { return got.isEarly && j.isAudited(got.backend) })
+		if isEarly && !j.mayDrop() {
+			j.violate(violation{kind: "a backend gets a request before the first export has succeeded", detail: r.String()}, r)
+		}
+	}
+}
+
+func (j *judge) auditBuffersAreFreed() {
+	for pod, counters := range j.auditCounters {
+		if counters.bufferBytes != 0 && !bufferOfStoppedPod.Applies(j.stoppedDuringFailure(pod)) {
+			j.violate(violation{kind: "the buffer is not empty at the end", detail: fmt.Sprintf("proxy Pod %d holds %v bytes", pod, counters.bufferBytes)}, nil)
+		}
+	}
+}
+
+func (j *judge) credentialsStayWithTheirHost() {
+	if j.HasAuditLog && j.world.audit.wrongCredentials != nil {
+		j.violate(violation{kind: "a host does not get its own credential", detail: j.world.audit.wrongCredentials[0]}, nil)
+	}
+}
+
+func (j *judge) eachRequestHasOneAuditRecord() {
+	lost := map[int]int{}
+	for r := range j.auditedRequests {
+		record := j.auditRecordOf(r)
+		// With Drop, a record that the endpoint has stored counts even if the endpoint never confirmed it.
+		isRecorded := record.confirmed != never || j.mayDrop() && record.stored != nil
+		isAudited, isServed := j.involvesAuditedBackend(r), r.receipts != nil
+		switch {
+		case isRecorded && !isAudited && r.result.outcome == answered && j.world.log.lines[r.number][0].Fallback == "":
+			j.violate(violation{kind: "a request to an excluded model is recorded", detail: r.String()}, r)
+		case isRecorded:
+			j.compareAuditRecord(r, record)
+		// A request whose client left before the proxy read it has no line in the access log either.
+		case !isAudited, !isServed && j.world.log.lines[r.number] == nil:
+		case isServed:
+			lost[r.pod]++
+			j.explainLostRecord(r, record)
+		case !j.mayLoseAnyRecord(r, record) && !unservedLacksRecord.Applies(j.unservedFillBuffer(r)):
+			j.violate(violation{kind: "a request that was not served has no record, although there was space", detail: r.String()}, r)
+		}
+	}
+	for pod, count := range lost {
+		if records := j.auditCounters[pod].records; count > records["dropped"]+records["refused"]+records["unsent"] {
+			j.violate(violation{kind: "lost records are not counted", detail: fmt.Sprintf("proxy Pod %d has lost %d, and counts %v", pod, count, records)}, nil)
+		}
+	}
+}
+
+func (j *judge) mayLoseAnyRecord(r *request, record *exportedRecord) bool {
+	return recordLostAtShutdown.Applies(j.stoppedDuringFailure(r.pod)) || j.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
+}
+
+func (j *judge) explainLostRecord(r *request, record *exportedRecord) {
+	if j.mayLoseAnyRecord(r, record) || j.mayDrop() && recordDroppedForSpace.Applies(j.teamFillsBuffer(r)) {
+		return
+	}
+	detail := fmt.Sprintf("%v has reached %s, and its record was last sent at %v", r, r.receipts[0].backend, record.lastSent)
+	j.violate(violation{kind: "a served request has no confirmed record", detail: detail}, r)
+}
+
+func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
+	span := record.stored[len(record.stored)-1]
+	expect := func(holds bool, kind string) {
+		if !holds {
+			j.violate(violation{kind: kind, detail: fmt.Sprintf("%v %s with %d tokens, and has the record %.3000v", r, r.result.outcome, r.receivedTokens, span)}, r)
+		}
+	}
+	isAnother := func(other otlptest.Span) bool { return !bytes.Equal(other.GetSpanId(), span.GetSpanId()) }
+	expect(!slices.ContainsFunc(record.stored, isAnother), "a request has records with different span IDs")
+	expect(!bytes.Contains(must(proto.Marshal(span.Span)), []byte(r.apiKey())), "the record contains the API key")
+	expect(r.result.outcome != refused || span.Get("error.type") != "", "the record of a failed request shows no error")
+	for _, got := range r.receipts {
+		expect(strings.Contains(span.Get("gangway.backends"), strconv.Quote(got.backend)), "the record omits a backend that has received the prompt")
+	}
+	if r.result.outcome == answered {
+		name, backend := r.answerer()
+		expect(span.Get("gangway.backend") == backend, "the record names another backend")
+		expect(r.lastEngine().isProvider || span.Get("gen_ai.response.model") == name, "the record names another responding model")
+	}
+	expect(r.receipts == nil || span.Get("gen_ai.request.model") == r.way().name, "the record names another requested model")
+	if span.Get("gangway.audit.content_refused") != "" {
+		expect(contentIsRefused.Applies(record.isUnacceptable), "a record loses content that the endpoint can store")
+		return
+	}
+
+	const word = "why "
+	input := span.Get("gen_ai.input.messages")
+	hasPrompt := gjson.Valid(input) && strings.Count(input, word) == bytes.Count(r.body(), []byte(word))
+	if r.receipts == nil {
+		expect(hasPrompt || j.mayLackPrompt(r), "the record of a request that was not served lacks its prompt, although there was space")
+		return
+	}
+	expect(hasPrompt, "the record has another prompt")
+	// A client that leaves or loses its connection has not read everything that it was sent.
+	tokens, hasReadAll := strings.Count(span.Get("gen_ai.output.messages"), tokenText), r.result.outcome == answered || r.result.outcome == refused
+	expect(tokens == r.receivedTokens || tokens > r.receivedTokens && !hasReadAll, "the record has another response")
+}
+
+// mayLackPrompt is for a request that has reached no backend. The audit log does not read a request that it rejects on arrival,
+// and it never sees the prompt if the choice of a route already finds that the client may not use the model.
+func (j *judge) mayLackPrompt(r *request) bool {
+	line := j.world.log.lines[r.number][0]
+	return unroutedLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound && line.Route == "") ||
+		rejectedLacksPrompt.Applies(j.wasRightlyRejected(r)) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))
+}
