@@ -6,14 +6,14 @@ import "github.com/gangway-serving/gangway/internal/testing/exceptions"
 
 // These exceptions excuse a missing or incomplete audit record.
 var (
-	recordLostAtShutdown   = exceptions.New("audit log: with Drop, a proxy Pod has stopped while its exports were failing")
-	bufferOfStoppedPod     = exceptions.New("audit log: with Drop, the buffer belongs to a proxy Pod that has given up its records")
+	recordLostAtShutdown   = exceptions.New("audit log: a proxy Pod has stopped while its exports were failing, and Reject does not cover the record")
+	bufferOfStoppedPod     = exceptions.New("audit log: the buffer belongs to a proxy Pod that has stopped while its exports were failing")
 	recordDroppedAsRefused = exceptions.New("audit log: with Drop, the endpoint has refused the record")
 	recordDroppedForSpace  = exceptions.New("audit log: with Drop, the request's own team has filled the buffer")
 	contentIsRefused       = exceptions.New("audit log: the endpoint has refused the record because of its size or content")
 	unservedLacksRecord    = exceptions.New("audit log: there was no space for the record of a request that was not served")
 	unservedLacksPrompt    = exceptions.New("audit log: there was no space for the prompt of a request that was not served")
-	unroutedLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a client for which a private model does not exist")
+	outsiderLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a client for which a private model does not exist")
 	rejectedLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a request that it had to reject")
 )
 
@@ -59,21 +59,24 @@ var (
 	inEngineUnevenPeer    = exceptions.New("wait in an engine: a list filled its share where the other data plane has more than its share")
 	inEngineListBegun     = exceptions.New("wait in an engine: without a queue, another rank has begun the list")
 	heldAtLimit           = exceptions.New("wait in the data plane: the request is at prefill or at its client's limit")
+	heldForFirstExport    = exceptions.New("wait in the data plane: the first export of the audit log has no result yet")
+	delayedByAuditLog     = exceptions.New("median wait: the audit log had to reject or hold the call")
 	heldAsSuspect         = exceptions.New("wait in the data plane: the quarantine restricts the request")
 	heldForReserve        = exceptions.New("wait in the data plane: the priority must leave a reserve")
 )
 
 // These exceptions excuse what a response reports or costs.
 var (
-	namedAfterKeepAlives = exceptions.New("model name: keep-alives sent the headers first")
-	namedWithoutTrailers = exceptions.New("model name: keep-alives sent the headers first, and HTTP/1.0 has no trailers")
-	conversationMayMove  = exceptions.New("conversation: a model of the alias failed or was not serving")
-	leavesBusyServer     = exceptions.New("conversation: its server had no free slot, or was computing another prompt")
-	leavesSmallShare     = exceptions.New("conversation: its proxy Pod had used its share of the server's slots")
-	leavesExpectedBurst  = exceptions.New("conversation: its server would be full if each peer had just sent it as much as its proxy Pod")
-	billOfPartialAnswer  = exceptions.New("bill: an incomplete or background response is estimated")
-	billOfListCache      = exceptions.New("bill: the cached tokens of a list are estimated")
-	billOfPairCache      = exceptions.New("bill: the cached tokens of a pair are those of prefill")
+	namedAfterKeepAlives     = exceptions.New("model name: keep-alives sent the headers first")
+	namedWithoutTrailers     = exceptions.New("model name: keep-alives sent the headers first, and HTTP/1.0 has no trailers")
+	conversationMayMove      = exceptions.New("conversation: a model of the alias failed or was not serving")
+	conversationsAreRejected = exceptions.New("conversation: the audit log had to reject conversations, and none continues after the restart")
+	leavesBusyServer         = exceptions.New("conversation: its server had no free slot, or was computing another prompt")
+	leavesSmallShare         = exceptions.New("conversation: its proxy Pod had used its share of the server's slots")
+	leavesExpectedBurst      = exceptions.New("conversation: its server would be full if each peer had just sent it as much as its proxy Pod")
+	billOfPartialAnswer      = exceptions.New("bill: an incomplete or background response is estimated")
+	billOfListCache          = exceptions.New("bill: the cached tokens of a list are estimated")
+	billOfPairCache          = exceptions.New("bill: the cached tokens of a pair are those of prefill")
 )
 
 // These exceptions belong to the checks of a queue's slots in promises_test.go.

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
 // This file compares the audit records with what the clients sent, what the backends received, and what the endpoint responded.
@@ -44,15 +46,31 @@ func (r *record) isAudited(backend string) bool {
 	return !slices.Contains(strings.Split(r.AuditExcludes, ","), name)
 }
 
+func (r *record) asksOnlyForAuditedModels(try *request) bool {
+	return try.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(try.way()), func(m *model) bool { return !r.isAudited(m.backendName()) })
+}
+
 // involvesAuditedBackend reports whether a request was routed to a backend that is not excluded, or has reached one.
 func (r *record) involvesAuditedBackend(try *request) bool {
-	isExcluded := func(m *model) bool { return !r.isAudited(m.backendName()) }
-	if try.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(try.way()), isExcluded) {
+	// If an alias has both kinds of models, only the access log shows which of them was chosen.
+	return r.asksOnlyForAuditedModels(try) || r.isServed(try) ||
+		slices.ContainsFunc(r.modelsTriedBy(try), func(m *model) bool { return r.isAudited(m.backendName()) })
+}
+
+// isServed reports whether the guarantee of Reject covers a request. A backend that is not excluded has received it, or it was routed
+// to such a backend first and an excluded fallback has received it.
+func (r *record) isServed(try *request) bool {
+	if try.receipts == nil {
+		return false
+	}
+	isAudited := func(got receipt) bool { return r.isAudited(got.backend) }
+	if slices.ContainsFunc(try.receipts, isAudited) || r.asksOnlyForAuditedModels(try) {
 		return true
 	}
-	// If an alias has both kinds of models, only the access log shows which of them was chosen.
-	return slices.ContainsFunc(try.receipts, func(got receipt) bool { return r.isAudited(got.backend) }) ||
-		slices.ContainsFunc(r.modelsTriedBy(try), func(m *model) bool { return !isExcluded(m) })
+	return slices.ContainsFunc(r.world.log.lines[try.number], func(line accesslog.Record) bool {
+		firstChoice, _, _ := strings.Cut(cmp.Or(line.Fallback, line.Cluster), ": ")
+		return r.isAudited(firstChoice)
+	})
 }
 
 // inProxy returns the period in which a proxy Pod had a request. It can continue after the client has left.
@@ -100,7 +118,7 @@ func (r *record) teamFillsBuffer(try *request) bool {
 	for at := open.From; at <= open.Until; at += step {
 		use := r.bufferUse(try.pod, at, openRecordSize, func(other *request) bool {
 			// A request takes no space while it waits in a queue. With Drop, a served request may have no record.
-			return other == try || other.deployment.Team == try.deployment.Team && other.receipts != nil && other.receipts[0].at <= at+step
+			return other == try || other.deployment.Team == try.deployment.Team && r.isServed(other) && other.receipts[0].at <= at+step
 		})
 		if use > r.AuditBufferSize/2 {
 			return true
@@ -114,16 +132,14 @@ func (r *record) teamFillsBuffer(try *request) bool {
 func (r *record) unservedFillBuffer(try *request) bool {
 	end := r.inProxy(try).Until
 	use := r.bufferUse(try.pod, end, openRecordSize/4, func(other *request) bool {
-		return other.receipts == nil && r.inProxy(other).Until <= end+step
+		return !r.isServed(other) && r.inProxy(other).Until <= end+step
 	})
 	return use > r.AuditBufferSize/40
 }
 
-// stoppedDuringFailure reports whether a proxy Pod with Drop has stopped while its exports were failing. With Reject, a Pod must wait
-// for the endpoint until its drain timeout, which is longer than any failure in a life.
 func (r *record) stoppedDuringFailure(pod int) bool {
 	p := r.world.audit.pods[pod]
-	return r.mayDrop() && p.stopped != never && p.stopped-p.lastFailed <= exportPause
+	return p.stopped != never && p.stopped-p.lastFailed <= exportPause
 }
 
 // wasRejectedByAuditLog looks at the access log, because the client can get the error of an earlier attempt instead.
@@ -204,7 +220,7 @@ func (j *judge) eachRequestHasOneAuditRecord() {
 		record := j.auditRecordOf(r)
 		// With Drop, a record that the endpoint has stored counts even if the endpoint never confirmed it.
 		isRecorded := record.confirmed != never || j.mayDrop() && record.stored != nil
-		isAudited, isServed := j.involvesAuditedBackend(r), r.receipts != nil
+		isAudited, isServed := j.involvesAuditedBackend(r), j.isServed(r)
 		switch {
 		case isRecorded && !isAudited && r.result.outcome == answered && j.world.log.lines[r.number][0].Fallback == "":
 			j.violate(violation{kind: "a request to an excluded model is recorded", detail: r.String()}, r)
@@ -226,8 +242,11 @@ func (j *judge) eachRequestHasOneAuditRecord() {
 	}
 }
 
+// mayLoseAnyRecord never excuses a served request with Reject. Its proxy Pod must wait for the endpoint until the drain timeout,
+// which is longer than any failure in a life.
 func (j *judge) mayLoseAnyRecord(r *request, record *exportedRecord) bool {
-	return recordLostAtShutdown.Applies(j.stoppedDuringFailure(r.pod)) || j.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
+	mayStop := j.mayDrop() || !j.isServed(r)
+	return mayStop && recordLostAtShutdown.Applies(j.stoppedDuringFailure(r.pod)) || j.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
 }
 
 func (j *judge) explainLostRecord(r *request, record *exportedRecord) {
@@ -257,7 +276,7 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 		expect(span.Get("gangway.backend") == backend, "the record names another backend")
 		expect(r.lastEngine().isProvider || span.Get("gen_ai.response.model") == name, "the record names another responding model")
 	}
-	expect(r.receipts == nil || span.Get("gen_ai.request.model") == r.way().name, "the record names another requested model")
+	expect(!j.isServed(r) || span.Get("gen_ai.request.model") == r.way().name, "the record names another requested model")
 	if span.Get("gangway.audit.content_refused") != "" {
 		expect(contentIsRefused.Applies(record.isUnacceptable), "a record loses content that the endpoint can store")
 		return
@@ -266,20 +285,22 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 	const word = "why "
 	input := span.Get("gen_ai.input.messages")
 	hasPrompt := gjson.Valid(input) && strings.Count(input, word) == bytes.Count(r.body(), []byte(word))
-	if r.receipts == nil {
+	if !j.isServed(r) {
 		expect(hasPrompt || j.mayLackPrompt(r), "the record of a request that was not served lacks its prompt, although there was space")
 		return
 	}
 	expect(hasPrompt, "the record has another prompt")
 	// A client that leaves or loses its connection has not read everything that it was sent.
-	tokens, hasReadAll := strings.Count(span.Get("gen_ai.output.messages"), tokenText), r.result.outcome == answered || r.result.outcome == refused
+	output := span.Get("gen_ai.output.messages")
+	tokens, hasReadAll := strings.Count(output, tokenText), r.result.outcome == answered || r.result.outcome == refused
 	expect(tokens == r.receivedTokens || tokens > r.receivedTokens && !hasReadAll, "the record has another response")
+	expect(!strings.Contains(output, "data: "), "the record has the raw events of a stream")
 }
 
 // mayLackPrompt is for a request that has reached no backend. The audit log does not read a request that it rejects on arrival,
-// and it never sees the prompt if the choice of a route already finds that the client may not use the model.
+// and authentication refuses a client that may not use a private model before the audit log sees the prompt.
 func (j *judge) mayLackPrompt(r *request) bool {
 	line := j.world.log.lines[r.number][0]
-	return unroutedLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound && line.Route == "") ||
+	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) ||
 		rejectedLacksPrompt.Applies(j.wasRightlyRejected(r)) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))
 }

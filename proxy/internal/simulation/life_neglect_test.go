@@ -195,7 +195,8 @@ func (j *judge) noServerIsNeglected() {
 			tried = slices.DeleteFunc(slices.Clone(j.models), func(m *model) bool { return m.IsStopped })
 		}
 		for _, empty := range j.neglect.inDataPlane[r] {
-			if !slices.ContainsFunc(tried, func(m *model) bool { return empty[m].server == nil }) {
+			isNeglected := !slices.ContainsFunc(tried, func(m *model) bool { return empty[m].server == nil })
+			if isNeglected && !heldForFirstExport.Applies(j.waitedForFirstExport(r)) {
 				detail := neglected{empty[tried[0]], r}.String()
 				j.violate(violation{kind: "a request waits in the data plane beside an empty server", detail: detail}, r)
 			}

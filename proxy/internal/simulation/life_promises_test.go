@@ -206,7 +206,7 @@ func (c *call) wait() time.Duration { return cmp.Or(c.last.firstToken, c.ended) 
 // waits returns the wait of each call of a client from some time on.
 func (r *record) waits(since time.Duration, of *client) (waits []time.Duration) {
 	for _, c := range r.callsOf(of.Name) {
-		if c.began >= since {
+		if c.began >= since && !delayedByAuditLog.Applies(r.wasDelayedByAuditLog(c)) {
 			waits = append(waits, c.wait())
 		}
 	}
@@ -257,7 +257,7 @@ func (j *judge) bystandersGetTheirTurn() {
 func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
 	var waits []time.Duration
 	for _, c := range j.callsOf(of.Name) {
-		if c.began < j.loadedSince() {
+		if c.began < j.loadedSince() || j.wasDelayedByAuditLog(c) {
 			continue
 		}
 		wait := c.wait()

@@ -166,7 +166,7 @@ func (j *judge) conversationsKeepTheirServer() {
 			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
 		}
 	}
-	if afterRestart == 0 {
+	if afterRestart == 0 && !conversationsAreRejected.Applies(slices.ContainsFunc(j.callsOf(conversationClient), j.wasDelayedByAuditLog)) {
 		j.violate(violation{kind: "no conversation continues through a new proxy Pod"}, nil)
 	}
 }
