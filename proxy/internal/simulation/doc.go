@@ -32,9 +32,15 @@
 //  14. Side effects happen at most once. No second server or fallback gets a Responses request with side effects.
 //  15. No two clients ever share a salt. With cacheIsolation, a client or user has one salt on all data planes, servers, roles and
 //     models, which its own cache_salt can only divide. Providers never get that salt.
-//  16. Each request has one audit record, with the prompt that its client sent and the response that the client received.
+//  16. Each request has one audit record, with the prompt that its client sent, the response that the client received, and every
+//     backend that received the prompt. With Reject, the endpoint confirms the record of each served request, however it fails in
+//     the meantime, and also if an excluded fallback has served the request. With Drop, each lost record is counted. A request
+//     that was not served loses its prompt or its record only for lack of space, or if it is refused before the log reads it.
 //  17. Conversations keep their server when the Gateway restarts, unless that server is busy.
 //  18. No request starves. A later request of the same client overtakes it only if the two were sent close together.
+//  19. The audit log survives failures of its endpoint and busy neighbors. With Reject, no audited backend gets a request before its
+//     proxy Pod's first successful export. After that, a request is rejected only while the endpoint refuses probes permanently, or
+//     while its own team fills the buffer. Each host gets only its own credential, and all buffers are empty in the end.
 //
 // An exception stands beside its check, with the page of the manual that states the limit. exceptions_test.go counts them.
 //

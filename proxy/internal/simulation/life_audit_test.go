@@ -65,7 +65,7 @@ func addAuditLog(s *setup, random *rand.Rand) {
 	search := &client{Name: "search", PerSecond: 0.8, Tokens: 5, PromptBytes: 200}
 	secondTeam := s.addNeighbor("b", "search", search)
 	if oneIn(random, 2) {
-		s.AuditBufferSize, search.From = smallAuditBuffer, step
+		s.AuditBufferSize = smallAuditBuffer
 		s.floodAuditLog(pick(random, 4*time.Second, 12*time.Second, s.duration-8*time.Second))
 	}
 	s.before(fmt.Sprintf("Set auditLogEndpoint, auditLogSecret, auditLogOnFailure: %s, auditLogBufferSize: %d, auditLogMaxRecordSize: %d and auditLogExcludeModels: %q.",
