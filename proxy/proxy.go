@@ -121,7 +121,7 @@ func New(o Options) *Proxy {
 		}
 	}
 	if o.AuditLog != nil {
-		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog)
+		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog, twin.Of(&o).Seed)
 	}
 	if !twin.Of(&o).LacksRules {
 		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))

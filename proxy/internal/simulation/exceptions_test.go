@@ -14,7 +14,6 @@ var (
 	unservedLacksRecord    = exceptions.New("audit log: there was no space for the record of a request that was not served")
 	unservedLacksPrompt    = exceptions.New("audit log: there was no space for the prompt of a request that was not served")
 	outsiderLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a client for which a private model does not exist")
-	rejectedLacksPrompt    = exceptions.New("audit log: it has not read the prompt of a request that it had to reject or hold")
 )
 
 // These exceptions excuse a failed request.

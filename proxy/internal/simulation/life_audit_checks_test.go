@@ -25,8 +25,6 @@ const (
 	openRecordSize, finishedRecordSize = 44 << 10, 4 << 10
 	// firstExportWait is how long after its start a proxy Pod holds requests until its first export has a result.
 	firstExportWait = 10 * time.Second
-	// statusClientLeft is what the access log shows if the client has disconnected.
-	statusClientLeft = 499
 )
 
 // auditedRequests yields the requests of all teams, if the life has an audit log.
@@ -299,11 +297,9 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 	expect(!strings.Contains(output, "data: "), "the record has the raw events of a stream")
 }
 
-// mayLackPrompt is for a request that has reached no backend. The audit log does not read a request that it rejects or holds on arrival,
-// and authentication refuses a client that may not use a private model before the audit log sees the prompt.
+// mayLackPrompt is for a request that has reached no backend. Authentication refuses a client that may not use a private
+// model before the audit log sees the prompt.
 func (j *judge) mayLackPrompt(r *request) bool {
 	line := j.world.log.lines[r.number][0]
-	hasLeftEarly := line.Status == statusClientLeft && j.waitedForFirstExport(r)
-	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) ||
-		rejectedLacksPrompt.Applies(j.wasRightlyRejected(r) || hasLeftEarly) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))
+	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))
 }

@@ -32,18 +32,20 @@ func New(log *audit.Log) link.Func {
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			// A request that moves to a fallback model passes here again, and keeps its record.
 			if req.Audit == nil && needsRecord(log, req, r) {
-				if mayBeServed && log.Check(r.Context(), owner) != nil {
-					req.Audit = &request.Audit{Record: log.Begin(req.Operation(), audit.Prompt{}), IsRequired: true}
-					return nil, request.ErrNotRecorded
-				}
-				if err := begin(log, req, r); err != nil {
+				prompt, err := findPrompt(req, r)
+				if err != nil {
 					return nil, err
 				}
+				req.Audit = &request.Audit{Record: log.Begin(req.Operation(), prompt)}
 			}
-			if req.Audit != nil {
-				req.Audit.IsRequired = req.Audit.IsRequired || isRequired
-				attempt.NeedPlainResponse(r)
+			if req.Audit == nil {
+				return next(req, attempt, r)
 			}
+			req.Audit.IsRequired = req.Audit.IsRequired || isRequired
+			if mayBeServed && req.Audit.Check(r.Context(), owner) != nil {
+				return nil, request.ErrNotRecorded
+			}
+			attempt.NeedPlainResponse(r)
 			return next(req, attempt, r)
 		}
 	}
@@ -111,8 +113,12 @@ func isExcludedModel(log *audit.Log, cluster string) bool {
 	return log.Settings().ExcludedModels.Has(namespace, name)
 }
 
-// reachesOnlyExcludedModels is false if a fallback or another backend of the route could still need a record.
+// reachesOnlyExcludedModels is false if a fallback or another backend of the route could still need a record. That record must
+// begin here, because a keep-alive can send the response's headers before the request moves.
 func reachesOnlyExcludedModels(log *audit.Log, t link.Target) bool {
+	if rules := request.Rules(t.Route); rules.Fallback != "" || rules.Shares {
+		return false
+	}
 	isAudited := func(d routing.Destination) bool { return !isExcludedModel(log, d.Cluster) }
 	return t.Destination != nil && !slices.ContainsFunc(t.Route.Forward.Destinations(), isAudited)
 }
@@ -141,14 +147,6 @@ func isExcludedClient(log *audit.Log, req *request.Request) bool {
 	who := req.Client.Accounts.Verified()
 	namespace, _, _ := strings.Cut(who.FoundBy, "/")
 	return log.Settings().ExcludedClients.Has(namespace, who.Client)
-}
-
-func begin(log *audit.Log, req *request.Request, r *http.Request) error {
-	prompt, err := findPrompt(req, r)
-	if err == nil {
-		req.Audit = &request.Audit{Record: log.Begin(req.Operation(), prompt)}
-	}
-	return err
 }
 
 func factsOf(req *request.Request, result spans.Result) *audit.Facts {

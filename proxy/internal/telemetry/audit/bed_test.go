@@ -106,7 +106,7 @@ func (b *bed) start(s auditlog.Settings) (stop func()) {
 			return nil, errors.New("connection refused")
 		}
 		return listener.dial(), nil
-	})
+	}, 1)
 	b.Configure(nil, egress.Proxy{})
 	synctest.Wait()
 	return func() {

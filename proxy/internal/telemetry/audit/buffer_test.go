@@ -63,7 +63,7 @@ func TestOneTeamCannotUseUpTheBuffer(t *testing.T) {
 		if first < 8000 || sibling < 500 || second < 500 || third < 50 {
 			t.Errorf("the first team's models got %d and %d requests, and the other teams %d and %d", first, sibling, second, third)
 		}
-		if b.Check(t.Context(), research) == nil {
+		if b.Begin(&chat, Prompt{}).Check(t.Context(), research) == nil {
 			t.Error("a request to the first team would wait in a queue only to be rejected")
 		}
 		b.heal()

@@ -141,7 +141,7 @@ func (l *Log) dropCandidate() {
 
 // try probes a candidate until it works or is dropped. It runs beside the exporter, so that neither endpoint can delay the other.
 func (l *Log) try(ctx context.Context, c *candidate) {
-	for delays := (backoff{}); ; {
+	for delays := l.newBackoff(); ; {
 		result := c.export(ctx, l.envelope.wrap(newProbe()))
 		c.disconnect() // The exporter opens its own connection.
 		if isOver := l.concludeTrial(ctx, c, result); isOver {

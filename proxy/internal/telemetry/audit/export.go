@@ -63,7 +63,7 @@ func (x *exporter) use(e *endpoint) {
 	if x.endpoint != nil {
 		x.endpoint.disconnect()
 	}
-	x.endpoint, x.delays, x.isSuspect = e, backoff{}, false
+	x.endpoint, x.delays, x.isSuspect = e, x.newBackoff(), false
 	x.retries.forgive()
 }
 
@@ -153,7 +153,7 @@ func (x *exporter) send(batches []*batch) {
 	}
 	x.reportRefusedRecords()
 	if wasAccepted {
-		x.delays = backoff{}
+		x.delays.reset()
 	}
 	// With Drop, each refusal costs records, so the endpoint is always tested before it gets more.
 	x.isSuspect = wasRefused && (x.mayDrop() || !wasAccepted && !isRecent(x.lastProbe, probeValidity))
@@ -225,10 +225,17 @@ func (x *exporter) reportRefusedRecords() {
 	x.hasRefusedRecords = x.retries.hasRefused()
 }
 
-// backoff returns the delays between the attempts to reach a failing endpoint. Its zero value is ready for use.
-type backoff struct{ last time.Duration }
+// backoff returns the delays between the attempts to reach a failing endpoint.
+type backoff struct {
+	jitter *rand.Rand
+	last   time.Duration
+}
+
+func (l *Log) newBackoff() backoff { return backoff{jitter: l.seed.For("audit log")} }
+
+func (b *backoff) reset() { b.last = 0 }
 
 func (b *backoff) after(result outcome) time.Duration {
 	b.last = min(max(2*b.last, minBackoff), maxBackoff)
-	return max(b.last-rand.N(b.last/2), min(result.retryAfter, maxRetryAfter))
+	return max(b.last-time.Duration(b.jitter.Int64N(int64(b.last/2))), min(result.retryAfter, maxRetryAfter))
 }

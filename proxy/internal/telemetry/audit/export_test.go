@@ -142,11 +142,11 @@ func TestRejectServesNothingBeforeTheFirstExport(t *testing.T) {
 			b.fail(trouble)
 			defer b.start(rejecting)()
 			start := time.Now()
-			if b.Check(t.Context(), research) == nil || b.request(1) || !b.State().Rejecting || time.Since(start) > startTimeout {
+			if b.Begin(&chat, Prompt{}).Check(t.Context(), research) == nil || b.request(1) || !b.State().Rejecting || time.Since(start) > startTimeout {
 				t.Errorf("%s: after %v, the state is %+v", name, time.Since(start), b.State())
 			}
 			b.heal()
-			if pass(time.Minute); b.Check(t.Context(), research) != nil || !b.request(1) {
+			if pass(time.Minute); b.Begin(&chat, Prompt{}).Check(t.Context(), research) != nil || !b.request(1) {
 				t.Errorf("%s: the log has not recovered: %+v", name, b.State())
 			}
 		})

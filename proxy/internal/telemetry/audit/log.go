@@ -17,7 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/chance"
 )
 
 const (
@@ -38,6 +38,7 @@ type Log struct {
 	settings auditlog.Settings
 	log      logr.Logger
 	dial     DialFunc
+	seed     chance.Seed
 	buffer   *buffer
 	metrics  *metrics
 	envelope envelope
@@ -64,12 +65,12 @@ type Log struct {
 type DialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
 // New returns a Log that starts exporting at the first call of Configure. The registry and dial can be nil.
-func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, dial DialFunc) *Log {
+func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, dial DialFunc, seed chance.Seed) *Log {
 	s = s.WithDefaults()
 	if dial == nil {
 		dial = (&net.Dialer{}).DialContext
 	}
-	l := &Log{settings: s, log: log, dial: dial, envelope: newEnvelope(s.Resource), process: rand.Text()[:8]}
+	l := &Log{settings: s, log: log, dial: dial, seed: seed, envelope: newEnvelope(s.Resource), process: rand.Text()[:8]}
 	l.senders = int(min(max(s.BufferSize/(16*s.MaxRecordSize), 1), maxSenders))
 	// An export over gRPC holds two copies of its batch: the joined records, and the encoded request.
 	l.buffer = newBuffer(int(s.BufferSize - 2*int64(l.senders)*s.MaxRecordSize))
@@ -118,15 +119,6 @@ func isPermanent(f auditlog.Failure) bool { return isRefusal(f) || f == auditlog
 
 // isRefusal reports whether the endpoint has responded in a way that OTLP does not retry.
 func isRefusal(f auditlog.Failure) bool { return f == auditlog.Refused || f == auditlog.Unauthorized }
-
-// Check returns ErrUnavailable if a request to a model would certainly be rejected now. It lets a caller reject the request
-// before it waits in a queue or causes a cold start.
-func (l *Log) Check(ctx context.Context, owner pool.Owner) error {
-	if l.mayDrop() || l.acceptsRequests(ctx) && l.buffer.wouldFit(&l.buffer.served, owner, l.leastReservation(), forNewRecords) {
-		return nil
-	}
-	return l.reject()
-}
 
 // acceptsRequests waits for the first export if the Pod has just started.
 func (l *Log) acceptsRequests(ctx context.Context) bool {

@@ -128,7 +128,7 @@ func (n *network) dial(ctx context.Context, _, address string) (conn net.Conn, e
 func (n *network) start(t *testing.T, target auditlog.Target, company egress.Proxy) *bed {
 	t.Helper()
 	d := target.WithSecret("", nil)
-	b := &bed{t: t, Log: New(auditlog.Settings{Endpoint: d.Endpoint}, logr.Discard(), nil, n.dial)}
+	b := &bed{t: t, Log: New(auditlog.Settings{Endpoint: d.Endpoint}, logr.Discard(), nil, n.dial, 1)}
 	t.Cleanup(func() { b.Close(0) })
 	b.Configure(&d, company)
 	return b

@@ -66,6 +66,22 @@ func (l *Log) Begin(operation *inference.Operation, prompt Prompt) *Record {
 	return r
 }
 
+// Check returns ErrUnavailable if Admit would certainly do so now. It lets a caller reject the request before it waits in a queue or
+// causes a cold start.
+func (r *Record) Check(ctx context.Context, owner pool.Owner) error {
+	l := r.log
+	if l.mayDrop() {
+		return nil
+	}
+	acceptsRequests := l.acceptsRequests(ctx)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.isServed() || acceptsRequests && l.buffer.wouldFit(&l.buffer.served, owner, l.leastReservation(), forNewRecords) {
+		return nil
+	}
+	return l.reject()
+}
+
 // Admit reserves space for the record, and must be called before each backend gets the request. If the request cannot be recorded,
 // it returns ErrUnavailable with Reject. With Drop, it gives up the record instead.
 func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
