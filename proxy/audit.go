@@ -4,9 +4,12 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
+	loadexchange "github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
+
+// finalReportTimeout allows for reconnecting to another control plane replica, and ends within the Pod's grace period.
+const finalReportTimeout = 6 * time.Second
 
 // configureAuditLog passes on the destination in a Table. The caller has configured the providers.
 func (p *Proxy) configureAuditLog(table *routing.Table) {
@@ -24,21 +27,28 @@ func (p *Proxy) configureAuditLog(table *routing.Table) {
 
 // closeAuditLog exports the remaining records, and may use the rest of the drain for that.
 func (p *Proxy) closeAuditLog(drainEnd time.Time) {
-	if p.audit == nil {
-		return
-	}
 	p.audit.Close(time.Until(drainEnd))
-	if !p.isReporting.Load() {
+	if p.audit == nil || !p.isReporting.Load() {
 		return
 	}
-	// Unless the control plane gets the final state, it must assume that this Pod has lost its records. The first report carries
-	// that state, and the start of the second shows that it has arrived.
-	timeout := time.After(3 * demand.Interval)
-	for range 2 {
+	// Unless the control plane gets the final state, it must assume that this Pod has lost its records. Waiting for a second report
+	// gives it time to write the Lease before the Pod is gone.
+	timeout := time.After(finalReportTimeout)
+	for delivered := 0; delivered < 2; {
 		select {
-		case <-p.reported:
+		case state := <-p.reported:
+			if state == p.audit.State() {
+				delivered++
+			}
 		case <-timeout:
 			return
 		}
+	}
+}
+
+func (p *Proxy) noteReport(m *loadexchange.Message) {
+	select {
+	case p.reported <- m.AuditLog:
+	default:
 	}
 }

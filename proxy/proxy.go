@@ -34,6 +34,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -68,8 +69,9 @@ type Proxy struct {
 	stopping, closed bool
 	// latest has the backends in force, also for the servers of listeners that were removed.
 	latest atomic.Pointer[request.Config]
-	// reported signals the start of each load report to a goroutine that waits for it. isReporting says that there are any.
-	reported    chan struct{}
+	// reported passes the audit log's state from each delivered report to Close, if that is waiting. isReporting says that
+	// ReportLoad is running.
+	reported    chan auditlog.State
 	isReporting atomic.Bool
 }
 
@@ -113,7 +115,7 @@ func New(o Options) *Proxy {
 		ledger:    ledger.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log),
 		config:    config{Config: &request.Config{}},
 		servers:   map[string]socket{},
-		reported:  make(chan struct{}),
+		reported:  make(chan auditlog.State),
 	}
 	if o.ControlPlane != nil {
 		p.policies.SignIn.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
@@ -257,13 +259,9 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.isReporting.Store(true)
 	defer p.isReporting.Store(false)
 	addState := func(m *loadexchange.Message) {
-		select {
-		case p.reported <- struct{}{}:
-		default:
-		}
 		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.auditLogState()
 	}
-	p.upstream.Load().Report(ctx, controlPlane, node, addState, p.options.Log)
+	p.upstream.Load().Report(ctx, controlPlane, node, load.State{Add: addState, Delivered: p.noteReport}, p.options.Log)
 }
 
 // SharePrompts tells the other data planes of the Gateway where this node sends prompts, and hears the same of them, until ctx is

@@ -169,6 +169,19 @@ func TestAuditLogConditionEndsWithTheLastPodThatRecords(t *testing.T) {
 	b.expectNoAudit()
 }
 
+func TestAuditLogConditionMentionsASmallerBuffer(t *testing.T) {
+	t.Parallel()
+	b := newAuditBed(t)
+	pod := b.addPod("small", corev1.ConditionTrue)
+	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, auditlog.ReducedSizeAnnotation, "The buffer is 128Mi instead of 1Gi.")
+	if err := b.client.Update(t.Context(), pod); err != nil {
+		t.Fatal(err)
+	}
+	b.report("pod-0", recording)
+	b.report("small", recording)
+	b.expectAudit("True Recording: All proxy Pods record requests in the audit log. The buffer is 128Mi instead of 1Gi.")
+}
+
 func TestALossOutlivesItsPod(t *testing.T) {
 	t.Parallel()
 	b := newAuditBed(t)

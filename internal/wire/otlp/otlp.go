@@ -15,9 +15,9 @@ const (
 
 // Endpoint is where a collector receives traces.
 type Endpoint struct {
-	GRPC bool
+	GRPC bool `json:"grpc,omitzero"`
 	// URL has the scheme http or https, also for gRPC.
-	URL string
+	URL string `json:"url"`
 }
 
 // ErrCredentials means that a URL has a part that could contain a credential.

@@ -17,9 +17,15 @@ import (
 // quietFailures is how many reports in a row can fail without a line in the log. Some do whenever the data plane connects.
 const quietFailures = 15
 
+// State connects the reports with the parts of the proxy that are not about load: Valkey and the audit log.
+type State struct {
+	// Add completes a message, and Delivered is called after the control plane has responded to it.
+	Add, Delivered func(*exchange.Message)
+}
+
 // Report sends the load to the control plane and follows its advice, until ctx is done. The last advice remains in force while
-// that fails. addState completes each message with the state of Valkey and the audit log.
-func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, addState func(*exchange.Message), log logr.Logger) {
+// that fails.
+func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, state State, log logr.Logger) {
 	ticker := time.NewTicker(demand.Interval)
 	defer ticker.Stop()
 	r := reporter{connection: connection}
@@ -30,11 +36,12 @@ func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface
 		case <-ticker.C:
 		}
 		m := &exchange.Message{Node: node, Report: c.Sample()}
-		addState(m)
+		state.Add(m)
 		advice, err := r.send(ctx, m)
 		if err == nil {
 			failures = 0
 			c.Advise(advice)
+			state.Delivered(m)
 			continue
 		}
 		failures++

@@ -61,7 +61,8 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 				t.Errorf("%s: the share is %d, want %d", when, got, want)
 			}
 		}
-		go c.Report(t.Context(), connection, "ai/llm/a", func(*exchange.Message) {}, logr.Discard())
+		ignore := func(*exchange.Message) {}
+		go c.Report(t.Context(), connection, "ai/llm/a", State{Add: ignore, Delivered: ignore}, logr.Discard())
 		expect("at the start", 0, 32)
 		expect("beside a busy data plane", demand.Interval*3/2, 16)
 		if heard.Load() != 8 {
