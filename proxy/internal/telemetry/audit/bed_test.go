@@ -204,8 +204,9 @@ func promptOf(size int) Prompt {
 // begin returns the record of a request that is about to reach a backend.
 func (b *bed) begin(owner pool.Owner, promptSize int) (*Record, error) {
 	r := b.Begin(&chat, promptOf(promptSize))
-	defer r.ReleaseBody(owner)
-	return r, r.Admit(b.t.Context(), owner)
+	err := r.Admit(b.t.Context(), owner)
+	r.ReleaseBody(owner)
+	return r, err
 }
 
 // request returns whether the request was served.

@@ -183,9 +183,9 @@ func (l *Log) publish(e *endpoint, result outcome) {
 	if e != l.current || l.ctx.Err() != nil {
 		return
 	}
-	switch {
-	case result.failure == l.failure:
-	case result.failure == "":
+	switch result.failure {
+	case l.failure:
+	case "":
 		l.log.Info("The audit log endpoint accepts records again")
 	default:
 		l.log.Error(result.cause, "Cannot export audit records", "reason", result.failure, "endpoint", e.Endpoint.URL)
