@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 const (
@@ -197,6 +198,14 @@ func TestAUsersOwnRouteIsAuditedAndUnchanged(t *testing.T) {
 	b.wantRecord(t, "POST /v1/audio/transcriptions "+strings.Repeat("-", maxBuffered+1), map[string]string{httpStatusKey: "200", "gangway.audit.truncated": "true"},
 		"Content-Type: multipart/form-data; boundary=b")
 
+	const falseLabel = "Content-Type: multipart/form-data; boundary=b"
+	for _, path := range []string{"/v1/embeddings", "/v1/audio/transcriptions"} {
+		if span := b.wantRecord(t, "POST "+path+` {"input":"When?"}`, nil, falseLabel); !strings.Contains(span.Get(inputKey), "When?") {
+			t.Errorf("%s: a false Content-Type hides the prompt: %v", path, span)
+		}
+	}
+	b.wantRecord(t, "POST /v1/embeddings "+body+strings.Repeat(" ", maxBuffered), map[string]string{httpStatusKey: "413"}, falseLabel)
+
 	recorded := len(b.Spans())
 	for _, other := range []string{"POST /login password", "GET /v1/models", "GET /chat", "POST /engine/tokenize " + body} {
 		b.expectAnswers(t, map[string]string{other: "^200 "})
@@ -312,6 +321,16 @@ func TestAWebSocketToAModelIsAuditedWhenItOpens(t *testing.T) {
 	}
 }
 
+func TestRejectDoesNotForwardAFormThatItHasNoMemoryToRead(t *testing.T) {
+	b := newAudited(t, snapshot(backend(t, http.HandlerFunc(replyAtNoon))), auditlog.Settings{OnFailure: auditlog.Reject})
+	others := b.limits.bodies.Pool().Claim(pool.Owner{}, nil)
+	defer others.Shrink(b.limits.bodies.Total)
+	for others.TryGrow(16 << 10) {
+	}
+	form := "--b\r\nContent-Disposition: form-data; name=\"prompt\"\r\n\r\n" + strings.Repeat("a", 100<<10) + "\r\n--b--\r\n"
+	b.wantRecord(t, "POST /v1/audio/transcriptions "+form, map[string]string{httpStatusKey: "503", backendsKey: ""}, "Content-Type: multipart/form-data; boundary=b")
+}
+
 func TestQueuedRequestsTakeNoSpaceInTheAuditLog(t *testing.T) {
 	const waiting = 10
 	b := newAudited(t, queued(countingSnapshot(t)), auditlog.Settings{OnFailure: auditlog.Reject, BufferSize: 1 << 20})
@@ -319,7 +338,7 @@ func TestQueuedRequestsTakeNoSpaceInTheAuditLog(t *testing.T) {
 	for i := range waiting { // Together, these prompts are larger than the buffer.
 		b.enqueue(t, i+1, `{"model":"m","prompt":"`+strings.Repeat("z", 200<<10)+`"}`)
 	}
-	if state := b.auditLogState(); state.Rejecting {
+	if state := b.audit.State(); state.Rejecting {
 		t.Errorf("the state is %+v", state)
 	}
 }
@@ -344,10 +363,10 @@ func TestRejectStopsRequestsBeforeTheModel(t *testing.T) {
 		auditlog.Settings{Endpoint: otlp.Endpoint{URL: endpoint.URL}, OnFailure: auditlog.Reject, ExcludedModels: excluded})
 	b.expectAnswers(t, map[string]string{auditedChat("big"): `^503 .*"audit_log_unavailable"`, auditedChat("small"): "^200 "})
 	expectStatus(t, b.openWebSocket(t, "/v1/realtime?model=big", "rejected"), http.StatusServiceUnavailable)
-	if state := b.auditLogState(); state.Failure != auditlog.Unauthorized || !state.Rejecting {
+	if state := b.audit.State(); state.Failure != auditlog.Unauthorized || !state.Rejecting {
 		t.Errorf("the state is %+v", state)
 	}
 	isExpired.Store(false)
-	gangwaytesting.Eventually(t, "a probe succeeds", func(context.Context) error { return gangwaytesting.Equal("", b.auditLogState().Failure) })
+	gangwaytesting.Eventually(t, "a probe succeeds", func(context.Context) error { return gangwaytesting.Equal("", b.audit.State().Failure) })
 	b.expectAnswers(t, map[string]string{auditedChat("big"): "^200 "})
 }

@@ -259,7 +259,7 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.isReporting.Store(true)
 	defer p.isReporting.Store(false)
 	addState := func(m *loadexchange.Message) {
-		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.auditLogState()
+		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.audit.State()
 	}
 	p.upstream.Load().Report(ctx, controlPlane, node, load.State{Add: addState, Delivered: p.noteReport}, p.options.Log)
 }
@@ -284,8 +284,6 @@ func (p *Proxy) storeFailure() storefailure.Reason {
 	return ""
 }
 
-func (p *Proxy) auditLogState() auditlog.State { return p.audit.State() }
-
 // Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
 func (p *Proxy) Demand() map[string]string { return p.sleepers.Demand() }
 
@@ -307,8 +305,8 @@ func (p *Proxy) drain(s socket) {
 	}
 }
 
-// Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout. Meanwhile Apply
-// still changes the backends, so that requests which wait for a model get its servers, and the endpoint of the audit log.
+// Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout. Meanwhile, Apply
+// still updates the backends, so that waiting requests get servers. It also updates the audit log's endpoint.
 func (p *Proxy) Close() {
 	drainEnd := time.Now().Add(p.options.DrainTimeout)
 	p.mu.Lock()

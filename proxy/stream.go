@@ -46,11 +46,11 @@ func (e *exchange) endBody(err error) error {
 	case failure.Code == request.ErrNoResponse.Code:
 		failure = &brokenStream
 	}
-	// The client of an unknown API may take the event for a part of the response. The part that the audit log has withheld may
-	// have included the last event, after which the stream adds no error event.
+	// The connection is also aborted if the client could miss the error event: its API is unknown, or the audit log may have
+	// withheld the final event, after which no error event is sent.
 	isEventEnough := e.req.Operation().Known() && !errors.Is(err, request.ErrNotRecorded)
-	if err := e.sendFailure(*failure); err != nil || isEventEnough {
-		return err
+	if sendErr := e.sendFailure(*failure); sendErr != nil || isEventEnough {
+		return sendErr
 	}
 	return err
 }

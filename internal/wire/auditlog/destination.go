@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"golang.org/x/net/http/httpguts"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
 )
@@ -22,8 +21,8 @@ const (
 	// ConfirmedKey holds the last Destination that worked, in the Secret that the proxy Pods mount. A new Pod falls back to it, so
 	// a mistake in the settings does not stop the Gateway when its Pods are replaced.
 	ConfirmedKey = "audit-log.json"
-	// TargetParameter passes a validated Target, as JSON, to the translator. Users cannot set it, because a key of a ConfigMap
-	// cannot contain a slash.
+	// TargetParameter passes a validated Target, as JSON, to the translator. The Target is empty if the parameters are invalid, and
+	// the Pods then keep any audit log that they have. Users cannot set it, because a key of a ConfigMap cannot contain a slash.
 	TargetParameter = "gangway.dev/audit-target"
 )
 
@@ -33,11 +32,18 @@ type Target struct {
 	// Secret is the name of the Secret with the request headers. It can be empty.
 	Secret   string
 	UseProxy bool
+	// Rules is the Settings.RulesID that the proxy Pods should have.
+	Rules string
+	// IsMistyped says that invalid parameters seem to ask for an audit log, perhaps with a typo in the key of the endpoint.
+	IsMistyped bool
 }
 
 // TargetOf reads validated parameters.
 func TargetOf(parameters map[string]string) Target {
-	return Target{Endpoint: parameters[EndpointParameter], Secret: parameters[SecretParameter], UseProxy: parameters[ProxyParameter] != ""}
+	s := Settings{OnFailure: OnFailure(parameters[OnFailureParameter])}
+	s.ExcludedModels, _ = ParseNames(parameters[ExcludeModelsParameter])
+	s.ExcludedClients, _ = ParseNames(parameters[ExcludeClientsParameter])
+	return Target{Endpoint: parameters[EndpointParameter], Secret: parameters[SecretParameter], UseProxy: parameters[ProxyParameter] != "", Rules: s.RulesID()}
 }
 
 // DecodeTarget reads the value of TargetParameter, which can be empty.
@@ -46,14 +52,14 @@ func DecodeTarget(text string) (t Target) {
 	return t
 }
 
-// AllowsOwnSettings reports whether the parameters that a GatewayClass allows in Gateways include any for the audit log.
-func AllowsOwnSettings(allowed sets.Set[string]) bool {
-	return slices.ContainsFunc(allowed.UnsortedList(), func(key string) bool { return strings.HasPrefix(key, "auditLog") })
+// HasParameter reports whether any key of a map or a set looks like a parameter of the audit log.
+func HasParameter[V any](keys map[string]V) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(keys)), func(key string) bool { return strings.HasPrefix(strings.ToLower(key), "audit") })
 }
 
 // Destination is a Target with the content of its Secret.
 type Destination struct {
-	// ID changes whenever the Target or the Secret's content changes. Pods report it.
+	// ID changes whenever the Secret or one of the other fields changes. Pods report it.
 	ID       string        `json:"id"`
 	Endpoint otlp.Endpoint `json:"endpoint"`
 	UseProxy bool          `json:"useProxy,omitzero"`
@@ -70,7 +76,7 @@ func (t Target) WithSecret(uid string, data map[string][]byte) Destination {
 		d.SetHeaders(data)
 	}
 	// The ID appears in Leases. Hashing the UID as well keeps their readers from testing guesses of a password.
-	hashed, _ := json.Marshal([]any{t, uid, d}) // These types cannot fail to encode.
+	hashed, _ := json.Marshal([]any{t.Secret, uid, d}) // These types cannot fail to encode.
 	d.ID = fmt.Sprintf("%.8x", sha256.Sum256(hashed))
 	return d
 }

@@ -14,6 +14,8 @@ var explanations = map[Failure]string{
 	Unauthorized: "the endpoint does not accept the credentials; check the headers in the Secret that auditLogSecret names",
 	Refused: "the endpoint refuses the records or redirects them; check the path in auditLogEndpoint, " +
 		"and that the endpoint accepts requests as large as auditLogMaxRecordSize",
+	RecordsRefused: "the endpoint works, but does not accept some records, which are kept and retried; check its log, " +
+		"and that it accepts requests as large as auditLogMaxRecordSize",
 	InvalidSecret: "the Secret that auditLogSecret names is missing, empty or invalid; create it in the Gateway's namespace, with one key for each request header",
 	ExportFailed:  "the reason is unknown to this version of the control plane; upgrade the control plane",
 }

@@ -3,7 +3,9 @@ package auditlog
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
 )
@@ -13,6 +15,12 @@ const (
 	EndpointParameter = "auditLogEndpoint"
 	// SecretParameter names the Secret with the request headers for the endpoint.
 	SecretParameter = "auditLogSecret" //nolint:gosec // This is the name of a parameter, not a credential.
+	// OnFailureParameter sets the OnFailure.
+	OnFailureParameter = "auditLogOnFailure"
+	// ExcludeModelsParameter lists the models that are not recorded.
+	ExcludeModelsParameter = "auditLogExcludeModels"
+	// ExcludeClientsParameter lists the clients that are not recorded.
+	ExcludeClientsParameter = "auditLogExcludeClients"
 	// ProxyParameter sends exports through the company's HTTP proxy.
 	ProxyParameter = "auditLogUseProxy"
 )
@@ -63,6 +71,12 @@ func (s Settings) WithDefaults() Settings {
 	s.BufferSize = max(cmp.Or(s.BufferSize, DefaultBufferSize), MinBufferSize)
 	s.MaxRecordSize = min(cmp.Or(s.MaxRecordSize, DefaultMaxRecordSize), s.BufferSize/RecordsPerBuffer)
 	return s
+}
+
+// RulesID identifies the settings that decide which requests can be served without a record. Only a new Pod can change them.
+func (s *Settings) RulesID() string {
+	// Package fmt prints a map in the order of its keys.
+	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, cmp.Or(s.OnFailure, Drop), s.ExcludedModels, s.ExcludedClients)))
 }
 
 // OnFailure says what happens to a request that cannot be recorded.

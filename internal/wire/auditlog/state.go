@@ -4,7 +4,7 @@ package auditlog
 type State struct {
 	// Enabled is false for a Pod without an audit log endpoint, and for a Pod of an earlier release.
 	Enabled bool `json:"enabled,omitzero"`
-	// Failure says why the latest export failed. It is empty after a successful export, and before the first one.
+	// Failure says why the latest export failed. It is also set while the endpoint keeps refusing a record.
 	Failure Failure `json:"failure,omitzero"`
 	// Dropping says that the Pod has lost a record in the last five minutes.
 	Dropping bool `json:"dropping,omitzero"`
@@ -14,6 +14,8 @@ type State struct {
 	// Process is a random ID that changes when the container restarts. It is empty for release 0.8.0, which reports none of the
 	// following fields and ignores the Filter.
 	Process string `json:"process,omitzero"`
+	// Rules is the Pod's Settings.RulesID.
+	Rules string `json:"rules,omitzero"`
 	// Starting says that the first export has not finished yet.
 	Starting bool `json:"starting,omitzero"`
 	// Destination is the ID of the Destination in use, once it has accepted an export.
@@ -42,6 +44,8 @@ const (
 	Unauthorized Failure = "Unauthorized"
 	// Refused means any other response that OTLP does not retry, such as status 400 or 404, or a redirect.
 	Refused Failure = "Refused"
+	// RecordsRefused means that the endpoint accepts probes, but keeps refusing some records.
+	RecordsRefused Failure = "RecordsRefused"
 	// InvalidSecret means that the Secret is missing or empty, or that one of its keys or values is not valid in a header.
 	InvalidSecret Failure = "InvalidSecret"
 )
@@ -50,6 +54,8 @@ const (
 func (s State) Sanitized() State {
 	const maxID = 32
 	s.Failure, s.SwitchFailure = s.Failure.Known(), s.SwitchFailure.Known()
-	s.Process, s.Destination = s.Process[:min(len(s.Process), maxID)], s.Destination[:min(len(s.Destination), maxID)]
+	for _, id := range []*string{&s.Process, &s.Rules, &s.Destination} {
+		*id = (*id)[:min(len(*id), maxID)]
+	}
 	return s
 }

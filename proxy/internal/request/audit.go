@@ -3,6 +3,7 @@ package request
 import (
 	"net/http"
 	"slices"
+	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
@@ -18,12 +19,12 @@ var ErrNotRecorded = &Error{
 type Audit struct {
 	*audit.Record
 	// IsRequired says that the request was routed to a model that is not excluded. It stays set if a fallback is excluded.
-	IsRequired bool
+	IsRequired atomic.Bool
 }
 
 // ReleaseBody frees the body once no backend can get it any more. The audit log has its last chance to read the prompt here.
 func (req *Request) ReleaseBody() {
-	if a := req.Audit; a != nil && a.IsRequired {
+	if a := req.Audit; a != nil && a.IsRequired.Load() {
 		a.ReleaseBody(pool.OwnerOf(req.Attempt.Backend()))
 	} else if a != nil {
 		a.Discard()

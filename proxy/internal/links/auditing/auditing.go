@@ -32,7 +32,7 @@ func New(log *audit.Log) link.Func {
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			// A request that moves to a fallback model passes here again, and keeps its record.
 			if req.Audit == nil && needsRecord(log, req, r) {
-				prompt, err := findPrompt(req, r)
+				prompt, err := findPrompt(req, r, log.Settings().OnFailure)
 				if err != nil {
 					return nil, err
 				}
@@ -41,7 +41,9 @@ func New(log *audit.Log) link.Func {
 			if req.Audit == nil {
 				return next(req, attempt, r)
 			}
-			req.Audit.IsRequired = req.Audit.IsRequired || isRequired
+			if isRequired {
+				req.Audit.IsRequired.Store(true)
+			}
 			if mayBeServed && req.Audit.Check(r.Context(), owner) != nil {
 				return nil, request.ErrNotRecorded
 			}
@@ -60,10 +62,10 @@ func Admit(log *audit.Log) link.Func {
 		owner, isRequired := ownerOf(t), requiresRecord(log, t)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			a := req.Audit
-			if a != nil && isRequired && !a.IsRequired { // An excluded model has fallen back to an AIService that is not excluded.
-				a.IsRequired = true
+			if a != nil && isRequired { // An excluded model may have fallen back to an AIService that is not excluded.
+				a.IsRequired.Store(true)
 			}
-			if a != nil && a.IsRequired && a.Admit(r.Context(), owner) != nil {
+			if a != nil && a.IsRequired.Load() && a.Admit(r.Context(), owner) != nil {
 				return nil, request.ErrNotRecorded
 			}
 			return next(req, attempt, r)

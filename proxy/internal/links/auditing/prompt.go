@@ -1,11 +1,13 @@
 package auditing
 
 import (
+	"bytes"
 	"errors"
 	"net/http"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
@@ -16,7 +18,7 @@ var unread = audit.Prompt{Read: func(int) genai.Content { return genai.Unread() 
 
 // findPrompt returns a Prompt that is valid until the request's body is released. It fails for a body that cannot be buffered,
 // because a caller could otherwise hide a prompt by padding it.
-func findPrompt(req *request.Request, r *http.Request) (audit.Prompt, error) {
+func findPrompt(req *request.Request, r *http.Request, onFailure auditlog.OnFailure) (audit.Prompt, error) {
 	if p := req.Body.Scanned(); p != nil {
 		return promptOf(*p), nil
 	}
@@ -24,12 +26,17 @@ func findPrompt(req *request.Request, r *http.Request) (audit.Prompt, error) {
 		return audit.Prompt{}, nil
 	}
 	contentType := strings.Join(r.Header["Content-Type"], ",")
-	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil
+	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil && req.Operation().Batch == nil
 	if _, isLoaded := body.Of(r).Borrow(); req.Attempt.Destination == nil && !isLoaded {
 		return unread, nil // The request reaches no backend, so its body is not worth the memory.
 	}
 	if isUpload && !body.Of(r).TryLoad() {
-		return unread, nil // The log would keep only the size of a file, so a large one is not rejected.
+		// The log would keep only the size of a file, so a large upload is not rejected. With Reject, a shortage of memory is no
+		// excuse, because a client could cause it to hide a form's prompt.
+		isTooLarge := max(r.ContentLength, body.Of(r).Memory()) >= min(req.Body.Budget.Each, req.Body.Budget.Total)
+		if isTooLarge || onFailure == auditlog.Drop {
+			return unread, nil
+		}
 	}
 	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
 	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
@@ -41,7 +48,8 @@ func findPrompt(req *request.Request, r *http.Request) (audit.Prompt, error) {
 	data, _ := held.Borrow()
 	p, err := payload.Scan(data, contentType)
 	switch {
-	case isUpload && errors.Is(err, payload.ErrSyntax):
+	case isUpload && errors.Is(err, payload.ErrSyntax) && bytes.HasPrefix(data, []byte("--")):
+		// This is a broken form with a file in it. Anything else may be JSON, which llama.cpp reads whatever its label is.
 		return unread, nil
 	case err != nil:
 		return audit.Prompt{Size: len(data), Read: func(limit int) genai.Content { return genai.ReadUnparsed(data, limit) }}, nil

@@ -239,7 +239,7 @@ func (b *bed) want(counts string, state auditlog.State) {
 		}
 	}
 	actual := b.State()
-	if state.Enabled, state.Process, state.Holding = true, actual.Process, actual.Holding; strings.Join(got, ", ") != counts || actual != state {
+	if state.Enabled, state.Process, state.Rules, state.Holding = true, actual.Process, actual.Rules, actual.Holding; strings.Join(got, ", ") != counts || actual != state {
 		b.t.Errorf("got %s with %+v, want %s with %+v\n%s", got, actual, counts, state, b.logged)
 	}
 	if !actual.Holding && !b.buffer.isClosing() && b.buffer.size() != 0 {

@@ -52,7 +52,8 @@ func (c *claim) resize(size int) {
 }
 
 func addTo[K comparable](amounts map[K]int, key K, change int) {
-	if amounts[key] += change; amounts[key] == 0 {
+	amounts[key] += change
+	if amounts[key] == 0 {
 		delete(amounts, key)
 	}
 }

@@ -139,6 +139,7 @@ func (b *buffer) close() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.isClosed = true
+	b.notify()
 	b.checkEmptied()
 }
 

@@ -201,7 +201,8 @@ func TestTheLargestRecordFitsItsLimit(t *testing.T) {
 		}
 		pass(time.Second)
 		b.want("exported 1", auditlog.State{})
-		if span := b.Spans()[0]; strings.Contains(span.String(), `\x00`) || strings.Contains(span.String(), `u0000`) {
+		span := b.Spans()[0]
+		if text := fmt.Sprint(span.GetName(), span.GetStatus(), span.GetAttributes()); strings.Contains(text, "\x00") || strings.Contains(text, `\x00`) || strings.Contains(text, `u0000`) {
 			t.Errorf("the record contains NUL: %v", span)
 		}
 	})

@@ -27,7 +27,7 @@ func addContent(span *tracepb.Span, c *genai.Content) {
 	add(span, parametersKey, c.Parameters())
 	add(span, omittedKey, c.Omitted())
 	if c.Truncated {
-		span.Attributes = append(span.Attributes, convertAttribute(attribute.Bool("gangway.audit.truncated", true)))
+		addFlag(span, "gangway.audit.truncated")
 	}
 }
 

@@ -26,7 +26,7 @@ type destinations struct {
 	// candidate is nil while the current settings are the wanted ones.
 	candidate *candidate
 
-	company egress.Proxy
+	httpProxy egress.Proxy
 	// followsFlags says that the control plane sends no Destination, because it is older or the parameters are invalid.
 	followsFlags bool
 }
@@ -39,13 +39,13 @@ type candidate struct {
 }
 
 // Configure is called for each configuration, with the company's HTTP proxy and CAs. wanted can be nil, and so can the Log.
-func (l *Log) Configure(wanted *auditlog.Destination, company egress.Proxy) {
+func (l *Log) Configure(wanted *auditlog.Destination, httpProxy egress.Proxy) {
 	if l == nil {
 		return
 	}
 	l.mu.Lock()
 	if l.ctx.Err() == nil {
-		l.company, l.followsFlags = company, wanted == nil
+		l.httpProxy, l.followsFlags = httpProxy, wanted == nil
 		if l.current == nil {
 			l.start(wanted)
 		}

@@ -33,6 +33,8 @@ type outcome struct {
 	// cause is for the Pod's log. It never includes the endpoint's message, which could quote a prompt.
 	cause      error
 	retryAfter time.Duration
+	// isThrottled says that the endpoint itself has asked for a pause, so the Pod must slow down whatever the cause is.
+	isThrottled bool
 	// rejected is the number of spans that a partial success reported. The failure is then Refused.
 	rejected int
 }
@@ -48,9 +50,9 @@ type transport interface {
 // endpoint sends exports to one Destination. Its settings do not change.
 type endpoint struct {
 	auditlog.Destination
-	// company has only its authorities, unless the Destination uses the HTTP proxy.
-	company egress.Proxy
-	dial    DialFunc
+	// httpProxy holds only the CAs, unless the Destination uses the proxy.
+	httpProxy egress.Proxy
+	dial      DialFunc
 
 	mu sync.Mutex
 	// transport is nil until an export needs it.
@@ -58,23 +60,23 @@ type endpoint struct {
 }
 
 func (l *Log) newEndpoint(d *auditlog.Destination) *endpoint {
-	e := &endpoint{Destination: *d, company: egress.Proxy{Authorities: l.company.Authorities}, dial: l.dial}
+	e := &endpoint{Destination: *d, httpProxy: egress.Proxy{Authorities: l.httpProxy.Authorities}, dial: l.dial}
 	if d.UseProxy {
-		e.company = l.company
+		e.httpProxy = l.httpProxy
 	}
 	return e
 }
 
 func (e *endpoint) equals(other *endpoint) bool {
 	return e.Endpoint == other.Endpoint && e.UseProxy == other.UseProxy && e.SecretProblem == other.SecretProblem &&
-		maps.EqualFunc(e.Headers, other.Headers, slices.Equal) && e.company.Equal(other.company)
+		maps.EqualFunc(e.Headers, other.Headers, slices.Equal) && e.httpProxy.Equal(other.httpProxy)
 }
 
 func (e *endpoint) export(ctx context.Context, request [][]byte) outcome {
 	switch {
 	case e.SecretProblem != "":
 		return outcome{failure: auditlog.InvalidSecret, cause: errors.New(e.SecretProblem)}
-	case e.UseProxy && e.company.URL == "":
+	case e.UseProxy && e.httpProxy.URL == "":
 		return outcome{failure: auditlog.ProxyFailed, cause: errors.New("auditLogUseProxy is true, but the chart value gateway.httpProxy.url is not set")}
 	}
 	t, err := e.connect()
@@ -99,7 +101,7 @@ func (e *endpoint) connect() (transport, error) {
 	dial := func(ctx context.Context, address string, _ egress.Control) (net.Conn, error) {
 		return e.dial(ctx, "tcp", address)
 	}
-	network := egress.NewUnguarded(u.Hostname(), e.company, dial, &http.Transport{
+	network := egress.NewUnguarded(u.Hostname(), e.httpProxy, dial, &http.Transport{
 		ForceAttemptHTTP2: true, MaxIdleConnsPerHost: maxSenders, IdleConnTimeout: time.Minute, TLSHandshakeTimeout: exportTimeout,
 	})
 	if e.Endpoint.GRPC {

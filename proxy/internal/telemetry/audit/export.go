@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"sync"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 const (
@@ -15,14 +17,14 @@ const (
 	minBackoff, maxBackoff = 250 * time.Millisecond, 5 * time.Second
 	// maxRetryAfter keeps a wrong Retry-After from stopping the log for days.
 	maxRetryAfter = 5 * time.Minute
-	// probeValidity is how long after a successful probe a refusal is attributed to the records and not to the endpoint.
+	// probeValidity is how long after a successful probe a failure is attributed to the records and not to the endpoint.
 	probeValidity = 5 * time.Second
 )
 
 // exporter is the state of the goroutine that empties the buffer.
 //
-// A refusal, such as status 400 or 500, does not show whether the endpoint or a record is at fault, so a probe follows it. If the
-// probe fails too, all records wait until a probe succeeds. Otherwise, the refused batch is retried beside the other records.
+// A failure, such as status 500 or a timeout, does not show whether the endpoint or a record is at fault, so a probe follows it. If
+// the probe fails too, all records wait until a probe succeeds. Otherwise, the failed batch is retried beside the other records.
 // Probes also reveal a wrong endpoint at startup, and a recovery without traffic.
 type exporter struct {
 	*Log
@@ -30,9 +32,11 @@ type exporter struct {
 	endpoint *endpoint
 	delays   backoff
 	retries  retries
-	// isSuspect says that records were refused, and that the probe is still to come.
-	isSuspect bool
-	lastProbe time.Time
+	// needsProbe says that a batch has failed, and that the probe is still to come.
+	needsProbe bool
+	lastProbe  time.Time
+	// isThrottled says that the endpoint's last failure was a request for a pause. Probes would only use up its rate limit.
+	isThrottled bool
 	// retriesFirst alternates, so that new records and retries cannot starve each other.
 	retriesFirst bool
 }
@@ -43,7 +47,7 @@ func (l *Log) export() {
 		l.followFlags()
 		current, failure, hasAccepted := l.status()
 		x.use(current)
-		if x.isSuspect || !hasAccepted || isPermanent(failure) {
+		if x.needsProbe || !hasAccepted || failure != "" && !x.isThrottled {
 			x.probe()
 		} else if batches := x.takeBatches(); len(batches) > 0 {
 			x.send(batches)
@@ -63,8 +67,8 @@ func (x *exporter) use(e *endpoint) {
 	if x.endpoint != nil {
 		x.endpoint.disconnect()
 	}
-	x.endpoint, x.delays, x.isSuspect = e, x.newBackoff(), false
-	x.retries.forgive()
+	x.endpoint, x.delays, x.needsProbe = e, x.newBackoff(), false
+	x.retries.resetFailures()
 }
 
 func (x *exporter) waitForRecords() {
@@ -80,11 +84,14 @@ func (x *exporter) waitForRecords() {
 	}
 }
 
-// pause ends early if the Log switches to another endpoint.
+// pause ends early if the Log switches to another endpoint. A stopping Pod cannot afford to wait for a long Retry-After.
 func (x *exporter) pause(d time.Duration) {
-	timer := time.NewTimer(d)
+	start, timer := time.Now(), time.NewTimer(d)
 	defer timer.Stop()
 	for current, _, _ := x.status(); current == x.endpoint; current, _, _ = x.status() {
+		if d > maxBackoff && x.buffer.isClosing() {
+			timer.Reset(maxBackoff - time.Since(start))
+		}
 		select {
 		case <-x.buffer.changed:
 		case <-timer.C:
@@ -97,9 +104,9 @@ func (x *exporter) pause(d time.Duration) {
 
 func (x *exporter) probe() {
 	result := x.endpoint.export(x.ctx, x.envelope.wrap(newProbe()))
-	x.isSuspect = false
+	x.needsProbe = false
 	if result.failure != "" {
-		x.retries.forgive()
+		x.retries.resetFailures()
 		x.backOff(result)
 		return
 	}
@@ -109,6 +116,7 @@ func (x *exporter) probe() {
 
 // backOff reports a failure of the endpoint, and waits.
 func (x *exporter) backOff(result outcome) {
+	x.isThrottled = result.isThrottled
 	x.publish(x.endpoint, result)
 	x.endpoint.disconnect()
 	x.pause(x.delays.after(result))
@@ -119,7 +127,8 @@ func (x *exporter) takeBatches() (batches []*batch) {
 	if _, failure, _ := x.status(); failure != "" {
 		most = 1
 	}
-	if x.retriesFirst = !x.retriesFirst; x.retriesFirst {
+	x.retriesFirst = !x.retriesFirst
+	if x.retriesFirst {
 		batches = x.retries.takeDue(most)
 	}
 	for len(batches) < most && x.buffer.hasQueued() {
@@ -138,17 +147,18 @@ func (x *exporter) send(batches []*batch) {
 	}
 	sending.Wait()
 
-	var transient outcome
-	var wasAccepted, wasRefused bool
+	var throttled, failed outcome
+	wasAccepted := false
 	for i, result := range results {
 		x.settle(batches[i], result)
 		switch {
 		case result.failure == "":
 			wasAccepted = true
-		case isRefusal(result.failure):
-			wasRefused = true
-		case result.retryAfter >= transient.retryAfter:
-			transient = result.outcome
+		case !result.isThrottled:
+			failed = result.outcome
+			x.endpoint.disconnect()
+		case result.retryAfter >= throttled.retryAfter:
+			throttled = result.outcome
 		}
 	}
 	x.reportRefusedRecords()
@@ -156,11 +166,13 @@ func (x *exporter) send(batches []*batch) {
 		x.delays.reset()
 	}
 	// With Drop, each refusal costs records, so the endpoint is always tested before it gets more.
-	x.isSuspect = wasRefused && (x.mayDrop() || !wasAccepted && !isRecent(x.lastProbe, probeValidity))
+	x.needsProbe = failed.failure != "" && (x.mayDrop() || !wasAccepted && !isRecent(x.lastProbe, probeValidity))
 	switch {
-	case transient.failure != "":
-		x.backOff(transient)
-	case wasRefused:
+	case throttled.failure != "":
+		x.backOff(throttled)
+	case failed.failure == auditlog.Unreachable && x.needsProbe:
+		x.publish(x.endpoint, failed) // The probe can take another timeout, and the status should not wait for it.
+	case failed.failure != "":
 		x.pause(batchDelay)
 	default:
 		x.publish(x.endpoint, outcome{})
@@ -184,7 +196,7 @@ func (x *exporter) attempt(b *batch, mayStrip bool) attempt {
 		records[i] = e.data
 	}
 	result := x.endpoint.export(x.ctx, x.envelope.wrap(records...))
-	if mayStrip && isRefusal(result.failure) {
+	if mayStrip && result.failure != "" && !result.isThrottled {
 		stripped, err := withoutContent(records[0])
 		if err == nil && x.endpoint.export(x.ctx, x.envelope.wrap(stripped)).failure == "" {
 			x.log.Error(result.cause, "Sent an audit record without its content, because the endpoint keeps refusing it", "bytes", len(records[0]))
@@ -211,7 +223,7 @@ func (x *exporter) settle(b *batch, result attempt) {
 		x.count(x.metrics.refused, refused, &x.lastLoss)
 		x.metrics.exported.Add(float64(size - refused))
 	default:
-		x.retries.add(b, result.failure)
+		x.retries.add(b, result.outcome)
 		return
 	}
 	for _, e := range b.entries {

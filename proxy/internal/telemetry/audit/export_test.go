@@ -146,7 +146,7 @@ func TestRejectServesNothingBeforeTheFirstExport(t *testing.T) {
 				t.Errorf("%s: after %v, the state is %+v", name, time.Since(start), b.State())
 			}
 			b.heal()
-			if pass(time.Minute); b.Begin(&chat, Prompt{}).Check(t.Context(), research) != nil || !b.request(1) {
+			if pass(time.Minute); b.State().Rejecting || b.Begin(&chat, Prompt{}).Check(t.Context(), research) != nil || !b.request(1) {
 				t.Errorf("%s: the log has not recovered: %+v", name, b.State())
 			}
 		})
@@ -180,7 +180,7 @@ func TestARecordThatIsAlwaysRefusedLosesOnlyItsContent(t *testing.T) {
 					}
 				}
 				pass(15 * time.Second)
-				b.want(fmt.Sprint("exported ", others), auditlog.State{Failure: auditlog.Refused})
+				b.want(fmt.Sprint("exported ", others), auditlog.State{Failure: auditlog.RecordsRefused})
 				pass(time.Minute)
 				b.want(fmt.Sprint("exported ", others, ", stripped 1"), auditlog.State{Stripping: true})
 				last := b.Spans()[others]
@@ -228,16 +228,52 @@ func TestContentIsKeptUnlessTheRecordIsAtFault(t *testing.T) {
 
 func TestARecordThatCrashesTheEndpointDoesNotHoldBackOthers(t *testing.T) {
 	const poison = 666
+	for name, trouble := range map[string]http.HandlerFunc{
+		"502": respond(http.StatusBadGateway), "503": respond(http.StatusServiceUnavailable), "silence": hang,
+		"a reset": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withBed(t, rejecting, func(_ *testing.T, b *bed) {
+				b.failIf(func(e *export) bool { return e.hasPromptOf(poison) }, trouble)
+				b.request(poison)
+				for range 100 {
+					for range 5 {
+						b.request(1)
+					}
+					pass(5 * time.Second)
+				}
+				pass(30 * time.Minute)
+				if name == "503" { // This could be a rate limit, so the record keeps its content.
+					b.heal()
+					pass(time.Minute)
+					b.want("exported 501", auditlog.State{})
+				} else {
+					b.want("exported 500, stripped 1", auditlog.State{})
+				}
+			})
+		})
+	}
+}
+
+func TestABacklogPassesASizeLimitThatClosesTheConnection(t *testing.T) {
 	withBed(t, rejecting, func(_ *testing.T, b *bed) {
-		b.failIf(func(e *export) bool { return e.hasPromptOf(poison) }, respond(http.StatusBadGateway))
-		b.request(poison)
-		for range 200 {
-			b.request(1)
-			pass(time.Second / 20)
+		b.failIf(func(e *export) bool { return e.ContentLength > 200<<10 }, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+		for range 40 {
+			b.request(20 << 10)
 		}
-		pass(10 * time.Minute)
-		b.want("exported 200", auditlog.State{Failure: auditlog.Overloaded})
+		pass(10 * time.Second)
+		b.want("exported 40", auditlog.State{})
+	})
+}
+
+func TestAStoppingPodDoesNotWaitForALongRetryAfter(t *testing.T) {
+	withBed(t, auditlog.Settings{}, func(_ *testing.T, b *bed) {
+		b.fail(respond(http.StatusTooManyRequests, "Retry-After", "300"))
+		b.request(1)
+		pass(time.Second)
 		b.heal()
+		b.Close(0)
+		b.want("exported 1", auditlog.State{})
 	})
 }
 

@@ -103,7 +103,7 @@ func readStatus(s *status.Status) outcome {
 	case code == codes.Canceled, code == codes.DeadlineExceeded:
 		result.failure = auditlog.Unreachable
 	case code == codes.Unavailable, code == codes.Aborted, code == codes.OutOfRange, code == codes.DataLoss, code == codes.ResourceExhausted && hasRetryInfo:
-		result.failure = auditlog.Overloaded
+		result.failure, result.isThrottled = auditlog.Overloaded, true
 	}
 	return result
 }

@@ -57,8 +57,8 @@ func TestGRPCStatusesFollowTheSpecification(t *testing.T) {
 	}
 	for name, want := range map[string]outcome{
 		"partial":           {failure: auditlog.Refused, rejected: 2},
-		"throttled":         {failure: auditlog.Overloaded, retryAfter: time.Minute},
-		"Unavailable":       {failure: auditlog.Overloaded},
+		"throttled":         {failure: auditlog.Overloaded, retryAfter: time.Minute, isThrottled: true},
+		"Unavailable":       {failure: auditlog.Overloaded, isThrottled: true},
 		"ResourceExhausted": {failure: auditlog.Refused},
 		"Unauthenticated":   {failure: auditlog.Unauthorized},
 		"InvalidArgument":   {failure: auditlog.Refused},

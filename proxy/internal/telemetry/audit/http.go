@@ -60,7 +60,9 @@ func readResponse(response *http.Response, body []byte) outcome {
 	cause, contentType := fmt.Errorf("the endpoint responded with status %d", response.StatusCode), response.Header.Get("Content-Type")
 	switch status := response.StatusCode; {
 	case status == http.StatusTooManyRequests, status == http.StatusBadGateway, status == http.StatusServiceUnavailable, status == http.StatusGatewayTimeout:
-		return outcome{failure: auditlog.Overloaded, cause: cause, retryAfter: retryafter.Delay(response.Header, time.Now())}
+		delay := retryafter.Delay(response.Header, time.Now())
+		isThrottled := delay > 0 || status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable
+		return outcome{failure: auditlog.Overloaded, cause: cause, retryAfter: delay, isThrottled: isThrottled}
 	case status == http.StatusUnauthorized, status == http.StatusForbidden, status == http.StatusProxyAuthRequired:
 		return outcome{failure: auditlog.Unauthorized, cause: cause}
 	case status/100 != 2:

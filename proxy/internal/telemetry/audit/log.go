@@ -42,7 +42,8 @@ type Log struct {
 	buffer   *buffer
 	metrics  *metrics
 	envelope envelope
-	process  string
+	// process and rules are for the State.
+	process, rules string
 	// senders is the number of concurrent exports.
 	senders int
 
@@ -70,7 +71,7 @@ func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, d
 	if dial == nil {
 		dial = (&net.Dialer{}).DialContext
 	}
-	l := &Log{settings: s, log: log, dial: dial, seed: seed, envelope: newEnvelope(s.Resource), process: rand.Text()[:8]}
+	l := &Log{settings: s, log: log, dial: dial, seed: seed, envelope: newEnvelope(s.Resource), process: rand.Text()[:8], rules: s.RulesID()}
 	l.senders = int(min(max(s.BufferSize/(16*s.MaxRecordSize), 1), maxSenders))
 	// An export over gRPC holds two copies of its batch: the joined records, and the encoded request.
 	l.buffer = newBuffer(int(s.BufferSize - 2*int64(l.senders)*s.MaxRecordSize))
@@ -91,12 +92,13 @@ func (l *Log) State() auditlog.State {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := auditlog.State{
-		Enabled: true, Process: l.process, Failure: l.failure, Starting: !l.hasAccepted && l.failure == "", Holding: l.buffer.isHolding(),
+		Enabled: true, Process: l.process, Rules: l.rules,
+		Failure: l.failure, Starting: !l.hasAccepted && l.failure == "", Holding: l.buffer.isHolding(),
 		Dropping: isRecent(l.lastLoss, lossMemory), Stripping: isRecent(l.lastStripped, lossMemory),
 		Rejecting: l.rejectsAll() && l.starting.Err() != nil || isRecent(l.lastRejected, rejectionMemory),
 	}
 	if s.Failure == "" && l.hasRefusedRecords {
-		s.Failure = auditlog.Refused
+		s.Failure = auditlog.RecordsRefused
 	}
 	if l.hasAccepted {
 		s.Destination = l.currentID
@@ -134,8 +136,13 @@ func (l *Log) acceptsRequests(ctx context.Context) bool {
 	return !l.rejectsAll()
 }
 
-func (l *Log) reject() error {
-	l.count(l.metrics.rejected, 1, &l.lastRejected)
+// reject counts a request that cannot be recorded. The State remembers only a lack of space, because it shows other causes directly.
+func (l *Log) reject(isForSpace bool) error {
+	if isForSpace {
+		l.count(l.metrics.rejected, 1, &l.lastRejected)
+	} else {
+		l.metrics.rejected.Inc()
+	}
 	return ErrUnavailable
 }
 

@@ -15,7 +15,7 @@ func newMetrics(registry prometheus.Registerer, l *Log) *metrics {
 	records := factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_audit_records_total",
 		Help: "Number of audit records, by result: `exported`, `stripped` (exported without its content, which the endpoint refused), " +
-			"`dropped` (the buffer was full), `refused` (by the endpoint), `unsent` (at shutdown), or `skipped` (not exported, but the request was not served either).",
+			"`dropped` (the buffer was full), `refused` (by the endpoint), `unsent` (at shutdown), or `skipped` (the request never reached a backend, and its record found no space or no time to be sent).",
 	}, []string{"result"})
 	gauge := func(name, help string, value func() float64) {
 		factory.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value)
@@ -24,7 +24,7 @@ func newMetrics(registry prometheus.Registerer, l *Log) *metrics {
 		func() float64 { return float64(l.buffer.size()) })
 	gauge("gangway_proxy_audit_buffer_limit_bytes", "Memory that is available for audit records: `auditLogBufferSize` minus the space for exports in progress.",
 		func() float64 { return float64(l.buffer.limit()) })
-	gauge("gangway_proxy_audit_export_failing", "1 if the latest export to the audit log endpoint failed, otherwise 0.", func() float64 {
+	gauge("gangway_proxy_audit_export_failing", "1 if the latest export to the audit log endpoint failed, or if the endpoint keeps refusing a record. Otherwise 0.", func() float64 {
 		if l.State().Failure != "" {
 			return 1
 		}

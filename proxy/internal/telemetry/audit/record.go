@@ -17,7 +17,7 @@ const (
 	// metadataSize is reserved for everything in a record except its content. A typical record needs a tenth of it.
 	metadataSize = 10 << 10
 	// contentOverhead covers the keys of the content attributes, and the markers that describe the content.
-	contentOverhead = 1 << 10
+	contentOverhead = 512 + genai.MaxOmittedSize
 	// responseReserve holds about 6,000 tokens. Reserving the maximum record size would limit a Pod to about 100 streams.
 	responseReserve = 32 << 10
 	// unreservedOutput is for what a client gets while its record has no space in the buffer: keep-alives, or an error.
@@ -79,7 +79,7 @@ func (r *Record) Check(ctx context.Context, owner pool.Owner) error {
 	if r.isServed() || acceptsRequests && l.buffer.wouldFit(&l.buffer.served, owner, l.leastReservation(), forNewRecords) {
 		return nil
 	}
-	return l.reject()
+	return l.reject(acceptsRequests)
 }
 
 // Admit reserves space for the record, and must be called before each backend gets the request. If the request cannot be recorded,
@@ -93,11 +93,15 @@ func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
 	case r.isServed(), r.isEnded && l.mayDrop():
 		return nil
 	case r.isBodyReleased, r.isEnded:
-		return ErrUnavailable // This is a late part of a list whose request has already failed.
-	case acceptsRequests && r.capture(&l.buffer.served, owner, l.leastReservation(), forNewRecords):
+		return ErrUnavailable // The request has already failed, and one prompt of its list has only now left the queue.
+	case acceptsRequests:
+		r.capture(&l.buffer.served, owner, l.leastReservation(), forNewRecords)
+	}
+	switch {
+	case r.claim != nil:
 		return nil
 	case !l.mayDrop():
-		return l.reject()
+		return l.reject(acceptsRequests)
 	}
 	r.isEnded = true
 	l.count(l.metrics.dropped, 1, &l.lastLoss)
@@ -106,17 +110,16 @@ func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
 
 func (r *Record) isServed() bool { return r.claim != nil && r.claim.budget == &r.log.buffer.served }
 
-// capture converts the prompt if a budget has space for it and for some extra bytes.
-func (r *Record) capture(from *budget, owner pool.Owner, extra int, ratio ratio) bool {
+// capture converts the prompt and sets the claim, if a budget has space for the prompt and for some extra bytes.
+func (r *Record) capture(from *budget, owner pool.Owner, extra int, ratio ratio) {
 	var content genai.Content
 	if r.prompt.Read != nil {
 		content = r.prompt.Read(r.log.contentLimit())
 	}
-	if r.claim = r.log.buffer.open(from, owner, content.Size()+extra, ratio); r.claim == nil {
-		return false
+	r.claim = r.log.buffer.open(from, owner, content.Size()+extra, ratio)
+	if r.claim != nil {
+		r.content, r.fixed, r.prompt.Read = content, content.Size()+metadataSize, nil
 	}
-	r.content, r.fixed, r.prompt.Read = content, content.Size()+metadataSize, nil
-	return true
 }
 
 // ReleaseBody must be called before the request's body is freed. A request that has not reached a backend keeps its prompt only
@@ -125,10 +128,10 @@ func (r *Record) ReleaseBody(owner pool.Owner) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if b := r.log.buffer; r.prompt.Read != nil && !r.isEnded {
+		r.content = genai.Unread()
 		// The estimate saves converting the prompts of a flood only to throw them away.
-		mayFit := b.wouldFit(&b.unserved, owner, min(r.prompt.Size, r.log.contentLimit()), forOptionalContent)
-		if !mayFit || !r.capture(&b.unserved, owner, metadataSize, forOptionalContent) {
-			r.content = genai.Unread()
+		if b.wouldFit(&b.unserved, owner, min(r.prompt.Size, r.log.contentLimit()), forOptionalContent) {
+			r.capture(&b.unserved, owner, metadataSize, forOptionalContent)
 		}
 	}
 	r.prompt.Read, r.isBodyReleased = nil, true
@@ -174,7 +177,7 @@ func (r *Record) Write(p []byte) error {
 	wasStarved := r.isStarved
 	r.output.Write(p)
 	if r.isStarved && !wasStarved && r.isServed() && !r.log.mayDrop() {
-		return r.log.reject() // This happens only once, so that the client can still be told why its response ends.
+		return r.log.reject(true) // This happens only once, so that the client can still be told why its response ends.
 	}
 	return nil
 }

@@ -3,8 +3,6 @@ package audit
 import (
 	"slices"
 	"time"
-
-	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
 const (
@@ -13,42 +11,48 @@ const (
 	maxRefusals, refusalDelay = 10, 3 * time.Second
 	// stuckDelay applies to a record that the endpoint still refuses after that.
 	stuckDelay = 30 * time.Second
+	// maxThrottled is how often a batch can be throttled before it is split, if the endpoint accepts others meanwhile. A collector
+	// also responds with status 503 if a record breaks its destination, but splitting at once would add to an overload.
+	maxThrottled = 3
 )
 
 // batch is the records of one export.
 type batch struct {
 	entries []entry
 	due     time.Time
-	// failures counts its failed exports. refusals counts those in which the endpoint refused a single record.
+	// failures counts its failed exports. refusals counts those of a single record, unless the endpoint was throttling. Here, a
+	// timeout or a closed connection is a refusal too, because a record can also make an endpoint hang or crash.
 	failures, refusals int
 	// acceptedBefore is the value of retries.accepted at its first failure.
 	acceptedBefore int
 }
 
 // retries holds the batches whose export has failed. A batch that fails because of its records is split in halves until those
-// records are alone, so they cannot hold back any others.
+// records are alone, so that they do not hold back any others.
 type retries struct {
 	batches []*batch
 	// accepted counts the batches that the endpoint has accepted.
 	accepted int
 }
 
-func (r *retries) add(b *batch, failure auditlog.Failure) {
-	if b.failures++; b.failures == 1 {
+func (r *retries) add(b *batch, result outcome) {
+	if b.failures == 0 {
 		b.acceptedBefore = r.accepted
 	}
-	// A record can also crash the endpoint or make it close the connection. Splitting at the first such failure would only add
-	// requests to an endpoint that is overloaded.
-	failsAlone := b.failures >= maxRefusals && r.accepted > b.acceptedBefore
+	b.failures++
+	isAtFault := !result.isThrottled || b.failures >= maxThrottled && r.accepted > b.acceptedBefore
 	switch half := len(b.entries) / 2; {
-	case half > 0 && (isRefusal(failure) || failsAlone):
+	case !isAtFault:
+	case half > 0:
 		// Each half gets its own array, which would otherwise keep the other half's records in memory.
 		r.batches = append(r.batches, &batch{entries: slices.Clone(b.entries[:half])}, &batch{entries: slices.Clone(b.entries[half:])})
 		return
-	case isRefusal(failure) && b.refusals < maxRefusals:
+	case result.isThrottled:
+		b.due = time.Now().Add(refusalDelay) // A rate limit is no reason to give up content.
+	case b.refusals < maxRefusals:
 		b.refusals++
 		b.due = time.Now().Add(refusalDelay)
-	case isRefusal(failure):
+	default:
 		b.due = time.Now().Add(stuckDelay)
 	}
 	r.batches = append(r.batches, b)
@@ -57,21 +61,21 @@ func (r *retries) add(b *batch, failure auditlog.Failure) {
 func (r *retries) noteAccepted(b *batch) {
 	r.accepted++
 	if b.refusals > 0 {
-		r.forgive() // The endpoint has refused a record that it can store, so its other refusals prove nothing either.
+		r.resetFailures() // The endpoint has refused a record that it can store, so its other refusals prove nothing either.
 	}
 }
 
 // mayStrip reports whether a record that was taken for an export may lose its content if it is refused again.
 //
 // That needs evidence that the endpoint accepts other records. If it refuses all of them, for example because its size limit is
-// too low, they wait until someone repairs it. Probes are evidence enough for the only refused record, or when the Pod must stop.
+// too low, they wait until someone repairs it. A successful probe is enough if no other record is waiting, or if the Pod is stopping.
 func (r *retries) mayStrip(b *batch, isOnlyExport, isStopping bool) bool {
 	isOnlyOne := isOnlyExport && len(r.batches) == 0
 	return b.refusals >= maxRefusals && (r.accepted > b.acceptedBefore || isOnlyOne || isStopping)
 }
 
-// forgive forgets the failures, because the endpoint was at fault or has been replaced.
-func (r *retries) forgive() {
+// resetFailures is called when the endpoint was at fault, or has been replaced.
+func (r *retries) resetFailures() {
 	for _, b := range r.batches {
 		*b = batch{entries: b.entries}
 	}

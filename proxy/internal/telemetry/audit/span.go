@@ -21,7 +21,6 @@ import (
 )
 
 const (
-	maxErrorMessage = 2 << 10
 	// minCredential leaves shorter keys alone, because they could be ordinary words. Redacting a key also never makes a record longer.
 	minCredential = 16
 	// maxBackends is more than the fallbacks and mirrors of a route can add up to. It only bounds the size of a record.
@@ -45,7 +44,7 @@ type Facts struct {
 	Credentials []string
 	// Backends are all those that the request was sent to, in order, except for mirrors.
 	Backends []string
-	// IsEstimated says that the token counts are not all the server's own.
+	// IsEstimated says that Gangway has estimated at least one token count.
 	IsEstimated bool
 }
 
@@ -100,7 +99,7 @@ func (r *Record) span(given *Facts) *tracepb.Span {
 	span := newSpan(&r.operation, &f)
 	addShort(span, semconv.GenAIResponseIDKey, response.ID)
 	if failure := response.Failure; failure != nil {
-		span.Status.Message = withoutNUL(strings.ToValidUTF8(failure.Message[:min(len(failure.Message), maxErrorMessage)], "?"))
+		span.Status.Message = withoutNUL(strings.ToValidUTF8(failure.Message[:min(len(failure.Message), genai.MaxErrorMessage)], "?"))
 	}
 	return span
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// maxErrorMessage is how much of an error's message a record keeps.
-const maxErrorMessage = 2 << 10
+// MaxErrorMessage is how much of an error's message a record keeps.
+const MaxErrorMessage = 2 << 10
 
 func (o *Output) splitEvents(p []byte) {
 	splitter := &o.stream.splitter
@@ -85,8 +85,8 @@ func (o *Output) readFailure(name string, data []byte) bool {
 	if failure == nil {
 		return false
 	}
-	if len(failure.Message) > maxErrorMessage {
-		failure.Message = failure.Message[:maxErrorMessage]
+	if len(failure.Message) > MaxErrorMessage {
+		failure.Message = failure.Message[:MaxErrorMessage]
 		o.encoder.omitted |= omittedErrorDetails
 	}
 	failure.Code, failure.Message = shortCopy(failure.Code), strings.Clone(failure.Message)

@@ -141,7 +141,7 @@ func ReadUnparsed(data []byte, limit int) Content {
 	return e.content(Content{messages: messageList([]message{{role: user, parts: []part{p}}})})
 }
 
-// Unread is the Content for a body that could not be loaded.
+// Unread is the Content of a prompt that could not be loaded, or for which the buffer had no space.
 func Unread() Content { return Content{Truncated: true} }
 
 func (e *encoder) content(c Content) Content {

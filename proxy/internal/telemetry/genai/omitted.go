@@ -103,7 +103,7 @@ func (e *encoder) omitErrorDetails(body value, message string) {
 		return isResponseMetadata(m) || isCode && len(m.value) <= maxBookkeepingSize
 	})
 	// The message is the whole body if that has an unknown format.
-	if len(message) > maxErrorMessage || len(o) > 0 && len(message) < len(body) {
+	if len(message) > MaxErrorMessage || len(o) > 0 && len(message) < len(body) {
 		e.omitted |= omittedErrorDetails
 	}
 }

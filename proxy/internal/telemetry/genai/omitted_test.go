@@ -132,7 +132,7 @@ func TestOmissionsOfResponsesThatAreNotConverted(t *testing.T) {
 		{http.StatusBadRequest, "", `{"error":{"message":"No.","type":"invalid","param":"n","code":400}}`, ""},
 		{http.StatusBadRequest, "", `{"detail":"The whole body becomes the message."}`, ""},
 		{http.StatusBadRequest, "", `{"error":{"message":"No.","failed_generation":"text"}}`, `["error_details"]`},
-		{http.StatusBadGateway, "", strings.Repeat("a", maxErrorMessage+1), `["error_details"]`},
+		{http.StatusBadGateway, "", strings.Repeat("a", MaxErrorMessage+1), `["error_details"]`},
 	} {
 		o := NewOutput(inference.Of(http.MethodPost, "/v1/completions"), roomy, unlimited)
 		header := http.Header{}

@@ -76,7 +76,7 @@ func (o *Output) Begin(status int, h http.Header) {
 	}
 }
 
-// Write is called with each part of the body after the client was sent it.
+// Write is called with each part of the body before the client is sent it.
 func (o *Output) Write(p []byte) {
 	if o.received == 0 && o.format == asEvents && !sse.CanBegin(bytes.TrimLeft(p, "\ufeff \t\r\n")) {
 		o.format = asDocument // Custom servers also label plain text as events.
