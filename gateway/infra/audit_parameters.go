@@ -25,14 +25,14 @@ const (
 
 // auditSettings are separate from the other settings because, by default, only a GatewayClass can set them.
 var auditSettings = map[string]setting{
-	keyAuditEndpoint:         {"audit-log-endpoint", auditEndpoint},
-	keyAuditSecret:           {"audit-log-headers", auditSecret},
-	auditlog.ProxyParameter:  {"", boolean}, // It has no flag, because the proxy's address comes over xDS too.
-	"auditLogOnFailure":      {"audit-log-on-failure", checked(auditlog.ParseOnFailure)},
-	keyAuditRecordSize:       {"audit-log-max-record-size", size(quantity(auditlog.MinRecordSize), quantity(auditlog.MaxRecordSize))},
-	keyAuditBufferSize:       {"audit-log-buffer-size", size(quantity(auditlog.MinBufferSize), quantity(auditlog.MaxBufferSize))},
-	"auditLogExcludeModels":  {"audit-log-exclude-models", auditNames},
-	"auditLogExcludeClients": {"audit-log-exclude-clients", auditNames},
+	keyAuditEndpoint:                 {"audit-log-endpoint", auditEndpoint},
+	keyAuditSecret:                   {"audit-log-headers", auditSecret},
+	auditlog.ProxyParameter:          {"", boolean}, // It has no flag, because the proxy's address comes over xDS too.
+	auditlog.OnFailureParameter:      {"audit-log-on-failure", checked(auditlog.ParseOnFailure)},
+	keyAuditRecordSize:               {"audit-log-max-record-size", size(quantity(auditlog.MinRecordSize), quantity(auditlog.MaxRecordSize))},
+	keyAuditBufferSize:               {"audit-log-buffer-size", size(quantity(auditlog.MinBufferSize), quantity(auditlog.MaxBufferSize))},
+	auditlog.ExcludeModelsParameter:  {"audit-log-exclude-models", auditNames},
+	auditlog.ExcludeClientsParameter: {"audit-log-exclude-clients", auditNames},
 }
 
 func auditEndpoint(text string) (value, rule string) {

@@ -107,12 +107,11 @@ func (d *dataPlane) stageAuditDestination(wanted auditlog.Destination, reports [
 	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.canSwitch && r.destination != wanted.ID })
 	// An upgrade can come with a mistake in the endpoint, so the image has to be rolled out before it counts as too old.
 	isImageTooOld := len(reports) > 0 && !canSwitch && !isPending && hasRolledOut(running, d.parameters.Image)
-	hasNeverWorked := len(reports) == 0 && d.auditDestination == nil
 	switch current := auditTargetOf(&running.Spec.Template.Spec); {
 	case d.auditDestination != nil && d.auditDestination.ID == wanted.ID:
 	case canSwitch && !isPending:
 		d.auditDestination = &wanted
-	case isImageTooOld, hasNeverWorked, current.Endpoint == "":
+	case isImageTooOld, current.Endpoint == "":
 		d.auditDestination = nil
 	default:
 		d.parameters.set(keyAuditEndpoint, current.Endpoint)
@@ -149,7 +148,7 @@ func (r *reconciler) enforceAuditLog(ctx context.Context, d *dataPlane, class *g
 		return fmt.Errorf("read the applied fields of Deployment %s: %w", running.Name, err)
 	}
 	template, before := &next.Spec.Template, next.Spec.Template.DeepCopy()
-	mayHaveOwnSettings := auditlog.AllowsOwnSettings(p.OfGateways) && auditTargetOf(&template.Spec).Endpoint != ""
+	mayHaveOwnSettings := auditlog.HasParameter(p.OfGateways) && auditTargetOf(&template.Spec).Endpoint != ""
 	if containers := template.Spec.Containers; mayHaveOwnSettings || len(containers) == 0 || !slices.Contains(containers[0].Command, proxyCommand) {
 		return nil
 	}

@@ -36,7 +36,7 @@ func TestTheDeploymentKeepsItsEndpointUntilThePodsHaveSwitched(t *testing.T) {
 		"no Pod is connected":         {nil, &old, "new", before, old.ID},
 		"all Pods have switched":      {[]auditReport{switched, switched, released}, &old, "new", after, wanted.ID},
 		"a new Pod starts afterwards": {[]auditReport{switched, {}}, &wanted, "new", after, wanted.ID},
-		"no Pod has ever run":         {nil, nil, "new", after, ""},
+		"no Pod since an upgrade":     {nil, nil, "new", before, ""},
 		"an upgrade from 0.8.0":       {[]auditReport{released}, nil, "0.8.0", before, ""},
 		"the image stays at 0.8.0":    {[]auditReport{released}, &old, "new", after, ""},
 	} {

@@ -12,20 +12,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// auditTarget returns the value of auditlog.TargetParameter for a Gateway with a valid class, or "" if its Pods should keep their
-// destination. It validates as gateway/infra does, because those rules also keep a class's credentials from a Gateway's endpoint.
-func auditTarget(class infra.Parameters, g *gatewayv1.Gateway, configMaps map[types.NamespacedName]map[string]string) string {
-	p := class
-	if i := g.Spec.Infrastructure; i != nil && i.ParametersRef != nil && auditlog.AllowsOwnSettings(class.OfGateways) {
+// parsedClass is a GatewayClass with its parameters.
+type parsedClass struct {
+	infra.Parameters
+	object  *gatewayv1.GatewayClass
+	isValid bool
+}
+
+// auditTarget returns the value of auditlog.TargetParameter for a Gateway, or "" if it has no audit log. It validates as
+// gateway/infra does, because those rules also keep a class's credentials from a Gateway's endpoint.
+func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.NamespacedName]map[string]string) string {
+	p, isValid := class.Parameters, class.isValid
+	if i := g.Spec.Infrastructure; i != nil && i.ParametersRef != nil && auditlog.HasParameter(class.OfGateways) {
 		data, exists := configMaps[parametersOf(g)]
-		own, errs := infra.ParseGatewayParameters(data, class)
-		if !exists || len(errs) > 0 {
-			return ""
-		}
-		p = own
+		own, errs := infra.ParseGatewayParameters(data, class.Parameters)
+		p, isValid = own, isValid && exists && len(errs) == 0
 	}
 	target := auditlog.TargetOf(p.Settings)
-	if target.Endpoint == "" {
+	switch {
+	case !isValid:
+		// Without an endpoint, a class's other parameters can be defaults for Gateways that set their own.
+		target = auditlog.Target{IsMistyped: auditlog.HasParameter(configMaps[parametersOf(class.object)]) && !class.OfGateways.Has(auditlog.EndpointParameter)}
+	case target.Endpoint == "":
 		return ""
 	}
 	encoded, _ := json.Marshal(target) // This type cannot fail to encode.

@@ -37,8 +37,9 @@ func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.
 	all := map[types.NamespacedName]map[string]string{}
 	for _, class := range r.GatewayClasses {
 		var inherited map[string]string
+		exists := class.Spec.ParametersRef == nil
 		if name := parametersOf(class); name.Namespace == controlPlaneNamespace {
-			inherited = data[name]
+			inherited, exists = data[name]
 		}
 		parsed, errs := infra.ParseParameters(inherited, infra.DefaultParameters("", 1))
 		for _, g := range r.Gateways {
@@ -54,8 +55,8 @@ func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.
 					values[key] = strings.TrimSpace(value)
 				}
 			}
-			if len(errs) == 0 && values[auditlog.EndpointParameter] != "" {
-				values[auditlog.TargetParameter] = auditTarget(parsed, g, data)
+			if target := auditTarget(parsedClass{parsed, class, exists && len(errs) == 0}, g, data); target != "" {
+				values[auditlog.TargetParameter] = target
 			}
 			all[client.ObjectKeyFromObject(g)] = values
 		}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -27,7 +28,6 @@ import (
 )
 
 // A Gateway's parameters say whether an audit log is configured, and the Leases of its proxy Pods say whether it works.
-// This file replaces the translated condition AuditLogReady with what their Leases say.
 
 // maxAuditNames limits the Pods that one sentence of the message names.
 const maxAuditNames = 3
@@ -36,6 +36,8 @@ const maxAuditNames = 3
 type auditLog struct {
 	// isWanted is true if the parameters have an endpoint, even if they are invalid and the Pods still have earlier ones.
 	isWanted bool
+	// rules is the wanted auditlog.Settings.RulesID. It is empty while the parameters are invalid.
+	rules string
 	// updateProblem says why the Pods cannot get the current parameters.
 	updateProblem string
 	// pods have reported a state, and silentPods may be serving requests without having reported one. Both are sorted by name.
@@ -63,8 +65,14 @@ var auditProblems = promauto.With(ctrlmetrics.Registry).NewGaugeVec(prometheus.G
 func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *dataPlanes, translated []metav1.Condition) (
 	_ []metav1.Condition, recheck time.Duration, _ error,
 ) {
-	name, now, history := client.ObjectKeyFromObject(g), time.Now(), w.auditHistoryOf(g)
-	a := auditLog{isWanted: meta.FindStatusCondition(translated, conditions.AuditLogReady) != nil, updateProblem: d.problem}
+	name, now, a := client.ObjectKeyFromObject(g), time.Now(), auditLog{updateProblem: d.problem}
+	if placeholder := meta.FindStatusCondition(translated, conditions.AuditLogReady); placeholder != nil {
+		a.isWanted, a.rules = true, placeholder.Message
+	}
+	history, err := w.auditHistoryOf(ctx, g)
+	if err != nil {
+		return nil, 0, err
+	}
 	reports := map[string]auditlog.State{} // Unlike plane.Report, these leave out Pods that have been disconnected for long.
 	for _, r := range d.nodes {
 		if r.Load.CanReport {
@@ -80,6 +88,10 @@ func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *data
 		a.addPods(planes, reports, d)
 	}
 	history.update(reports, a.running.Has, now)
+	if err := w.storeHolders(ctx, g, history); err != nil {
+		// A policy that forbids the patch must not keep the status from being written.
+		ctrl.LoggerFrom(ctx).Error(err, "Cannot store which proxy Pods hold audit records")
+	}
 	a.recentStop = history.recentStop(now)
 
 	result := slices.Clone(translated)
@@ -121,7 +133,9 @@ func (a *auditLog) addPods(planes []fleet.Plane, reports map[string]auditlog.Sta
 
 // problems returns the reason and the message of each problem, the most urgent first.
 func (a *auditLog) problems(yield func(reason, message string) bool) {
-	for _, check := range []func() (reason, message string){a.checkEnabled, a.checkSwitch, a.checkExports, a.checkRejections, a.checkLosses, a.checkContent} {
+	for _, check := range []func() (reason, message string){
+		a.checkEnabled, a.checkRules, a.checkSwitch, a.checkExports, a.checkRejections, a.checkLosses, a.checkContent,
+	} {
 		if reason, message := check(); reason != "" && !yield(reason, message) {
 			return
 		}
@@ -195,6 +209,15 @@ func (a *auditLog) checkEnabled() (reason, message string) {
 		message += " Wait for the rolling update. If the new Pods do not start, check that their image is version 0.8.0 or later."
 	}
 	return conditions.ReasonNotRecording, message
+}
+
+func (a *auditLog) checkRules() (reason, message string) {
+	pods := a.podsWhere(func(s auditlog.State) bool { return s.Rules != "" && a.rules != "" && s.Rules != a.rules })
+	if len(pods) == 0 {
+		return "", ""
+	}
+	return conditions.ReasonNotRecording, "The previous exclusions and auditLogOnFailure still apply on " + describePods(pods) +
+		", so some requests may not be recorded. Wait for the rolling update, and check that the new Pods start."
 }
 
 func (a *auditLog) checkSwitch() (reason, message string) {

@@ -1,10 +1,13 @@
 package status
 
 import (
+	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -14,6 +17,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const (
@@ -21,6 +25,10 @@ const (
 	recentLoss = 5 * time.Minute
 	// lossRetention is how long AuditRecordsLost stays. It outlasts a long weekend, and then lets a healthy Gateway look healthy.
 	lossRetention = 7 * 24 * time.Hour
+
+	// annotationHolders tells the next leader which Pods held records, in case they are gone by then. It is on their ServiceAccount,
+	// because a change to their Deployment or Service would make other controllers act.
+	annotationHolders = "gangway.dev/audit-record-holders"
 )
 
 // auditHistory is what the leader remembers about the audit log of a Gateway. A Pod's Lease is deleted with the Pod, so only the
@@ -28,6 +36,8 @@ const (
 type auditHistory struct {
 	// pods has the last reported state by the name of the Pod.
 	pods map[string]auditlog.State
+	// storedHolders is the current value of annotationHolders.
+	storedHolders string
 	// loss is the condition AuditRecordsLost, or nil. The Gateway's status stores it, and this copy survives a failed write.
 	loss *metav1.Condition
 	// published has the reasons for which auditProblems has a series.
@@ -35,14 +45,70 @@ type auditHistory struct {
 }
 
 // auditHistoryOf returns a history that only the caller uses, because a Gateway is never reconciled concurrently.
-func (w *Writer) auditHistoryOf(g *gatewayv1.Gateway) *auditHistory {
+func (w *Writer) auditHistoryOf(ctx context.Context, g *gatewayv1.Gateway) (*auditHistory, error) {
+	name := client.ObjectKeyFromObject(g)
+	w.mu.Lock()
+	h := w.auditHistories[name]
+	w.mu.Unlock()
+	if h != nil {
+		return h, nil
+	}
+	account := serviceAccountOf(g)
+	if meta.FindStatusCondition(g.Status.Conditions, conditions.AuditLogReady) != nil {
+		if err := w.live.Get(ctx, client.ObjectKeyFromObject(account), account); client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("read ServiceAccount %s: %w", account.Name, err)
+		}
+	}
+	h = restoreAuditHistory(g.Status.Conditions, account.Annotations[annotationHolders])
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	name := client.ObjectKeyFromObject(g)
-	if w.auditHistories[name] == nil {
-		w.auditHistories[name] = &auditHistory{loss: meta.FindStatusCondition(g.Status.Conditions, conditions.AuditRecordsLost).DeepCopy()}
+	w.auditHistories[name] = h
+	return h, nil
+}
+
+func restoreAuditHistory(status []metav1.Condition, holders string) *auditHistory {
+	h := &auditHistory{loss: meta.FindStatusCondition(status, conditions.AuditRecordsLost).DeepCopy(), storedHolders: holders}
+	_ = json.Unmarshal([]byte(holders), &h.pods) // An invalid annotation is replaced.
+	return h
+}
+
+// holders returns the value of annotationHolders, which is empty if no Pod holds records.
+func (h *auditHistory) holders() string {
+	holders := map[string]auditlog.State{}
+	for name, s := range h.pods {
+		if s.Holding {
+			holders[name] = auditlog.State{Enabled: true, Process: s.Process, Holding: true}
+		}
 	}
-	return w.auditHistories[name]
+	if len(holders) == 0 {
+		return ""
+	}
+	encoded, _ := json.Marshal(holders) // This type cannot fail to encode.
+	return string(encoded)
+}
+
+// +kubebuilder:rbac:groups="",resources=serviceaccounts,verbs=get;patch
+
+func (w *Writer) storeHolders(ctx context.Context, g *gatewayv1.Gateway, h *auditHistory) error {
+	holders := h.holders()
+	if holders == h.storedHolders {
+		return nil
+	}
+	account := serviceAccountOf(g)
+	if err := w.live.Get(ctx, client.ObjectKeyFromObject(account), account); err != nil || !metav1.IsControlledBy(account, g) {
+		return client.IgnoreNotFound(err)
+	}
+	patch := client.MergeFrom(account.DeepCopy())
+	metav1.SetMetaDataAnnotation(&account.ObjectMeta, annotationHolders, holders)
+	if err := w.client.Patch(ctx, account, patch); err != nil {
+		return err
+	}
+	h.storedHolders = holders
+	return nil
+}
+
+func serviceAccountOf(g *gatewayv1.Gateway) *corev1.ServiceAccount {
+	return &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: names.DataPlane(g.Name, string(g.Spec.GatewayClassName))}}
 }
 
 // publish sets the series of a Gateway in auditProblems.

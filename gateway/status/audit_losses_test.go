@@ -8,7 +8,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
@@ -18,10 +17,13 @@ func TestALossIsReportedForAWeekByAnyLeader(t *testing.T) {
 	start, reports := time.Now().Truncate(time.Second), map[string]auditlog.State{"a": {Enabled: true, Holding: true}}
 	first := &auditHistory{}
 	first.update(reports, sets.New("a").Has, start)
-	first.update(reports, sets.New[string]().Has, start)
+	// The Pod and its Lease are deleted while there is no leader.
+	second := restoreAuditHistory(nil, first.holders())
+	if second.update(nil, sets.New[string]().Has, start); second.loss == nil || second.holders() != "" {
+		t.Fatalf("the second leader has %+v", second)
+	}
 
-	next := &Writer{auditHistories: map[types.NamespacedName]*auditHistory{}}
-	h := next.auditHistoryOf(&gatewayv1.Gateway{Status: gatewayv1.GatewayStatus{Conditions: []metav1.Condition{*first.loss}}})
+	h := restoreAuditHistory([]metav1.Condition{*second.loss}, "")
 	now := start
 	for _, want := range []struct {
 		age               time.Duration

@@ -2,6 +2,7 @@ package status_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"os"
 	"strings"
@@ -133,6 +134,7 @@ func TestAuditLogConditionDescribesEachProblem(t *testing.T) {
 		{auditlog.State{Failure: auditlog.CertificateError}, "False CertificateError: Exports from proxy Pod pod-0 are failing: the endpoint's TLS certificate"},
 		{auditlog.State{Failure: auditlog.ProxyFailed}, "False ProxyFailed"},
 		{auditlog.State{Starting: true}, "Unknown Pending: Waiting for the first export from proxy Pod pod-0."},
+		{auditlog.State{Failure: auditlog.RecordsRefused}, "False RecordsRefused"},
 		{auditlog.State{Stripping: true}, "False ContentRefused"},
 		{auditlog.State{SwitchFailure: auditlog.Refused}, "False NewSettingsFail: The previous endpoint and credentials stay in use on proxy Pod pod-0, " +
 			"because the new settings fail (Refused): the endpoint refuses"},
@@ -169,6 +171,27 @@ func TestAuditLogConditionEndsWithTheLastPodThatRecords(t *testing.T) {
 	b.expectNoAudit()
 }
 
+func TestAuditLogIsNotReadyWhilePodsHaveOtherRules(t *testing.T) {
+	t.Parallel()
+	b := newAuditBed(t)
+	publish := func(target auditlog.Target) {
+		r := b.read()
+		encoded, _ := json.Marshal(target)
+		r.Parameters = map[types.NamespacedName]map[string]string{client.ObjectKeyFromObject(b.g): {auditlog.EndpointParameter: target.Endpoint, auditlog.TargetParameter: string(encoded)}}
+		b.translate(r)
+	}
+	publish(auditlog.TargetOf(map[string]string{auditlog.EndpointParameter: "https://a", auditlog.ExcludeModelsParameter: "b/*,a/chat"}))
+	excluded, _ := auditlog.ParseNames("a/chat b/*")
+	b.report("pod-0", auditlog.State{Enabled: true, Rules: (&auditlog.Settings{OnFailure: auditlog.Drop, ExcludedModels: excluded}).RulesID()})
+	b.expectAudit("True Recording")
+	publish(auditlog.TargetOf(map[string]string{auditlog.EndpointParameter: "https://a"}))
+	b.expectAudit("False NotRecording: The previous exclusions and auditLogOnFailure still apply on proxy Pod pod-0")
+
+	publish(auditlog.Target{IsMistyped: true})
+	b.report("pod-0", auditlog.State{})
+	b.expectAudit("False NotRecording: Requests to proxy Pod pod-0 are not recorded.")
+}
+
 func TestAuditLogConditionMentionsASmallerBuffer(t *testing.T) {
 	t.Parallel()
 	b := newAuditBed(t)
@@ -188,6 +211,11 @@ func TestALossOutlivesItsPod(t *testing.T) {
 	failing := auditlog.State{Enabled: true, Process: "1", Holding: true, Failure: auditlog.Unreachable}
 	b.report("pod-0", recording)
 
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{
+		Namespace: b.ns, Name: names.DataPlane(b.g.Name, string(b.g.Spec.GatewayClassName)),
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, gatewayv1.SchemeGroupVersion.WithKind("Gateway"))},
+	}}
+	b.create(account)
 	flushed := b.addPod("flushed", corev1.ConditionTrue)
 	b.report("flushed", failing)
 	b.expectAudit("False Unreachable")
@@ -202,6 +230,9 @@ func TestALossOutlivesItsPod(t *testing.T) {
 	killed := b.addPod("killed", corev1.ConditionTrue)
 	b.report("killed", failing)
 	b.expectAudit("False Unreachable")
+	if b.get(account); !strings.Contains(account.Annotations["gangway.dev/audit-record-holders"], "killed") {
+		t.Errorf("the next leader would find only %v", account.Annotations)
+	}
 	b.removePod(killed)
 	b.expectAudit("False RecordsLost")
 	loss := func() []metav1.Condition { return b.g.Status.Conditions }

@@ -158,7 +158,7 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 		add(ir.Filter{Name: auditlog.Filter, Secret: audit.Encode()})
 	}
 	// The Pods keep their audit log while its parameters are invalid, and then still need the company's proxy and authorities.
-	mayExport := in.Cluster.Parameter(name, auditlog.EndpointParameter) != ""
+	mayExport := in.Cluster.Parameter(name, auditlog.TargetParameter) != ""
 	if !mayExport && !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
 		return &all
 	}

@@ -90,10 +90,12 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 		all = append(all, report.True(names.ConditionEnvoy, report.New("Configured",
 			"The proxy Pods run Envoy, which cannot route by the model in the request body or scale a model up from zero"), g.Generation))
 	}
-	if r.cluster.Parameter(g.Gateway, auditlog.EndpointParameter) != "" {
-		// The status writer replaces this condition with what the proxy Pods report.
+	target := auditlog.DecodeTarget(r.cluster.Parameter(g.Gateway, auditlog.TargetParameter))
+	if target.IsMistyped || r.cluster.Parameter(g.Gateway, auditlog.EndpointParameter) != "" {
+		// The status writer replaces this condition with what the proxy Pods report, and compares their rules with the message.
 		all = append(all, metav1.Condition{
-			Type: conditions.AuditLogReady, Status: metav1.ConditionUnknown, Reason: conditions.ReasonAuditLogPending, ObservedGeneration: g.Generation,
+			Type: conditions.AuditLogReady, Status: metav1.ConditionUnknown, Reason: conditions.ReasonAuditLogPending, Message: target.Rules,
+			ObservedGeneration: g.Generation,
 		})
 	}
 	ignored := r.ignoredInListeners(&g.Parent)
