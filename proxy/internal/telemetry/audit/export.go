@@ -161,7 +161,7 @@ func (x *exporter) send(batches []*batch) {
 			throttled = result.outcome
 		}
 	}
-	x.reportRefusedRecords()
+	x.reportRefusedRecords(failed)
 	if wasAccepted {
 		x.delays.reset()
 	}
@@ -231,10 +231,14 @@ func (x *exporter) settle(b *batch, result attempt) {
 	}
 }
 
-func (x *exporter) reportRefusedRecords() {
+func (x *exporter) reportRefusedRecords(latest outcome) {
+	hasRefused := x.retries.hasRefused()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.hasRefusedRecords = x.retries.hasRefused()
+	if hasRefused && !x.hasRefusedRecords {
+		x.log.Error(latest.cause, "The audit log endpoint does not accept some records", "endpoint", x.endpoint.Endpoint.URL)
+	}
+	x.hasRefusedRecords = hasRefused
 }
 
 // backoff returns the delays between the attempts to reach a failing endpoint.
