@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -213,7 +214,7 @@ func TestALossOutlivesItsPod(t *testing.T) {
 
 	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{
 		Namespace: b.ns, Name: names.DataPlane(b.g.Name, string(b.g.Spec.GatewayClassName)),
-		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, gatewayv1.SchemeGroupVersion.WithKind("Gateway"))},
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))},
 	}}
 	b.create(account)
 	flushed := b.addPod("flushed", corev1.ConditionTrue)
