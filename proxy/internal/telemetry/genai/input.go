@@ -50,13 +50,14 @@ func (c *Content) Fit(limit int) {
 		return
 	}
 	c.Truncated = true
-	c.output = c.output.newest(max(limit/4*3, limit-c.inputSize()), wrapMessage)
-	limit -= c.output.size()
-	share := max(limit/8, (limit-c.messages.size())/3)
+	inputSpace := c.messages.space() + c.system.space() + c.tools.space() + c.parameters.space()
+	c.output = c.output.newest(max(limit/4*3, limit-inputSpace), wrapMessage)
+	limit -= c.output.space()
+	share := max(limit/8, (limit-c.messages.space())/3)
 	c.system = c.system.newest(share, wrapPart)
 	c.tools = c.tools.newest(share, wrapTool)
 	c.parameters = c.parameters.newest(share, wrapParameters)
-	c.messages = c.messages.newest(limit-c.system.size()-c.tools.size()-c.parameters.size(), wrapMessage)
+	c.messages = c.messages.newest(limit-c.system.space()-c.tools.space()-c.parameters.space(), wrapMessage)
 }
 
 // FitOutput is like Fit, but shortens only the response. If the prompt alone exceeds the limit, so does the result.

@@ -12,6 +12,10 @@ type list struct {
 
 func (l list) size() int { return len(l.array) }
 
+// space is what the list counts for when a limit is divided: its brackets, and a comma for each item. A tighter count would move
+// the point at which a prompt is cut, so the same request would get another record after an upgrade.
+func (l list) space() int { return max(l.size()+len(","), len("[]")) }
+
 func (l list) String() string { return l.array }
 
 // newList copies items into an array of exactly the right size. appendPieces appends the strings that together are an item's JSON.

@@ -20,7 +20,7 @@ type wrapFunc func(item, quoted string) string
 
 // newest returns the last items that fit into a size. The oldest of them may be shortened.
 func (l list) newest(limit int, wrap wrapFunc) list {
-	left := limit - len("[]") + len(",") // The first item has no comma.
+	left := limit - len("[]")
 	for i, item := range slices.Backward(l.items) {
 		left -= len(",")
 		if len(item) <= left {
