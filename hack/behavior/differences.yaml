@@ -15,3 +15,10 @@
   reason: The manager reads a VLLMService's ReplicaSets during a rollout. The chart grants the permission, which is optional.
   differences:
     - 'chart-*: ClusterRole gangway: rules: adds {"apiGroups":["apps"],"resources":["replicasets"],"verbs":["get"]}'
+- release: 0.9.0
+  reason: These alerts fire only for a Gateway with an audit log, when it loses records or does not have its settings.
+  differences:
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"GangwayAuditLogStoppedWithRecords",*'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"GangwayAuditLogNotRecording",*'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"GangwayAuditLogNewSettingsFail",*'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: GangwayAuditLogLosesRecords: expr: was *'
