@@ -172,6 +172,16 @@ func (r *record) waitedForFirstExport(try *request) bool {
 	return try.sent+step < min(p.firstConfirmed, p.started+firstExportWait)
 }
 
+// lostATryToAuditLog reports whether the audit log had to reject one of the tries of a call, which then has fewer left for a trouble.
+func (r *record) lostATryToAuditLog(c *call) bool {
+	for try := range r.auditedRequests {
+		if try.call == c && r.wasRightlyRejected(try) {
+			return true
+		}
+	}
+	return false
+}
+
 // wasDelayedByAuditLog reports whether the audit log had to reject or hold one of the tries of a call.
 func (r *record) wasDelayedByAuditLog(c *call) bool {
 	for try := range r.auditedRequests {

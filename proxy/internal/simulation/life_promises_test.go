@@ -169,7 +169,7 @@ func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 func (r *record) excusesFailure(last *request) bool {
 	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutStandIn.Applies(last.hasNoStandIn()) ||
 		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last)) ||
-		failedAtAuditLog.Applies(r.wasRightlyRejected(last))
+		failedAtAuditLog.Applies(r.lostATryToAuditLog(last.call))
 }
 
 func (j *judge) noFeatureLosesCalls() {
