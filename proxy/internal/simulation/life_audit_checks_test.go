@@ -174,18 +174,17 @@ func (r *record) waitedForFirstExport(try *request) bool {
 
 // lostATryToAuditLog reports whether the audit log had to reject one of the tries of a call, which then has fewer left for a trouble.
 func (r *record) lostATryToAuditLog(c *call) bool {
-	for try := range r.auditedRequests {
-		if try.call == c && r.wasRightlyRejected(try) {
-			return true
-		}
-	}
-	return false
+	return r.hasAuditedTry(c, r.wasRightlyRejected)
 }
 
 // wasDelayedByAuditLog reports whether the audit log had to reject or hold one of the tries of a call.
 func (r *record) wasDelayedByAuditLog(c *call) bool {
+	return r.lostATryToAuditLog(c) || r.hasAuditedTry(c, r.waitedForFirstExport)
+}
+
+func (r *record) hasAuditedTry(c *call, matches func(*request) bool) bool {
 	for try := range r.auditedRequests {
-		if try.call == c && (r.wasRightlyRejected(try) || r.waitedForFirstExport(try)) {
+		if try.call == c && matches(try) {
 			return true
 		}
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -28,7 +27,7 @@ func New(log *audit.Log) link.Func {
 		if log == nil || !isRequired && reachesOnlyExcludedModels(log, t) {
 			return next
 		}
-		owner, mayBeServed := ownerOf(t), isRequired && t.Destination != nil
+		owner, mayBeServed := t.Owner(), isRequired && t.Destination != nil
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			// A request that moves to a fallback model passes here again, and keeps its record.
 			if req.Audit == nil && needsRecord(log, req, r) {
@@ -59,7 +58,7 @@ func Admit(log *audit.Log) link.Func {
 		if log == nil {
 			return next
 		}
-		owner, isRequired := ownerOf(t), requiresRecord(log, t)
+		owner, isRequired := t.Owner(), requiresRecord(log, t)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			a := req.Audit
 			if a != nil && isRequired { // An excluded model may have fallen back to an AIService that is not excluded.
@@ -136,13 +135,6 @@ func requiresRecord(log *audit.Log, t link.Target) bool {
 		}
 	}
 	return !isExcludedModel(log, t.Destination.Cluster)
-}
-
-func ownerOf(t link.Target) pool.Owner {
-	if t.Destination == nil {
-		return pool.Owner{}
-	}
-	return pool.OwnerOf(t.Destination.Cluster)
 }
 
 func isExcludedClient(log *audit.Log, req *request.Request) bool {

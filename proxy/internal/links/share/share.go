@@ -7,15 +7,11 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 // Link refuses a request if a pool is full and its model holds the most of it.
 func Link(t link.Target, next link.Handler) link.Handler {
-	var owner pool.Owner
-	if t.Destination != nil {
-		owner = pool.OwnerOf(t.Destination.Cluster)
-	}
+	owner := t.Owner()
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if req.Unassigned != nil {
 			if err := req.Unassigned.Assign(owner); err != nil {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -70,6 +71,14 @@ type Target struct {
 
 // Filters returns what the policies of the route configure in the filter with a name, those of the Gateway first.
 func (t Target) Filters(name string) []*routing.Filter { return t.Config.Filters(t.Route, name) }
+
+// Owner returns whom the requests of the target count for when teams share a resource.
+func (t Target) Owner() pool.Owner {
+	if t.Destination == nil {
+		return pool.Owner{}
+	}
+	return pool.OwnerOf(t.Destination.Cluster)
+}
 
 // IsQueued reports whether the requests of the target pass the queue of their backend: for a slot, or for a model that wakes.
 func (t Target) IsQueued() bool {

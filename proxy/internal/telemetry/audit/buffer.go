@@ -156,12 +156,10 @@ func (b *buffer) checkEmptied() {
 }
 
 // awaitEmpty is called after close.
-func (b *buffer) awaitEmpty(timeout time.Duration) (isEmpty bool) {
+func (b *buffer) awaitEmpty(timeout time.Duration) {
 	select {
 	case <-b.emptied:
-		return true
 	case <-time.After(timeout):
-		return false
 	}
 }
 

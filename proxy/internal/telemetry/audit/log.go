@@ -163,7 +163,8 @@ func (l *Log) Close(extraTime time.Duration) {
 		return
 	}
 	l.buffer.close()
-	if isEmpty := l.buffer.awaitEmpty(flushTimeout); !isEmpty && !l.mayDrop() && l.buffer.isHolding() && extraTime > 0 {
+	l.buffer.awaitEmpty(flushTimeout)
+	if mustKeepRecords := !l.mayDrop() && l.buffer.isHolding(); mustKeepRecords && extraTime > 0 {
 		l.log.Info("Waiting for the audit log endpoint before stopping", "timeout", extraTime.Round(time.Second).String())
 		l.buffer.awaitEmpty(extraTime)
 	}
