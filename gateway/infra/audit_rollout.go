@@ -14,7 +14,6 @@ import (
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -50,12 +49,16 @@ func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bo
 	return auditReport{r.Load.CanReport, r.Load.AuditLog.Process != "", r.Load.AuditLog.Destination}, true
 }
 
-// auditReportChanges ignores the frequent changes of a Lease that only concern the load.
-var auditReportChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+// auditReportChanged ignores the frequent changes of a Lease that only concern the load. A load report can be large, so it is not
+// decoded for a Gateway without an audit log.
+func (r *reconciler) auditReportChanged(e event.UpdateEvent) bool {
+	if len(r.ofLease(context.Background(), e.ObjectNew)) == 0 {
+		return false
+	}
 	before, wasConnected := readAuditReport(e.ObjectOld.(*coordinationv1.Lease))
 	after, isConnected := readAuditReport(e.ObjectNew.(*coordinationv1.Lease))
 	return before != after || wasConnected != isConnected
-}}
+}
 
 // ofLease returns the Gateway of a proxy Pod's Lease, if its Deployment has an audit log.
 func (r *reconciler) ofLease(ctx context.Context, lease client.Object) []reconcile.Request {

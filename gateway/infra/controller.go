@@ -137,7 +137,8 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		WatchesRawSource(served.Kind(mgr, &gatewayv1.GatewayClass{}, all, predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(served.Kind(mgr, &gatewayv1.ListenerSet{}, handler.EnqueueRequestsFromMapFunc(ofListenerSet))).
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.ConfigMap{}, all)).
-		WatchesRawSource(source.Kind[client.Object](owned, &coordinationv1.Lease{}, handler.EnqueueRequestsFromMapFunc(r.ofLease), auditReportChanges)).
+		WatchesRawSource(source.Kind[client.Object](owned, &coordinationv1.Lease{}, handler.EnqueueRequestsFromMapFunc(r.ofLease),
+			predicate.Funcs{UpdateFunc: r.auditReportChanged})).
 		Watches(&corev1.ConfigMap{}, handler.EnqueueRequestsFromMapFunc(r.ofConfigMap), builder.OnlyMetadata).
 		Watches(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(r.ofNamespace), builder.WithPredicates(predicate.AnnotationChangedPredicate{})).
 		WatchesRawSource(source.Channel(opts.Identity.Changes(), all))

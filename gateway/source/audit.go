@@ -28,13 +28,16 @@ func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.N
 		own, errs := infra.ParseGatewayParameters(data, class.Parameters)
 		p, isValid = own, isValid && exists && len(errs) == 0
 	}
-	target := auditlog.TargetOf(p.Settings)
+	var target auditlog.Target
 	switch {
 	case !isValid:
 		// Without an endpoint, a class's other parameters can be defaults for Gateways that set their own.
-		target = auditlog.Target{IsMistyped: auditlog.HasParameter(configMaps[parametersOf(class.object)]) && !class.OfGateways.Has(auditlog.EndpointParameter)}
-	case target.Endpoint == "":
+		mayBeDefaults := class.OfGateways.Has(auditlog.EndpointParameter)
+		target.IsMistyped = auditlog.HasParameter(configMaps[parametersOf(class.object)]) && !mayBeDefaults
+	case p.Settings[auditlog.EndpointParameter] == "":
 		return ""
+	default:
+		target = auditlog.TargetOf(p.Settings)
 	}
 	encoded, _ := json.Marshal(target) // This type cannot fail to encode.
 	return string(encoded)
