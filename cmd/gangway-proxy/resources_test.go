@@ -74,3 +74,13 @@ func TestPublicAuthoritiesAreTrustedWithoutFiles(t *testing.T) {
 	}
 	t.Error("no public authority is trusted")
 }
+
+func TestAnAuditBufferTakesAtMostHalfOfTheMemory(t *testing.T) {
+	for wanted, want := range map[int64]int64{64 << 20: 64 << 20, 1 << 30: 128 << 20} {
+		o := proxy.Options{AuditLog: &auditlog.Settings{BufferSize: wanted}}
+		resources{memory: 256 << 20, files: 1 << 20}.fit(&o)
+		if o.AuditLog.BufferSize != want {
+			t.Errorf("a buffer of %d bytes becomes %d, want %d", wanted, o.AuditLog.BufferSize, want)
+		}
+	}
+}
