@@ -41,6 +41,14 @@ type WorkloadStatus struct {
 	Conditions      []metav1.Condition `json:"conditions,omitempty"`
 	AdmissionChecks []AdmissionCheck   `json:"admissionChecks,omitempty"`
 	SchedulingStats SchedulingStats    `json:"schedulingStats,omitzero"`
+	RequeueState    RequeueState       `json:"requeueState,omitzero"`
+}
+
+// RequeueState is the backoff after an eviction by waitForPodsReady, or after an admission check has asked for a retry.
+type RequeueState struct {
+	Count int `json:"count,omitempty"`
+	// RequeueAt is when the Workload rejoins its queue.
+	RequeueAt metav1.Time `json:"requeueAt,omitzero"`
 }
 
 // AdmissionCheck is a check that a Workload must pass after its quota is reserved, such as the provisioning of nodes.
@@ -75,6 +83,7 @@ const (
 	conditionAdmitted      = "Admitted"
 	conditionEvicted       = "Evicted"
 	conditionFinished      = "Finished"
+	conditionPodsReady     = "PodsReady"
 	// conditionLacksPods is true once Kueue has noticed that the Workload has fewer Pods than its PodSets count.
 	conditionLacksPods = "WaitingForReplacementPods"
 )
