@@ -77,7 +77,9 @@ type Replica struct {
 	// Required: it is one of those that make up the minimum of its role.
 	Required bool
 	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
-	Needed              bool
+	Needed bool
+	// Version identifies the role template of its active Pods or, if it has none, of its new Pods. It is "" if there are neither.
+	Version             string
 	Active, Terminating []*corev1.Pod
 	// NewPods builds the entry Pod and, if the role has workers, one worker Pod. It is nil if Template is nil.
 	NewPods func() []*corev1.Pod

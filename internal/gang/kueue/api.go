@@ -101,6 +101,9 @@ func (workloadAPI) JSONPatch(o gang.Object) ([]byte, error) {
 		{"add", "/metadata/labels", w.Labels},
 		{"add", "/metadata/ownerReferences", w.OwnerReferences},
 	}
+	if len(w.Annotations) > 0 {
+		patch = append(patch, operation{"add", "/metadata/annotations", w.Annotations})
+	}
 	for i, set := range w.Spec.PodSets {
 		patch = append(patch, operation{"add", fmt.Sprintf("/spec/podSets/%d/count", i), set.Count})
 	}

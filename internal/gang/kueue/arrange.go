@@ -19,6 +19,7 @@ import (
 //
 // A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
 // must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
+// The group does not queue anew while Kueue holds back one of its required replicas; see requeue.go.
 
 // arranger implements gang.Gang. Its queue is empty for a group that is leaving Kueue.
 type arranger struct {
@@ -55,20 +56,30 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 	described := g.Replicas()
 	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
 	a.keepQuota(g.Name, replicas, workloads)
-	if !slices.ContainsFunc(replicas, (*replica).isStarted) && !a.hasRequiredQuota(replicas, workloads) {
+	switch {
+	case slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads):
+	case slices.ContainsFunc(replicas, workloads.holdsBackRequired):
+		for _, r := range replicas {
+			r.waits = r.waits || workloads.find(r.assigned) == nil
+		}
+	default:
 		replicas, workloads = readReplicas(described), readWorkloads(g.Objects)
 		a.queueTogether(g.Name, replicas, workloads)
 	}
 
+	workloads.closeInheritedBackoffs(replicas)
 	if g.CreationFails {
-		workloads.closeUnfinishedEvictions(replicas)
+		workloads.closeUnfinishedEvictions()
 	}
+	a.keepReservedNodes(replicas, workloads)
 
 	layout := gang.Layout{Places: make(map[string]gang.Place, len(replicas))}
 	for _, r := range replicas {
 		place := gang.Place{Waits: r.waits || r.isMisplaced, Misplaced: r.isMisplaced}
 		if r.assigned != nil {
-			r.assigned.total = workloads.get(r.assigned.workload).total()
+			w := workloads.get(r.assigned.workload)
+			place.Waits = place.Waits || w.isClosed
+			r.assigned.total = w.total()
 			layout.UpdatePods = append(layout.UpdatePods, withTotal(r.Active, r.assigned)...)
 		}
 		if r.assigned != nil && r.Template != nil {
@@ -121,6 +132,12 @@ func (a arranger) matchesCurrent(r *replica) bool {
 	return r.Template != nil && r.current != nil && r.current.shape == a.shapeOf(r)
 }
 
+// hasOtherRequest reports whether a replica's new Pods would ask Kueue for something else than its existing ones, for example because
+// the model's queue or priority class has changed.
+func (a arranger) hasOtherRequest(r *replica) bool {
+	return a.queue == "" || r.Template != nil && !a.matchesCurrent(r)
+}
+
 func (a arranger) assign(r *replica, workload string) {
 	r.assigned = &membership{workload: workload, queue: a.queue, priorityClass: a.priorityClass, shape: a.shapeOf(r)}
 }
@@ -130,9 +147,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 	var unplaced []*replica
 	for _, r := range replicas {
 		switch {
-		case r.isQueued() && (a.queue == "" || r.Template != nil && !a.matchesCurrent(r)):
-			r.isMisplaced = true // The model's queue or priority class has changed.
-		case r.isQueued() && workloads.omits(r):
+		case r.isQueued() && (a.hasOtherRequest(r) || workloads.omits(r)):
 			r.isMisplaced = true
 		case len(r.Active) > 0:
 			r.assigned = r.current // It is nil for a replica that was created outside Kueue, and stays there.
@@ -168,7 +183,6 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 			workloads.count(r)
 		}
 	}
-	workloads.waitForClosed(replicas)
 }
 
 // promote reserves admitted places that have become vacant for replicas that are still waiting, and has those replicas recreated. For
@@ -182,6 +196,29 @@ func (a arranger) promote(replicas []*replica, workloads workloads) {
 		if name := workloads.findVacancy(pods); name != "" && workloads[name].observed.isAdmitted() {
 			workloads[name].staying.add(pods)
 			r.waits, r.isMisplaced = true, len(r.Active) > 0
+		}
+	}
+}
+
+// keepReservedNodes prevents a PodSet from shrinking if topology-aware scheduling has reserved nodes for it. Kueue would release the
+// quota but not the nodes, and a PodSet cannot grow again, so the role's next replicas could never use them. The quota is still
+// released if a replica with another shape is waiting for it.
+func (a arranger) keepReservedNodes(replicas []*replica, workloads workloads) {
+	waiting := map[shape]bool{}
+	for _, r := range replicas {
+		if r.Template != nil && !r.isStarted() && !workloads.admits(r) {
+			waiting[a.shapeOf(r)] = true
+		}
+	}
+	for _, w := range workloads {
+		if w.observed == nil {
+			continue
+		}
+		for _, set := range w.observed.Status.Admission.PodSetAssignments {
+			isOtherWaiting := len(waiting) > 1 || len(waiting) == 1 && !waiting[shapeOfPodSet(set.Name)]
+			if set.TopologyAssignment != nil && !isOtherWaiting {
+				w.kept = append(w.kept, set.Name)
+			}
 		}
 	}
 }

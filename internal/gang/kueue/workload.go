@@ -42,6 +42,19 @@ type WorkloadStatus struct {
 	AdmissionChecks []AdmissionCheck   `json:"admissionChecks,omitempty"`
 	SchedulingStats SchedulingStats    `json:"schedulingStats,omitzero"`
 	RequeueState    RequeueState       `json:"requeueState,omitzero"`
+	Admission       Admission          `json:"admission,omitzero"`
+}
+
+// Admission is what Kueue has reserved for a Workload. It is empty while the Workload has no quota.
+type Admission struct {
+	PodSetAssignments []PodSetAssignment `json:"podSetAssignments,omitempty"`
+}
+
+// PodSetAssignment is what Kueue has reserved for one PodSet.
+type PodSetAssignment struct {
+	Name string `json:"name"`
+	// TopologyAssignment is set if topology-aware scheduling has reserved nodes. Gangway does not need to know which ones.
+	TopologyAssignment *struct{} `json:"topologyAssignment,omitempty"`
 }
 
 // RequeueState is the backoff after an eviction by waitForPodsReady, or after an admission check has asked for a retry.
@@ -99,6 +112,7 @@ func (w *Workload) DeepCopy() *Workload {
 	out.Status.Conditions = slices.Clone(w.Status.Conditions)
 	out.Status.AdmissionChecks = slices.Clone(w.Status.AdmissionChecks)
 	out.Status.SchedulingStats.Evictions = slices.Clone(w.Status.SchedulingStats.Evictions)
+	out.Status.Admission.PodSetAssignments = slices.Clone(w.Status.Admission.PodSetAssignments)
 	return &out
 }
 

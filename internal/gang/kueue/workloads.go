@@ -23,6 +23,10 @@ type occupancy struct {
 	staying, leaving podCounts
 	// expected is the number of Pods that a new main Workload must have, even if some of their replicas cannot be assigned yet.
 	expected int
+	// kept names the PodSets whose unused places are not released.
+	kept []string
+	// versions has the distinct versions of the assigned replicas, in order.
+	versions []string
 	hasPods  bool
 	// isClosed is true if the Workload must be deleted before its name can be used for new Pods.
 	isClosed bool
@@ -51,6 +55,9 @@ func (all workloads) count(r *replica) {
 		own = r.assigned.shape.pods(r.workers())
 		all.get(r.assigned.workload).staying.add(own)
 	}
+	if r.assigned != nil && r.Version != "" {
+		all.get(r.assigned.workload).addVersion(r.assigned.shape.role + "=" + r.Version)
+	}
 	for i, pod := range slices.Concat(r.Active, r.Terminating) {
 		name, podSet := API.GangOf(pod), pod.Annotations[annotationPodSet]
 		if name == "" {
@@ -70,10 +77,10 @@ func (all workloads) count(r *replica) {
 }
 
 // closeAbandoned closes the Workloads whose Pods were deleted while they were waiting. Those Pods may not come back soon, and Kueue
-// would reserve quota for them. An evicted Workload stays open, because it records Kueue's back-off.
+// would reserve quota for them. An evicted or deactivated Workload stays open, because it records Kueue's decision.
 func (all workloads) closeAbandoned() {
 	for _, w := range all {
-		if w.observed != nil && !w.hasPods && !w.observed.isAdmitted() && !w.observed.has(conditionEvicted) {
+		if w.observed != nil && !w.hasPods && !w.observed.isAdmitted() && !w.observed.has(conditionEvicted) && w.observed.isActive() {
 			w.isClosed = true
 		}
 	}
@@ -87,17 +94,9 @@ func (w *occupancy) hasUnfinishedEviction() bool {
 	return o != nil && !w.hasPods && o.has(conditionEvicted) && o.has(conditionQuotaReserved) && o.isActive()
 }
 
-func (all workloads) closeUnfinishedEvictions(replicas []*replica) {
+func (all workloads) closeUnfinishedEvictions() {
 	for _, w := range all {
 		w.isClosed = w.isClosed || w.hasUnfinishedEviction()
-	}
-	all.waitForClosed(replicas)
-}
-
-// waitForClosed keeps new Pods out of the Workloads that must be deleted first.
-func (all workloads) waitForClosed(replicas []*replica) {
-	for _, r := range replicas {
-		r.waits = r.waits || r.assigned != nil && all.get(r.assigned.workload).isClosed
 	}
 }
 
@@ -143,22 +142,24 @@ func (all workloads) isInUse(name string) bool {
 	return w != nil && (w.observed != nil || w.hasPods)
 }
 
+// find returns the observed Workload of a membership. It returns nil if either of them does not exist.
+func (all workloads) find(m *membership) *Workload {
+	if m == nil {
+		return nil
+	}
+	return all.get(m.workload).observed
+}
+
 // admits reports whether a replica is assigned to an admitted Workload.
 func (all workloads) admits(r *replica) bool {
-	if r.assigned == nil {
-		return false
-	}
-	w := all.get(r.assigned.workload).observed
+	w := all.find(r.assigned)
 	return w != nil && w.isAdmitted()
 }
 
 // omits reports whether a replica's Pods have joined an admitted Workload that has no PodSet for them, so that Kueue would never
 // start them. Kueue can create a Workload for earlier Pods just before Gangway replaces those, and Gangway may observe it too late.
 func (all workloads) omits(r *replica) bool {
-	if r.current == nil {
-		return false
-	}
-	w := all.get(r.current.workload).observed
+	w := all.find(r.current)
 	return w != nil && w.isAdmitted() && w.counts()[r.current.shape.podSet(true)] == 0
 }
 
@@ -172,7 +173,8 @@ func (w *occupancy) total() int {
 	return total
 }
 
-// addWrite deletes a Workload that no replica needs, or else makes the model an owner and releases the quota of unused places.
+// addWrite deletes a Workload that no replica needs, or else makes the model an owner, records its versions, and releases the quota
+// of unused places.
 func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServing, group string) {
 	switch {
 	case w.observed == nil || w.observed.DeletionTimestamp != nil:
@@ -180,25 +182,34 @@ func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServ
 		layout.Delete = append(layout.Delete, w.observed)
 	case w.hasUnfinishedEviction():
 		layout.DeleteUnlessJoined = append(layout.DeleteUnlessJoined, w.observed)
-	case !isAdopted(w.observed, ms, group) || w.canShrink():
+	case !isAdopted(w.observed, ms, group) || w.canShrink() || w.versionRecord() != w.observed.Annotations[annotationVersions]:
 		updated := w.observed.DeepCopy()
 		adopt(updated, ms, group)
+		if record := w.versionRecord(); record != "" {
+			metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationVersions, record)
+		}
 		if w.canShrink() {
 			for i, set := range updated.Spec.PodSets {
-				updated.Spec.PodSets[i].Count = min(set.Count, w.used(set.Name))
+				updated.Spec.PodSets[i].Count -= w.releasable(set)
 			}
 		}
 		layout.Update = append(layout.Update, updated)
 	}
 }
 
-func (w *occupancy) used(podSet string) int { return w.staying[podSet] + w.leaving[podSet] }
+// releasable returns how many places of a PodSet the group no longer needs.
+func (w *occupancy) releasable(set PodSet) int {
+	if slices.Contains(w.kept, set.Name) {
+		return 0
+	}
+	return max(0, set.Count-w.staying[set.Name]-w.leaving[set.Name])
+}
 
 // canShrink reports whether the Workload's unused places can be released. Kueue must have noticed the missing Pods first. If it
 // saw the lower count before that, it would delete a running Pod as excess. A main Workload that is queued as a whole never
 // shrinks, because it is replaced if the required replicas change.
 func (w *occupancy) canShrink() bool {
-	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return set.Count > w.used(set.Name) })
+	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return w.releasable(set) > 0 })
 	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected == 0 && w.observed.has(conditionLacksPods)
 }
 

@@ -123,6 +123,10 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		if wanted && getsPods && hasRole(r.target, r.Role) && m.usesGangsOf(s, r.target) {
 			role, _ := r.target.Template.Role(r.Role)
 			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
+			out.Version = r.target.Template.RoleHashes[r.Role]
+		}
+		if r.ActivePods > 0 {
+			out.Version = r.RoleHash
 		}
 		for _, p := range r.Pods {
 			if p.IsTerminating() {
