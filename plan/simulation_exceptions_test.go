@@ -118,6 +118,7 @@ var (
 	exceptLeftoverWorkload = exceptions.New("Kueue: new Pods meet a Workload whose own Pods were deleted before the manager could adopt it")
 	exceptGroupTerminates  = exceptions.New("Kueue: the evicted Workload keeps its quota until the last Pod of its deleted group has stopped")
 	exceptAwaitsProof      = exceptions.New("Kueue: the Pods have a broken image, and are not replaced before the new revision has served")
+	exceptReservedNodes    = exceptions.New("Kueue: the Workload keeps the places of removed replicas, because their nodes stay reserved")
 	exceptUnseenEviction   = exceptions.New("Kueue: the evicted Pod is gone, and the cached Workload does not show the eviction")
 )
 

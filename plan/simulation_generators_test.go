@@ -75,13 +75,18 @@ var generators = []generatorEntry{
 	},
 	{
 		test: "TestSimulationWithKueue", run: runWithKueue, oneIn: 30, shortOneIn: 100, perRound: 4,
-		covers: map[string]uint64{waitsForQuota: 10, evictsPods: 10},
+		covers: map[string]uint64{waitsForQuota: 10, evictsPods: 10, timesOut: 5},
 	},
 	{
 		test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2,
 		// These could reach Kueue's timeout, with Pods on an unreachable node or with a broken image.
 		regressions: []uint64{2820014, 13000027},
 	},
+	{
+		test: "TestKueueRequeues", run: runRequeues, oneIn: 100, shortOneIn: 300, perRound: 1,
+		covers: map[string]uint64{correctsHeldModel: 20},
+	},
+	{test: "TestKueueReusesReservedNodes", run: runOnReservedNodes, oneIn: 200, shortOneIn: 600, perRound: 1},
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }
 

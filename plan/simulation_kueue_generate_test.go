@@ -16,14 +16,24 @@ import (
 func TestSimulationWithKueue(t *testing.T) { runGenerator(t) }
 
 const (
-	waitsForQuota = "Pods that wait for quota at the end"
-	evictsPods    = "an eviction of running Pods"
+	waitsForQuota     = "Pods that wait for quota at the end"
+	evictsPods        = "an eviction of running Pods"
+	timesOut          = "a timeout of waitForPodsReady"
+	correctsHeldModel = "a correction while Kueue holds back a Workload"
 
 	kueueSteps = 220
 )
 
 func (g *generator) kueueHeader() string {
 	return "cluster volcano=none scheduler=default-scheduler " + g.Spec() + g.Pick("", "", "", " route=30", " minReady=20")
+}
+
+// kueueOptions leaves half of the clusters with Kueue's default configuration.
+func (g *generator) kueueOptions() (steps []string) {
+	for range g.IntN(2) * (1 + g.IntN(3)) {
+		steps = append(steps, "kueue configure "+g.Pick("StrictFIFO", "timestamp=Creation", "recoveryTimeout=0", "backoffLimitCount=0", "backoffLimitCount=1", "topology"))
+	}
+	return steps
 }
 
 func runWithKueue(g *generator) ([]string, error) {
@@ -36,12 +46,17 @@ func runWithKueue(g *generator) ([]string, error) {
 		if g.IntN(5) == 0 {
 			c.do(g.Pick("run", "rounds 2"))
 		}
-		c.do("kueue enable", "kueue quota "+g.Pick("2", "4", "7", "12", "1000", "1000"), g.Pick("run", "pass"))
+		c.do("kueue enable")
+		c.do(g.kueueOptions()...)
+		c.do("kueue quota "+g.Pick("2", "4", "7", "12", "1000", "1000"), g.Pick("run", "pass"))
 		for len(c.script) < kueueSteps && c.violation == nil {
 			c.do(g.stepWithKueue(c.simulation, next))
 		}
 		if len(c.kueue.history.evictedPods) > 0 {
 			g.covered[evictsPods]++
+		}
+		if len(c.kueue.history.holds.blamed) > 0 {
+			g.covered[timesOut]++
 		}
 		if slices.ContainsFunc(c.ownedPods(), isGated) {
 			g.covered[waitsForQuota]++
@@ -63,8 +78,10 @@ func (g *generator) stepWithKueue(sim *simulation, next func(*simulation) string
 	case n < 37:
 		return "kueue preempt " + g.podGroupName(sim)
 	case n < 40:
-		return "kueue " + g.Pick("job", "job-ends", "job-ends", "down", "up", "up", fmt.Sprint("quota ", g.IntN(14)), "queue "+g.Pick("team", "other", "none"))
-	case n < 41 && g.faults && len(all) > 0:
+		return "kueue " + g.Pick("job", "job 0", "job-ends", "job-ends", "down", "up", "up", fmt.Sprint("quota ", g.IntN(14)), "queue "+g.Pick("team", "other", "none"))
+	case n < 41:
+		return g.Pick("tick 31m", "tick 31m", "kueue deactivate "+g.podGroupName(sim), "kueue activate "+g.podGroupName(sim))
+	case n < 42 && g.faults && len(all) > 0:
 		return "stick " + all[g.IntN(len(all))].Name
 	}
 	line := next(sim)
@@ -204,4 +221,61 @@ func (c quietCluster) recoverBesideJob(losesNode bool) {
 	})
 	// Only "repair" evicts Pods from an unreachable node. Kubernetes does that after five minutes, long before Kueue's timeout.
 	c.do("repair", fmt.Sprint("expect ready ", wanted), "connect "+node)
+}
+
+// TestKueueRequeues lets waitForPodsReady evict a broken model several times, and then corrects the model.
+func TestKueueRequeues(t *testing.T) { runGenerator(t) }
+
+func runRequeues(g *generator) ([]string, error) {
+	c := quietCluster{newScriptedCluster(g.kueueHeader()), g}
+	err := runGuarded(c.simulation, func() {
+		c.do("kueue queue team", "kueue enable", "set partition 0")
+		c.do(g.kueueOptions()...)
+		if g.IntN(2) == 0 {
+			c.do(fmt.Sprint("kueue configure backoffLimitCount=", g.IntN(3)))
+		}
+		c.do(g.Pick("run", "crash"), "set image a broken", "run-now")
+		if g.IntN(3) == 0 {
+			c.do("set roleReplicas a 3", "run-now") // The added replicas get their own Workloads.
+		}
+		disturb := func() string {
+			if all := c.ownedPods(); len(all) > 0 {
+				return g.Pick("crash", "delete "+all[g.IntN(len(all))].Name)
+			}
+			return "crash"
+		}
+		for range 1 + g.IntN(3) {
+			c.do("tick " + g.Pick("29m", "31m", "31m"))
+			c.interleave(disturb)
+			c.do("run-now")
+		}
+		if slices.ContainsFunc(c.workloads(), isHeldBack) {
+			g.covered[correctsHeldModel]++
+		}
+		c.do("set image a fixed")
+		c.interleave(func() string { return "crash" })
+		c.do("run-now")
+		c.checkNoInheritedBackoff()
+		c.do("run", "expect pods 0 broken")
+		if slices.ContainsFunc(c.ownedPods(), isGated) {
+			c.violate("stays gated: the corrected model does not start")
+		}
+		c.do("converge")
+	})
+	return c.script, err
+}
+
+// TestKueueReusesReservedNodes scales a role down and up again under topology-aware scheduling, on nodes that the model fills.
+func TestKueueReusesReservedNodes(t *testing.T) { runGenerator(t) }
+
+func runOnReservedNodes(g *generator) ([]string, error) {
+	c := quietCluster{newScriptedCluster(g.kueueHeader()), g}
+	err := runGuarded(c.simulation, func() {
+		c.do("kueue queue team", "kueue enable", "kueue configure topology", "set roleReplicas a 4", "converge")
+		wanted := len(c.ownedPods())
+		c.do(fmt.Sprint("kueue quota ", wanted))
+		c.interleave(func() string { return fmt.Sprint("set roleReplicas a ", 1+g.IntN(4)) })
+		c.do(g.Pick("run", "crash"), "set roleReplicas a 4", "repair", fmt.Sprint("expect ready ", wanted), "converge")
+	})
+	return c.script, err
 }

@@ -31,12 +31,13 @@ type kueueHistory struct {
 	// evictedPods are the Pods that an eviction has deleted. unrecorded has those that the status may still count.
 	evictedPods map[types.UID]bool
 	unrecorded  []*corev1.Pod
+	holds       holdHistory
 }
 
 func newKueueHistory() kueueHistory {
 	return kueueHistory{
 		required: map[types.UID]map[string]int{}, founders: map[types.UID][]*corev1.Pod{},
-		latecomers: map[types.UID]bool{}, evictedPods: map[types.UID]bool{},
+		latecomers: map[types.UID]bool{}, evictedPods: map[types.UID]bool{}, holds: newHoldHistory(),
 	}
 }
 
@@ -202,8 +203,13 @@ func (sim *simulation) runUnderKueue() {
 	}
 	sim.quota = 0
 	sim.manager.trigger()
+	if slices.ContainsFunc(sim.workloads(), isHeldBack) {
+		clear(sim.stuckPods)
+		sim.step("run-now")
+		sim.checkNoInheritedBackoff()
+	}
 	sim.run(sim.repair, sim.checkKueueAtRest)
-	sim.kueue.quota, sim.kueue.jobWaits, sim.kueue.jobQuota = ampleQuota, false, 0
+	sim.kueue.quota, sim.kueue.jobs = ampleQuota, kueueJobs{}
 }
 
 // checkEvictionsFinish checks that an evicted Workload releases its quota even while a ResourceQuota rejects its new Pods.
@@ -213,7 +219,7 @@ func (sim *simulation) checkEvictionsFinish() {
 		goesWithGroup := func(p *corev1.Pod) bool {
 			return originalLabel(p, names.LabelGroup) == group && sim.isGroupRemoved(group, p)
 		}
-		return hasCondition(w, evicted) && holdsQuota(w) && len(sim.membersOf(w.Name)) == 0 &&
+		return hasCondition(w, evicted) && holdsQuota(w) && isActive(w) && len(sim.membersOf(w.Name)) == 0 &&
 			!exceptGroupTerminates.Applies(slices.ContainsFunc(sim.ownedPods(), goesWithGroup))
 	}
 	for round := 0; slices.ContainsFunc(sim.workloads(), isUnfinished) && sim.violation == nil; round++ {
@@ -244,7 +250,7 @@ func (sim *simulation) checkKueueAtRest() {
 		places := placesOf(w)
 		maps.DeleteFunc(places, func(_ string, n int) bool { return n == 0 })
 		switch {
-		case len(members) == 0 || !maps.Equal(places, podSetsOf(members)):
+		case len(members) == 0 || !maps.Equal(places, podSetsOf(members)) && !exceptReservedNodes.Applies(sim.kueue.config.hasTopology && holdsQuota(w)):
 			sim.violate("unused places: Workload %s has the PodSets %v for the Pods %v", name, places, podSetsOf(members))
 		case slices.ContainsFunc(members, func(p *corev1.Pod) bool { return isGated(p) == holdsQuota(w) }):
 			sim.violate("wrong gates: Workload %s has the conditions %v", name, w.Status.Conditions)

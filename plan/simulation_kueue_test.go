@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
@@ -20,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file simulates Kueue 0.19 with its default configuration. All LocalQueues share one ClusterQueue, and each Pod needs one unit
-// of its quota. Kueue's controllers act at any time, but their own caches are always up to date.
+// This file simulates the Pod controller of Kueue 0.19, and simulation_kueue_queue_test.go simulates its timers and its scheduler.
+// Kueue's controllers act at any time, but their own caches are always up to date.
 
 // The simulation spells out Kueue's names, so that it would notice a wrong one in the product.
 const (
@@ -37,22 +38,21 @@ const (
 	evicted       = "Evicted"
 	podsReady     = "PodsReady"
 	lacksPods     = "WaitingForReplacementPods"
+	requeued      = "Requeued"
 
-	podsReadyTimeout = 30 * time.Minute
-	requeueBackOff   = time.Minute
-	ampleQuota       = 1000
+	ampleQuota = 1000
 )
 
 // kueueCluster is the state of Kueue, apart from its Workloads.
 type kueueCluster struct {
 	isEnabled, isDown bool
+	config            kueueConfig
 	quota             int
-	// A waiting Job takes all quota that becomes free. jobQuota is how much it has taken.
-	jobWaits bool
-	jobQuota int
-	// requeueAt is when the back-off of a Workload ends.
-	requeueAt map[types.UID]time.Time
-	history   kueueHistory
+	jobs              kueueJobs
+	// isQueued has the Workloads in the scheduler's queue. reservedNodes is the size of each Workload at its last admission.
+	isQueued      map[types.UID]bool
+	reservedNodes map[types.UID]int
+	history       kueueHistory
 }
 
 // kueueStep carries out a step that starts with "kueue".
@@ -60,16 +60,22 @@ type kueueCluster struct {
 //	enable             the chart value kueue.enabled is set, and the manager restarts
 //	queue NAME|none    the model's queue label changes
 //	quota N            the ClusterQueue has quota for N Pods
-//	job, job-ends      a Job with a higher priority takes all quota that is or becomes free, or releases it
-//	preempt WORKLOAD   the Job evicts an admitted Workload
+//	configure OPTION   see kueueConfig
+//	job [PRIORITY]     Jobs with one Pod each start to wait in the queue; their default priority is 1, and the model's is 0
+//	job-ends           all Jobs end
+//	preempt WORKLOAD   Jobs with a higher priority evict an admitted Workload
+//	deactivate WORKLOAD, activate WORKLOAD  an administrator sets spec.active
 //	down, up           Kueue's controllers stop or resume
 //	reconcile GROUP    the Pod controller processes one Pod group once
-//	schedule           timeouts expire, and the Workloads that fit are admitted
+//	schedule           timeouts and backoffs expire, and the Workloads that fit are admitted
 //	collect            the garbage collector deletes the Workloads that have no owner left
 func (sim *simulation) kueueStep(f []string) {
 	switch k := &sim.kueue; f[0] {
 	case "enable":
-		*k = kueueCluster{isEnabled: true, quota: ampleQuota, requeueAt: map[types.UID]time.Time{}, history: newKueueHistory()}
+		*k = kueueCluster{
+			isEnabled: true, config: defaultKueueConfig, quota: ampleQuota,
+			isQueued: map[types.UID]bool{}, reservedNodes: map[types.UID]int{}, history: newKueueHistory(),
+		}
 		sim.gang.Scheduler = schedulers.With(gang.Support(sim.gang), kueue.Scheduler{Enabled: true, Served: true})
 		sim.manager = newManager(sim)
 	case "queue":
@@ -79,16 +85,23 @@ func (sim *simulation) kueueStep(f []string) {
 			delete(ms.Labels, kueueQueueLabel)
 		}
 		sim.storeObject(ms)
+		k.history.holds.queueChanges++
 	case "quota":
 		k.quota = number(f[1])
+	case "configure":
+		k.config.set(f[1])
 	case "job":
-		k.jobWaits = true
+		sim.submitJobs(number(append(f, "1")[1]))
 	case "job-ends":
-		k.jobWaits, k.jobQuota = false, 0
+		k.jobs = kueueJobs{}
 	case "preempt":
 		if w := sim.workload(f[1]); w != nil && !k.isDown && holdsQuota(w) && !hasCondition(w, evicted) {
-			k.jobWaits = true
-			sim.evictWorkload(w, "Preempted", "Preempted to accommodate a workload due to prioritization in the ClusterQueue")
+			sim.submitJobs(1)
+			sim.evictWorkload(w, reasonPreempted, "Preempted to accommodate a workload due to prioritization in the ClusterQueue")
+		}
+	case "deactivate", "activate":
+		if w := sim.workload(f[1]); w != nil {
+			updateObject(sim, w, func(w *kueue.Workload) { w.Spec.Active = new(f[0] == "activate") })
 		}
 	case "down", "up":
 		k.isDown = f[0] == "down"
@@ -305,7 +318,8 @@ func (sim *simulation) createWorkload(name string, members []*corev1.Pod) {
 	sim.log("  Kueue creates Workload %s %v", name, sets)
 	sim.checkQueuedTogether(members)
 	sim.createObject(w)
-	sim.kueue.history.founders[w.UID] = members
+	sim.kueue.isQueued[w.UID] = true
+	sim.kueue.history.founders[w.UID], sim.kueue.history.holds.edits[w.UID] = members, sim.countEdits()
 }
 
 // replaceWorkload handles a Workload into which none of the group's Pods fit.
@@ -319,7 +333,7 @@ func (sim *simulation) replaceWorkload(w *kueue.Workload, members []*corev1.Pod)
 		sim.stores[workloads].remove(w.Name)
 	} else if sets := sim.composePodSets(members); sets != nil {
 		updateObject(sim, w, func(w *kueue.Workload) {
-			w.Spec = kueue.WorkloadSpec{QueueName: members[0].Labels[kueueQueueLabel], PodSets: sets}
+			w.Spec.QueueName, w.Spec.PodSets = members[0].Labels[kueueQueueLabel], sets
 		})
 	}
 }
@@ -350,7 +364,7 @@ func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
 	lacks := sum(podSetsOf(members)) < sum(placesOf(w))
 	switch {
 	case lacks != hasCondition(w, lacksPods):
-		sim.setCondition(name, lacksPods, lacks, "Counted", "")
+		sim.setCondition(name, lacksPods, lacks, map[bool]string{true: "PodsFailed", false: "PodsReady"}[lacks], "")
 	case w.DeletionTimestamp != nil:
 		sim.deleteMembers(members, "its Workload is deleted")
 		sim.removeFinalizer(name)
@@ -358,9 +372,7 @@ func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
 	case hasCondition(w, evicted):
 		sim.stopPods(members, "")
 		if holdsQuota(w) && !sim.hasRunningPod(members) {
-			message := meta.FindStatusCondition(w.Status.Conditions, evicted).Message
-			sim.setCondition(name, admitted, false, "NoReservation", "The workload has no reservation")
-			sim.setCondition(name, quotaReserved, false, "Pending", message)
+			sim.finishEviction(w)
 		}
 	case !slices.ContainsFunc(members, isSuspended):
 		if !hasCondition(w, admitted) {
@@ -381,7 +393,19 @@ func (sim *simulation) updatePodsReady(w *kueue.Workload, members []*corev1.Pod)
 	areReady := len(members) >= number(first.Annotations[kueueTotalAnnotation]) && !slices.ContainsFunc(members, func(p *corev1.Pod) bool {
 		return !slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
 	})
-	return sim.setCondition(w.Name, podsReady, areReady && hasCondition(w, admitted), "Counted", "")
+	was := ptr.Deref(meta.FindStatusCondition(w.Status.Conditions, podsReady), metav1.Condition{})
+	switch {
+	case !hasCondition(w, admitted):
+		return sim.setCondition(w.Name, podsReady, false, reasonWaitForStart, "")
+	case areReady && (was.Reason == reasonWaitForRecovery || was.Reason == "Recovered"):
+		return sim.setCondition(w.Name, podsReady, true, "Recovered", "")
+	case areReady:
+		return sim.setCondition(w.Name, podsReady, true, "Started", "")
+	case was.Status == metav1.ConditionTrue || was.Reason == reasonWaitForRecovery:
+		return sim.setCondition(w.Name, podsReady, false, reasonWaitForRecovery, "")
+	default:
+		return sim.setCondition(w.Name, podsReady, false, reasonWaitForStart, "")
+	}
 }
 
 // stopPods deletes the Pods that have started. See deleteMembers for fault.
@@ -397,9 +421,12 @@ func (sim *simulation) deleteMembers(members []*corev1.Pod, fault string) {
 		}
 		sim.log("  Kueue deletes Pod %s", p.Name)
 		sim.recordDeletionByKueue(p, fault)
-		updateObject(sim, p, func(p *corev1.Pod) {
-			p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: "TerminationTarget", Status: corev1.ConditionTrue})
-		})
+		stopped := corev1.PodCondition{Type: "TerminationTarget", Status: corev1.ConditionTrue}
+		if fault == "" {
+			eviction := meta.FindStatusCondition(sim.workload(p.Labels[kueueGroupLabel]).Status.Conditions, evicted)
+			stopped.Reason, stopped.Message = "WorkloadEvictedDueTo"+eviction.Reason, eviction.Message
+		}
+		updateObject(sim, p, func(p *corev1.Pod) { p.Status.Conditions = append(p.Status.Conditions, stopped) })
 		sim.delete(pods, sim.pod(p.Name), false)
 	}
 }
@@ -439,72 +466,6 @@ func (sim *simulation) collectWorkloads() {
 	}
 }
 
-func (sim *simulation) evictWorkload(w *kueue.Workload, reason, message string) {
-	sim.log("  Kueue evicts Workload %s (%s)", w.Name, reason)
-	sim.setCondition(w.Name, evicted, true, reason, message)
-	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) {
-		stats := &w.Status.SchedulingStats
-		if i := slices.IndexFunc(stats.Evictions, func(e kueue.Evictions) bool { return e.Reason == reason }); i >= 0 {
-			stats.Evictions[i].Count++
-		} else {
-			stats.Evictions = append(stats.Evictions, kueue.Evictions{Reason: reason, Count: 1})
-		}
-	})
-}
-
-// hasTimedOut reports whether waitForPodsReady evicts a Workload. Its timeouts for startup and for recovery are equal by default.
-func (sim *simulation) hasTimedOut(w *kueue.Workload) bool {
-	if !hasCondition(w, admitted) || hasCondition(w, evicted) || hasCondition(w, podsReady) {
-		return false
-	}
-	since := meta.FindStatusCondition(w.Status.Conditions, admitted).LastTransitionTime
-	if c := meta.FindStatusCondition(w.Status.Conditions, podsReady); c != nil && since.Before(&c.LastTransitionTime) {
-		since = c.LastTransitionTime
-	}
-	return sim.now.Sub(since.Time) >= podsReadyTimeout
-}
-
-func (sim *simulation) freeQuota() int {
-	free := sim.kueue.quota - sim.kueue.jobQuota
-	for _, w := range sim.workloads() {
-		if holdsQuota(w) {
-			free -= sum(placesOf(w))
-		}
-	}
-	return free
-}
-
-// scheduleWorkloads admits the oldest Workloads first, and skips those that do not fit, like the BestEffortFIFO strategy.
-func (sim *simulation) scheduleWorkloads() {
-	k := &sim.kueue
-	if k.isDown {
-		return
-	}
-	if k.jobWaits {
-		k.jobQuota += max(0, sim.freeQuota())
-	}
-	all := sim.workloads()
-	slices.SortStableFunc(all, func(a, b *kueue.Workload) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	for _, w := range all {
-		switch lacking := sum(placesOf(w)) - max(0, sim.freeQuota()); {
-		case sim.hasTimedOut(w):
-			k.requeueAt[w.UID] = sim.now.Add(requeueBackOff)
-			sim.evictWorkload(w, "PodsReadyTimeout", fmt.Sprintf("Exceeded the PodsReady timeout %s/%s", namespace, w.Name))
-		case holdsQuota(w) || sim.now.Before(k.requeueAt[w.UID]):
-		case lacking > 0:
-			sim.setCondition(w.Name, quotaReserved, false, "Pending", fmt.Sprintf(
-				"couldn't assign flavors to pod set %s: insufficient unused quota for nvidia.com/gpu in flavor default, %d more needed", w.Spec.PodSets[0].Name, lacking))
-		default:
-			sim.log("  Kueue admits Workload %s", w.Name)
-			sim.setCondition(w.Name, quotaReserved, true, "QuotaReserved", "Quota reserved in ClusterQueue gpus")
-			sim.setCondition(w.Name, admitted, true, "Admitted", "The workload is admitted")
-			if hasCondition(w, evicted) {
-				sim.setCondition(w.Name, evicted, false, "QuotaReserved", "Previously evicted")
-			}
-		}
-	}
-}
-
 // observeWorkloads adds what controllers/gather finds: the Workloads with the model's label, and those that one of its Pods owns.
 func (sim *simulation) observeWorkloads(s *state.Snapshot) {
 	if !sim.kueue.isEnabled {
@@ -533,6 +494,7 @@ func (sim *simulation) writeWorkload(a action.Action, w *kueue.Workload) respons
 	case a.Verb == action.Delete:
 		if current != nil && current.UID == w.UID {
 			sim.checkReleasedPlaces(current, nil)
+			sim.recordDeletedHold(w)
 			sim.deleteWorkload(current)
 		}
 	case current == nil:

@@ -102,7 +102,7 @@ func (sim *simulation) repair() {
 	clear(sim.hungPods)
 	clear(sim.stuckPods)
 	clear(sim.sickPods)
-	clear(sim.kueue.requeueAt)
+	sim.releaseHeldWorkloads()
 	sim.endCanary()
 	sim.endDownloads(true)
 	sim.endFetches(true)

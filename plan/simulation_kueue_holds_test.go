@@ -1,0 +1,110 @@
+package plan_test
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// This file checks that Kueue's backoffs and deactivations apply to the version that caused them, and only to that version.
+
+// holdHistory has its maps by the UID of a Workload.
+type holdHistory struct {
+	// timed are the versions that have run since the timer started. blamed are those that have run toward any timeout.
+	timed, blamed map[types.UID]map[string]bool
+	// deleted are the Workloads that the manager has deleted although it saw that they were held back.
+	deleted map[types.UID]deletedHold
+	// edits is the result of countEdits when the Workload was created.
+	edits        map[types.UID]int64
+	queueChanges int64
+}
+
+type deletedHold struct {
+	name     string
+	founders []*corev1.Pod
+	// until is zero for a deactivated Workload.
+	until time.Time
+}
+
+func newHoldHistory() holdHistory {
+	return holdHistory{
+		timed: map[types.UID]map[string]bool{}, blamed: map[types.UID]map[string]bool{},
+		deleted: map[types.UID]deletedHold{}, edits: map[types.UID]int64{},
+	}
+}
+
+func roleVersionOf(p *corev1.Pod) string {
+	return originalLabel(p, names.LabelRole) + "=" + originalLabel(p, names.LabelRoleTemplateHash)
+}
+
+// recordTimer ignores terminating Pods, because the timer starts when a rollout stops the Pods of a version that works.
+func (sim *simulation) recordTimer(w *kueue.Workload, isRunning bool) {
+	timed := sim.kueue.history.holds.timed
+	if !isRunning || timed[w.UID] == nil {
+		timed[w.UID] = map[string]bool{}
+	}
+	for _, p := range sim.membersOf(w.Name) {
+		if isRunning && p.DeletionTimestamp == nil {
+			timed[w.UID][roleVersionOf(p)] = true
+		}
+	}
+}
+
+func (sim *simulation) recordTimeout(w *kueue.Workload) {
+	h := &sim.kueue.history.holds
+	if h.blamed[w.UID] == nil {
+		h.blamed[w.UID] = map[string]bool{}
+	}
+	maps.Copy(h.blamed[w.UID], h.timed[w.UID])
+}
+
+// checkNoInheritedBackoff checks at rest that no Pods are held back for the timeouts of a version that their Workload no longer has.
+func (sim *simulation) checkNoInheritedBackoff() {
+	for _, w := range sim.workloads() {
+		members, reason := sim.membersOf(w.Name), evictionOf(w).Reason
+		isDueToTimeout := isActive(w) && reason == reasonTimeout || !isActive(w) && reason == reasonBackoffLimit
+		isEvicting := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil })
+		if !isHeldBack(w) || !isDueToTimeout || isEvicting || len(members) == 0 {
+			continue
+		}
+		for version := range sim.kueue.history.holds.blamed[w.UID] {
+			if !slices.ContainsFunc(members, func(p *corev1.Pod) bool { return roleVersionOf(p) == version }) {
+				sim.violate("inherits a backoff: Workload %s is held back for %s, but has Pod %s of %s", w.Name, version, members[0].Name, roleVersionOf(members[0]))
+			}
+		}
+	}
+}
+
+// recordDeletedHold takes the Workload as the manager has seen it.
+func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
+	if h := &sim.kueue.history; isHeldBack(w) && h.holds.edits[w.UID] == sim.countEdits() {
+		h.holds.deleted[w.UID] = deletedHold{w.Name, h.founders[w.UID], w.Status.RequeueState.RequeueAt.Time}
+	}
+}
+
+// checkNoEscape checks that a Workload does not start a Pod that the manager took out of a hold, although the model is unchanged.
+func (sim *simulation) checkNoEscape(w *kueue.Workload) {
+	h := &sim.kueue.history
+	for uid, hold := range h.holds.deleted {
+		if h.holds.edits[uid] != sim.countEdits() || !hold.until.IsZero() && !sim.now.Before(hold.until) {
+			continue
+		}
+		members := sim.membersOf(w.Name)
+		isBack := func(old *corev1.Pod) bool {
+			return slices.ContainsFunc(members, func(p *corev1.Pod) bool { return p.Name == old.Name && roleVersionOf(p) == roleVersionOf(old) })
+		}
+		if !slices.ContainsFunc(hold.founders, func(old *corev1.Pod) bool { return !isBack(old) }) {
+			sim.violate("escapes a hold: Workload %s is admitted with the Pods of Workload %s, which Kueue held back", w.Name, hold.name)
+		}
+	}
+}
+
+func (sim *simulation) countEdits() int64 {
+	return sim.modelServing().Generation + sim.kueue.history.holds.queueChanges
+}
