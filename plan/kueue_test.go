@@ -59,6 +59,29 @@ func TestKueue(t *testing.T) {
 		"no Pod joins a Workload that the cache does not show yet": {
 			"roles=a:1:0", "round; kueue reconcile m-0; set roleReplicas a 2; sync modelservings; pass; do 0; do 0; do 0; do 0; kueue reconcile m-0",
 		},
+		"a corrected model does not wait for the backoff": {
+			"roles=a:1:1", "set image a broken; run-now; tick 31m; run-now; expect pods 2; set image a fixed; run-now; expect ready 2",
+		},
+		"a corrected model starts although its Workload was deactivated": {
+			"type=role roles=a:2:0",
+			"kueue configure backoffLimitCount=0; set image a broken; run-now; tick 31m; run-now; set image a fixed; run-now; expect ready 2",
+		},
+		"a corrected model keeps its quota while the old timer runs": {
+			"roles=a:1:1", "set image a broken; run-now; kueue job; tick 29m; set image a fixed; run-now; expect ready 2",
+		},
+		"a preempted model keeps its place in the queue through a rollout": {
+			"roles=a:1:1",
+			"kueue quota 2; run; kueue preempt m-0; run-now; kueue job 0; tick 1m; set image a 2; run-now; kueue quota 4; run-now; expect ready 2",
+		},
+		"a model that has timed out queues behind the Jobs that were waiting": {
+			"roles=a:1:0",
+			"kueue quota 1; rounds 2; sicken m-0-a-0-0; run-now; kueue job 0; tick 31m; kueue quota 0; run-now; " +
+				"tick 2m; kueue quota 1; run-now; expect ready 0",
+		},
+		"a grown group does not escape its deactivation by queueing anew": {
+			"roles=a:1:0",
+			"run; set roleReplicas a 2; run; kueue deactivate m-0; kueue deactivate m-0.a-1; run-now; set image a 2; run-now; expect ready 0; expect pods 2",
+		},
 		"preemption is not a failure": {
 			"recovery=ServingGroupRecreate roles=a:1:1",
 			"run; kueue preempt m-0; run; expect ready 0; expect pods 2; expect events 0 Recreating; kueue job-ends; run; expect ready 2",

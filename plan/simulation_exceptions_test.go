@@ -119,7 +119,9 @@ var (
 	exceptGroupTerminates  = exceptions.New("Kueue: the evicted Workload keeps its quota until the last Pod of its deleted group has stopped")
 	exceptAwaitsProof      = exceptions.New("Kueue: the Pods have a broken image, and are not replaced before the new revision has served")
 	exceptReservedNodes    = exceptions.New("Kueue: the Workload keeps the places of removed replicas, because their nodes stay reserved")
-	exceptUnseenEviction   = exceptions.New("Kueue: the evicted Pod is gone, and the cached Workload does not show the eviction")
+	// Kueue finishes an eviction only when it sees a Pod, and the group that has precedence may need that quota.
+	exceptUnfinishedEviction = exceptions.New("Kueue: the backoff ends with a Workload that still has its quota but gets no Pods")
+	exceptUnseenEviction     = exceptions.New("Kueue: the evicted Pod is gone or stuck, and the cached Workload does not show the eviction")
 )
 
 // Exceptions to the checks that only one generator makes.

@@ -198,7 +198,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		}
 		// A Workload does not record the revision, and a withheld group loses its PodGroup. Both come back with the current revision.
 		hasCurrent := originalLabel(pod, names.LabelRevision) == hashOf(d.planned.CurrentRevision)
-		if d.reason == "Regroup" && isGated(pod) || d.reason == "Withheld" && hasCurrent {
+		if (d.reason == "Regroup" || d.reason == "MakeRoom") && isGated(pod) || d.reason == "Withheld" && hasCurrent {
 			sim.groups[groupOf(pod)].revisionUnknown = true
 		}
 		sim.checkDrain(pod, a, d)

@@ -14,6 +14,8 @@ import (
 
 // This file checks that Kueue's backoffs and deactivations apply to the version that caused them, and only to that version.
 
+const versionsAnnotation = "gangway.dev/role-templates"
+
 // holdHistory has its maps by the UID of a Workload.
 type holdHistory struct {
 	// timed are the versions that have run since the timer started. blamed are those that have run toward any timeout.
@@ -68,22 +70,31 @@ func (sim *simulation) recordTimeout(w *kueue.Workload) {
 func (sim *simulation) checkNoInheritedBackoff() {
 	for _, w := range sim.workloads() {
 		members, reason := sim.membersOf(w.Name), evictionOf(w).Reason
-		isDueToTimeout := isActive(w) && reason == reasonTimeout || !isActive(w) && reason == reasonBackoffLimit
+		isDueToTimeout := isActive(w) && reason == reasonTimeout || reason == reasonBackoffLimit
 		isEvicting := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil })
 		if !isHeldBack(w) || !isDueToTimeout || isEvicting || len(members) == 0 {
 			continue
 		}
-		for version := range sim.kueue.history.holds.blamed[w.UID] {
-			if !slices.ContainsFunc(members, func(p *corev1.Pod) bool { return roleVersionOf(p) == version }) {
-				sim.violate("inherits a backoff: Workload %s is held back for %s, but has Pod %s of %s", w.Name, version, members[0].Name, roleVersionOf(members[0]))
-			}
+		if blamed := sim.kueue.history.holds.blamed[w.UID]; !hasVersions(members, blamed) {
+			sim.violate("inherits a backoff: Workload %s is held back for %v, but has Pod %s of %s", w.Name, blamed, members[0].Name, roleVersionOf(members[0]))
 		}
 	}
 }
 
+// hasVersions reports whether each version has a Pod.
+func hasVersions(all []*corev1.Pod, versions map[string]bool) bool {
+	missing := maps.Clone(versions)
+	for _, p := range all {
+		delete(missing, roleVersionOf(p))
+	}
+	return len(missing) == 0
+}
+
 // recordDeletedHold takes the Workload as the manager has seen it.
 func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
-	if h := &sim.kueue.history; isHeldBack(w) && h.holds.edits[w.UID] == sim.countEdits() {
+	h := &sim.kueue.history
+	blocksQuota := isActive(w) && holdsQuota(w) && w.Annotations[versionsAnnotation] != "changed"
+	if isHeldBack(w) && hasVersions(h.founders[w.UID], h.holds.blamed[w.UID]) && !exceptUnfinishedEviction.Applies(blocksQuota) {
 		h.holds.deleted[w.UID] = deletedHold{w.Name, h.founders[w.UID], w.Status.RequeueState.RequeueAt.Time}
 	}
 }

@@ -169,10 +169,10 @@ func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, fault string) {
 	}
 }
 
-// observeEvictions treats an evicted Pod as a failure if a pass can see only that it is gone.
+// observeEvictions treats an evicted Pod as a failure if a pass can see only that it is gone. The planner ignores a stuck Pod.
 func (sim *simulation) observeEvictions(p *pass) {
 	for _, pod := range sim.kueue.history.unrecorded {
-		isGone := !slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return other.UID == pod.UID })
+		isGone := !slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return other.UID == pod.UID && !sim.isOverdue(other) })
 		showsEviction := slices.ContainsFunc(p.workloads(), func(w *kueue.Workload) bool {
 			return w.Name == pod.Labels[kueueGroupLabel] && hasCondition(w, evicted)
 		})
@@ -204,9 +204,9 @@ func (sim *simulation) runUnderKueue() {
 	sim.quota = 0
 	sim.manager.trigger()
 	if slices.ContainsFunc(sim.workloads(), isHeldBack) {
-		clear(sim.stuckPods)
-		sim.step("run-now")
-		sim.checkNoInheritedBackoff()
+		sim.clockStopped = true
+		sim.run(sim.repairFaults, sim.checkNoInheritedBackoff)
+		sim.clockStopped = false
 	}
 	sim.run(sim.repair, sim.checkKueueAtRest)
 	sim.kueue.quota, sim.kueue.jobs = ampleQuota, kueueJobs{}

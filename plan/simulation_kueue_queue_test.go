@@ -77,9 +77,10 @@ func (sim *simulation) submitJobs(priority int) {
 
 func isActive(w *kueue.Workload) bool { return ptr.Deref(w.Spec.Active, true) }
 
-// isHeldBack reports whether a Workload is deactivated or in a backoff.
+// isHeldBack reports whether a Workload is deactivated or in a backoff. If Kueue has deactivated it, reactivating it has no effect.
 func isHeldBack(w *kueue.Workload) bool {
-	return !isActive(w) || !w.Status.RequeueState.RequeueAt.IsZero()
+	staysDeactivated := evictionOf(w).Reason == reasonBackoffLimit && meta.IsStatusConditionFalse(w.Status.Conditions, requeued)
+	return !isActive(w) || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
 }
 
 // evictionOf returns the zero value unless a Workload is evicted.
@@ -143,7 +144,7 @@ func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 			*state = kueue.RequeueState{}
 			sim.storeObject(w)
 		}
-	case sim.now.Before(state.RequeueAt.Time):
+	case sim.now.Before(state.RequeueAt.Time), evictionOf(w).Reason == reasonBackoffLimit:
 	case !state.RequeueAt.IsZero() && !holdsQuota(w):
 		state.RequeueAt = metav1.Time{}
 		sim.storeObject(w)
@@ -172,11 +173,14 @@ func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.evictWorkload(w, reasonTimeout, fmt.Sprintf("Exceeded the PodsReady timeout %s/%s", namespace, w.Name))
 }
 
-// releaseHeldWorkloads skips the rest of each backoff, and activates each Workload.
+// releaseHeldWorkloads returns each Workload to its queue at once, so that a run does not have to wait or delete it.
 func (sim *simulation) releaseHeldWorkloads() {
 	for _, w := range sim.workloads() {
 		if isHeldBack(w) {
-			updateObject(sim, w, func(w *kueue.Workload) { w.Spec.Active, w.Status.RequeueState.RequeueAt = nil, metav1.Time{} })
+			updateObject(sim, w, func(w *kueue.Workload) {
+				w.Spec.Active, w.Status.RequeueState.RequeueAt = nil, metav1.Time{}
+				meta.RemoveStatusCondition(&w.Status.Conditions, requeued)
+			})
 		}
 	}
 	clear(sim.kueue.history.holds.deleted)

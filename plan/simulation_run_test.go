@@ -99,10 +99,15 @@ func (sim *simulation) lastPlan() string {
 
 // repair removes everything that prevents Pods from becoming Ready.
 func (sim *simulation) repair() {
+	sim.releaseHeldWorkloads()
+	sim.repairFaults()
+}
+
+// repairFaults is like repair, but leaves Kueue's backoffs and deactivations in place.
+func (sim *simulation) repairFaults() {
 	clear(sim.hungPods)
 	clear(sim.stuckPods)
 	clear(sim.sickPods)
-	sim.releaseHeldWorkloads()
 	sim.endCanary()
 	sim.endDownloads(true)
 	sim.endFetches(true)

@@ -60,8 +60,9 @@ func testCorrections(t *testing.T, requeuingStrategy, reason string) {
 			held := q.waitMainWorkload(t, evictionReason, reason)
 			q.waitPods(t, m.Name, 0, 4)
 
-			// Release 9de420ea wrote no annotation. Neither that nor new Pods may end the backoff of an unchanged model.
-			patchWorkload(t, held, `{"metadata": {"annotations": {"gangway.dev/role-templates": null}}}`)
+			// Release 9de420ea wrote no annotation. Neither that nor new Pods may end the backoff of an unchanged model, and Kueue
+			// ignores the reactivation of a Workload that it has deactivated.
+			patchWorkload(t, held, `{"metadata": {"annotations": {"gangway.dev/role-templates": null}}, "spec": {"active": true}}`)
 			remove(t, &m.pods(t)[0])
 			q.waitPods(t, m.Name, 0, 4)
 			q.wantRest(t)
@@ -168,7 +169,7 @@ func newRoleOnReservedNodes(t *testing.T) (*team, *model) {
 	}
 	m := q.newModel("llm", 1)
 	m.role().Replicas, m.role().WorkerReplicas, m.role().WorkerTemplate = new(int32(4)), 0, nil
-	m.Spec.RecoveryPolicy = workloadv1alpha1.RoleRecreate
+	m.Spec.RecoveryPolicy = workloadv1alpha1.RecoverRole
 	// The nodes are deleted before the namespace, and no kubelet would then end their Pods.
 	t.Cleanup(func() {
 		if out, err := q.run(context.Background(), "bin/assets/kubectl", "delete", "ms,jobs", "--all"); err != nil {

@@ -19,7 +19,9 @@ import (
 //
 // A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
 // must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
-// The group does not queue anew while Kueue holds back one of its required replicas; see requeue.go.
+//
+// A Workload that Kueue holds back (requeue.go) is the exception. An optional replica stays in it. If it has a required replica, the
+// group gets no new Workload until Kueue releases it.
 
 // arranger implements gang.Gang. Its queue is empty for a group that is leaving Kueue.
 type arranger struct {
@@ -53,20 +55,7 @@ func (r *replica) isStarted() bool {
 func (r *replica) workers() int { return int(r.Template.WorkerReplicas) }
 
 func (a arranger) Arrange(g gang.Group) gang.Layout {
-	described := g.Replicas()
-	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
-	a.keepQuota(g.Name, replicas, workloads)
-	switch {
-	case slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads):
-	case slices.ContainsFunc(replicas, workloads.holdsBackRequired):
-		for _, r := range replicas {
-			r.waits = r.waits || workloads.find(r.assigned) == nil
-		}
-	default:
-		replicas, workloads = readReplicas(described), readWorkloads(g.Objects)
-		a.queueTogether(g.Name, replicas, workloads)
-	}
-
+	replicas, workloads := a.placeReplicas(g)
 	workloads.closeInheritedBackoffs(replicas)
 	if g.CreationFails {
 		workloads.closeUnfinishedEvictions()
@@ -91,6 +80,31 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 		workloads[name].addWrite(&layout, a.ms, g.Name)
 	}
 	return layout
+}
+
+// placeReplicas chooses between keepQuota and queueTogether.
+func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
+	described := g.Replicas()
+	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
+	a.keepQuota(g.Name, replicas, workloads)
+	if slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads) {
+		return replicas, workloads
+	}
+	if slices.ContainsFunc(replicas, func(r *replica) bool { return r.isRequired && workloads.holdsBack(r) }) {
+		for _, r := range replicas {
+			r.waits = r.waits || workloads.find(r.assigned) == nil
+		}
+		return replicas, workloads
+	}
+
+	requeued, renewed := readReplicas(described), readWorkloads(g.Objects)
+	a.queueTogether(g.Name, requeued, renewed)
+	for i, r := range replicas {
+		if workloads.holdsBack(r) && r.assigned.workload != g.Name {
+			requeued[i], renewed[r.assigned.workload] = r, workloads[r.assigned.workload]
+		}
+	}
+	return requeued, renewed
 }
 
 // readReplicas reads each replica's current Workload, and marks the required replicas. These include one replica of each role that

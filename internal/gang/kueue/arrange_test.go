@@ -2,7 +2,6 @@ package kueue
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -74,6 +73,22 @@ func adopted(name string, count int, conditions ...string) *Workload {
 	return w
 }
 
+// withNodes returns an admitted main Workload that lacks Pods, and for which topology-aware scheduling has reserved nodes.
+func withNodes(count int) *Workload {
+	w := adopted("m-0", count, conditionAdmitted, conditionLacksPods)
+	w.Status.Admission.PodSetAssignments = []PodSetAssignment{{Name: w.Spec.PodSets[0].Name, TopologyAssignment: &struct{}{}}}
+	return w
+}
+
+func groupOf(members []testReplica, workloads ...gang.Object) gang.Group {
+	return gang.Group{Name: "m-0", Objects: workloads, Replicas: func() (replicas []gang.Replica) {
+		for _, r := range members {
+			replicas = append(replicas, r.Replica)
+		}
+		return replicas
+	}}
+}
+
 // describe has a line for each replica that lacks Pods or is misplaced, and one for each write.
 func describe(replicas []gang.Replica, layout gang.Layout) (lines []string) {
 	for _, r := range replicas {
@@ -91,7 +106,8 @@ func describe(replicas []gang.Replica, layout gang.Layout) (lines []string) {
 		lines = append(lines, fmt.Sprintf("%s gets the total %s", pod.Name, pod.Annotations[annotationTotal]))
 	}
 	for _, o := range layout.Update {
-		lines = append(lines, fmt.Sprintf("update %s to %d", o.GetName(), o.(*Workload).counts().total()))
+		line := fmt.Sprintf("update %s to %d %s", o.GetName(), o.(*Workload).counts().total(), o.GetAnnotations()[annotationVersions])
+		lines = append(lines, strings.TrimSpace(line))
 	}
 	for _, o := range layout.Delete {
 		lines = append(lines, "delete "+o.GetName())
@@ -103,6 +119,8 @@ func TestArrange(t *testing.T) {
 	const admitted, evicted, lacksPods = conditionAdmitted, conditionEvicted, conditionLacksPods
 	fresh := adopted("m-0", 1)
 	fresh.Labels, fresh.OwnerReferences = nil, nil
+	otherRole := required("b-0")
+	otherRole.Template.Name = "b"
 	for name, tc := range map[string]struct {
 		replicas    []testReplica
 		workloads   []gang.Object
@@ -159,6 +177,13 @@ func TestArrange(t *testing.T) {
 			replicas: []testReplica{required("a-0").running("m-0", 1)}, workloads: []gang.Object{adopted("m-0", 2, admitted, lacksPods)},
 			want: "update m-0 to 1",
 		},
+		"but not if its nodes would stay reserved": {
+			replicas: []testReplica{required("a-0").running("m-0", 1)}, workloads: []gang.Object{withNodes(2)},
+		},
+		"unless another role needs the quota": {
+			replicas: []testReplica{required("a-0").running("m-0", 1), otherRole}, workloads: []gang.Object{withNodes(2)},
+			want: "b-0 joins m-0.b-0 of 1; update m-0 to 1",
+		},
 		"an unused Workload is deleted": {
 			replicas:  []testReplica{required("a-0").running("m-0", 1)},
 			workloads: []gang.Object{adopted("m-0", 1, admitted), adopted("m-0.a-1", 1, admitted)},
@@ -197,16 +222,12 @@ func TestArrange(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var replicas []gang.Replica
-			for _, r := range tc.replicas {
-				replicas = append(replicas, r.Replica)
-			}
-			g := gang.Group{Name: "m-0", Objects: tc.workloads, Replicas: func() []gang.Replica { return slices.Clone(replicas) }}
+			g := groupOf(tc.replicas, tc.workloads...)
 			layout := Scheduler{}.GangFor(model, gang.Template{}).Arrange(g)
 			if tc.leavesKueue {
 				layout = Scheduler{}.Dissolve(model, g)
 			}
-			if diff := cmp.Diff(tc.want, strings.Join(describe(replicas, layout), "; ")); diff != "" {
+			if diff := cmp.Diff(tc.want, strings.Join(describe(g.Replicas(), layout), "; ")); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

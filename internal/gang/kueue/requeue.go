@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
@@ -24,31 +26,33 @@ const (
 	// inheritedTimeouts means that the templates changed after a timeout, or while the timer was running.
 	inheritedTimeouts = "changed"
 
-	reasonBackoffLimit = "DeactivatedDueToRequeuingLimitExceeded"
+	// deactivatedByKueue starts the reason for an eviction if Kueue itself has deactivated the Workload.
+	deactivatedByKueue = "DeactivatedDueTo"
+	reasonBackoffLimit = deactivatedByKueue + "RequeuingLimitExceeded"
 )
 
-// isHeldBack reports whether Kueue would not admit the Workload, even if it had enough quota.
+// isHeldBack reports whether Kueue would not admit the Workload, even if it had enough quota. Kueue does not requeue a Workload that it
+// has deactivated itself, even after spec.active is set to true again.
 func (w *Workload) isHeldBack() bool {
-	return !w.isActive() || !w.Status.RequeueState.RequeueAt.IsZero()
+	requeued := meta.FindStatusCondition(w.Status.Conditions, conditionRequeued)
+	staysDeactivated := requeued != nil && requeued.Status == metav1.ConditionFalse && strings.HasPrefix(requeued.Reason, deactivatedByKueue)
+	return !w.isActive() || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
 }
 
 // isHeldBackByTimeout is false if an administrator or an admission check is the cause, because a new version does not change their
 // decision.
 func (w *Workload) isHeldBackByTimeout() bool {
-	eviction := meta.FindStatusCondition(w.Status.Conditions, conditionEvicted)
-	switch {
-	case !w.isHeldBack() || !w.has(conditionEvicted):
+	if !w.isHeldBack() || !w.has(conditionEvicted) {
 		return false
-	case w.isActive():
-		return eviction.Reason == kueuepod.ReasonPodsReadyTimeout
-	default:
-		return eviction.Reason == reasonBackoffLimit
 	}
+	reason := meta.FindStatusCondition(w.Status.Conditions, conditionEvicted).Reason
+	return reason == reasonBackoffLimit || reason == kueuepod.ReasonPodsReadyTimeout && w.isActive()
 }
 
 // hasTimeoutsToInherit reports whether the Workload has timed out before, or its timer is running.
 func (w *Workload) hasTimeoutsToInherit() bool {
-	return w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout() || w.isAdmitted() && !w.has(conditionPodsReady)
+	isTimerRunning := w.isAdmitted() && meta.IsStatusConditionFalse(w.Status.Conditions, conditionPodsReady)
+	return isTimerRunning || w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout()
 }
 
 func (w *occupancy) addVersion(version string) {
@@ -57,25 +61,29 @@ func (w *occupancy) addVersion(version string) {
 	}
 }
 
-// versionRecord returns the value that annotationVersions should have. The timeouts of a Workload without the annotation count
-// against its current versions, so that an upgrade of Gangway does not end a backoff.
+// versionRecord returns the value that annotationVersions should have. A Workload that an earlier release adopted gets the annotation
+// only when it needs one. Its past timeouts then count against its current versions, so that an upgrade does not end a backoff.
 func (w *occupancy) versionRecord() string {
-	recorded := w.observed.Annotations[annotationVersions]
+	recorded, hasTimeouts := w.observed.Annotations[annotationVersions], w.observed.hasTimeoutsToInherit()
 	current := cmp.Or(strings.Join(w.versions, ","), recorded)
-	if recorded != "" && recorded != current && w.observed.hasTimeoutsToInherit() {
+	switch {
+	case recorded == "" && !hasTimeouts && w.observed.Labels[naming.LabelModelServing] != "":
+		return ""
+	case recorded != "" && recorded != current && hasTimeouts:
 		return inheritedTimeouts
+	default:
+		return current
 	}
-	return current
 }
 
 func (w *occupancy) hasInheritedBackoff() bool {
 	return w.observed != nil && w.observed.isHeldBackByTimeout() && w.versionRecord() == inheritedTimeouts
 }
 
-// holdsBackRequired reports whether a required replica has to wait until Kueue releases its Workload.
-func (all workloads) holdsBackRequired(r *replica) bool {
+// holdsBack reports whether a replica has to wait until Kueue releases its Workload.
+func (all workloads) holdsBack(r *replica) bool {
 	w := all.find(r.assigned)
-	return r.isRequired && w != nil && w.DeletionTimestamp == nil && w.isHeldBack() && !all[w.Name].hasInheritedBackoff()
+	return w != nil && w.DeletionTimestamp == nil && w.isHeldBack() && !all[w.Name].hasInheritedBackoff()
 }
 
 // closeInheritedBackoffs replaces the Workloads that Kueue holds back because of an earlier version, along with their gated Pods.

@@ -96,6 +96,7 @@ const (
 	conditionAdmitted      = "Admitted"
 	conditionEvicted       = "Evicted"
 	conditionFinished      = "Finished"
+	conditionRequeued      = "Requeued"
 	conditionPodsReady     = "PodsReady"
 	// conditionLacksPods is true once Kueue has noticed that the Workload has fewer Pods than its PodSets count.
 	conditionLacksPods = "WaitingForReplacementPods"
