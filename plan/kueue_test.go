@@ -66,6 +66,21 @@ func TestKueue(t *testing.T) {
 			"type=role roles=a:2:0",
 			"kueue configure backoffLimitCount=0; set image a broken; run-now; tick 31m; run-now; set image a fixed; run-now; expect ready 2",
 		},
+		"a correction replaces deactivated replicas although another one is running": {
+			"type=role roles=a:2:0",
+			"kueue configure backoffLimitCount=0; run; set roleReplicas a 3; run; sicken m-0-a-0-0; run-now; tick 31m; run-now; expect ready 1; " +
+				"set image a 2; run-now; expect ready 3 llm:2",
+		},
+		"so does a correction that must add a replica first": {
+			"type=role roles=a:2:0",
+			"kueue configure backoffLimitCount=0; set roleMaxSurge a 1; set roleMaxUnavailable a 0; run; set roleReplicas a 3; run; sicken m-0-a-0-0; " +
+				"run-now; tick 31m; run-now; expect ready 1; set image a 2; run-now; expect ready 3 llm:2",
+		},
+		"or one whose role is down": {
+			"type=role roles=a:2:0",
+			"kueue configure backoffLimitCount=0; set roleMaxSurge a 1; set roleMaxUnavailable a 0; run; sicken m-0-a-0-0; " +
+				"run-now; tick 31m; run-now; expect ready 0; set image a 2; run-now; expect ready 2 llm:2",
+		},
 		"a corrected model keeps its quota while the old timer runs": {
 			"roles=a:1:1", "set image a broken; run-now; kueue job; tick 29m; set image a fixed; run-now; expect ready 2",
 		},
@@ -81,6 +96,11 @@ func TestKueue(t *testing.T) {
 		"a grown group does not escape its deactivation by queueing anew": {
 			"roles=a:1:0",
 			"run; set roleReplicas a 2; run; kueue deactivate m-0; kueue deactivate m-0.a-1; run-now; set image a 2; run-now; expect ready 0; expect pods 2",
+		},
+		"a group does not wait for an optional replica that is deactivated": {
+			"type=role roles=a:2:0,b:1:0",
+			"set minimum a 1; set minimum b 1; sync modelservings; run; kueue deactivate m-0.a-1; run-now; kueue preempt m-0; run-now; " +
+				"set minimum b 2; set roleReplicas b 2; run-now; kueue job-ends; run-now; expect ready 3",
 		},
 		"preemption is not a failure": {
 			"recovery=ServingGroupRecreate roles=a:1:1",

@@ -234,7 +234,11 @@ func runRequeues(g *generator) ([]string, error) {
 		if g.IntN(2) == 0 {
 			c.do(fmt.Sprint("kueue configure backoffLimitCount=", g.IntN(3)))
 		}
-		c.do(g.Pick("run", "crash"), "set image a broken", "run-now")
+		if byRole(&c.modelServing().Spec) && g.IntN(2) == 0 {
+			c.do("set roleMaxSurge a 1", fmt.Sprint("set roleMaxUnavailable a ", g.IntN(2)))
+		}
+		c.do(g.Pick("crash", "crash", "set minimum a 1", "set method InPlace"), g.Pick("run", "crash"))
+		c.do(g.Pick("set image a broken", "set image a broken", "overload"), "run-now")
 		if g.IntN(3) == 0 {
 			c.do("set roleReplicas a 3", "run-now") // The added replicas get their own Workloads.
 		}
@@ -257,6 +261,10 @@ func runRequeues(g *generator) ([]string, error) {
 		c.do("run-now")
 		c.checkNoInheritedBackoff()
 		c.do("run", "expect pods 0 broken")
+		// Another role can have timed out by itself, for example if it was still loading at a tick.
+		for _, role := range c.modelServing().Spec.Template.Roles {
+			c.do("set image "+role.Name+" fixed", "run")
+		}
 		if slices.ContainsFunc(c.ownedPods(), isGated) {
 			c.violate("stays gated: the corrected model does not start")
 		}

@@ -56,6 +56,8 @@ type State struct {
 	// Phase is the scheduler's own word. Running: that means that the gang is scheduled.
 	Phase   string
 	Running bool
+	// IsHeldBack is true if the scheduler would not start the gang even if there were enough capacity.
+	IsHeldBack bool
 	// OutlivesDeletion: it stays, and works, as long as it has members.
 	OutlivesDeletion bool
 }

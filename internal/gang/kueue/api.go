@@ -58,7 +58,7 @@ func (workloadAPI) Changed(before, after gang.Object) bool {
 // State has no minimum, because the scheduler places the Pods of an admitted Workload individually.
 func (workloadAPI) State(o gang.Object) gang.State {
 	w := o.(*Workload)
-	s := gang.State{Queue: w.Spec.QueueName, Phase: "Pending", Running: w.isAdmitted()}
+	s := gang.State{Queue: w.Spec.QueueName, Phase: "Pending", Running: w.isAdmitted(), IsHeldBack: w.isHeldBack()}
 	switch {
 	case s.Running:
 		s.Phase = conditionAdmitted

@@ -56,7 +56,6 @@ func (r *replica) workers() int { return int(r.Template.WorkerReplicas) }
 
 func (a arranger) Arrange(g gang.Group) gang.Layout {
 	replicas, workloads := a.placeReplicas(g)
-	workloads.closeInheritedBackoffs(replicas)
 	if g.CreationFails {
 		workloads.closeUnfinishedEvictions()
 	}
@@ -87,6 +86,7 @@ func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	described := g.Replicas()
 	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
 	a.keepQuota(g.Name, replicas, workloads)
+	workloads.closeInheritedBackoffs(replicas)
 	if slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads) {
 		return replicas, workloads
 	}
@@ -98,6 +98,9 @@ func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	}
 
 	requeued, renewed := readReplicas(described), readWorkloads(g.Objects)
+	if main := renewed[g.Name]; main != nil {
+		main.isClosed = main.isClosed || workloads[g.Name].hasInheritedBackoff()
+	}
 	a.queueTogether(g.Name, requeued, renewed)
 	for i, r := range replicas {
 		if workloads.holdsBack(r) && r.assigned.workload != g.Name {
@@ -175,7 +178,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		workloads.count(r)
 	}
 	workloads.closeAbandoned()
-	for _, r := range unplaced {
+	for _, r := range a.returnToHeldWorkloads(group, unplaced, workloads) {
 		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), naming.ReplicaWorkload(group, r.ID), group); name != "" {
 			a.assign(r, name)
 			workloads.count(r)
@@ -263,8 +266,10 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 			required.add(a.shapeOf(r).pods(r.workers()))
 		}
 	}
+	// A main Workload that is too large shrinks, and so keeps its place in the queue.
+	isEnough := func(places, pods int) bool { return places >= pods }
 	for name, w := range workloads {
-		w.isClosed = w.isClosed || name != group || !maps.Equal(w.observed.counts(), required)
+		w.isClosed = w.isClosed || name != group || !maps.EqualFunc(w.observed.counts(), required, isEnough)
 	}
 	main := workloads.get(group)
 	for _, r := range replicas {

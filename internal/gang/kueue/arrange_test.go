@@ -206,6 +206,10 @@ func TestArrange(t *testing.T) {
 			replicas: []testReplica{required("a-0").queued("m-0", 1), required("a-1")},
 			want:     "a-1 waits",
 		},
+		"a waiting group that shrinks keeps its Workload": {
+			replicas: []testReplica{required("a-0").queued("m-0", 2)}, workloads: []gang.Object{adopted("m-0", 2, lacksPods)},
+			want: "a-0 gets the total 1; update m-0 to 1",
+		},
 		"a waiting replica follows the queue label": {
 			replicas: []testReplica{required("a-0").with(queuedPod("old", "m-0", 1))},
 			want:     "a-0 is recreated",

@@ -55,9 +55,10 @@ func (w *Workload) hasTimeoutsToInherit() bool {
 	return isTimerRunning || w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout()
 }
 
-func (w *occupancy) addVersion(version string) {
-	if i, found := slices.BinarySearch(w.versions, version); !found {
-		w.versions = slices.Insert(w.versions, i, version)
+func (w *occupancy) addVersion(role, version string) {
+	entry := role + "=" + version
+	if i, found := slices.BinarySearch(w.versions, entry); !found && version != "" {
+		w.versions = slices.Insert(w.versions, i, entry)
 	}
 }
 
@@ -80,14 +81,43 @@ func (w *occupancy) hasInheritedBackoff() bool {
 	return w.observed != nil && w.observed.isHeldBackByTimeout() && w.versionRecord() == inheritedTimeouts
 }
 
+// returnToHeldWorkloads assigns the replicas whose own Workloads are held back, and returns the others. If another replica took such a
+// place, the hold would pass to the wrong replica.
+func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workloads workloads) (others []*replica) {
+	for _, r := range unplaced {
+		own := naming.ReplicaWorkload(group, r.ID)
+		if w := workloads[own]; w != nil && w.hasVacancy(a.shapeOf(r).pods(r.workers())) && w.observed.isHeldBack() {
+			a.assign(r, own)
+			workloads.count(r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	return others
+}
+
 // holdsBack reports whether a replica has to wait until Kueue releases its Workload.
 func (all workloads) holdsBack(r *replica) bool {
 	w := all.find(r.assigned)
-	return w != nil && w.DeletionTimestamp == nil && w.isHeldBack() && !all[w.Name].hasInheritedBackoff()
+	return w != nil && w.isHeldBack() && !all[w.Name].isClosed
 }
 
 // closeInheritedBackoffs replaces the Workloads that Kueue holds back because of an earlier version, along with their gated Pods.
+//
+// A new version also counts if it is waiting behind such a Workload. With maxUnavailable 0, the rollout replaces no replica before its
+// surge replica is Ready, and that optional replica is not queued until the required ones have quota.
 func (all workloads) closeInheritedBackoffs(replicas []*replica) {
+	isBehind := func(r *replica) bool { return r.waits && r.Template != nil && r.current == nil }
+	for _, r := range replicas {
+		if !r.isRequired || !all.holdsBack(r) || !all.find(r.assigned).isHeldBackByTimeout() {
+			continue
+		}
+		for _, other := range replicas {
+			if isBehind(other) && other.Template.Name == r.assigned.shape.role {
+				all[r.assigned.workload].addVersion(other.Template.Name, other.Version)
+			}
+		}
+	}
 	for _, r := range replicas {
 		if w := all.find(r.assigned); w != nil && all[w.Name].hasInheritedBackoff() {
 			all[w.Name].isClosed, r.isMisplaced = true, r.isQueued()

@@ -63,7 +63,7 @@ func TestBackoffBelongsToOneVersion(t *testing.T) {
 		"a new version leaves the backoff":           {missing, inBackoff(evictedFor(timeout, "a=v1")), isReplaced},
 		"a new version leaves the deactivation":      {missing, deactivated(evictedFor(reasonBackoffLimit, "a=v1")), isReplaced},
 		"even if it was reactivated in vain":         {missing, reactivated, isReplaced},
-		"its gated Pods are deleted first":           {gated, inBackoff(evictedFor(timeout, "a=v1")), "a-0 is recreated; update m-0 to 1 changed"},
+		"its gated Pods are deleted first":           {gated, inBackoff(evictedFor(timeout, "a=v1")), "a-0 is recreated"},
 		"a running timer is inherited":               {running, loading("a=v1"), "update m-0 to 1 changed"},
 		"an inherited timer causes no backoff":       {missing, inBackoff(evictedFor(timeout, inheritedTimeouts)), isReplaced},
 		"a Ready Workload has nothing to inherit":    {running, recorded("m-0", "a=v1", conditionAdmitted, conditionPodsReady), "update m-0 to 1 a=v2"},
@@ -85,6 +85,11 @@ func TestGroupDoesNotEscapeAHoldByQueueingAnew(t *testing.T) {
 	t.Run("an added replica waits", func(t *testing.T) {
 		replicas := []testReplica{required("a-0").queued("m-0", 1), required("a-1")}
 		wantLayout(t, groupOf(replicas, deactivated(evictedFor("Deactivated", ""))), "a-1 waits")
+	})
+	t.Run("replicas do not swap their Workloads", func(t *testing.T) {
+		replicas := []testReplica{required("a-0").running("m-0", 1), optional("a-1"), optional("a-2")}
+		g := groupOf(replicas, adopted("m-0", 1, conditionAdmitted), deactivated(adopted("m-0.a-2", 1, conditionEvicted)))
+		wantLayout(t, g, "a-1 joins m-0.a-1 of 1; a-2 joins m-0.a-2 of 1")
 	})
 	t.Run("an optional replica stays behind", func(t *testing.T) {
 		replicas := []testReplica{required("a-0"), optional("a-1").queued("m-0.a-1", 1)}

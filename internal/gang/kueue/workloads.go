@@ -55,8 +55,8 @@ func (all workloads) count(r *replica) {
 		own = r.assigned.shape.pods(r.workers())
 		all.get(r.assigned.workload).staying.add(own)
 	}
-	if r.assigned != nil && r.Version != "" {
-		all.get(r.assigned.workload).addVersion(r.assigned.shape.role + "=" + r.Version)
+	if r.assigned != nil {
+		all.get(r.assigned.workload).addVersion(r.assigned.shape.role, r.Version)
 	}
 	for i, pod := range slices.Concat(r.Active, r.Terminating) {
 		name, podSet := API.GangOf(pod), pod.Annotations[annotationPodSet]
@@ -206,11 +206,10 @@ func (w *occupancy) releasable(set PodSet) int {
 }
 
 // canShrink reports whether the Workload's unused places can be released. Kueue must have noticed the missing Pods first. If it
-// saw the lower count before that, it would delete a running Pod as excess. A main Workload that is queued as a whole never
-// shrinks, because it is replaced if the required replicas change.
+// saw the lower count before that, it would delete a running Pod as excess.
 func (w *occupancy) canShrink() bool {
 	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return w.releasable(set) > 0 })
-	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected == 0 && w.observed.has(conditionLacksPods)
+	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected <= w.staying.total() && w.observed.has(conditionLacksPods)
 }
 
 func isOwnedBy(w *Workload, ms *workloadv1alpha1.ModelServing) bool {

@@ -24,6 +24,16 @@ func (g *Group) ClaimsQuota() bool {
 	})
 }
 
+// HeldBackGangs returns the names of the group's gangs that are waiting for something other than capacity, such as the end of a backoff.
+func (g *Group) HeldBackGangs() (held []string) {
+	for _, o := range g.QuotaGangs {
+		if schedulers.APIOf(o).State(o).IsHeldBack {
+			held = append(held, o.GetName())
+		}
+	}
+	return held
+}
+
 // IsLosingQuota reports whether the loss of its quota explains why a role replica lacks Pods. The Pods may be gone before a plan sees
 // them terminate. The gang of a replica without Pods is unknown, so any evicted gang of the group counts for that replica.
 func (g *Group) IsLosingQuota(r *state.Replica) bool {

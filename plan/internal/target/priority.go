@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
@@ -77,8 +78,11 @@ func (g *Group) limitMinimum(role *Role, was int) {
 
 // rankReplicas gives the highest priorities to the replicas that are closest to running.
 func rankReplicas(m *Model, g *Group) {
+	held := g.HeldBackGangs()
 	progress := func(r *Replica) int {
 		switch {
+		case len(held) > 0 && !facts.IsScheduled(r.Replica) && slices.Contains(held, naming.ReplicaWorkload(g.Name, r.ID)):
+			return -1 // The group must not wait for a replica that is held back in its own gang.
 		case r.StandsInFor.IsLost && !facts.IsScheduled(r.Replica):
 			return 2 // It precedes the evicted replica, which cannot get new Pods yet.
 		case r.ActivePods == 0:

@@ -32,7 +32,8 @@ type poolTrial struct {
 	// roleIsDown is true if no group has a replica of the role that works or might still start.
 	roleIsDown bool
 	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not fit now, and
-	// would later take the nodes that a working replica frees when it fails.
+	// would later take the nodes that a working replica frees when it fails. The replicas of a gang that is held back are not
+	// waiting for nodes, and only a new template may release them.
 	excludesSpares bool
 }
 
@@ -74,7 +75,7 @@ func openRoleTrial(m *Model, role *Role, isDown bool) {
 	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsStandIn() && r.Available })
 	p := poolTrial{
 		places: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
-		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare),
+		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare) && len(role.group.HeldBackGangs()) == 0,
 	}
 	if m.View.NeedsRole(role.group.Observed, role.group.target, role.Role) {
 		p.safe = facts.Count(role.Replicas, func(r *Replica) bool { return !r.Surge && !r.IsSpare() }) - 1
