@@ -160,6 +160,8 @@ func retarget(m *Model, u *Unit, rev *state.Revision) {
 	u.target = rev
 	if u.isGroup() {
 		u.group.Outdated = rev != m.Update
-		u.Due = u.group.Outdated && u.Pool.rolls && !m.Paused && !u.Protected
+		// A percentage protects the group as soon as it has Pods. If that changed its size, Kueue's Pod group would be recreated in a loop.
+		getsProtected := u.Pool.BelowPercentage && rev == u.Pool.current
+		u.Due = u.group.Outdated && u.Pool.rolls && !m.Paused && !u.Protected && !getsProtected
 	}
 }
