@@ -79,9 +79,11 @@ func (g *generator) stepWithKueue(sim *simulation, next func(*simulation) string
 		return "kueue preempt " + g.podGroupName(sim)
 	case n < 40:
 		return "kueue " + g.Pick("job", "job 0", "job-ends", "job-ends", "down", "up", "up", fmt.Sprint("quota ", g.IntN(14)), "queue "+g.Pick("team", "other", "none"))
-	case n < 41:
-		return g.Pick("tick 31m", "tick 31m", "kueue deactivate "+g.podGroupName(sim), "kueue activate "+g.podGroupName(sim))
-	case n < 42 && g.faults && len(all) > 0:
+	case n < 42:
+		return "tick 31m"
+	case n < 43:
+		return "kueue " + g.Pick("deactivate ", "activate ") + g.podGroupName(sim)
+	case n < 44 && g.faults && len(all) > 0:
 		return "stick " + all[g.IntN(len(all))].Name
 	}
 	line := next(sim)
