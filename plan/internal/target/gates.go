@@ -160,8 +160,6 @@ func retarget(m *Model, u *Unit, rev *state.Revision) {
 	u.target = rev
 	if u.isGroup() {
 		u.group.Outdated = rev != m.Update
-		// A percentage protects the group as soon as it has Pods. If that changed its size, Kueue's Pod group would be recreated in a loop.
-		getsProtected := u.Pool.BelowPercentage && rev == u.Pool.current
-		u.Due = u.group.Outdated && u.Pool.rolls && !m.Paused && !u.Protected && !getsProtected
+		u.Due = u.group.Outdated && u.Pool.rolls && !m.Paused && !u.Protected
 	}
 }

@@ -53,6 +53,7 @@ func (byGroup) coordination(*facts.Model) (*coordination.Policy, field.ErrorList
 // role templates instead, so that changing the rollout type does not restart Pods.
 func (byGroup) groupOrigin(m *Model, g *Group) version.Origin {
 	origin := version.Origin{Pinned: g.ActivePods > 0, Own: m.Revisions.Get(g.Hash), Default: m.Update}
+	origin.Queued = origin.Pinned && !g.HasPod(func(p *state.Pod) bool { return !facts.AwaitsQuota(p) })
 	if g.Mixed {
 		origin.Outdated = hasOutdatedRole(m, g)
 	} else {

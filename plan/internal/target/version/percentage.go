@@ -16,15 +16,18 @@ func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 			}
 		}
 	}
-	selectUpTo(p.Partition, p.HasCurrent)
 	if p.Current == p.Update {
+		selectUpTo(p.Partition, p.HasCurrent)
 		return protected, false
 	}
+	// A queued group ranks like one without Pods. Protection can change its size, and it then has to queue anew with new Pods. If it
+	// lost its protection meanwhile, it would be recreated in a loop.
+	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued })
 	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for them is removed
 	// afterward, so it must not take their places.
 	limit := p.Partition - min(p.Surge, p.countWithdrawn(units))
 	// A unit that had the update revision comes last, so that a canary is still a canary after it recovers.
-	selectUpTo(limit, func(o Origin) bool { return !o.Pinned && !SameTemplate(p.Role, o.Own, p.Update) })
+	selectUpTo(limit, func(o Origin) bool { return p.HasCurrent(o) || !o.Pinned && !SameTemplate(p.Role, o.Own, p.Update) })
 	selectUpTo(limit, func(o Origin) bool { return !o.Pinned })
 	return protected, selected < p.Partition
 }

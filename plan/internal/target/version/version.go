@@ -35,6 +35,8 @@ type Pool struct {
 type Origin struct {
 	// Pinned is true if the unit has Pods that determine its revision. Outdated is true if they do not match the update revision.
 	Pinned, Outdated bool
+	// Queued is true if all Pods of a ServingGroup are waiting for quota.
+	Queued bool
 	// Own is the revision that the unit has, or had before it lost its Pods. It is nil if the unit is new or the revision is unknown.
 	Own *state.Revision
 	// Default is the revision that the unit gets without a pause or a partition. For a group it is the update revision, and for a role
