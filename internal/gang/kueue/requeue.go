@@ -49,10 +49,9 @@ func (w *Workload) isHeldBackByTimeout() bool {
 	return reason == reasonBackoffLimit || reason == kueuepod.ReasonPodsReadyTimeout && w.isActive()
 }
 
-// hasTimeoutsToInherit reports whether the Workload has timed out before, or its timer is running.
+// hasTimeoutsToInherit reports whether the Workload has timed out before, or its timer may be running.
 func (w *Workload) hasTimeoutsToInherit() bool {
-	isTimerRunning := w.isAdmitted() && meta.IsStatusConditionFalse(w.Status.Conditions, conditionPodsReady)
-	return isTimerRunning || w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout()
+	return w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout() || w.isAdmitted() && !w.has(conditionPodsReady)
 }
 
 func (w *occupancy) addVersion(role, version string) {
@@ -67,8 +66,10 @@ func (w *occupancy) addVersion(role, version string) {
 func (w *occupancy) versionRecord() string {
 	recorded, hasTimeouts := w.observed.Annotations[annotationVersions], w.observed.hasTimeoutsToInherit()
 	current := cmp.Or(strings.Join(w.versions, ","), recorded)
+	// Without waitForPodsReady, Kueue never sets the PodsReady condition.
+	needsRecord := hasTimeouts && (!w.observed.isAdmitted() || meta.FindStatusCondition(w.observed.Status.Conditions, conditionPodsReady) != nil)
 	switch {
-	case recorded == "" && !hasTimeouts && w.observed.Labels[naming.LabelModelServing] != "":
+	case recorded == "" && !needsRecord && w.observed.Labels[naming.LabelModelServing] != "":
 		return ""
 	case recorded != "" && recorded != current && hasTimeouts:
 		return inheritedTimeouts
