@@ -87,6 +87,10 @@ var generators = []generatorEntry{
 		covers: map[string]uint64{correctsHeldModel: 20},
 	},
 	{test: "TestKueueReusesReservedNodes", run: runOnReservedNodes, oneIn: 200, shortOneIn: 600, perRound: 1},
+	{
+		test: "TestKueueRisksAreReported", run: runRisks, oneIn: 30, shortOneIn: 100, perRound: 1,
+		covers: map[string]uint64{losesReplicas: 10, keepsReplicas: 10},
+	},
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }
 

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/kueueobjects"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -63,6 +64,12 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 	}
 	if class := model.GetLabels()[kueue.LabelPriorityClass]; len(validation.IsDNS1123Subdomain(class)) == 0 {
 		found.LacksPriorityClass = lacks(kueueobjects.HasPriorityClass(ctx, c.live, class))
+	}
+	if ms, isModelServing := model.(*workloadv1alpha1.ModelServing); isModelServing && ms.Status.Replicas > 0 && !found.IsMissing {
+		var err error
+		if found.Workloads, err = kueueobjects.AdmittedWorkloads(ctx, c.live, ms); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Kueue Workloads not checked")
+		}
 	}
 	return found
 }

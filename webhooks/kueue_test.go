@@ -27,6 +27,7 @@ const queueLabel = "metadata.labels[" + kueue.LabelQueue + "]: "
 func inKueue(ns, queue string) *workloadv1alpha1.ModelServing {
 	ms := oneRole(ns)
 	ms.Labels, ms.Spec.SchedulerName = map[string]string{kueue.LabelQueue: queue}, corev1.DefaultSchedulerName
+	ms.Spec.Replicas, ms.Spec.Template.Roles[0].Replicas = new(int32(2)), new(int32(1))
 	return ms
 }
 
@@ -100,7 +101,11 @@ func TestAdmissionWithKueue(t *testing.T) {
 		if err := addLabel(model, "missing"); err != nil {
 			t.Fatal(err)
 		}
-		expectPrefixes(t, []string{queueLabel + "the LocalQueue does not exist", queueLabel + "running replicas keep"}, warnings.take())
+		want := []string{queueLabel + "the LocalQueue does not exist", "spec.rolloutStrategy: the new Pods must queue", queueLabel + "running replicas keep"}
+		if model == v {
+			want = slices.Replace(want, 1, 2, "metadata.labels["+kueue.LabelPriorityClass+"]: a VLLMService releases", "spec.strategy: the new Pods must queue")
+		}
+		expectPrefixes(t, want, warnings.take())
 	}
 
 	stopped := httptest.NewTLSServer(nil)

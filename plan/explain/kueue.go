@@ -3,9 +3,11 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -61,14 +63,27 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	suggestPriority(f, x.snapshot.Pods)
 	role := pods[first].Labels[names.LabelRole]
 	if x.replacedBy(g, role) != nil && !x.isShort(role) && f.Advice != "" {
-		addSurgeQuota(f)
+		x.addSurgeQuota(f)
 	}
 }
 
 // addSurgeQuota completes a finding about a replica that a rollout has added, and that has no quota.
-func addSurgeQuota(f *Finding) {
+func (x *explanation) addSurgeQuota(f *Finding) {
 	f.Why = append(f.Why, "the rollout adds a replica before it removes one (maxSurge), so it needs quota for both; the old replicas keep serving")
-	f.Advice = "set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first; or " + f.Advice
+	f.Advice = kueue.StopFirstAdvice(x.needsNewQuota) + "; or " + f.Advice
+}
+
+// quotaAtRisk explains that condition while it is True.
+func quotaAtRisk(kind, name string, conditions []metav1.Condition) []Finding {
+	c := meta.FindStatusCondition(conditions, kueue.ConditionQuotaAtRisk)
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return nil
+	}
+	f := Finding{Subject: kind, Names: []string{name}, State: "may lose its quota", Why: []string{c.Message}, Advice: kueue.Advice(c.Message)}
+	if c.Reason == kueue.ReasonNewQuotaNeeded {
+		f.Advice = strings.TrimSuffix(kueue.KeepQuota+"; in addition, "+f.Advice, "; in addition, ")
+	}
+	return []Finding{f}
 }
 
 func addTimeouts(gangs []gang.Object, f *Finding) {

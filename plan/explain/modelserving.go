@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -39,12 +40,15 @@ type explanation struct {
 	plan     plan.Explanation
 	// nodes are set for both kinds of model.
 	nodes map[string]*corev1.Node
+	// needsNewQuota is true if a replica that a rollout stops does not pass its Kueue quota to its successor.
+	needsNewQuota bool
 }
 
 func newExplanation(s state.Snapshot, o Observed) *explanation {
 	ms := s.ModelServing
 	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, plan.Compute(s, o.Now).Sequences, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
-	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: plan.Explain(s, o.Now)}
+	p := plan.Explain(s, o.Now)
+	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: p, needsNewQuota: kueue.NeedsNewQuota(p.Status.Conditions)}
 }
 
 // ModelServing answers what is not as the spec wants, why, and what Gangway does next.
@@ -414,6 +418,7 @@ func unit(roleID string) string {
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
 	out := slices.Concat(x.blocked(), x.heldRollout(), x.stuckPods(), x.unusedPrefill(), x.outsideQueue(),
+		quotaAtRisk("ModelServing", x.ms.Name, x.plan.Status.Conditions),
 		hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}

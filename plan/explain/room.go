@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan"
@@ -43,6 +44,8 @@ type waiter struct {
 	isServing bool
 	// standIn is set for a stand-in.
 	standIn *action.Wait
+	// ownSelector is the Pod template's own nodeSelector, without what Kueue has added to the first Pod.
+	ownSelector map[string]string
 }
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
@@ -76,6 +79,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	case g.Problem == nil: // The group is available without the further replica of a role.
 		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
 	}
+	w.ownSelector = x.nodeSelectorOf(w.pods[0])
 	w.standIn = cmp.Or(standInWait(g, ""), standInWait(g, w.pods[0].Labels[names.LabelRoleID]))
 	if w.standIn == nil {
 		role := w.pods[0].Labels[names.LabelRole]
@@ -156,6 +160,9 @@ func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (wa
 	}
 	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
 	d := s.Deployment
+	if d != nil {
+		w.ownSelector = d.Spec.Template.Spec.NodeSelector
+	}
 	hasSurge := d != nil && d.Spec.Strategy.RollingUpdate != nil && isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge)
 	const hash = appsv1.DefaultDeploymentUniqueLabelKey
 	placed := placedPods(s)
@@ -174,7 +181,7 @@ func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings
 	index := map[string]int{}
 	for _, w := range waiters {
 		if x.Capacity == nil {
-			findings = append(findings, w.finding)
+			findings = append(findings, x.withFlavor(w, w.finding))
 			continue
 		}
 		labels := w.pods[0].Labels
@@ -185,7 +192,9 @@ func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings
 		sets[index[key]] = append(sets[index[key]], w)
 	}
 	for _, set := range sets {
-		findings = append(findings, x.explainSet(set, fewer)...)
+		for _, f := range x.explainSet(set, fewer) {
+			findings = append(findings, x.withFlavor(set[0], f))
+		}
 	}
 	return findings
 }
@@ -255,7 +264,7 @@ func (x *explanation) surgeWays(w waiter) []string {
 	if w.replaced == nil || w.isModelShort || !x.Capacity.Without(isReplaced).MayHaveRoom(w.pods) {
 		return nil
 	}
-	return []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"}
+	return []string{kueue.StopFirstAdvice(x.needsNewQuota)}
 }
 
 // smallerWays advises a smaller model, if that has room. A stand-in is needed at any size.

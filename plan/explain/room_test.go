@@ -11,6 +11,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan/explain"
@@ -27,6 +28,15 @@ func TestRoom(t *testing.T) {
 		pod := f.Pod(name)
 		pod.Spec.NodeName, pod.Status = "", corev1.PodStatus{}
 		pod.Unschedulable(f.Now, reason)
+	}
+	admitToFlavor := func(f *fixture.Fixture, nodeSelector map[string]string) string {
+		const name = "ms-0-a-0-0"
+		refuse(f, name, "1 node(s) didn't match Pod's node affinity/selector")
+		pod := f.Pod(name).Obj()
+		kueue.Submit(&pod.ObjectMeta, &corev1.PodSpec{}, "team", "")
+		kueue.API.Join(pod, "ms-0")
+		pod.Spec.NodeSelector = nodeSelector
+		return name
 	}
 	for name, tc := range map[string]struct {
 		ms     *gangwaytesting.ModelServingWrapper
@@ -67,6 +77,18 @@ func TestRoom(t *testing.T) {
 			},
 			want: "no node is large enough|advice: add nodes with 16 nvidia.com/gpu\n",
 		},
+		"the nodes of Kueue's flavor are gone": {
+			ms: withoutGangs(role().Obj()), nodes: 1,
+			change: func(f *fixture.Fixture) string { return admitToFlavor(f, map[string]string{"pool": "gone"}) },
+			want:   `restricts the Pods to nodes with pool=gone|advice: add, uncordon or free up nodes with pool=gone|kubectl delete workload ms-0`,
+		},
+		"the model's own nodeSelector excludes the nodes of Kueue's flavor": {
+			ms: withoutGangs(role().Entry(func(t *workloadv1alpha1.PodTemplateSpec) { t.Spec.NodeSelector = map[string]string{"disk": "sdd"} }).Obj()), nodes: 1,
+			change: func(f *fixture.Fixture) string {
+				return admitToFlavor(f, map[string]string{"pool": "gpus", "disk": "sdd"})
+			},
+			want: `advice: change the nodeSelector`,
+		},
 		"the further replica of a role": {
 			ms: withoutGangs(func() workloadv1alpha1.Role {
 				r := role().MaxUnavailable("0").Obj()
@@ -88,7 +110,7 @@ func TestRoom(t *testing.T) {
 			waitingPod := tc.change(f)
 			nodes := make([]corev1.Node, tc.nodes)
 			for i := range nodes {
-				nodes[i].Name = fmt.Sprint("node-", i)
+				nodes[i].Name, nodes[i].Labels = fmt.Sprint("node-", i), map[string]string{"pool": "gpus"}
 				nodes[i].Status.Allocatable = corev1.ResourceList{gpu: resource.MustParse("8"), corev1.ResourcePods: resource.MustParse("10")}
 			}
 			var pods []corev1.Pod

@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -43,7 +44,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		p.Status.Message = ready.Message
 	}
 	keepFailedWrites(&p, v)
-	x := &explanation{Observed: o, nodes: s.Nodes}
+	x := newVLLMExplanation(s, o)
 	a := Answer{Healthy: meta.IsStatusConditionTrue(p.Status.Conditions, aiinfrav1alpha1.ConditionReady)}
 	a.Summary = fmt.Sprintf("VLLMService %q is Ready: %s", v.Name, p.Status.Message)
 	if !a.Healthy {
@@ -63,6 +64,10 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		}
 		if c.Type == workloadv1alpha1.ConditionGangSchedulingReady {
 			a.Findings = append(a.Findings, queueOfVLLMService(s, c)...)
+			continue
+		}
+		if c.Type == kueue.ConditionQuotaAtRisk {
+			a.Findings = append(a.Findings, quotaAtRisk("VLLMService", v.Name, p.Status.Conditions)...)
 			continue
 		}
 		// Ready and Available repeat the others or the problems of the Pods.
@@ -86,6 +91,10 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	x.nameFaults(a.Findings, s.Pods)
 	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
+}
+
+func newVLLMExplanation(s vllm.Snapshot, o Observed) *explanation {
+	return &explanation{Observed: o, nodes: s.Nodes, needsNewQuota: s.Kueue.Enabled && slices.ContainsFunc(s.Pods, isManagedByKueue)}
 }
 
 // keepFailedWrites copies the conditions about rejected writes into a plan that still has writes, because a plan assumes that they succeed.
@@ -143,7 +152,7 @@ func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 // Events about it.
 func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, known bool) {
 	events := podEvents(o.Events, name)
-	x := &explanation{Observed: o, nodes: s.Nodes}
+	x := newVLLMExplanation(s, o)
 	answer, exists := x.unplannedPod(s.Pods, name)
 	for _, pod := range s.Pods {
 		if pod.Name != name || answer.Healthy {

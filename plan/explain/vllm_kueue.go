@@ -22,6 +22,8 @@ import (
 // isInQueue reports whether gatedPods explains a Pod.
 func isInQueue(s vllm.Snapshot, pod *corev1.Pod) bool { return s.Kueue.Enabled && kueue.IsGated(pod) }
 
+func isManagedByKueue(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) }
+
 // gatedPods explains the Pods of a VLLMService that Kueue has not admitted. They are alike, so the first reason stands for all.
 func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	gated := slices.DeleteFunc(sorted(pods), func(pod *corev1.Pod) bool { return !isInQueue(s, pod) })
@@ -39,7 +41,7 @@ func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	f.Next = []Step{{WaitsFor: problems[reason].waitsFor}}
 	suggestPriority(&f, s.Pods)
 	if f.Why != nil && reason == workloadv1alpha1.ReasonWaitingForQuota && isSurge(s, gated[0]) {
-		addSurgeQuota(&f)
+		x.addSurgeQuota(&f)
 	}
 	if f.Why == nil {
 		f.Why = []string{"Kueue has not processed the Pods yet"}

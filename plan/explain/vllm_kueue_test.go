@@ -49,6 +49,9 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		p.DeletionTimestamp, p.Status.Phase = new(metav1.NewTime(now)), corev1.PodFailed
 		p.Status.Conditions = []corev1.PodCondition{{Type: kueuepod.ConditionStopped, Status: corev1.ConditionTrue, Reason: "WorkloadEvictedDueToPodsReadyTimeout"}}
 	}
+	topologyGated := func(p *corev1.Pod) {
+		p.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.TopologyGate}}
+	}
 	outside := func(p *corev1.Pod) {
 		ready(p)
 		delete(p.Labels, kueue.LabelQueue)
@@ -57,7 +60,7 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		Conditions: []metav1.Condition{{Type: "QuotaReserved", Status: metav1.ConditionFalse, Message: "insufficient unused quota for nvidia.com/gpu"}},
 	}}
 
-	const afterTimeout = "loading again after an eviction"
+	const afterTimeout, stopsFirst = "loading again after an eviction", "a rollout that stops old Pods first"
 	stopped := func(pod string) corev1.Event {
 		return corev1.Event{
 			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod}, LastTimestamp: metav1.NewTime(now.Add(-time.Minute)),
@@ -75,11 +78,16 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		{"no quota for the surge", 1, []*corev1.Pod{pod("serves", "old", ready), pod("waits", "new", gated)}},
 		{"evicted while loading", 0, []*corev1.Pod{pod("loads", "new", timedOut), pod("waits", "new", gated)}},
 		{afterTimeout, 0, []*corev1.Pod{pod("loads", "new", loading)}},
+		{"waiting for a topology assignment", 0, []*corev1.Pod{pod("unassigned", "new", topologyGated)}},
+		{stopsFirst, 1, []*corev1.Pod{pod("serves", "old", ready), pod("loads", "new", loading)}},
 		{"Kueue is down", 0, []*corev1.Pod{pod("unseen", "new", gated)}},
 		{"created before the label", 1, []*corev1.Pod{pod("serves", "old", outside)}},
 	} {
 		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "uid", Labels: map[string]string{kueue.LabelQueue: "serving"}}}
 		v.Spec.Strategy = &appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: new(intstr.FromInt32(0))}}
+		if c.name == stopsFirst {
+			v.Spec.Strategy, v.Spec.Replicas = nil, new(int32(2))
+		}
 		s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v), Pods: c.pods}
 		s.Route.Service = route.Service(s.Route)
 		if template := &s.Deployment.Spec.Template; slices.ContainsFunc(c.pods, kueue.IsGated) {

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -33,6 +34,7 @@ func (r *report) setConditions() {
 	r.set(r.progressing(found, update))
 	r.set(r.gangScheduling())
 	r.schedulingSupported()
+	r.setOptional(kueue.ConditionQuotaAtRisk, r.quotaAtRisk())
 	r.setOptional(workloadv1alpha1.ConditionRouteReady, r.Route)
 	r.setOptional(workloadv1alpha1.ConditionWeightsReady, r.Weights)
 	r.setOptional(route.ConditionHostClaimed, r.HostClaimed)

@@ -52,6 +52,7 @@ var checks = []check{
 	(*diagnoser).queueRefuses,
 	(*diagnoser).awaitsQuota,
 	(*diagnoser).gatedByKueue,
+	eachPod(topologyGated),
 	(*diagnoser).gangPending,
 	(*diagnoser).unschedulable,
 	eachPod(podFailed),

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -68,6 +69,14 @@ func gated(p *state.Pod) *problem {
 		return nil
 	}
 	return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: fmt.Sprintf("Pod %q: its queue has not admitted it yet", p.Name)}
+}
+
+// topologyGated reports an admitted Pod for which Kueue has not chosen a node. Gates that users have added come first.
+func topologyGated(p *state.Pod) *problem {
+	if why := kueuepod.WhyTopologyGated(p.Pod); why != "" && len(unscheduled.Gates(p.Pod)) == 0 {
+		return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: why}
+	}
+	return nil
 }
 
 // whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil.

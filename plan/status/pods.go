@@ -11,7 +11,7 @@ import (
 
 // podChecks start with the most specific problem of a Pod.
 var podChecks = []func(*state.Pod) *problem{
-	gated, unschedulable, imagePull, configError, downloadFailed, initFailed, crashLooping, podFailed, downloading, notReady,
+	gated, topologyGated, unschedulable, imagePull, configError, downloadFailed, initFailed, crashLooping, podFailed, downloading, notReady,
 }
 
 // DiagnosePods returns the first problem of Pods that should all be Ready, with the message of the scheduler

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gatewayconditions "github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
@@ -43,7 +44,7 @@ func hasChanged(c metav1.Condition, before []metav1.Condition) bool {
 
 // isRoutine is true for the normal changes of the replicas, which the Deployment reports itself.
 func isRoutine(c metav1.Condition) bool {
-	if c.Type == servers.ConditionScaleDownPending {
+	if c.Type == servers.ConditionScaleDownPending || c.Type == kueue.ConditionQuotaAtRisk {
 		return true
 	}
 	if c.Type == workloadv1alpha1.ConditionGangSchedulingReady {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -80,6 +81,18 @@ func checkQueue(s Snapshot) result {
 		return pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Kueue's queue %q has not admitted all Pods yet", a.queue))
 	}
 	return passed(workloadv1alpha1.ReasonGangScheduled, fmt.Sprintf("Kueue's queue %q has admitted all Pods", a.queue))
+}
+
+// quotaAtRisk returns that condition while running Pods are due to be replaced, or nil. A Pod's quota never passes to its successor.
+func quotaAtRisk(s Snapshot) *metav1.Condition {
+	isStarted := func(pod *corev1.Pod) bool { return !kueue.IsGated(pod) }
+	if !s.ownsDeployment() || !slices.ContainsFunc(activePods(s), isStarted) {
+		return nil
+	}
+	if st := &s.Deployment.Status; st.UpdatedReplicas >= st.Replicas {
+		return nil
+	}
+	return new(kueue.NewQuotaNeeded(kueue.StopsFirst(s.Deployment)))
 }
 
 // whyOutsideQueue returns why some Pods do not count against the quota of the model's queue, or nil.

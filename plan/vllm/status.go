@@ -98,6 +98,9 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	if s.admission.queue != "" {
 		c.set(workloadv1alpha1.ConditionGangSchedulingReady, checkQueue(s))
+		if risk := quotaAtRisk(s); risk != nil {
+			c.set(risk.Type, result{status: risk.Status, reason: risk.Reason, message: risk.Message})
+		}
 	}
 	findHangs(s, now).describe(&c)
 	if down := findScaleDown(s, now); down.excess > 0 {

@@ -65,9 +65,13 @@ func usesKueue(ms *workloadv1alpha1.ModelServing, s ClusterState) bool {
 // kueueWarnings is for a new model, or an update that changes the spec or Kueue's labels. old is nil for a new model.
 func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	queue, path := kueue.QueueOf(m), labelPath(kueue.LabelQueue)
+	// A caller that cannot know assumes that the label takes effect.
+	if isSubmitted := queue != "" && (s.Kueue == nil || s.Kueue.Enabled); (isSubmitted || m.podQueue != "") && m.schedulerName != names.SchedulerVolcano {
+		warnings = quotaWarnings(m, old, s)
+	}
 	switch k := s.Kueue; {
 	case k == nil:
-		return nil
+		return warnings
 	case queue == "":
 	case !k.Enabled && m.podQueue != queue:
 		warnings = append(warnings, warnKueueDisabled.warn(path, "%s", warnKueueDisabled.Fix))
@@ -77,7 +81,7 @@ func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	case k.IsMissing:
 		warnings = append(warnings, warnKueueNotInstalled.warn(path, "%s", warnKueueNotInstalled.Fix))
 	default:
-		warnings = missingKueueObjects(m, s)
+		warnings = append(missingKueueObjects(m, s), warnings...)
 	}
 	if s.Kueue.Enabled && old != nil && !m.isBesideVolcano() && (queue != "" || kueue.QueueOf(old) != "" && !old.isBesideVolcano()) {
 		if key := kueue.ChangedLabel(m, old); key != "" && !switchesFromOrToVolcano(m, old) {

@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -24,7 +25,56 @@ func withKueue(found kueue.ForAdmission) validating.ClusterState {
 var kueueEnabled = withKueue(kueue.ForAdmission{Enabled: true})
 
 func inQueue(queue string) *gangwaytesting.ModelServingWrapper {
-	return valid("sample").Label(kueue.LabelQueue, queue).SchedulerName(corev1.DefaultSchedulerName)
+	return withRoleReplicas(valid("sample").Label(kueue.LabelQueue, queue).SchedulerName(corev1.DefaultSchedulerName), 1, 1)
+}
+
+func withRoleReplicas(w *gangwaytesting.ModelServingWrapper, replicas ...int32) *gangwaytesting.ModelServingWrapper {
+	for i := range replicas {
+		w.Spec.Template.Roles[i].Replicas = &replicas[i]
+	}
+	return w
+}
+
+// oneRoleInQueue has the role "server".
+func oneRoleInQueue(replicas int32) *gangwaytesting.ModelServingWrapper {
+	w := inQueue("team")
+	w.Spec.Template.Roles = w.Spec.Template.Roles[:1]
+	w.Spec.Template.Roles[0].Name = "server"
+	return withRoleReplicas(w, replicas)
+}
+
+// withWorkload returns a cluster in which replicas of the role "server" share a Workload.
+func withWorkload(replicas int, assignment kueue.PodSetAssignment) validating.ClusterState {
+	return withKueue(kueue.ForAdmission{Enabled: true, Workloads: []kueue.Workload{{
+		Spec:   kueue.WorkloadSpec{PodSets: []kueue.PodSet{{Name: "server-eabcdef", Count: replicas}}},
+		Status: kueue.WorkloadStatus{Admission: kueue.Admission{PodSetAssignments: []kueue.PodSetAssignment{assignment}}},
+	}}})
+}
+
+func changed(w *gangwaytesting.ModelServingWrapper, changes ...func(*workloadv1alpha1.ModelServing)) *workloadv1alpha1.ModelServing {
+	ms := w.Obj()
+	for _, change := range changes {
+		change(ms)
+	}
+	return ms
+}
+
+func newImage(ms *workloadv1alpha1.ModelServing) {
+	ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image += "-2"
+}
+
+func newPool(ms *workloadv1alpha1.ModelServing) {
+	ms.Spec.Template.Roles[0].EntryTemplate.Spec.NodeSelector = map[string]string{"pool": "new"}
+}
+
+func surges(ms *workloadv1alpha1.ModelServing) {
+	ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
+		MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0)),
+	}}
+}
+
+func hasCondition(c metav1.Condition) func(*workloadv1alpha1.ModelServing) {
+	return func(ms *workloadv1alpha1.ModelServing) { ms.Status.Conditions = append(ms.Status.Conditions, c) }
 }
 
 // withRoles returns a model that needs 3 PodSets, and 2 more for each additional role.
@@ -80,6 +130,21 @@ func kueueMessages() []messageCase {
 			withKueue(kueue.ForAdmission{Enabled: true, LacksQueue: true, LacksPriorityClass: true})),
 		updatedIn("Kueue: another queue", inQueue("other").Obj(), inQueue("team").Obj(), kueueEnabled),
 		updatedIn("Kueue: another priority", inQueue("team").Label(kueue.LabelPriorityClass, "high").Obj(), inQueue("team").Obj(), kueueEnabled),
+		createdIn("Kueue: a role with three required replicas", oneRoleInQueue(3).Obj(), kueueEnabled),
+		createdIn("Kueue: prefill and decode share a Workload", withRoleReplicas(inQueue("team"), 1, 3).MinRoleReplicas("decode", 1).Obj(), kueueEnabled),
+		updatedIn("Kueue: minRoleReplicas for a running model", oneRoleInQueue(3).MinRoleReplicas("server", 1).Obj(), oneRoleInQueue(3).Obj(),
+			withWorkload(3, kueue.PodSetAssignment{})),
+		updatedIn("Kueue: a role shrinks under topology-aware scheduling", oneRoleInQueue(1).Obj(), oneRoleInQueue(3).Obj(),
+			withWorkload(3, kueue.PodSetAssignment{TopologyAssignment: &struct{}{}})),
+		updatedIn("Kueue: another node pool", changed(inQueue("team"), newPool), inQueue("team").Obj(), kueueEnabled),
+		updatedIn("Kueue: a new image while a role's scale-up waits", changed(withRoleReplicas(inQueue("team"), 2), newImage),
+			changed(withRoleReplicas(inQueue("team"), 2), func(ms *workloadv1alpha1.ModelServing) {
+				ms.Status.Groups = []workloadv1alpha1.GroupStatus{{MinRoleReplicas: map[string]int32{"prefill": 1}}}
+			}), kueueEnabled),
+		updatedIn("Kueue: another role", withRoles(1).Obj(), inQueue("team").Obj(), kueueEnabled),
+		updatedIn("Kueue: a switch from Volcano to a queue", inQueue("team").Obj(), valid("sample").SchedulerName("volcano").Obj(), kueueEnabled),
+		updatedIn("Kueue: the surge is removed from a rollout that needs new quota", inQueue("team").Obj(),
+			changed(inQueue("team"), surges, hasCondition(kueue.NewQuotaNeeded(false))), kueueEnabled),
 		{"Kueue: a VLLMService in another queue", func() (field.ErrorList, []validating.Warning) {
 			moved := queuedQwen(func(v *aiinfrav1alpha1.VLLMService) { v.Labels[kueue.LabelQueue] = "other" })
 			return validating.VLLMServiceUpdate(moved, queuedQwen(func(*aiinfrav1alpha1.VLLMService) {}), kueueEnabled)
@@ -110,7 +175,19 @@ func TestKueueAcceptsWithoutWarnings(t *testing.T) {
 			}
 		}), kueueEnabled),
 		updatedIn("an unrelated label while Kueue is disabled", inQueue("team").Label("a", "b").Obj(), inQueue("team").Obj(), withKueue(kueue.ForAdmission{})),
-		updatedIn("a switch from Volcano to a queue", inQueue("team").Obj(), valid("sample").SchedulerName("volcano").Obj(), kueueEnabled),
+		createdIn("one required replica", oneRoleInQueue(3).MinRoleReplicas("server", 1).Obj(), kueueEnabled),
+		updatedIn("a role shrinks without topology-aware scheduling", oneRoleInQueue(1).Obj(), oneRoleInQueue(3).Obj(), withWorkload(3, kueue.PodSetAssignment{})),
+		updatedIn("a new image", changed(inQueue("team"), newImage), inQueue("team").Obj(), kueueEnabled),
+		updatedIn("the surge is removed from a rollout that keeps its quota", inQueue("team").Obj(), changed(inQueue("team"), surges), kueueEnabled),
+		updatedIn("another node pool with a surge", changed(inQueue("team"), newPool, surges), inQueue("team").Obj(), kueueEnabled),
+		updatedIn("another node pool for a model that waits", changed(inQueue("team"), newPool), changed(inQueue("team"), hasCondition(metav1.Condition{
+			Type: workloadv1alpha1.ConditionGangSchedulingReady, Status: metav1.ConditionFalse, Reason: workloadv1alpha1.ReasonWaitingForQuota,
+		})), kueueEnabled),
+		{"a VLLMService is scaled", func() (field.ErrorList, []validating.Warning) {
+			scaled := queuedQwen(func(v *aiinfrav1alpha1.VLLMService) { v.Spec.Replicas = new(int32(5)) })
+			return validating.VLLMServiceUpdate(scaled, queuedQwen(func(*aiinfrav1alpha1.VLLMService) {}), kueueEnabled)
+		}},
+		updatedIn("a switch from Volcano to a queue with a surge", changed(inQueue("team"), surges), valid("sample").SchedulerName("volcano").Obj(), kueueEnabled),
 		updatedIn("a switch from a queue to Volcano", valid("sample").SchedulerName("volcano").Obj(), inQueue("team").Obj(), kueueEnabled),
 		{"a queue in spec.labels", func() (field.ErrorList, []validating.Warning) { return validating.VLLMService(recipe, kueueEnabled) }},
 	} {

@@ -159,6 +159,11 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 		annotated, path = v, []string{"spec", "podAnnotations", naming.AnnotationRestartedAt}
 		result.reapplied = "will reset the restart annotation, which restarts the Pods again"
 	}
+	// Admission warns about a change to the VLLMService, but it does not see one to the Deployment.
+	isQueued := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady) != nil
+	if annotated == client.Object(d) && isQueued && d.Status.ReadyReplicas > 0 && kueue.StopsFirst(d) {
+		fmt.Fprintf(r.ErrOut, "Warning: %s; in spec.strategy.rollingUpdate, %s\n", kueue.WarningReleasesQuota, kueue.KeepQuota)
+	}
 	return r.change(ctx, c, annotated, func(obj *unstructured.Unstructured) (outcome, error) {
 		if d.Spec.Paused {
 			return outcome{}, fmt.Errorf("it is paused, so nothing would restart: run kubectl rollout resume deployment/%s first", d.Name)

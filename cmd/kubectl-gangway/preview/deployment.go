@@ -16,6 +16,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -83,6 +84,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	o.Deployment = deployment(snapshot, p.now)
 	o.Deployment.Download = pending
 	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
+	o.needsNewQuota = snapshot.Kueue.Enabled && kueue.QueueOf(v) != ""
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
 	}

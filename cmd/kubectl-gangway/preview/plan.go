@@ -18,7 +18,9 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -85,6 +87,8 @@ type Object struct {
 	wakes bool
 	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
 	failsRequests bool
+	// needsNewQuota is true if a replica that the rollout stops does not pass its Kueue quota to its successor.
+	needsNewQuota bool
 }
 
 func newObject(obj *unstructured.Unstructured) Object {
@@ -217,6 +221,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
 	o.demands, o.takesTurns = room.OfModelServing(in, &f), takesTurns(ms)
+	o.needsNewQuota = kueue.QueueOf(ms) != "" && kueue.NeedsNewQuota(plan.Compute(snapshot, p.now).Status.Conditions)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -60,7 +61,7 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inp
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
 			var fits bool
-			objects[i].Room, fits = describeRoom(view, d, earlier)
+			objects[i].Room, fits = describeRoom(view, d, earlier, objects[i].needsNewQuota)
 			if fits {
 				earlier = earlier.Plus(d.AtEnd)
 			} else if objects[i].takesTurns {
@@ -83,7 +84,7 @@ func takesTurns(model client.Object) bool {
 }
 
 // describeRoom also reports whether the Pods fit at the end. earlier is what the objects before this one in the input need.
-func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (lines []string, fits bool) {
+func describeRoom(view capacity.View, d room.Demands, earlier room.Demand, needsNewQuota bool) (lines []string, fits bool) {
 	noRoom := func(headline string, a capacity.Account) []string {
 		lines := append([]string{headline}, a.Why...)
 		if len(a.Ways) > 0 {
@@ -105,7 +106,7 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand) (line
 		first := d.AtFirst.Explain(view)
 		if first.Lack != "" {
 			if other := d.WithoutSurge(); len(other.Pods) > 0 && other.Explain(view).Lack == "" {
-				first.Ways = slices.Insert(first.Ways, 0, "set maxSurge to 0 and maxUnavailable to 1")
+				first.Ways = slices.Insert(first.Ways, 0, kueue.StopFirstAdvice(needsNewQuota))
 			}
 			return noRoom("currently insufficient for the first step of the rollout: "+view.Need(d.AtFirst.Pods), first), true
 		}

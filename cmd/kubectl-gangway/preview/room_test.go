@@ -57,7 +57,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 	surgingRole.MaxSurge = new(intstr.FromInt32(1))
 	const (
 		firstStep = "currently insufficient for the first step of the rollout: 1 Pod with 8 nvidia.com/gpu"
-		noSurge   = "you can set maxSurge to 0 and maxUnavailable to 1, or add 1 node like node-0"
+		noSurge   = "you can set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first, or add 1 node like node-0"
 		addNode   = "you can add 1 node like node-0"
 	)
 	for name, tc := range map[string]struct {

@@ -31,6 +31,16 @@ type ForAdmission struct {
 	IsMissing bool
 	// LacksQueue and LacksPriorityClass are true if the object that the model's label names does not exist.
 	LacksQueue, LacksPriorityClass bool
+	// Workloads are admitted Workloads of a running ModelServing.
+	Workloads []Workload
+}
+
+// MostReplicas returns the largest number of a role's replicas that share one of the Workloads.
+func MostReplicas(workloads []Workload, role string) (most int) {
+	for i := range workloads {
+		most = max(most, API.MinReplicas(&workloads[i], role, 0))
+	}
+	return most
 }
 
 // ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,9 +25,6 @@ const responseTime = 30 * time.Second
 // decisionTime is how long a new Workload can lack a decision before it is reported as waiting. Without it, every startup would cause
 // a warning. In a StrictFIFO queue, Kueue does not look at a Workload until the earlier ones are admitted.
 const decisionTime = 5 * time.Second
-
-// raiseTimeout is the fix for a model that Kueue evicts while it is loading.
-const raiseTimeout = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
 
 // WhyWaiting implements gang.QuotaScheduler.
 func (s Scheduler) WhyWaiting(gangs []gang.Object, pods []*corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
@@ -135,7 +131,7 @@ func causes(w *Workload) (all []string) {
 	}
 	switch reserved := find(conditionQuotaReserved); {
 	case !w.isActive():
-		all = append(all, "the Workload is deactivated, so it is not admitted until its spec.active is set to true")
+		all = append(all, "the Workload is deactivated (spec.active is false)")
 	case w.has(conditionQuotaReserved) && !w.has(conditionEvicted):
 		for _, check := range w.Status.AdmissionChecks {
 			if check.State != "Ready" {
@@ -150,6 +146,9 @@ func causes(w *Workload) (all []string) {
 	}
 	if timeouts := Timeouts(w); timeouts != "" {
 		all = append(all, timeouts)
+	}
+	if at := w.Status.RequeueState.RequeueAt; !at.IsZero() && w.isActive() {
+		all = append(all, "its backoff ends at "+at.UTC().Format(time.RFC3339))
 	}
 	if len(all) == 0 {
 		return []string{"Kueue has not evaluated it yet; earlier Workloads may be blocking the queue"}
@@ -170,61 +169,6 @@ func Timeouts(w *Workload) string {
 		return ""
 	}
 	return fmt.Sprintf("Kueue's waitForPodsReady has evicted the Pods %s because they were not Ready in time", words.Count(count, "time"))
-}
-
-// fixes match the messages of Explain and Timeouts, which quote Kueue. Obstacles that keep a Workload out of its queue come before
-// past evictions, because those remain in the message.
-var fixes = []struct {
-	cause *regexp.Regexp
-	fix   string
-}{
-	{
-		regexp.MustCompile(`LocalQueue \S+ (doesn't exist|is terminating or missing)`),
-		"create the LocalQueue, or change the label " + LabelQueue + " to a queue from kubectl get localqueues",
-	},
-	{
-		regexp.MustCompile(`LocalQueue \S+ is (inactive|stopped)`),
-		"set the LocalQueue's stopPolicy to None, or change the label " + LabelQueue + " to another queue",
-	},
-	{
-		regexp.MustCompile(`ClusterQueue \S+ (doesn't exist|not found|is terminating or missing)`),
-		"create the ClusterQueue, or change the label " + LabelQueue + " to another queue",
-	},
-	{
-		regexp.MustCompile(`ClusterQueue \S+ is (inactive|stopped)`),
-		"run kubectl describe clusterqueues to see why the queue is inactive; if it was stopped, set its stopPolicy to None",
-	},
-	{
-		regexp.MustCompile(`Kueue has gated Pod \S+ which has no queue`),
-		"add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model",
-	},
-	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
-	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
-	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},
-	{
-		regexp.MustCompile(`FirstAvailable device selection is not supported|AllocationMode 'All' is not supported|does not support use of resource claims`),
-		"use a ResourceClaimTemplate that requests an exact count of devices, because Kueue cannot count other claims",
-	},
-	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},
-	{regexp.MustCompile(`the Workload is deactivated`), "find out who deactivated the Workload, and then set its spec.active to true"},
-	{
-		regexp.MustCompile(`maximum capacity`),
-		"raise the ClusterQueue's quota or request fewer resources, because the request exceeds the whole quota",
-	},
-	{
-		regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`),
-		"add nodes, free some GPUs, or relax the Pods' topology annotations, because Kueue finds no nodes for them; to see the free GPUs, run kubectl gangway gpus",
-	},
-}
-
-// Advice returns the fix for a message of Explain or Timeouts, or "" if the message has no specific fix.
-func Advice(message string) string {
-	for _, f := range fixes {
-		if f.cause.MatchString(message) {
-			return f.fix
-		}
-	}
-	return ""
 }
 
 // Diagnose implements gang.Scheduler.

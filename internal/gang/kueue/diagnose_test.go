@@ -24,6 +24,19 @@ func TestExplain(t *testing.T) {
 			w.Status.Conditions = []metav1.Condition{{Type: conditionQuotaReserved, Status: metav1.ConditionFalse, Message: message}}
 		})
 	}
+	deactivate := func(w *Workload) { w.Spec.Active = new(false) }
+	backOff := func(w *Workload) { w.Status.RequeueState.RequeueAt = metav1.NewTime(created.Add(2 * time.Minute)) }
+	timeOut := func(w *Workload) {
+		w.Status.SchedulingStats.Evictions = []Evictions{{Reason: kueuepod.ReasonPodsReadyTimeout, Count: 1}}
+	}
+	evicted := func(message string, changes ...func(*Workload)) *Workload {
+		w := pending(message)
+		w.Status.Conditions = append(w.Status.Conditions, metav1.Condition{Type: conditionEvicted, Status: metav1.ConditionTrue, Message: message})
+		for _, change := range changes {
+			change(w)
+		}
+		return w
+	}
 	for name, tc := range map[string]struct {
 		workload *Workload
 		// total is the number of Pods in the group. Only one of them exists, and age is how old it is.
@@ -45,7 +58,29 @@ func TestExplain(t *testing.T) {
 		"a claim is shared":           {workload: pending("KueueDRAIntegration feature does not support use of resource claims"), reason: waiting, advice: "exact count"},
 		"an eviction is in progress":  {workload: adopted("m-0", 1, conditionAdmitted, conditionEvicted), reason: waiting, message: "Kueue evicted it"},
 		"the Workload is deactivated": {
-			workload: with(pending(""), func(w *Workload) { w.Spec.Active = new(false) }), reason: waiting, message: "spec.active", advice: "spec.active",
+			workload: with(pending(""), deactivate), reason: waiting, message: "spec.active", advice: "kubectl patch workload m-0",
+		},
+		"an admission check has rejected the Workload": {
+			workload: evicted(`The workload is deactivated due to AdmissionCheck in Rejected state: "budget" (exhausted)`, deactivate),
+			reason:   waiting, message: `"budget" (exhausted)`, advice: "fix the problem that the admission check reports, and then run kubectl delete workload m-0",
+		},
+		"an admission check has asked for a retry": {
+			workload: evicted(`Evicted due to AdmissionCheck in Retry state: "nodes"`, backOff),
+			reason:   waiting, message: "its backoff ends at 2026-01-01T00:02:00Z", advice: "kubectl describe admissionchecks",
+		},
+		"the Workload is in its backoff": {
+			workload: evicted("Exceeded the PodsReady timeout default/m-0", timeOut, backOff),
+			reason:   waiting, message: "its backoff ends at 2026-01-01T00:02:00Z", advice: "the new revision joins the queue at once",
+		},
+		"the Workload has used up its retries": {
+			workload: evicted("The workload is deactivated due to exceeding the maximum number of re-queuing retries", timeOut, deactivate),
+			reason:   waiting, advice: "recoveryTimeout in Kueue's configuration, and then run kubectl delete workload m-0",
+		},
+		"the flavor's topology has no nodes": {workload: pending("no topology domains at level: rack"), reason: waiting, advice: "add Ready nodes"},
+		"the flavor has no topology":         {workload: pending(`Flavor "a" does not support TopologyAwareScheduling`), reason: waiting, advice: "topologyName"},
+		"no flavor matches the Pods":         {workload: pending("flavor a doesn't match node affinity"), reason: waiting, advice: "match one of the queue's flavors"},
+		"another Workload blocks admission": {
+			workload: pending("waiting for all admitted workloads to be in PodsReady condition"), reason: waiting, advice: "blockAdmission",
 		},
 		"the LocalQueue is stopped":   {workload: pending("LocalQueue team is inactive"), reason: waiting, advice: "LocalQueue's stopPolicy"},
 		"the ClusterQueue is missing": {workload: pending("ClusterQueue gpus doesn't exist"), reason: waiting, advice: "create the ClusterQueue"},
@@ -68,7 +103,7 @@ func TestExplain(t *testing.T) {
 			workload: with(adopted("m-0", 1, conditionQuotaReserved), func(w *Workload) {
 				w.Status.AdmissionChecks = []AdmissionCheck{{Name: "nodes", State: "Pending"}}
 			}),
-			reason: waiting, message: `admission check "nodes" is Pending`,
+			reason: waiting, message: `admission check "nodes" is Pending`, advice: "kubectl describe admissionchecks",
 		},
 		"the model loads too slowly": {
 			workload: with(pending(""), func(w *Workload) {
@@ -88,5 +123,19 @@ func TestExplain(t *testing.T) {
 				t.Errorf("got %+v with the advice %q, want %s with %q and %q", why, Advice(why.Message), tc.reason, tc.message, tc.advice)
 			}
 		})
+	}
+}
+
+// Waiting is enough if one flavor could admit the Workload, so neither the other flavors nor past evictions may change the advice.
+func TestUnusedQuotaHasNoSpecificAdvice(t *testing.T) {
+	for _, other := range []string{
+		"flavor a doesn't match node affinity",
+		"insufficient quota for nvidia.com/gpu in flavor a, request > maximum capacity (2 > 1)",
+		`Kueue evicted it: Evicted due to AdmissionCheck in Retry state: "nodes"`,
+		"Kueue's waitForPodsReady has evicted the Pods 1 time because they were not Ready in time",
+	} {
+		if advice := Advice("insufficient unused quota for nvidia.com/gpu in flavor b, 1 more needed; " + other); advice != "" {
+			t.Errorf("%s: got the advice %q", other, advice)
+		}
 	}
 }

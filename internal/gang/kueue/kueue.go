@@ -74,7 +74,7 @@ func (Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.Fin
 			Message: "only Volcano supports this field; use the annotations for Kueue's topology-aware scheduling in the Pod templates instead",
 		})
 	}
-	return findings
+	return append(findings, unsupportedPodSetGroups(ms)...)
 }
 
 // IgnoredInPod implements gang.Scheduler.

@@ -4,6 +4,7 @@ package kueueobjects
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
@@ -36,6 +38,19 @@ func exists(ctx context.Context, from client.Reader, kind string, key client.Obj
 		return false, fmt.Errorf("get %s %q: %w", kind, key.Name, err)
 	}
 	return err == nil, nil
+}
+
+// workloadSample limits the size of a response for a large model, whose ServingGroups are alike.
+const workloadSample = 50
+
+// AdmittedWorkloads returns a sample of a ModelServing's admitted Workloads.
+func AdmittedWorkloads(ctx context.Context, from client.Reader, ms metav1.Object) ([]kueue.Workload, error) {
+	var list kueue.WorkloadList
+	ofModel := client.MatchingLabels{naming.LabelModelServing: ms.GetName()}
+	if err := from.List(ctx, &list, client.InNamespace(ms.GetNamespace()), ofModel, client.Limit(workloadSample)); err != nil {
+		return nil, fmt.Errorf("list the Workloads of ModelServing %q: %w", ms.GetName(), err)
+	}
+	return slices.DeleteFunc(list.Items, func(w kueue.Workload) bool { return !kueue.API.State(&w).Running }), nil
 }
 
 // ForDeployment reads what the planner needs for a model's Deployment, which can be nil.

@@ -5,6 +5,7 @@ package kueuepod
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -29,6 +30,12 @@ const AnnotationGroupWorkload = Prefix + "is-group-workload"
 // Gate is the scheduling gate that Kueue removes when it admits a Pod.
 const Gate = Prefix + "admission"
 
+// TopologyGate is the scheduling gate that Kueue removes when its topology-aware scheduling has chosen nodes for a Pod.
+const TopologyGate = Prefix + "topology"
+
+// AnnotationPodSetGroup asks Kueue to place the Pods of two PodSets in the same topology domain.
+const AnnotationPodSetGroup = Prefix + "podset-group-name"
+
 // LabelManaged makes Kueue's controller process a Pod.
 const LabelManaged = Prefix + "managed"
 
@@ -51,6 +58,21 @@ func WhyGated(pod metav1.Object) string {
 		return fmt.Sprintf("Kueue has gated Pod %q, which has no queue", pod.GetName())
 	}
 	return fmt.Sprintf("Pod %q is waiting in Kueue's queue %q; for Kueue's reason, run kubectl describe workloads -n %s", pod.GetName(), queue, pod.GetNamespace())
+}
+
+// WhyTopologyGated describes an admitted Pod that still has the TopologyGate. It returns "" for any other Pod.
+func WhyTopologyGated(pod *corev1.Pod) string {
+	has := func(gate string) bool {
+		return slices.Contains(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: gate})
+	}
+	if pod.Spec.NodeName != "" || has(Gate) || !has(TopologyGate) {
+		return ""
+	}
+	why := fmt.Sprintf("Pod %q has quota, but Kueue's topology-aware scheduling has not assigned it to a node", pod.Name)
+	if group := pod.Annotations[AnnotationPodSetGroup]; group != "" {
+		why += fmt.Sprintf(" in the PodSet group %q", group)
+	}
+	return why
 }
 
 // Eviction returns why Kueue has deleted a Pod, whoever submitted it. It returns "" for any other Pod.

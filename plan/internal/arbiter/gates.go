@@ -13,7 +13,7 @@ import (
 // gates decide on a proposal that can wait. The first closed gate determines the wait reason. ../target/gates.go contains the
 // matching rules for units without Pods.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
-	holdGate, weightsGate, queueGate, coordinationGate, pairGate, namesGate, poolGate, groupGate, proofGate,
+	holdGate, weightsGate, queueGate, coordinationGate, pairGate, namesGate, poolGate, groupGate, proofGate, readinessGate,
 }
 
 // gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
@@ -135,6 +135,15 @@ func proofGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	}
 	// A group without Pods is due only because the trial had no room for it.
 	return waitIf(p.Group.ActivePods == 0 || !allowed && !k.blocksRepair(p.Group), action.WaitUnproven)
+}
+
+// readinessGate lets Kueue see that all Pods of a Workload are Ready before the next role replica stops. Otherwise, Kueue would
+// count the whole rollout as one recovery, and evict the Workload when its waitForPodsReady timeout expires.
+func readinessGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	if p.Replica == nil || p.Reason != ReasonRollout {
+		return ""
+	}
+	return waitIf(k.outcome.Clock.IsBefore(p.Group.ReadinessDeadline(p.Replica.Replica)), WaitReadiness)
 }
 
 func waitIf(closed bool, reason action.WaitReason) action.WaitReason {

@@ -27,6 +27,9 @@ const WaitProbeGrace action.WaitReason = "ProbeGrace"
 // WaitNames keeps an outdated unit until it has served for minReadySeconds, if it is the only unit that serves a model name.
 const WaitNames action.WaitReason = "Names"
 
+// WaitReadiness keeps an outdated role replica until Kueue has noticed that its Workload is Ready.
+const WaitReadiness action.WaitReason = "Readiness"
+
 // WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.
 const WaitWeights action.WaitReason = "Weights"
 
@@ -125,6 +128,8 @@ func (o *Outcome) ExhaustedBudgets() []string {
 				budgets["a revision that does not fail requests"] = true
 			case WaitWeights:
 				budgets["the weights"] = true
+			case WaitReadiness:
+				budgets["Kueue"] = true
 			case WaitNames:
 				budgets["minReadySeconds"] = true
 			case action.WaitUnproven:

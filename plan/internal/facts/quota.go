@@ -2,8 +2,12 @@ package facts
 
 import (
 	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -41,6 +45,28 @@ func (g *Group) IsLosingQuota(r *state.Replica) bool {
 		api := schedulers.APIOf(o).(gang.QuotaAPI)
 		isMember := func(p *state.Pod) bool { return api.GangOf(p.Pod) == o.GetName() }
 		return api.IsEvicting(o) && (!r.HasPods() || slices.ContainsFunc(r.Pods, isMember))
+	})
+}
+
+// ReadinessDeadline returns how long to wait for Kueue to notice that the Workload of a role replica has become Ready. It is zero if
+// there is nothing to wait for.
+func (g *Group) ReadinessDeadline(r *state.Replica) time.Time {
+	if len(r.Pods) == 0 {
+		return time.Time{}
+	}
+	name := kueue.API.GangOf(r.Pods[0].Pod)
+	i := slices.IndexFunc(g.QuotaGangs, func(o gang.Object) bool { return o.GetName() == name })
+	if i < 0 {
+		return time.Time{}
+	}
+	return kueue.ReadinessDeadline(g.QuotaGangs[i], func(yield func(*corev1.Pod) bool) {
+		for _, replica := range g.Observed.Replicas {
+			for _, p := range replica.Pods {
+				if !yield(p.Pod) {
+					return
+				}
+			}
+		}
 	})
 }
 

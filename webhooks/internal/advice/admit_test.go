@@ -157,7 +157,7 @@ func (w *world) clusterState(model client.Object) validating.ClusterState {
 	if settings.DryRuns {
 		s.PodTemplates = []validating.PodTemplateResult{w.podTemplateResult(ms)}
 	}
-	settings.Kueue.addTo(&s, model)
+	w.addKueue(&s, model)
 	return s
 }
 

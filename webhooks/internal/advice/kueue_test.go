@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -18,7 +19,9 @@ import (
 // kueueSettings describe Kueue's installation.
 type kueueSettings struct {
 	// Enabled is the chart value kueue.enabled.
-	Enabled, Installed, Down     bool
+	Enabled, Installed, Down bool
+	// Topology is true if the flavors use topology-aware scheduling.
+	Topology, NoRecoveryTimeout  bool
 	LocalQueues, PriorityClasses []string
 }
 
@@ -102,18 +105,116 @@ var kueueEntries = []entry{
 		harm: quotaFails, because: "outside the quota",
 		stays: ways{`run kubectl gangway restart`: `role.entryTemplate.metadata.annotations: {` + naming.AnnotationRestartedAt + `: now}`},
 	},
+	{
+		rule: "kueue-shared-timeout", given: given(modelServing, queued, `role.replicas: 3`), harm: timeoutStopsReadyReplicas, because: "3 replicas",
+		advice: ways{
+			`set gangPolicy.minRoleReplicas to {server: 1}`:           `gang: {server: 1}`,
+			`give each role one replica and scale with spec.replicas`: `role.replicas: 1, spec.replicas: 6`,
+		},
+		stays: ways{`recoveryTimeout to 0s`: `cluster.kueue.noRecoveryTimeout: true`},
+	},
+	{
+		rule: "kueue-rollout-quota", given: given(modelServing, queued), update: `container.resources.limits: {cpu: "2"}`,
+		harm: rolloutReleasesQuota, because: "another PodSet",
+		advice: ways{`in rolloutStrategy.rollingUpdateConfiguration, ` + surge: `limits: {maxSurge: 1, maxUnavailable: 0}`},
+	},
+	{
+		rule: "kueue-rollout-quota", given: given(modelServing, queued, byRoles), update: `pod.nodeSelector: {pool: new}`,
+		harm: rolloutReleasesQuota, because: "another PodSet",
+		advice: ways{`in this role, ` + surge: `role.maxSurge: 1, role.maxUnavailable: 0`},
+	},
+	{
+		rule: "kueue-rollout-quota", given: given(vllmService, withKueue, withPriority("high")), update: `spec.engineArgs.maxNumSeqs: 16`,
+		harm: rolloutReleasesQuota, because: "its own Workload",
+		advice: ways{`in strategy.rollingUpdate, ` + surge: `spec.strategy.rollingUpdate: {maxSurge: 1, maxUnavailable: 0}`},
+	},
+	{
+		rule: "kueue-pod-quota", given: given(vllmService, withKueue, inQueue("team")), harm: replacementQueuesLast, because: "behind the waiting jobs",
+		advice: ways{`set this label to a WorkloadPriorityClass`: withPriority("high"), `use a ModelServing`: modelServing + `, ` + queued},
+	},
+	{
+		rule: "kueue-topology-scale-down", given: given(modelServing, queued, `cluster.kueue.topology: true, role.replicas: 4, spec.replicas: 4`), update: `role.replicas: 2`,
+		harm: nodesStayReserved, because: "2 of its 4",
+		advice: ways{`scale with spec.replicas instead`: `role.replicas: 4, spec.replicas: 2`},
+	},
 }
 
 func (k kueueSettings) scheduler() kueue.Scheduler {
 	return kueue.Scheduler{Enabled: k.Enabled, Served: k.Enabled && k.Installed}
 }
 
-// addTo gives admission what the webhook would find out about Kueue.
-func (k kueueSettings) addTo(s *validating.ClusterState, model client.Object) {
+// workloads returns the Workloads that Kueue admits for the Pod groups of a model.
+func (w *world) workloads() (all []kueue.Workload) {
+	for _, pod := range w.deploy("model").pods {
+		name, podSet := kueue.API.GangOf(pod), pod.Annotations[kueue.Prefix+"role-hash"]
+		if name == "" {
+			continue
+		}
+		i := slices.IndexFunc(all, func(o kueue.Workload) bool { return o.Name == name })
+		if i < 0 {
+			i, all = len(all), append(all, kueue.Workload{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		}
+		sets := &all[i].Spec.PodSets
+		j := slices.IndexFunc(*sets, func(set kueue.PodSet) bool { return set.Name == podSet })
+		if j < 0 {
+			j, *sets = len(*sets), append(*sets, kueue.PodSet{Name: podSet})
+		}
+		(*sets)[j].Count++
+		if w.settings().Kueue.Topology {
+			all[i].Status.Admission.PodSetAssignments = []kueue.PodSetAssignment{{Name: podSet, TopologyAssignment: &struct{}{}}}
+		}
+	}
+	return all
+}
+
+// timeoutStopsReadyReplicas is the harm that one Pod which stays unready gets other replicas evicted.
+func timeoutStopsReadyReplicas(w *world) error {
+	if n := kueue.MostReplicas(w.workloads(), "server"); n > 1 && !w.settings().Kueue.NoRecoveryTimeout {
+		return fmt.Errorf("%d replicas share a Workload", n)
+	}
+	return nil
+}
+
+// rolloutReleasesQuota is the harm that an update stops a replica whose successor has to queue.
+func rolloutReleasesQuota(w *world) error {
+	d := w.deploy("model")
+	switch {
+	case d.workload != nil && d.workload.Spec.Strategy.RollingUpdate.MaxUnavailable.IntValue() > 0:
+		return errors.New("a Pod stops first, and its successor gets its own Workload")
+	case d.workload == nil && d.forecast.MinAvailable < d.forecast.Desired && w.workloads()[0].Spec.PodSets[0] != w.running.workloads()[0].Spec.PodSets[0]:
+		return errors.New("a replica stops first, and its successor has another PodSet")
+	}
+	return nil
+}
+
+// replacementQueuesLast is the harm that the replacement of a deleted Pod has neither the old Pod's Workload nor a priority.
+func replacementQueuesLast(w *world) error {
+	return inEachPod(func(_ *world, pod *corev1.Pod) error {
+		if pod.Labels[kueue.LabelGroup] == "" && pod.Labels[kueue.LabelPriorityClass] == "" {
+			return errors.New("its replacement queues behind the waiting jobs")
+		}
+		return nil
+	})(w)
+}
+
+// nodesStayReserved is the harm that a Workload with a topology assignment outlives some of its Pods.
+func nodesStayReserved(w *world) error {
+	if left, admitted := kueue.MostReplicas(w.workloads(), "server"), kueue.MostReplicas(w.running.workloads(), "server"); left < admitted {
+		return fmt.Errorf("a Workload uses %d of its %d nodes", left, admitted)
+	}
+	return nil
+}
+
+// addKueue gives admission what the webhook would find out about Kueue.
+func (w *world) addKueue(s *validating.ClusterState, model client.Object) {
+	k := w.settings().Kueue
 	class := model.GetLabels()[kueue.LabelPriorityClass]
 	s.Kueue = &kueue.ForAdmission{
 		Enabled: k.Enabled, IsMissing: !k.Installed,
 		LacksQueue: !slices.Contains(k.LocalQueues, kueue.QueueOf(model)), LacksPriorityClass: class != "" && !slices.Contains(k.PriorityClasses, class),
+	}
+	if k.Enabled && w.running != nil {
+		s.Kueue.Workloads = w.running.workloads()
 	}
 	if k.Down {
 		s.PodTemplates = append(s.PodTemplates, validating.PodTemplateResult{

@@ -1,0 +1,125 @@
+package kueue
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+)
+
+const (
+	// raiseTimeout is the fix for a model that Kueue evicts while it is loading.
+	raiseTimeout = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
+	// orCorrect completes raiseTimeout for a Workload that Kueue is holding back.
+	orCorrect  = "; if the model is broken, correct it, and the new revision joins the queue at once"
+	reactivate = `run kubectl patch workload WORKLOAD --type=merge -p '{"spec":{"active":true}}'`
+	// retry is for a Workload that Kueue has deactivated itself. Kueue 0.19 does not always requeue such a Workload if it is reactivated.
+	retry = "run kubectl delete workload WORKLOAD"
+
+	awaitCheck = "wait for the controller of the admission check, because more quota or a higher priority does not help; " +
+		"to find that controller, run kubectl describe admissionchecks"
+	awaitTopology = "check that Kueue is running, and that the ResourceFlavor has a Ready node with enough free resources for the Pod"
+)
+
+// fixes match the messages of Explain and Timeouts, which quote Kueue. Present obstacles come before past evictions, because
+// those remain in the message.
+var fixes = []struct {
+	cause *regexp.Regexp
+	fix   string
+}{
+	{
+		regexp.MustCompile(`LocalQueue \S+ (doesn't exist|is terminating or missing)`),
+		"create the LocalQueue, or change the label " + LabelQueue + " to a queue from kubectl get localqueues",
+	},
+	{
+		regexp.MustCompile(`LocalQueue \S+ is (inactive|stopped)`),
+		"set the LocalQueue's stopPolicy to None, or change the label " + LabelQueue + " to another queue",
+	},
+	{
+		regexp.MustCompile(`ClusterQueue \S+ (doesn't exist|not found|is terminating or missing)`),
+		"create the ClusterQueue, or change the label " + LabelQueue + " to another queue",
+	},
+	{
+		regexp.MustCompile(`ClusterQueue \S+ is (inactive|stopped)`),
+		"run kubectl describe clusterqueues to see why the queue is inactive; if it was stopped, set its stopPolicy to None",
+	},
+	{
+		regexp.MustCompile(`Kueue has gated Pod \S+ which has no queue`),
+		"add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model",
+	},
+	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
+	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
+	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},
+	{
+		regexp.MustCompile(`FirstAvailable device selection is not supported|AllocationMode 'All' is not supported|does not support use of resource claims`),
+		"use a ResourceClaimTemplate that requests an exact count of devices, because Kueue cannot count other claims",
+	},
+	{
+		regexp.MustCompile(`the Workload is deactivated.*AdmissionChecks? in Rejected state|admission check "[^"]+" is Rejected`),
+		"fix the problem that the admission check reports, and then " + retry,
+	},
+	{
+		regexp.MustCompile(`the Workload is deactivated.*maximum number of re-queuing retries`),
+		raiseTimeout + ", and then " + retry + orCorrect,
+	},
+	{regexp.MustCompile(`the Workload is deactivated`), "find out who deactivated the Workload, and then " + reactivate},
+	{regexp.MustCompile(`admission check "[^"]+" is`), awaitCheck},
+	{
+		regexp.MustCompile(`Kueue also stops the Workload's Ready replicas`),
+		"fix or roll back the replicas that are not Ready, or allow more time in Kueue's configuration, where recoveryTimeout: 0s means no limit",
+	},
+	{
+		regexp.MustCompile(`cannot release part of a Workload`),
+		"scale the role up again, or run kubectl delete workload WORKLOAD, which restarts the ServingGroup",
+	},
+	{
+		regexp.MustCompile(`topology-aware scheduling has not assigned it to a node in the PodSet group`),
+		"if the PodSet group has more than one entry Pod and its workers, remove the annotation " + kueuepod.AnnotationPodSetGroup + "; otherwise, " + awaitTopology,
+	},
+	{regexp.MustCompile(`topology-aware scheduling has not assigned it to a node`), awaitTopology},
+	{
+		regexp.MustCompile(`waiting for all admitted workloads to be in PodsReady condition`),
+		"wait until the admitted workloads are Ready, or turn off waitForPodsReady.blockAdmission in Kueue's configuration",
+	},
+	// One flavor that only lacks unused quota is enough, whatever Kueue says about the others.
+	{regexp.MustCompile(`insufficient unused quota`), ""},
+	{
+		regexp.MustCompile(`maximum capacity`),
+		"raise the ClusterQueue's quota or request fewer resources, because the request exceeds the whole quota",
+	},
+	{
+		regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`),
+		"add nodes, free some GPUs, or relax the Pods' topology annotations, because Kueue finds no nodes for them; to see the free GPUs, run kubectl gangway gpus",
+	},
+	{
+		regexp.MustCompile(`no topology domains at level`),
+		"add Ready nodes that have the ResourceFlavor's nodeLabels and a label for each level of its Topology",
+	},
+	{
+		regexp.MustCompile(`does not support TopologyAwareScheduling|does not contain the requested level|no requested topology level`),
+		"give the ResourceFlavor a topologyName whose Topology has the level in the Pods' annotations, or remove those annotations",
+	},
+	{
+		regexp.MustCompile(`untolerated taint .* in flavor|flavor \S+ doesn't match node affinity`),
+		"change the Pods' nodeSelector, node affinity or tolerations to match one of the queue's flavors; to see those, run kubectl describe resourceflavors",
+	},
+	{regexp.MustCompile(`AdmissionChecks? in Retry state`), awaitCheck},
+	{regexp.MustCompile(`Kueue's waitForPodsReady.*its backoff ends`), raiseTimeout + orCorrect},
+	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},
+}
+
+var workloadName = regexp.MustCompile(`Workload "([^"]+)"`)
+
+// Advice returns the fix for a message of Explain or Timeouts, or "" if the message has no specific fix.
+func Advice(message string) string {
+	for _, f := range fixes {
+		if f.cause.MatchString(message) {
+			name := "NAME"
+			if match := workloadName.FindStringSubmatch(message); match != nil {
+				name = match[1]
+			}
+			return strings.ReplaceAll(f.fix, "WORKLOAD", name)
+		}
+	}
+	return ""
+}
