@@ -42,9 +42,11 @@ func TestKueueRecipe(t *testing.T) {
 	create(t, makeGateway(q.namespace, listener(nil)), sharedClaim(q.namespace, "8Mi"))
 
 	g.open(t, "recipes/kueue.md")
-	g.follow(t, "Create a queue", "Submit a model", "Leave quota for rolling updates", "Protect a model from preemption", "Make sure that the Pods fit on nodes")
+	g.follow(t, "Create a queue", "Submit a model", "Leave quota for rolling updates", "Protect a model from preemption")
+	g.mustRun(t, "kubectl delete ms/large")
+	g.follow(t, "Make sure that the Pods fit on nodes")
 	gangwaytesting.Eventually(t, "the annotated Pods run", func(context.Context) error {
-		pods := q.podsOf(t, "large")
+		pods := q.podsOf(t, "zonal")
 		for _, p := range pods {
 			if p.Annotations[requiredTopologyAnnotation] == "" {
 				return fmt.Errorf("%s has no topology annotation", p.Name)
@@ -52,10 +54,10 @@ func TestKueueRecipe(t *testing.T) {
 		}
 		return wantReady(pods, 2)
 	})
-	wantInOneDomain(t, q.podsOf(t, "large"), corev1.LabelTopologyZone)
+	wantInOneDomain(t, q.podsOf(t, "zonal"), corev1.LabelTopologyZone)
 	q.history.wantNoEscape(t, "large")
 
-	g.mustRun(t, "kubectl delete ms/large")
+	g.mustRun(t, "kubectl delete ms/zonal")
 	g.follow(t, "Submit a VLLMService to a Kueue queue")
 	q.history.want(t, "chat", podCounts{Created: 1, Scheduled: 1})
 }
