@@ -4,15 +4,18 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -41,16 +44,25 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 	if desired == nil {
 		return err
 	}
-	sent := desired.DeepCopy()
-	err = r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership)
-	if err == nil {
-		return r.admitted.Record(sent, desired) // It has the response now.
+	err = r.write(ctx, desired)
+	switch {
+	case err == nil:
+		return nil
+	case object.GetUID() != "" && apierrors.IsConflict(err):
+		return nil // The object was deleted, and that event starts another pass.
+	case isDeniedByKueue(err):
+		return r.recreateAfterDenial(ctx, gateway, desired, err)
 	}
-	// The event of the deletion starts another pass.
-	if deleted := object.GetUID() != "" && apierrors.IsConflict(err); !deleted {
-		return fmt.Errorf("apply %s %s: %w", sent.GetKind(), client.ObjectKeyFromObject(object), err)
+	return err
+}
+
+// write applies a configuration, and remembers what admission has changed in it.
+func (r *reconciler) write(ctx context.Context, configuration *unstructured.Unstructured) error {
+	stored := configuration.DeepCopy()
+	if err := r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(stored), client.FieldOwner(fieldOwner), client.ForceOwnership); err != nil {
+		return fmt.Errorf("apply %s %s: %w", configuration.GetKind(), client.ObjectKeyFromObject(configuration), err)
 	}
-	return nil
+	return r.admitted.Record(configuration, stored)
 }
 
 // needed returns what has to be applied, or nil if the reader has the object like that already.
@@ -75,17 +87,30 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 		return nil, fmt.Errorf("convert %s %s: %w", kind, key, err)
 	}
 	content["apiVersion"], content["kind"] = desired.GetAPIVersion(), kind // Typed objects are read without them.
-	wanted := desired.GetAnnotations()[annotationReplicas]
-	replicas, known, _ := unstructured.NestedInt64(content, "spec", "replicas") // It has this type, if it is there.
-	if known && wanted == current.GetAnnotations()[annotationReplicas] {
-		if err := unstructured.SetNestedField(desired.Object, replicas, "spec", "replicas"); err != nil {
-			return nil, fmt.Errorf("keep the replica count of %s: %w", key, err)
+	if running, isDeployment := sent.(*appsv1.Deployment); isDeployment {
+		hasSameParameter := desired.GetAnnotations()[annotationReplicas] == running.Annotations[annotationReplicas]
+		if hasSameParameter || r.delaysScaleUp(ctx, gateway, current.(*appsv1.Deployment), desired) {
+			if err := keepReplicas(desired, running); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if has(content, desired.Object) {
 		return nil, defeat
 	}
 	return desired, nil
+}
+
+// keepReplicas gives a configuration the replica count of the running Deployment. It also keeps annotationReplicas, so that a later
+// pass still applies a change of the parameter.
+func keepReplicas(configuration *unstructured.Unstructured, running *appsv1.Deployment) error {
+	err := errors.Join(
+		unstructured.SetNestedField(configuration.Object, int64(ptr.Deref(running.Spec.Replicas, 1)), "spec", "replicas"),
+		unstructured.SetNestedField(configuration.Object, running.Annotations[annotationReplicas], "metadata", "annotations", annotationReplicas))
+	if err != nil {
+		return fmt.Errorf("keep the replica count of Deployment %s: %w", running.Name, err)
+	}
+	return nil
 }
 
 // configuration returns what server-side apply sends.

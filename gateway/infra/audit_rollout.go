@@ -19,7 +19,6 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // Replacing a proxy Pod loses the audit records that it cannot export, and a Pod with a wrong endpoint rejects every request. So a
@@ -62,12 +61,7 @@ func (r *reconciler) auditReportChanged(e event.UpdateEvent) bool {
 
 // ofLease returns the Gateway of a proxy Pod's Lease, if its Deployment has an audit log.
 func (r *reconciler) ofLease(ctx context.Context, lease client.Object) []reconcile.Request {
-	gateway, running := client.ObjectKey{Namespace: lease.GetNamespace(), Name: lease.GetLabels()[names.LabelGateway]}, &appsv1.Deployment{}
-	name := client.ObjectKey{Namespace: gateway.Namespace, Name: names.DataPlane(gateway.Name, lease.GetLabels()[names.LabelGatewayClass])}
-	if r.owned.Get(ctx, name, running, client.UnsafeDisableDeepCopy) != nil || auditTargetOf(&running.Spec.Template.Spec).Endpoint == "" {
-		return nil
-	}
-	return []reconcile.Request{{NamespacedName: gateway}}
+	return r.gatewayIf(ctx, lease, func(d *appsv1.Deployment) bool { return auditTargetOf(&d.Spec.Template.Spec).Endpoint != "" })
 }
 
 // stageAuditLog decides which destination the Deployment and the Secret get.

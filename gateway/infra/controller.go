@@ -2,7 +2,8 @@
 // its certificate, a Service, a PodDisruptionBudget and a Deployment, all in the namespace of the Gateway.
 //
 // objects.go has the objects, and inputs.go reads what they depend on. Errors are in the status and Events of the Gateway,
-// and do not change what runs. store.go gives Gateways their users in the built-in store.
+// and do not change what runs. store.go gives Gateways their users in the built-in store. kueue.go moves a Deployment to another
+// Kueue queue.
 package infra
 
 import (
@@ -13,6 +14,7 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+	"sync"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -38,6 +40,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
@@ -92,6 +95,8 @@ type reconciler struct {
 	writer   client.Client
 	admitted *admitted.Memory
 	recorder events.EventRecorder
+	// successors maps a successorKey to the configuration of a Deployment that is being recreated.
+	successors sync.Map
 }
 
 // kinds returns an empty list for each kind that objects returns.
@@ -139,6 +144,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.ConfigMap{}, all)).
 		WatchesRawSource(source.Kind[client.Object](owned, &coordinationv1.Lease{}, handler.EnqueueRequestsFromMapFunc(r.ofLease),
 			predicate.Funcs{UpdateFunc: r.auditReportChanged})).
+		WatchesRawSource(source.Kind[client.Object](owned, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(r.ofQueuedPod))).
 		Watches(&corev1.ConfigMap{}, handler.EnqueueRequestsFromMapFunc(r.ofConfigMap), builder.OnlyMetadata).
 		Watches(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(r.ofNamespace), builder.WithPredicates(predicate.AnnotationChangedPredicate{})).
 		WatchesRawSource(source.Channel(opts.Identity.Changes(), all))
@@ -185,6 +191,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if !renewAt.IsZero() {
 		next.RequeueAfter = max(time.Until(renewAt), time.Minute)
 	}
+	if r.hasProxyPod(ctx, gateway, kueue.IsGated) {
+		next.RequeueAfter = recheckQueue
+	}
 	if err == nil {
 		r.Report(gateway, "", false)
 		return next, nil
@@ -228,6 +237,9 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	}
 	d := dataPlane{gateway: gateway, controlPlaneAddress: r.ControlPlaneAddress, certificate: certificate, secretUID: secret.UID}
 	d.auditDestination = auditlog.DecodeDestination(secret.Data[auditlog.ConfirmedKey])
+	if err := r.createSuccessor(ctx, gateway, name); err != nil {
+		return renewAt, cmp.Or(r.renew(ctx, d, secret), err)
+	}
 	if d.parameters, err = r.parameters(ctx, gateway, class); err == nil {
 		d.listenerSets, err = r.listenerSets(ctx, gateway)
 	}
@@ -266,6 +278,9 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	deployment := &appsv1.Deployment{}
 	if err := r.owned.Get(ctx, client.ObjectKey{Namespace: gateway.Namespace, Name: name}, deployment); client.IgnoreNotFound(err) != nil {
 		return time.Time{}, fmt.Errorf("read Deployment %s: %w", name, err)
+	}
+	if err := r.leaveObsoleteQueue(ctx, d, deployment); err != nil {
+		return renewAt, err
 	}
 	if deployment.Status.AvailableReplicas == 0 {
 		// Until then, the data planes of an earlier class continue. The change of the status starts another pass.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // containerName is that of the control plane in its Pod.
@@ -136,6 +139,16 @@ func (r *reconciler) ofConfigMap(ctx context.Context, o client.Object) []reconci
 // ofNamespace returns the Gateways in a namespace. OpenShift assigns the users of a namespace shortly after its creation.
 func (r *reconciler) ofNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	return r.requests(ctx, func(*gatewayv1.Gateway) bool { return true }, client.InNamespace(o.GetName()))
+}
+
+// gatewayIf returns the Gateway of a proxy Pod or its Lease, if the Pod's Deployment matches.
+func (r *reconciler) gatewayIf(ctx context.Context, o client.Object, matches func(*appsv1.Deployment) bool) []reconcile.Request {
+	gateway, running := client.ObjectKey{Namespace: o.GetNamespace(), Name: o.GetLabels()[names.LabelGateway]}, &appsv1.Deployment{}
+	name := client.ObjectKey{Namespace: gateway.Namespace, Name: names.DataPlane(gateway.Name, o.GetLabels()[names.LabelGatewayClass])}
+	if r.owned.Get(ctx, name, running, client.UnsafeDisableDeepCopy) != nil || !matches(running) {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: gateway}}
 }
 
 // allGateways returns a request for each Gateway. A request without a change costs no write.

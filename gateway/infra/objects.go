@@ -56,9 +56,6 @@ type dataPlane struct {
 
 // objects returns all objects that run the data planes, in the order in which they are created.
 func (d dataPlane) objects() []client.Object {
-	selector := &metav1.LabelSelector{MatchLabels: d.selector()}
-	ofDeployment := d.meta()
-	metav1.SetMetaDataAnnotation(&ofDeployment, annotationReplicas, strconv.Itoa(int(d.parameters.Replicas)))
 	return []client.Object{
 		&corev1.ServiceAccount{ObjectMeta: d.meta(), AutomountServiceAccountToken: ptr.To(false)},
 		d.secret(),
@@ -67,18 +64,24 @@ func (d dataPlane) objects() []client.Object {
 			ExternalTrafficPolicy: d.trafficPolicy(),
 		}},
 		&policyv1.PodDisruptionBudget{ObjectMeta: d.meta(), Spec: policyv1.PodDisruptionBudgetSpec{
-			MaxUnavailable: ptr.To(intstr.FromInt32(1)), Selector: selector,
+			MaxUnavailable: ptr.To(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: d.selector()},
 			UnhealthyPodEvictionPolicy: ptr.To(policyv1.AlwaysAllow),
 		}},
-		&appsv1.Deployment{ObjectMeta: ofDeployment, Spec: appsv1.DeploymentSpec{
-			Replicas: &d.parameters.Replicas,
-			Selector: selector,
-			Strategy: appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{
-				MaxUnavailable: ptr.To(intstr.FromInt32(0)), MaxSurge: ptr.To(intstr.FromInt32(1)),
-			}},
-			Template: d.template(),
-		}},
+		d.deployment(),
 	}
+}
+
+func (d dataPlane) deployment() *appsv1.Deployment {
+	meta := d.meta()
+	metav1.SetMetaDataAnnotation(&meta, annotationReplicas, strconv.Itoa(int(d.parameters.Replicas)))
+	return &appsv1.Deployment{ObjectMeta: meta, Spec: appsv1.DeploymentSpec{
+		Replicas: &d.parameters.Replicas,
+		Selector: &metav1.LabelSelector{MatchLabels: d.selector()},
+		Strategy: appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{
+			MaxUnavailable: ptr.To(intstr.FromInt32(0)), MaxSurge: ptr.To(intstr.FromInt32(1)),
+		}},
+		Template: d.template(),
+	}}
 }
 
 // secret returns the files in the directory certificates.

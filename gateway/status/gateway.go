@@ -63,8 +63,13 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	if translated.Conditions, auditDue, err = w.withAuditLog(ctx, g, d, translated.Conditions); err != nil {
 		return reconcile.Result{}, err
 	}
+	programmed := d.programmed(g)
+	programmed.Message, err = w.withGatedPods(ctx, name, programmed.Message)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
 	next := g.DeepCopy()
-	next.Status = d.merge(g, translated, d.programmed(g))
+	next.Status = d.merge(g, translated, programmed)
 	if loss := meta.FindStatusCondition(translated.Conditions, conditions.AuditRecordsLost); loss != nil {
 		// A further loss does not change the condition's status, so merging would keep the time of the first.
 		*meta.FindStatusCondition(next.Status.Conditions, loss.Type) = *loss

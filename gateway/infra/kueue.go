@@ -1,0 +1,165 @@
+package infra
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+)
+
+// Kueue's webhook does not let a Deployment with Ready Pods change its queue, and it never takes back what it has added. After a
+// LocalQueue named default is created, the webhook therefore rejects every update, because it adds that queue to each of them. After
+// the LocalQueue is deleted, new Pods wait for it forever.
+//
+// In both cases, the controller recreates the Deployment without deleting its Pods. The new Deployment adopts the ReplicaSets, and a
+// normal rolling update moves the Pods to the queue that Kueue assigns. A dry run shows which queue that is, so the controller needs
+// neither Kueue's API nor its configuration.
+
+// +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
+
+// deniedByKueue is how the API server reports a rejection by Kueue's Deployment webhook.
+const deniedByKueue = `"vdeployment.kb.io" denied the request`
+
+// recheckQueue is how often the queue is checked while Pods are gated, because no watch reports a change in Kueue.
+const recheckQueue = 15 * time.Second
+
+// successorKey includes the Gateway's UID, so that a new Gateway with the same name does not inherit a Deployment.
+type successorKey struct {
+	gateway types.UID
+	name    string
+}
+
+func isDeniedByKueue(err error) bool { return strings.Contains(err.Error(), deniedByKueue) }
+
+// recreateAfterDenial handles a write of a Deployment that Kueue has rejected. It always returns an error for the Gateway's status.
+func (r *reconciler) recreateAfterDenial(ctx context.Context, gateway *gatewayv1.Gateway, wanted *unstructured.Unstructured, denial error) error {
+	running := &appsv1.Deployment{}
+	switch err := r.live.Get(ctx, client.ObjectKeyFromObject(wanted), running); {
+	case apierrors.IsNotFound(err):
+		return denial
+	case err != nil:
+		return fmt.Errorf("read Deployment %s: %w", wanted.GetName(), err)
+	}
+	next, err := r.createInDryRun(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	return r.recreate(ctx, gateway, running, wanted, kueue.QueueOf(next))
+}
+
+// leaveObsoleteQueue recreates a Deployment whose Pods are gated because of a default that Kueue no longer applies. Any other queue
+// was chosen by a user.
+func (r *reconciler) leaveObsoleteQueue(ctx context.Context, d dataPlane, running *appsv1.Deployment) error {
+	queue := kueue.QueueOf(running)
+	if !isManagedByKueue(running) || queue != "" && queue != kueue.DefaultQueue || !r.hasProxyPod(ctx, d.gateway, kueue.IsGated) {
+		return nil
+	}
+	wanted, err := r.configuration(d.deployment())
+	if err != nil {
+		return err
+	}
+	next, err := r.createInDryRun(ctx, wanted)
+	if err != nil || isManagedByKueue(next) && kueue.QueueOf(next) == queue {
+		return err
+	}
+	return r.recreate(ctx, d.gateway, running, wanted, kueue.QueueOf(next))
+}
+
+func isManagedByKueue(d *appsv1.Deployment) bool { return kueue.IsRewritten(&d.Spec.Template) }
+
+// createInDryRun returns what admission would make of a new Deployment. It needs another name, because the old one still exists.
+func (r *reconciler) createInDryRun(ctx context.Context, wanted *unstructured.Unstructured) (*appsv1.Deployment, error) {
+	next := &appsv1.Deployment{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(wanted.Object, next); err != nil {
+		return nil, fmt.Errorf("convert Deployment %s: %w", wanted.GetName(), err)
+	}
+	next.Name, next.GenerateName = "", next.Name+"-"
+	if err := r.writer.Create(ctx, next, client.DryRunAll); err != nil {
+		return nil, fmt.Errorf("check in a dry run whether Deployment %s must move to another Kueue LocalQueue, such as a new one named %s: %w; "+
+			"if a ResourceQuota on Deployments is the cause, run kubectl delete deployment %[1]s --namespace=%[4]s --cascade=orphan, which keeps the Pods running",
+			wanted.GetName(), kueue.DefaultQueue, err, wanted.GetNamespace())
+	}
+	return next, nil
+}
+
+// recreate deletes a Deployment but not its Pods, and leaves the rest to createSuccessor. It always returns an error for the
+// Gateway's status. queue is the one that the new Deployment will get.
+func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, running *appsv1.Deployment, wanted *unstructured.Unstructured, queue string) error {
+	if err := keepReplicas(wanted, running); err != nil {
+		return err
+	}
+	r.successors.Store(successorKey{gateway.UID, running.Name}, wanted)
+	err := r.writer.Delete(ctx, running, client.PropagationPolicy(metav1.DeletePropagationOrphan), client.Preconditions{UID: &running.UID})
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete Deployment %s to change its Kueue LocalQueue: %w", running.Name, err)
+	}
+	move := "out of Kueue's LocalQueues"
+	if queue != "" {
+		move = fmt.Sprintf("to Kueue's LocalQueue %q", queue)
+	}
+	return userError{message: fmt.Sprintf("Gangway is recreating Deployment %s to move it %s; the running Pods keep serving until new ones are Ready", running.Name, move)}
+}
+
+// createSuccessor creates the Deployment that recreate has prepared, or returns an error while the old one exists. If
+// the leader changes meanwhile, the new leader creates a Deployment from the parameters, which adopts the Pods too.
+func (r *reconciler) createSuccessor(ctx context.Context, gateway *gatewayv1.Gateway, name string) error {
+	key := successorKey{gateway.UID, name}
+	successor, isPrepared := r.successors.Load(key)
+	if !isPrepared {
+		return nil
+	}
+	old := &appsv1.Deployment{}
+	err := r.live.Get(ctx, client.ObjectKey{Namespace: gateway.Namespace, Name: name}, old)
+	switch {
+	case apierrors.IsNotFound(err):
+		err = r.write(ctx, successor.(*unstructured.Unstructured))
+	case err == nil && old.DeletionTimestamp != nil:
+		return userError{message: fmt.Sprintf("Gangway is recreating Deployment %s because its Kueue LocalQueue has changed, "+
+			"and is waiting for the garbage collector to remove the old one; the running Pods keep serving", name)}
+	case err != nil:
+		return fmt.Errorf("read Deployment %s: %w", name, err)
+	}
+	// A successor that is rejected is dropped too, because it would otherwise block the corrected parameters.
+	r.successors.Delete(key)
+	return err
+}
+
+// delaysScaleUp reports whether a Deployment in a queue still has Pods from before it joined. Kubernetes would add some of the new
+// replicas to their ReplicaSet, and Kueue does not gate those, so they would run outside the quota.
+func (r *reconciler) delaysScaleUp(ctx context.Context, gateway *gatewayv1.Gateway, running *appsv1.Deployment, wanted *unstructured.Unstructured) bool {
+	replicas, _, _ := unstructured.NestedInt64(wanted.Object, "spec", "replicas") // The controller always sets it.
+	if !isManagedByKueue(running) || replicas <= int64(ptr.Deref(running.Spec.Replicas, 1)) {
+		return false
+	}
+	return r.hasProxyPod(ctx, gateway, func(pod *corev1.Pod) bool {
+		isActive := pod.DeletionTimestamp == nil && pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded
+		return isActive && !kueue.IsRewritten(&corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta})
+	})
+}
+
+func (r *reconciler) hasProxyPod(ctx context.Context, gateway *gatewayv1.Gateway, matches func(*corev1.Pod) bool) bool {
+	var pods corev1.PodList
+	// The cache of a running controller can fail only during a shutdown.
+	_ = r.owned.List(ctx, &pods, client.InNamespace(gateway.Namespace), client.MatchingLabels(dataPlane{gateway: gateway}.selector()), client.UnsafeDisableDeepCopy)
+	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return matches(&pod) })
+}
+
+// ofQueuedPod returns the Gateway of a proxy Pod, if Kueue manages its Deployment.
+func (r *reconciler) ofQueuedPod(ctx context.Context, pod client.Object) []reconcile.Request {
+	return r.gatewayIf(ctx, pod, isManagedByKueue)
+}
