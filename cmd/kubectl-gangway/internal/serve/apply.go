@@ -47,6 +47,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	var changes []fields.Change
 	if before != nil {
 		r.keepEarlierChoices(&d, before, after)
+		r.keepAffinity(&d, before, after)
 		changes, outcome = compare(before, after), "unchanged"
 	}
 	if len(changes) > 0 && !r.overwrite {

@@ -187,6 +187,9 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
+	if err := r.readQueue(ctx, m, &cluster); err != nil {
+		return decision{}, err
+	}
 	d, err := r.choose(m, cluster)
 	if err != nil {
 		return decision{}, err

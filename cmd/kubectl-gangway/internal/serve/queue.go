@@ -2,12 +2,37 @@ package serve
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/waiting"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
+
+// readQueue reads the flavors of the model's queue, if it has one.
+func (r *runner) readQueue(ctx context.Context, m *model.Model, c *manifest.Cluster) (err error) {
+	name := manifest.QueueName(m, *c, r.wish)
+	if name == "" {
+		return nil
+	}
+	c.Queue, err = flavors.Read(ctx, r.client, client.ObjectKey{Namespace: c.Namespace, Name: name})
+	// Admission reports that Kueue is not installed.
+	if errors.As(err, &c.UnreadableQueue) || meta.IsNoMatchError(err) {
+		return nil
+	}
+	return err
+}
 
 // checkKueue returns admission's warnings about the model's queue, or an error if --queue is set and would have no effect.
 func (r *runner) checkKueue(ctx context.Context, d decision) (warnings []string, _ error) {
@@ -25,11 +50,76 @@ func (r *runner) checkKueue(ctx context.Context, d decision) (warnings []string,
 	return warnings, err
 }
 
-// noteKueue is checkKueue for a dry run, which prints errors as notes and still prints the manifest.
+// noteKueue is checkKueue for a dry run, which prints errors as notes and still prints the manifest. It includes the warnings that
+// applying the manifest to an existing model would cause.
 func (r *runner) noteKueue(ctx context.Context, d decision) {
 	warnings, err := r.checkKueue(ctx, d)
+	if err == nil && d.QueueName != "" {
+		var ofUpdate []string
+		ofUpdate, err = r.updateWarnings(ctx, d)
+		warnings = append(warnings, slices.DeleteFunc(ofUpdate, func(text string) bool { return slices.Contains(warnings, text) })...)
+	}
 	if err != nil {
-		warnings = []string{err.Error()}
+		warnings = append(warnings, err.Error())
 	}
 	r.printNotes(warnings)
+}
+
+func (r *runner) updateWarnings(ctx context.Context, d decision) ([]string, error) {
+	config, err := r.Config.ToRESTConfig()
+	if err != nil {
+		return nil, fmt.Errorf("read the kubeconfig: %w", err)
+	}
+	return tenancy.QueueWarningsOf(config, r.client, func(dryRun client.Client) error {
+		_, _, err := r.writeModel(ctx, d, dryRun)
+		return err
+	})
+}
+
+// keepAffinity lets the same command find a model unchanged after the queue's flavors have changed, or if an earlier release has
+// written it. Without --overwrite, serve does not write a changed model anyway.
+func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.ModelServing) {
+	if r.overwrite || d.Hardware.Queue == nil || len(before.Spec.Template.Roles) != 1 {
+		return
+	}
+	kept := after.DeepCopy()
+	kept.Spec.Template.Roles[0].EntryTemplate.Spec.Affinity = before.Spec.Template.Roles[0].EntryTemplate.Spec.Affinity
+	if !equality.Semantic.DeepEqual(kept.Spec, after.Spec) && len(compare(before, kept)) == 0 {
+		after.Spec = kept.Spec
+		d.Notes = append(d.Notes, "the model keeps its node affinity, which differs from the one that the queue's flavors now require; to update it, add --overwrite")
+	}
+}
+
+// withQueue adds what Kueue does to a change: it gives the Pods the tolerations and labels of their flavor, and limits their quota.
+// before is nil for a new model.
+func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing, change waiting.Change) (waiting.Change, error) {
+	queue, assigned := d.Hardware.Queue, d.Hardware.Assigned
+	if queue == nil {
+		return change, nil
+	}
+	change.Demands.AtEnd.Pods = asAdmitted(change.Demands.AtEnd.Pods, assigned)
+	change.Demands.AtFirst.Pods = asAdmitted(change.Demands.AtFirst.Pods, assigned)
+	if before == nil {
+		return change, nil
+	}
+	used, err := queue.ReadUsage(ctx, r.client, before)
+	if err != nil {
+		return change, ifAllowed("the model's Workloads", err)
+	}
+	requests := d.ReplicaRequests()
+	switch {
+	case len(used) == 0: // The model has no quota to lose.
+	case flavors.Replicas(assigned, requests, flavors.Borrowed, nil) == 0:
+		change.QuotaForReplica = d.DescribeQuota(nil)
+	case change.QuotaForSurge == "" && len(change.Surge()) > 0 && flavors.Replicas(assigned, requests, flavors.Borrowed, used) == 0:
+		change.QuotaForSurge = d.DescribeQuota(used) + ", including what the old Pods use"
+	}
+	return change, nil
+}
+
+func asAdmitted(pods []*corev1.Pod, assigned []flavors.Assignment) (admitted []*corev1.Pod) {
+	for _, pod := range pods {
+		admitted = append(admitted, flavors.Apply(pod, assigned))
+	}
+	return admitted
 }

@@ -31,6 +31,10 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 		return nil, err
 	}
 	change.QuotaForSurge = d.quotas.LackBeside(len(change.Surge()))
+	change, err = r.withQueue(ctx, d, before, change)
+	if err != nil {
+		return nil, err
+	}
 	return waiting.Judge(change, d.inventory.View)
 }
 

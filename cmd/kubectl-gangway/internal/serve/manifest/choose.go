@@ -15,6 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
@@ -78,6 +79,9 @@ type Cluster struct {
 	Nodes []corev1.Node
 	// ModelServings are the models that already exist in the namespace.
 	ModelServings []workloadv1alpha1.ModelServing
+	// Queue has the flavors of the queue that QueueName returns. If it is nil, UnreadableQueue can say why.
+	Queue           *flavors.Queue
+	UnreadableQueue *flavors.UnreadableError
 	// Devices lists what the cluster offers through DRA. It can be nil.
 	Devices *devices.Catalog
 	// User is one other than root that the namespace admits.
@@ -145,12 +149,10 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	}
 	c.written = c.EngineFlags(m)
 	c.countAdditionalFiles()
-	c.Name = cmp.Or(c.Name, objectName(c.defaultName()))
+	c.Name = c.resourceName()
 	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
-	if i := slices.IndexFunc(cluster.ModelServings, func(ms workloadv1alpha1.ModelServing) bool { return ms.Name == c.Name }); i >= 0 {
-		c.existing = &cluster.ModelServings[i]
-	}
-	if err := c.chooseQueue(); err != nil {
+	c.existing = cluster.modelServing(c.Name)
+	if err := c.chooseQueue(cluster); err != nil {
 		return nil, err
 	}
 	if err := c.checkExpertParallel(); err != nil {
@@ -182,6 +184,9 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c.chooseScheduler(cluster)
 	c.noteDRA(cluster)
 	c.fitNamespace(cluster)
+	c.noteFlavors()
+	c.noteQuota()
+	c.noteSlowStartup()
 	c.provideAdditional()
 	c.noteDraft()
 	if err := c.chooseWeights(cluster); err != nil {
@@ -205,6 +210,8 @@ func (c *Choices) writtenValue(flag string) string {
 	value, _ := c.written.Value(flag)
 	return value
 }
+
+func (c *Choices) resourceName() string { return cmp.Or(c.Name, objectName(c.defaultName())) }
 
 // maxNameLength leaves room for what the names of Pods add.
 const maxNameLength = 45

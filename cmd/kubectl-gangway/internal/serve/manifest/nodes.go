@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -21,8 +22,9 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
 	if err != nil {
-		return l, c.explainFailure(err, cluster)
+		return l, c.explainQueue(c.explainFailure(err, cluster))
 	}
+	c.Hardware.Assigned = l.Assignments
 	if err := c.checkAssumedDevices(l.Pool, cluster); err != nil {
 		return l, err
 	}
@@ -134,5 +136,11 @@ func (c *Choices) NodeAffinity() []gpulabels.Term {
 
 // Tolerated returns the keys of the taints that the Pods tolerate.
 func (c *Choices) Tolerated() []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Hardware.Tolerated, c.Layout.Pool.Taints()))))
+	keys := slices.Concat(c.Hardware.Tolerated, c.Layout.Pool.Taints())
+	for _, f := range flavors.Of(c.Hardware.Assigned) {
+		for _, taint := range f.Taints {
+			keys = append(keys, taint.Key)
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(keys)))
 }

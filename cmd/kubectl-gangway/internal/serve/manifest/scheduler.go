@@ -1,31 +1,11 @@
 package manifest
 
 import (
-	"fmt"
-
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
-
-// chooseQueue keeps an existing model in its queue unless --queue is set, because it would otherwise leave its quota unnoticed.
-func (c *Choices) chooseQueue() error {
-	if c.Queue != nil {
-		c.QueueName = *c.Queue
-		return nil
-	}
-	// Kueue does not admit a model that Volcano schedules, so such a model's label is like any other label.
-	if c.existing == nil || c.existing.Spec.SchedulerName == naming.SchedulerVolcano {
-		return nil
-	}
-	c.QueueName = kueue.QueueOf(c.existing)
-	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
-		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
-	}
-	return nil
-}
 
 func (c *Choices) chooseScheduler(cluster Cluster) {
 	switch {

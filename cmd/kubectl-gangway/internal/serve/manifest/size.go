@@ -144,9 +144,10 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
 	}
 	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, size)
 	if err != nil {
-		return err
+		return c.explainQueue(err)
 	}
 	c.HasSurge, c.sequences = true, cpu.Sequences
+	c.Hardware.Assigned, c.terms = cpu.Assignments, cpu.Terms
 	c.setEnv(cpuCacheVariable, fmt.Sprint(cpu.CacheGiB), "The KV cache size in GiB. By default, vLLM would use nearly all of the node's memory.")
 	c.SizeReason = fmt.Sprintf("Estimated for %s of weights, %d GiB of KV cache, and the engine.",
 		sizing.Size(c.Model.MemoryBytes+sizing.DraftBytes(c.Model)), cpu.CacheGiB)

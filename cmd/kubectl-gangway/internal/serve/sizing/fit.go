@@ -11,6 +11,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -28,7 +29,12 @@ type Layout struct {
 	// IsExpertParallel says that each GPU is a data-parallel rank, and that only the experts are divided.
 	IsExpertParallel bool
 	Settings         Settings
+	// Assignments are the flavors of the model's queue that can run a replica.
+	Assignments []flavors.Assignment
 
+	// quotaReplicas is how many replicas the Assignments have GPU quota for, unless the queue does not cover the GPUs (isUncovered).
+	quotaReplicas int
+	isUncovered   bool
 	// hasFewSequences reports whether the layout is only expected to hold the state of one request.
 	hasFewSequences bool
 }
@@ -114,8 +120,11 @@ func layouts(m *model.Model, pools []Pool, wish Wish) (all []Layout) {
 				// Several nodes are taken whole. Within one node, odd numbers would leave GPUs that no other model can use.
 				isUsual := each == pool.GPUsPerNode || (nodes == 1 || wish.Nodes > 0) && each&(each-1) == 0
 				isWished := wish.GPUs == nodes*each || wish.GPUs == 0 && isUsual
-				if isWished && cmp.Or(wish.Nodes, nodes) == nodes {
-					all = append(all, wish.divide(m, pool, nodes, each))
+				if !isWished || cmp.Or(wish.Nodes, nodes) != nodes {
+					continue
+				}
+				if l, isOffered := wish.divide(m, pool, nodes, each).withAssignments(); isOffered {
+					all = append(all, l)
 				}
 			}
 		}

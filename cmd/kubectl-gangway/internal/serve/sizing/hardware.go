@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/devices"
 )
@@ -40,6 +41,13 @@ type Hardware struct {
 	HasOwnShare bool
 	// Obstacles has the obstacle first that is hardest to remove.
 	Obstacles []Obstacle
+	// Queue limits the choice to the nodes of a Kueue queue. It is nil without a queue, or if the queue cannot be read.
+	Queue *flavors.Queue
+	// Assigned are the flavors that the Pods can get. They are known once the model is sized.
+	Assigned []flavors.Assignment
+
+	// basis says which of the Queue's quotas a replica must fit into.
+	basis flavors.Basis
 }
 
 // Obstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs.
@@ -55,8 +63,13 @@ func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	return vendor
 }
 
-// Allows reports whether the user's selector and tolerations let a Pod use a node.
-func (h Hardware) Allows(node *corev1.Node) bool { return h.selects(node) && h.untolerated(node) == "" }
+// Allows reports whether the user's selector and tolerations, and the Assigned flavors, let a Pod use a node.
+func (h Hardware) Allows(node *corev1.Node) bool {
+	if len(h.Assigned) > 0 {
+		return slices.ContainsFunc(h.Assigned, func(a flavors.Assignment) bool { return h.reaches(a, node) })
+	}
+	return h.selects(node) && h.untolerated(node) == ""
+}
 
 // FindsGPUs reports whether a node that the user has selected offers GPUs.
 func (h Hardware) FindsGPUs(nodes []corev1.Node) bool { return len(h.offers(nodes)) > 0 }

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
@@ -30,6 +31,8 @@ type kind struct {
 	// like selects the nodes, if they state their memory.
 	like  gpulabels.Term
 	nodes []*corev1.Node
+	// assumedFor are the flavors for which an autoscaler would add the nodes, if there are none.
+	assumedFor []*flavors.Flavor
 	// deviceType is zero for a device plugin.
 	deviceType
 }
@@ -58,8 +61,8 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 	byKey := map[string]*kind{}
 	for _, o := range s.offers(s.nodes) {
 		k := s.kindOf(o)
-		switch taint := s.untolerated(o.node); {
-		case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(o.resource, o.node):
+		switch isOffered, taint := s.offeredByQueue(o); {
+		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(o.resource, o.node):
 		case taint != "":
 			hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, o.node.Name)
 		case k.gpu.MiB == 0 && s.GPUMemory == 0:

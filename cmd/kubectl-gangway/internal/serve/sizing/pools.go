@@ -31,7 +31,8 @@ type Pool struct {
 	// LacksKernels says that the GPUs are too old for the model, and IsDoubtful that they may be.
 	LacksKernels, IsDoubtful bool
 
-	kinds []*kind
+	kinds    []*kind
+	hardware *Hardware
 	// open has the number of GPUs of each node that takes new Pods.
 	open []int
 }
@@ -67,7 +68,7 @@ func (p Pool) Taints() (keys []string) {
 // count only if the other nodes cannot run the model, and the nodes with the easiest obstacle count first.
 func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
 	for {
-		l, terms, err := newSurvey(m, nodes, h).place(m, wish)
+		l, terms, err := newSurvey(m, nodes, h).placeInQueue(m, wish)
 		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.Holds(m, cmp.Or(wish.Context, leastContext))
 		if canRun || !h.FindsObstacle(nodes) {
 			return l, terms, err
@@ -82,12 +83,9 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 	if len(kinds) == 0 && hint != nil {
 		return Layout{}, nil, hint
 	}
-	if len(kinds) == 0 {
-		assumed, err := s.assume()
-		if err != nil {
-			return Layout{}, nil, err
-		}
-		kinds = []*kind{assumed}
+	kinds, err := s.withAssumed(kinds)
+	if err != nil {
+		return Layout{}, nil, err
 	}
 	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return s.lacksKernels(k.gpu) })
 	if len(capable) > 0 && len(capable) < len(kinds) {
@@ -124,6 +122,33 @@ func (s survey) withoutSmallShares(m *model.Model, kinds []*kind, wish Wish) []*
 	return kinds
 }
 
+// withAssumed adds the nodes that an autoscaler would add, if there are no others or a flavor has none.
+func (s survey) withAssumed(kinds []*kind) ([]*kind, error) {
+	switch {
+	case s.Queue != nil:
+		assumed, whyNone := s.assumeInQueue(len(kinds) > 0)
+		if len(kinds)+len(assumed) == 0 {
+			return nil, whyNone
+		}
+		return append(kinds, assumed...), nil
+	case len(kinds) > 0:
+		return kinds, nil
+	}
+	assumed, err := s.assume()
+	if err != nil {
+		return nil, err
+	}
+	return []*kind{assumed}, nil
+}
+
+// assumedClass returns the DeviceClass of nodes that do not exist yet, or "" if they would use a device plugin.
+func (s survey) assumedClass() string {
+	if s.assumesDRA(s.nodes) {
+		return devices.ClassGPU
+	}
+	return ""
+}
+
 // assume returns nodes that an autoscaler would add. GPUMemory or the NodeSelector must say which GPUs they have.
 func (s survey) assume() (*kind, error) {
 	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
@@ -132,11 +157,7 @@ func (s survey) assume() (*kind, error) {
 	case stated > 0 && stated < statedShare*s.GPUMemory:
 		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
 	case stated > 0 || s.GPUMemory > 0:
-		k := &kind{resource: resource, gpu: gpu}
-		if s.assumesDRA(s.nodes) {
-			k.class = devices.ClassGPU
-		}
-		return k, nil
+		return &kind{resource: resource, gpu: gpu, deviceType: deviceType{class: s.assumedClass()}}, nil
 	}
 	which := "no node"
 	if len(selector) > 0 {
@@ -180,6 +201,7 @@ func (s survey) poolOf(k *kind) Pool {
 	return Pool{
 		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
 		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: Claim{Class: k.class},
+		hardware: &s.Hardware,
 	}
 }
 

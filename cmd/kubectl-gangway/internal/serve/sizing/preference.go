@@ -27,12 +27,15 @@ func (w Wish) compareFlaws(a, b Layout) int {
 }
 
 // flaws has the gravest first.
-func (w Wish) flaws(l Layout) [6]bool {
+func (w Wish) flaws(l Layout) [9]bool {
 	p := l.Pool
 	return [...]bool{
-		p.IsClosed,   // The model does not start now.
-		p.IsDoubtful, // It may never start.
+		l.isUncovered, // Kueue probably does not admit the model.
+		p.IsAssumed,   // The nodes may never exist.
+		p.IsClosed,    // The model does not start now.
+		p.IsDoubtful,  // It may never start.
 		!p.IsAssumed && l.Replicas() < w.Replicas,
+		len(l.Assignments) > 0 && l.quotaReplicas < w.Replicas,
 		p.GPU.MiB == 0,                         // Only the user says how large the GPUs are.
 		p.GPU.Sharing == gpulabels.TimeSlicing, // Other Pods can take the memory.
 		isOutdated(p.GPU),                      // The model is slow, and can overflow in float16.

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -29,8 +30,10 @@ type Change struct {
 	// Neighbours are the models of its namespace.
 	Neighbours []route.Input
 	// QuotaForSurge says what a quota lacks for the Pods of Surge, or is empty.
-	QuotaForSurge  string
-	AllowsDowntime bool
+	QuotaForSurge string
+	// QuotaForReplica says why Kueue could never admit one new replica, although it has admitted the old ones. It can be empty.
+	QuotaForReplica string
+	AllowsDowntime  bool
 	// IsNoted says that the user knows already that the nodes are too few.
 	IsNoted bool
 }
@@ -59,6 +62,9 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	atEnd, atFirst := c.Demands.AtEnd, c.Demands.AtFirst
 	if len(atEnd.Pods) == 0 {
 		return nil, nil
+	}
+	if c.QuotaForReplica != "" && !c.AllowsDowntime {
+		return nil, c.refuse("for its quota: "+c.QuotaForReplica, "to stop the old Pods anyway", []string{"ask for a higher quota"})
 	}
 	if tenancy.TakesTurns(c.Model) { // Other models give way to only one replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(modelinfo.PodsPerGroup(&c.Model.Spec)))], room.Demand{}
@@ -155,6 +161,9 @@ func note(cause string, a capacity.Account) []string {
 }
 
 func (c Change) refuse(cause, effect string, ways []string) error {
+	if kueue.QueueOf(c.Model) != "" {
+		effect += " (if the Pods' resources or nodes change, a waiting Job can then take the model's quota)"
+	}
 	ways = slices.Insert(ways, 0, "add --allow-downtime "+effect)
 	return Refusal(fmt.Sprintf("ms/%s was not changed, because the update would wait %s; %s", c.Model.Name, cause, capacity.Advice(ways)))
 }

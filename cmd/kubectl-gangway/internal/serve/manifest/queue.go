@@ -1,0 +1,183 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// QueueName returns the LocalQueue that Choose will submit a model to, or "". An existing model stays in its queue unless --queue is
+// set, because it would otherwise leave its quota unnoticed.
+func QueueName(m *model.Model, cluster Cluster, wish Wish) string {
+	if wish.Queue != nil {
+		return *wish.Queue
+	}
+	// Kueue does not admit a model that Volcano schedules, so such a model's label is like any other label.
+	existing := cluster.modelServing((&Choices{Wish: wish, Model: m}).resourceName())
+	if existing == nil || existing.Spec.SchedulerName == naming.SchedulerVolcano {
+		return ""
+	}
+	return kueue.QueueOf(existing)
+}
+
+func (c Cluster) modelServing(name string) *workloadv1alpha1.ModelServing {
+	i := slices.IndexFunc(c.ModelServings, func(ms workloadv1alpha1.ModelServing) bool { return ms.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &c.ModelServings[i]
+}
+
+func (c *Choices) chooseQueue(cluster Cluster) error {
+	c.QueueName, c.Hardware.Queue = QueueName(c.Model, cluster, c.Wish), cluster.Queue
+	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
+		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
+	}
+	const effect = "so the model was sized without regard to the queue's flavors, and its Pods stay Pending if Kueue assigns a flavor with other nodes"
+	switch unreadable := cluster.UnreadableQueue; {
+	case unreadable == nil:
+	case unreadable.IsForbidden:
+		c.note("%v, %s; ask an administrator for permission to get localqueues, clusterqueues and resourceflavors, "+
+			"or for the nodeLabels of a flavor, and pass those labels to --node-selector", unreadable, effect)
+	default:
+		c.note("%v, %s; once it exists, run this command again with --overwrite", unreadable, effect)
+	}
+	return nil
+}
+
+// explainQueue adds the queue's flavors to an error from sizing.
+func (c *Choices) explainQueue(err error) error {
+	q := c.Hardware.Queue
+	if q == nil || len(q.Groups) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w; the queue %s offers only %s", err, c.QueueName, flavors.Describe(slices.Concat(q.Groups...)))
+}
+
+// ReplicaRequests returns the quota that one replica needs in its queue.
+func (c *Choices) ReplicaRequests() corev1.ResourceList {
+	requests, pods := corev1.ResourceList{}, int64(max(1, c.Layout.Nodes))
+	for name, text := range c.Requests {
+		quantity, _ := resource.ParseQuantity(text) // The flags are checked.
+		quantity.Mul(pods)
+		requests[corev1.ResourceName(name)] = quantity
+	}
+	requests[corev1.ResourcePods] = *resource.NewQuantity(pods, resource.DecimalSI)
+	if !c.CPU {
+		requests[c.Layout.Pool.QuotaName()] = *resource.NewQuantity(int64(c.Layout.GPUs), resource.DecimalSI)
+	}
+	return requests
+}
+
+// DescribeQuota names the most quota that the model's flavors can grant, and what one replica needs of the scarcest resource.
+func (c *Choices) DescribeQuota(used flavors.Usage) string {
+	requests, assigned := c.ReplicaRequests(), c.Hardware.Assigned
+	replicas := func(name corev1.ResourceName) int {
+		return flavors.Replicas(assigned, corev1.ResourceList{name: requests[name]}, flavors.Borrowed, used)
+	}
+	var scarcest corev1.ResourceName
+	for name := range requests {
+		if scarcest == "" || cmp.Or(cmp.Compare(replicas(name), replicas(scarcest)), cmp.Compare(scarcest, name)) < 0 {
+			scarcest = name
+		}
+	}
+	var quotas []string
+	for _, f := range flavors.Of(assigned) {
+		if quota, isCovered := f.Quotas[scarcest]; isCovered {
+			quotas = append(quotas, fmt.Sprintf("%s in the flavor %s", quota, f.Name))
+		}
+	}
+	request := requests[scarcest]
+	return fmt.Sprintf("each replica needs %s %s, and the ClusterQueue %s has %s", &request, scarcest, c.Hardware.Queue.ClusterQueue, words.Join(quotas))
+}
+
+// noteFlavors says where the choice of flavors is uncertain.
+func (c *Choices) noteFlavors() {
+	hardware := c.Hardware
+	assigned := flavors.Of(hardware.Assigned)
+	if len(assigned) == 0 {
+		return
+	}
+	hardware.Tolerated = c.Tolerated()
+	switch unsuitable := hardware.UnsuitableFlavors(c.terms); {
+	case c.Layout.Pool.IsAssumed:
+		c.note("serve assumes that these nodes belong to %s; to use another flavor, pass its labels to --node-selector", flavors.Describe(assigned))
+	case len(unsuitable) > 0:
+		c.note("Kueue can also assign %s, which no node label can exclude, and the Pods then stay Pending because they lack the tolerations of %s; "+
+			"pass the keys of those tolerations to --tolerate, or ask an administrator to give the flavors distinct nodeLabels",
+			flavors.Describe(unsuitable), flavors.Describe(assigned))
+	}
+}
+
+// noteQuota says what the queue can never grant. It must run after the requests and HasSurge are final.
+func (c *Choices) noteQuota() {
+	q, assigned := c.Hardware.Queue, c.Hardware.Assigned
+	if q == nil {
+		return
+	}
+	pool, requests, replicas := c.Layout.Pool, c.ReplicaRequests(), c.replicas()
+	if c.Replicas == nil && c.existing != nil {
+		replicas = int(ptr.Deref(c.existing.Spec.Replicas, 1))
+	}
+	most := flavors.Replicas(assigned, requests, flavors.Borrowed, nil)
+	switch {
+	case !c.CPU && !pool.UsesDRA() && !q.Covers(pool.Resource):
+		c.note("the ClusterQueue %s does not cover %s, and none of its flavors has other suitable GPUs, so Kueue admits the Pods only if its configuration "+
+			"transforms or excludes that resource; add the resource to the ClusterQueue, or use another queue", q.ClusterQueue, pool.Resource)
+	case most == 0:
+		c.note("Kueue cannot admit the model: %s; raise that quota, or use another queue or a smaller model", c.DescribeQuota(nil))
+	case most < replicas:
+		c.note("Kueue can admit only %d of the %d replicas: %s; raise that quota, or lower --replicas", most, replicas, c.DescribeQuota(nil))
+	case most == replicas && c.HasSurge:
+		c.note("an update starts an additional replica first, which Kueue cannot admit: %s; before an update, raise that quota or add --allow-downtime",
+			c.DescribeQuota(nil))
+	case flavors.Replicas(assigned, requests, flavors.Nominal, nil) < replicas:
+		c.note("the model needs more than the nominal quota of the ClusterQueue %s in %s, so it runs only while the cohort lends quota, "+
+			"and the lender may preempt it", q.ClusterQueue, flavors.Describe(flavors.Of(assigned)))
+	}
+}
+
+// These are rough figures for the time until a Pod is Ready.
+const (
+	// podsReadyTimeout is the default of Kueue's waitForPodsReady.timeout.
+	podsReadyTimeout = 30 * time.Minute
+	// startupOverhead covers the image pull, and the engine's compilation and warm-up.
+	startupOverhead = 10 * time.Minute
+	// The rates are in bytes per second.
+	downloadRate, loadRate = 100e6, 400e6
+)
+
+// noteSlowStartup warns that Kueue may evict the Pods before they are Ready. A download to a claim does not count, because it
+// finishes before the Pods are created.
+func (c *Choices) noteSlowStartup() {
+	at := func(rate float64) time.Duration { return time.Duration(c.Model.FileBytes/rate) * time.Second }
+	cached := startupOverhead + at(loadRate)
+	total, work := cached, "load"
+	if c.Claim == "" && c.Source.Scheme != source.Claim {
+		total, work = cached+at(downloadRate), "download and load"
+	}
+	if c.QueueName == "" || total <= podsReadyTimeout {
+		return
+	}
+	fix := fmt.Sprintf("set waitForPodsReady.timeout to %.0fh in Kueue's configuration", math.Ceil(2*total.Hours()))
+	if cached <= podsReadyTimeout && !c.Source.IsOwn() {
+		fix = "use --claim to download the weights before the Pods start, or " + fix
+	}
+	c.note("by default, Kueue evicts Pods that are not Ready within %.0f minutes, and a Pod can need about %.0f minutes to %s %s, "+
+		"so the model might never start; %s", podsReadyTimeout.Minutes(), total.Minutes(), work, sizing.Size(c.Model.FileBytes), fix)
+}

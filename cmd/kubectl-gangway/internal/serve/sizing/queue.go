@@ -1,0 +1,278 @@
+package sizing
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+)
+
+// With a Kueue queue, only the nodes of its flavors count, and a replica must fit into the nodes and the quota of one flavor.
+//
+// Kueue assigns the first flavor that has quota and whose nodeLabels do not contradict the Pod. It does not look at nodes, so it would
+// also assign a flavor whose nodes the Pod's GPU labels exclude. The Pod must therefore contradict such a flavor in one of its own labels.
+
+// placeInQueue prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that more quota would allow.
+func (s survey) placeInQueue(m *model.Model, wish Wish) (l Layout, terms []gpulabels.Term, err error) {
+	if s.Queue == nil {
+		return s.place(m, wish)
+	}
+	s.basis = flavors.Borrowed
+	if kinds, hint := s.kinds(); len(kinds) == 0 && hint != nil {
+		return Layout{}, nil, hint // A flag would make nodes with quota usable.
+	}
+	for _, basis := range []flavors.Basis{flavors.Nominal, flavors.Borrowed, flavors.Ignored} {
+		s.basis = basis
+		l, terms, err = s.place(m, wish)
+		if err == nil && !l.Pool.LacksKernels {
+			break
+		}
+	}
+	if err != nil {
+		return Layout{}, nil, err
+	}
+	return l, s.withoutOtherFlavors(terms, l.Assignments, l.Pool.Members()), nil
+}
+
+// placeCPUInQueue returns the assignments whose nodes can run a model without GPUs, and terms that exclude the other flavors.
+func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]flavors.Assignment, []gpulabels.Term, error) {
+	all := h.assignments("")
+	if len(all) == 0 {
+		return nil, nil, errNoFlavor
+	}
+	large := slices.DeleteFunc(slices.Clone(nodes), func(node corev1.Node) bool { return node.Status.Allocatable.Memory().AsApproximateFloat64() < bytes })
+	usable := slices.DeleteFunc(slices.Clone(all), func(a flavors.Assignment) bool {
+		return !slices.ContainsFunc(large, func(node corev1.Node) bool {
+			isReserved := slices.ContainsFunc(withoutToleratedTaints(&node, a).Spec.Taints, func(taint corev1.Taint) bool {
+				return isForGPUs(taint) && !slices.Contains(h.Tolerated, taint.Key)
+			})
+			return h.reaches(a, &node) && !isReserved
+		})
+	})
+	if len(usable) == 0 {
+		return all, nil, nil // The nodes are unknown, or an autoscaler must add them.
+	}
+	return usable, h.withoutOtherFlavors([]gpulabels.Term{nil}, usable, large), nil
+}
+
+// quotaName returns the resource as which the queue counts some GPUs. class is empty for a device plugin.
+func (h Hardware) quotaName(gpus corev1.ResourceName, class string) corev1.ResourceName {
+	if class != "" {
+		return h.Queue.ResourceOfClass(class, gpus)
+	}
+	return gpus
+}
+
+// QuotaName returns the resource as which the model's queue counts the pool's GPUs.
+func (p Pool) QuotaName() corev1.ResourceName { return p.hardware.quotaName(p.Resource, p.Claim.Class) }
+
+// assignments returns those that the user's flags allow for a Pod that requests a device, which can be empty.
+func (h Hardware) assignments(device corev1.ResourceName) []flavors.Assignment {
+	return slices.DeleteFunc(h.Queue.Assignments(device), func(a flavors.Assignment) bool {
+		return labels.Conflicts(a.NodeLabels, h.NodeSelector) || h.untoleratedByFlavors(a, device != "") != ""
+	})
+}
+
+// untoleratedByFlavors returns the key of a taint that keeps Kueue from assigning some flavors.
+func (h Hardware) untoleratedByFlavors(a flavors.Assignment, hasGPUs bool) string {
+	for _, f := range a.Flavors {
+		for _, taint := range f.Taints {
+			if isTolerated := hasGPUs && isForGPUs(taint) || slices.Contains(h.Tolerated, taint.Key); !isTolerated {
+				return taint.Key
+			}
+		}
+	}
+	return ""
+}
+
+// grants reports whether the queue could admit some GPUs with an assignment.
+func (h Hardware) grants(a flavors.Assignment, device corev1.ResourceName, gpus int, basis flavors.Basis) bool {
+	return basis == flavors.Ignored || h.Queue.Covers(device) && flavors.Replicas([]flavors.Assignment{a}, countOf(device, gpus), basis, nil) > 0
+}
+
+func countOf(name corev1.ResourceName, count int) corev1.ResourceList {
+	return corev1.ResourceList{name: *resource.NewQuantity(int64(count), resource.DecimalSI)}
+}
+
+// offeredByQueue reports whether one of the queue's flavors offers a node's GPUs. If so, taint is the key of a taint that keeps the
+// Pods off the node in all of those flavors, or "".
+func (h Hardware) offeredByQueue(o offer) (isOffered bool, taint string) {
+	if h.Queue == nil {
+		return true, h.untolerated(o.node)
+	}
+	device := h.quotaName(o.resource, o.class)
+	for _, a := range h.Queue.Assignments(device) {
+		// Further replicas can borrow, even if the first one must fit into the nominal quota.
+		if !selectsNode(a, o.real) || !h.grants(a, device, 1, max(h.basis, flavors.Borrowed)) {
+			continue
+		}
+		isOffered, taint = true, cmp.Or(h.untoleratedByFlavors(a, true), h.untolerated(withoutToleratedTaints(o.node, a)))
+		if taint == "" {
+			break
+		}
+	}
+	return isOffered, taint
+}
+
+func selectsNode(a flavors.Assignment, node *corev1.Node) bool {
+	for key, value := range a.NodeLabels {
+		if actual, has := node.Labels[key]; !has || actual != value {
+			return false
+		}
+	}
+	return true
+}
+
+// withoutToleratedTaints returns a copy of a node without the taints for which Kueue adds tolerations.
+func withoutToleratedTaints(node *corev1.Node, a flavors.Assignment) *corev1.Node {
+	view := *node
+	view.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(taint corev1.Taint) bool {
+		return slices.ContainsFunc(a.Flavors, func(f *flavors.Flavor) bool { return f.Tolerates(taint) })
+	})
+	return &view
+}
+
+// reaches reports whether a Pod with an assignment can be scheduled to a node.
+func (h Hardware) reaches(a flavors.Assignment, node *corev1.Node) bool {
+	return selectsNode(a, node) && h.selects(node) && h.untolerated(withoutToleratedTaints(node, a)) == ""
+}
+
+// assumeInQueue returns the nodes that an autoscaler would add for the flavors that have none. A flavor without labels can always
+// get other nodes, but they are assumed only if no existing nodes qualify. whyNone is for a caller that has no kinds at all.
+func (s survey) assumeInQueue(hasCandidates bool) (kinds []*kind, whyNone error) {
+	resource, class := cmp.Or(s.Resource, NVIDIA), s.assumedClass()
+	for _, a := range s.assignments(s.quotaName(resource, class)) {
+		ofFlavors := s
+		ofFlavors.NodeSelector = a.NodeLabels
+		if len(a.NodeLabels) == 0 && hasCandidates || len(a.NodeLabels) > 0 && ofFlavors.FindsGPUs(s.nodes) && s.FindsGPUs(s.nodes) {
+			continue
+		}
+		ofFlavors.NodeSelector = labels.Merge(a.NodeLabels, s.NodeSelector)
+		k, err := ofFlavors.assume()
+		if errors.Is(err, ErrNoGPUs) {
+			whyNone = cmp.Or(whyNone, err)
+		}
+		if err != nil {
+			continue
+		}
+		k.class, k.assumedFor = class, a.Flavors
+		if gpulabels.Read(resource, a.NodeLabels).MiB > 0 && class == "" {
+			k.like = gpulabels.Like(resource, nodeWith(a.NodeLabels), s.needs.Capability > leastCapability)
+		}
+		kinds = append(kinds, k)
+	}
+	return kinds, cmp.Or(whyNone, errNoFlavor)
+}
+
+var errNoFlavor = errors.New("none of the queue's flavors has nodes that match the flags: change or omit --node-selector, --gpu-memory, --gpu-vendor and --dra, " +
+	"add --tolerate for a flavor's taint, or use another queue; if an autoscaler adds such nodes, select them with --node-selector")
+
+func nodeWith(labels map[string]string) *corev1.Node {
+	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Labels: labels}}
+}
+
+// withAssignments completes a layout with the assignments whose nodes can hold one replica. isOffered is false unless one of them
+// also has the quota.
+func (l Layout) withAssignments() (_ Layout, isOffered bool) {
+	h := l.Pool.hardware
+	if h.Queue == nil {
+		return l, true
+	}
+	device := l.Pool.QuotaName()
+	l.Assignments = slices.DeleteFunc(h.assignments(device), func(a flavors.Assignment) bool { return !l.fitsNodesOf(a) })
+	l.isUncovered = !h.Queue.Covers(device)
+	l.quotaReplicas = flavors.Replicas(l.Assignments, countOf(device, l.GPUs), flavors.Borrowed, nil)
+	return l, slices.ContainsFunc(l.Assignments, func(a flavors.Assignment) bool { return h.grants(a, device, l.GPUs, h.basis) })
+}
+
+func (l Layout) fitsNodesOf(a flavors.Assignment) bool {
+	pods := 0
+	for _, k := range l.Pool.kinds {
+		// A flavor whose labels name these GPUs qualifies without nodes, because an autoscaler can add them.
+		if len(k.nodes) == 0 && slices.Equal(k.assumedFor, a.Flavors) || selectsOnly(k.like, a.NodeLabels) {
+			return true
+		}
+		for _, node := range k.nodes {
+			if l.Pool.hardware.reaches(a, node) {
+				pods += k.gpusOf(node) / l.gpusOfPod()
+			}
+			if pods >= l.Nodes {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// selectsOnly reports whether all nodes with some labels have the GPUs that a term selects.
+func selectsOnly(term gpulabels.Term, nodeLabels map[string]string) bool {
+	return len(term) > 0 && term.Admits(nodeWith(nodeLabels))
+}
+
+// withoutOtherFlavors narrows the terms until Kueue can choose only among some assignments, which reach the nodes. UnsuitableFlavors
+// returns the flavors for which that is impossible.
+func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flavors.Assignment, nodes []corev1.Node) []gpulabels.Term {
+	var wanted []map[string]string
+	for _, a := range assignments {
+		known := len(wanted)
+		for i := range nodes {
+			if h.reaches(a, &nodes[i]) {
+				wanted = append(wanted, nodes[i].Labels)
+			}
+		}
+		if len(wanted) == known { // The labels stand for future nodes.
+			wanted = append(wanted, labels.Merge(a.NodeLabels, h.NodeSelector))
+		}
+	}
+	terms = slices.Clone(terms)
+	for _, f := range h.Queue.Alternatives(assignments) {
+		key := distinguishingKey(f, wanted)
+		for i, term := range terms {
+			if key != "" && !labels.Conflicts(f.NodeLabels, h.NodeSelector) && !contradicts(term, f) {
+				terms[i] = term.Without(key, f.NodeLabels[key])
+			}
+		}
+	}
+	return terms
+}
+
+// UnsuitableFlavors returns the flavors that Kueue can assign to Pods with some terms, although they are not among the Assigned ones.
+// An example is a flavor without labels that lacks the toleration for the chosen nodes.
+func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*flavors.Flavor {
+	return slices.DeleteFunc(h.Queue.Alternatives(h.Assigned), func(f *flavors.Flavor) bool {
+		isTainted := slices.ContainsFunc(f.Taints, func(taint corev1.Taint) bool { return !slices.Contains(h.Tolerated, taint.Key) })
+		return isTainted || labels.Conflicts(f.NodeLabels, h.NodeSelector) || !slices.ContainsFunc(terms, func(t gpulabels.Term) bool { return !contradicts(t, f) })
+	})
+}
+
+// distinguishingKey returns the key of the flavor's label that the fewest wanted nodes have, or "" if all of them have all labels.
+func distinguishingKey(f *flavors.Flavor, wanted []map[string]string) (best string) {
+	fewest := len(wanted)
+	for _, key := range slices.Sorted(maps.Keys(f.NodeLabels)) {
+		count := 0
+		for _, nodeLabels := range wanted {
+			if value, has := nodeLabels[key]; has && value == f.NodeLabels[key] {
+				count++
+			}
+		}
+		if count < fewest {
+			best, fewest = key, count
+		}
+	}
+	return best
+}
+
+// contradicts reports whether Kueue rejects a flavor for a term. Kueue compares only the keys that the flavor defines.
+func contradicts(term gpulabels.Term, f *flavors.Flavor) bool {
+	compared := slices.DeleteFunc(slices.Clone(term), func(r corev1.NodeSelectorRequirement) bool { return !labels.Set(f.NodeLabels).Has(r.Key) })
+	return !compared.Admits(nodeWith(f.NodeLabels))
+}
