@@ -146,3 +146,17 @@ func TestKueueTopologyScaleDownIsAnnounced(t *testing.T) {
 	q.waitPods(t, m.Name, 1, 0)
 	waitRisk(t, m.service(), "", "")
 }
+
+func TestKueueDefaultQueueBesideARunningVLLMService(t *testing.T) {
+	q := newParallelTeam(t, 2)
+	s, v := q.newVLLMService(t, "llm")
+	v.Labels = nil
+	create(t, v)
+	q.waitAvailable(t, s, 1)
+	q.createLocalQueue(t, "default")
+	q.kubectl(t, "scale", objectName(s), "--replicas=2")
+	q.waitExplained(t, s, `LocalQueue "default"`)
+	q.followAdvice(t, s, `kubectl delete deployment \S+ --cascade=orphan`)
+	q.waitUsage(t, 2, 0)
+	q.waitAvailable(t, s, 2)
+}

@@ -21,6 +21,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
 const (
@@ -50,7 +51,7 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 		return nil
 	case object.GetUID() != "" && apierrors.IsConflict(err):
 		return nil // The object was deleted, and that event starts another pass.
-	case isDeniedByKueue(err):
+	case kueue.IsDenial(err.Error()):
 		return r.recreateAfterDenial(ctx, gateway, desired, err)
 	}
 	return err

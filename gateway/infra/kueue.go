@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -32,9 +31,6 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 
-// deniedByKueue is how the API server reports a rejection by Kueue's Deployment webhook.
-const deniedByKueue = `"vdeployment.kb.io" denied the request`
-
 // recheckQueue is how often the queue is checked while Pods are gated, because no watch reports a change in Kueue.
 const recheckQueue = 15 * time.Second
 
@@ -43,8 +39,6 @@ type successorKey struct {
 	gateway types.UID
 	name    string
 }
-
-func isDeniedByKueue(err error) bool { return strings.Contains(err.Error(), deniedByKueue) }
 
 // recreateAfterDenial handles a write of a Deployment that Kueue has rejected. It always returns an error for the Gateway's status.
 func (r *reconciler) recreateAfterDenial(ctx context.Context, gateway *gatewayv1.Gateway, wanted *unstructured.Unstructured, denial error) error {

@@ -102,6 +102,7 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 		return nameConflict(s, "Deployment", d)
 	}
 	if r, found := checkFaults(faults, "Deployment", d != nil); found {
+		r.message += explainDenial(s, r.message)
 		return r
 	}
 	switch {

@@ -129,6 +129,17 @@ func whyOutsideQueue(s Snapshot) *gang.Refusal {
 	}
 }
 
+// explainDenial returns the cause and the fix if Kueue rejects every update of a Deployment that is older than its namespace's default
+// queue, or "". Gangway does not recreate that Deployment itself, because Kueue's changes to the template would restart the model.
+func explainDenial(s Snapshot, message string) string {
+	if !kueue.IsDenial(message) || s.Deployment == nil || kueue.QueueOf(s.storedDeployment()) != "" {
+		return ""
+	}
+	return fmt.Sprintf("; Kueue adds the namespace's LocalQueue %q to each update, but does not let a running Deployment change its queue; "+
+		"delete that LocalQueue, or move the model into a queue with kubectl delete deployment %s --cascade=orphan, "+
+		"which starts a rolling update whose Pods need quota", kueue.DefaultQueue, s.Deployment.Name)
+}
+
 // excuseQueueTime ignores an exceeded progress deadline while Pods are queued or still loading, because the Deployment's deadline
 // includes the time in the queue.
 func excuseQueueTime(s Snapshot, rollout result) result {

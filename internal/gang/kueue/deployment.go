@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -34,6 +35,11 @@ func HasGate(spec *corev1.PodSpec) bool { return slices.Contains(spec.Scheduling
 // IsRewritten reports whether Kueue's Deployment webhook maintains a template.
 func IsRewritten(t *corev1.PodTemplateSpec) bool {
 	return t.Annotations[annotationParent] == parentDeployment
+}
+
+// IsDenial reports whether an error message is a rejection by Kueue's Deployment webhook.
+func IsDenial(message string) bool {
+	return strings.Contains(message, `"vdeployment.kb.io" denied the request`)
 }
 
 // IsSubmittedTo reports whether Kueue admits the Pods of a template through a queue, with a priority class that can be empty.
