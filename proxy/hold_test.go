@@ -124,6 +124,23 @@ func TestReserveOfASleepingModel(t *testing.T) {
 	}
 }
 
+func TestAColdStartThatWaitsForQuotaSaysSo(t *testing.T) {
+	for retryAfter, settings := range map[string]func(*demand.Settings){
+		"1": func(*demand.Settings) {},
+		"60": func(z *demand.Settings) {
+			z.Yield, z.HoldsRequests, z.WaitsForTurn, z.Unschedulable, z.RetryAfter = time.Second, true, true, true, time.Minute
+		},
+	} {
+		s := sleepingModel(time.Millisecond)
+		s.Backends[0].ScaleToZero.WaitsForQuota = true
+		settings(&s.Backends[0].ScaleToZero)
+		r, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}")
+		if r.Header.Get("Retry-After") != retryAfter || !strings.Contains(got, `"code":"model_waiting_for_quota"`) {
+			t.Errorf("got %v %s, want Retry-After: %s", r.Header, got, retryAfter)
+		}
+	}
+}
+
 func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
 	s := sleepingModel(time.Millisecond, backend(t, http.HandlerFunc(echo)))
 	z := &s.Backends[0].ScaleToZero

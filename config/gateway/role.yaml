@@ -235,9 +235,16 @@ rules:
   resources:
   - clusterqueues
   - localqueues
+  - resourceflavors
+  verbs:
+  - list
+- apiGroups:
+  - kueue.x-k8s.io
+  resources:
   - workloads
   verbs:
   - list
+  - watch
 - apiGroups:
   - multicluster.x-k8s.io
   resources:

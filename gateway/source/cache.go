@@ -121,14 +121,14 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
-// podSpec returns the server of a Pod, its node, the size of its role replica, and the mark of a drain hook.
+// podSpec returns the server of a Pod, its node and scheduling gates, the size of its role replica, and the mark of a drain hook.
 func podSpec(pod *corev1.Pod) corev1.PodSpec {
 	env := groupSize(pod)
 	if podstate.HasDrainHook(pod) {
 		env = append(env, corev1.EnvVar{Name: podstate.EnvPodIP})
 	}
 	spec := engine.Reduce(&pod.Spec)
-	spec.NodeName = pod.Spec.NodeName
+	spec.NodeName, spec.SchedulingGates = pod.Spec.NodeName, pod.Spec.SchedulingGates
 	spec.Containers[0].Env = append(spec.Containers[0].Env, env...)
 	return spec
 }

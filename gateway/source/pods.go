@@ -62,7 +62,8 @@ func newPods(s *Source, mgr ctrl.Manager, name, namespace, selector string) (*ki
 
 func podChanged(before, now *corev1.Pod) bool {
 	return (before.DeletionTimestamp == nil) != (now.DeletionTimestamp == nil) || !maps.Equal(before.Labels, now.Labels) ||
-		!maps.Equal(before.Annotations, now.Annotations) || !equality.Semantic.DeepEqual(before.Status, now.Status)
+		!maps.Equal(before.Annotations, now.Annotations) || !equality.Semantic.DeepEqual(before.Status, now.Status) ||
+		len(before.Spec.SchedulingGates) != len(now.Spec.SchedulingGates)
 }
 
 // podGone reports whether a Pod does not get new requests any more.

@@ -1,5 +1,5 @@
 // Package capacity estimates whether a set of Pods has room on the nodes of a cluster, in their ResourceQuotas and in
-// their Volcano or Kueue queues. If not, it says what is lacking, and who holds it.
+// their Volcano queues. If not, it says what is lacking, and who holds it.
 //
 // It counts the requests of every resource, DRA devices, node selectors, required node affinity, taints, and nodes that are cordoned
 // or not Ready. It is no scheduler, and errs in one direction only: whatever it leaves out can take room away, but adds

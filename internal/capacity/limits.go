@@ -18,7 +18,6 @@ type Rules struct {
 	Quotas []corev1.ResourceQuota
 	Queues []Queue
 	Gangs  []Gang
-	Kueue  Kueue
 	// DRA has the claims, which count against quotas too.
 	DRA *DRA
 
@@ -99,7 +98,7 @@ func withUnknownPods(uses []use, reported int64) []use {
 
 // NewLimits keeps pointers into pods.
 func NewLimits(rules Rules, pods []corev1.Pod) Limits {
-	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods), rules.kueueLimits(pods))}
+	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods))}
 	if len(l.all) > 0 {
 		l.pods = pods
 	}
@@ -229,17 +228,17 @@ func identityOf(pod *corev1.Pod) identity {
 // AreKnown reports whether all quotas and queues could be read.
 func (l Limits) AreKnown() bool {
 	rules := cmp.Or(l.rules, &Rules{})
-	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any && !rules.Kueue.IsUnread
+	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any
 }
 
-// notCounted names the limits that could concern some Pods, and could not be read.
+// notCounted names the limits that could concern some Pods, and that the estimate does not know.
 func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	rules := cmp.Or(l.rules, &Rules{})
 	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !isCreated(pod) && rules.UnreadQuotas.has(pod.Namespace) }) {
 		names = append(names, "ResourceQuotas (cannot be read)")
 	}
-	if caveat := l.KueueCaveat(pods); caveat != "" {
-		names = append(names, caveat)
+	if slices.ContainsFunc(pods, needsKueue) {
+		names = append(names, "Kueue's quota and flavors")
 	}
 	switch {
 	case !slices.ContainsFunc(pods, usesVolcano):

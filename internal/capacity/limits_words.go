@@ -40,9 +40,7 @@ func (l Limits) explain(pods []*corev1.Pod, scalers ScalerLookup) Account {
 	var raises []string
 	var holders []Holder
 	for _, e := range l.Exceeded(pods) {
-		raises = append(raises, map[string]string{
-			KindQuota: RaiseQuota, KindQueue: "raise the queue's capability", KindClusterQueue: "raise the ClusterQueue's nominalQuota",
-		}[e.Kind])
+		raises = append(raises, map[string]string{KindQuota: RaiseQuota, KindQueue: "raise the queue's capability"}[e.Kind])
 		holders = append(holders, e.Holders...)
 	}
 	if len(raises) == 0 {

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
@@ -51,7 +52,10 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	}
 	switch {
 	case len(active) > 0:
-		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool { return !facts.IsUnschedulable(&state.Pod{Pod: pod}) })
+		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool {
+			isQueued := kueue.IsGated(pod) && s.admission.why != nil
+			return !isQueued && !facts.IsUnschedulable(&state.Pod{Pod: pod})
+		})
 	case capacity.IsQuotaRefusal(rejection):
 		seen.LacksRoom = true
 	default:

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -59,4 +60,10 @@ func AreUnschedulable(pods []*corev1.Pod) bool {
 		}
 	}
 	return len(refused) > 0 && !slices.Contains(slices.Collect(maps.Values(refused)), false)
+}
+
+// AwaitQuota reports whether Kueue has gated all of a model's Pods. If it has admitted some, the model may be loading without the others.
+func AwaitQuota(pods []*corev1.Pod) bool {
+	isAdmitted := func(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && !kueue.IsGated(pod) }
+	return slices.ContainsFunc(pods, kueue.IsGated) && !slices.ContainsFunc(pods, isAdmitted)
 }

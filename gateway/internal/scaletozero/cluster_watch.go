@@ -18,6 +18,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -31,7 +32,7 @@ type clusterWatch struct {
 	// notify is called for the first change after a reset.
 	notify func()
 
-	cancel  context.CancelFunc
+	cancels map[schema.GroupVersionKind]context.CancelFunc
 	changed atomic.Bool
 }
 
@@ -44,23 +45,34 @@ var watchedKinds = []schema.GroupVersionKind{
 	aiinfrav1alpha1.GroupVersion.WithKind("VLLMServiceList"),
 }
 
-// start does nothing if the watch is already running.
+// workloadList is watched only once a model waits for Kueue, so that other clusters get no calls to Kueue's API.
+var workloadList = kueue.GroupVersion.WithKind("WorkloadList")
+
+// start watches the kinds that affect every waiting model.
 func (w *clusterWatch) start() {
-	if w.cancel != nil {
-		return
-	}
-	ctx, cancel := context.WithCancel(w.ctx)
-	w.cancel = cancel
 	for _, kind := range watchedKinds {
-		go wait.UntilWithContext(ctx, func(ctx context.Context) { w.run(ctx, kind) }, changeInterval)
+		w.add(kind)
 	}
 }
 
-func (w *clusterWatch) stop() {
-	if w.cancel != nil {
-		w.cancel()
-		w.cancel = nil
+// add does nothing if the kind is already being watched.
+func (w *clusterWatch) add(kind schema.GroupVersionKind) {
+	if w.cancels[kind] != nil {
+		return
 	}
+	if w.cancels == nil {
+		w.cancels = map[schema.GroupVersionKind]context.CancelFunc{}
+	}
+	ctx, cancel := context.WithCancel(w.ctx)
+	w.cancels[kind] = cancel
+	go wait.UntilWithContext(ctx, func(ctx context.Context) { w.run(ctx, kind) }, changeInterval)
+}
+
+func (w *clusterWatch) stop() {
+	for _, cancel := range w.cancels {
+		cancel()
+	}
+	w.cancels = nil
 }
 
 // reset must be called before the cluster is read.

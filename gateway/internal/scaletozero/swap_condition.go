@@ -55,16 +55,20 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 // idleCondition returns names.ConditionIdle for a model with yieldSeconds.
 func (m SwappableModel) idleCondition(d swapping.Decision, now time.Time) metav1.Condition {
 	c := m.phaseCondition(d, readSchedule(m.Conditions, now))
+	if !d.Swap.Submitted.IsZero() {
+		c.Status = metav1.ConditionFalse // The manager creates the Pods that Kueue evaluates.
+	}
+	isWaitingOrAtZero := d.IsAtZero || !d.Swap.Submitted.IsZero()
 	if d.IsDiverted {
 		c.Message += "; in the meantime, its traffic goes to its fallback or to the other models of its alias"
 	}
 	switch nodes, until := d.Swap.Excluded(), d.Swap.Failure.Until; {
 	case len(nodes) > 0:
 		c.Message += "; it does not use " + words.Plural(len(nodes), "node ", "nodes ") + words.Join(nodes) + ", where it failed to start"
-	case d.IsAtZero && !until.IsZero():
+	case isWaitingOrAtZero && !until.IsZero():
 		c.Message += "; no model is swapped out for it before " + until.Format(time.RFC3339) + ", unless it is edited or restarted"
 	}
-	if d.IsAtZero && d.Swap.Failure.Cause != "" {
+	if isWaitingOrAtZero && d.Swap.Failure.Cause != "" {
 		c.Message += "; the last attempt to swap it in failed: " + d.Swap.Failure.Cause
 	}
 	return c

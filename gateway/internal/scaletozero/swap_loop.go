@@ -96,6 +96,9 @@ func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Re
 		w.watch.stop()
 	case isStored:
 		w.watch.start()
+		if slices.ContainsFunc(decisions, func(d Decision) bool { return !d.Swap.Submitted.IsZero() }) {
+			w.watch.add(workloadList)
+		}
 		w.last = newCompletedPass(input, decisions, recheckAt, start, end)
 		recheck = soonest(recheck, max(time.Millisecond, time.Until(w.last.validUntil)))
 	default:
@@ -134,13 +137,14 @@ func newCompletedPass(input []swapping.Model, decisions []Decision, recheckAt, s
 	return p
 }
 
-// isSwapInProgress reports whether a swap is waiting for Pods to be deleted or scheduled, so any delay adds to a cold start.
+// isSwapInProgress reports whether a swap is waiting for Pods to be deleted, evaluated or scheduled, so any delay adds to a cold start.
 func isSwapInProgress(decisions []Decision) bool {
 	has := func(phase turn.Phase) bool {
 		return slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Phase == phase })
 	}
 	withholds := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Withholds })
-	return has(turn.Next) || has(turn.Asked) && (withholds || has(turn.Woken))
+	awaitsVerdict := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Cause == swapping.KueueEvaluates })
+	return awaitsVerdict || has(turn.Next) || has(turn.Asked) && (withholds || has(turn.Woken))
 }
 
 // readPass also returns each model's route.

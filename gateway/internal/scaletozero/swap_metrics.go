@@ -52,7 +52,7 @@ func (s *swapMetrics) report(stored []swapping.Model) {
 		key, swap := stored[i].Key(), &stored[i].Swap
 		current.Insert(key)
 		pausedModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Asked))
-		waitingModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Waiting || swap.Phase == turn.Next))
+		waitingModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Waiting && swap.Cause != swapping.KueueEvaluates || swap.Phase == turn.Next))
 		swapBackoff.WithLabelValues(key).Set(swap.Failure.Pause.Seconds())
 		if !s.reported.Has(key) { // The counters start at 0, so that increase() includes their first increment.
 			swapFailures.WithLabelValues(key)
@@ -73,7 +73,7 @@ func countSwap(before *swapping.Model, d *Decision) {
 	switch after := d.Swap.Phase; {
 	case after == turn.GaveWay && before.Swap.Phase != turn.GaveWay:
 		swaps.WithLabelValues(d.Model, directionOut).Inc()
-	case after == turn.Woken && before.IsAtZero:
+	case after == turn.Woken && before.IsAtZero, (after == turn.Woken || after == turn.None) && !before.Swap.Submitted.IsZero():
 		swaps.WithLabelValues(d.Model, directionIn).Inc()
 	}
 	if d.Swap.Failure.Until.After(before.Swap.Failure.Until) {

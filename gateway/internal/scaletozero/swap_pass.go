@@ -18,6 +18,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
@@ -30,7 +31,6 @@ import (
 // +kubebuilder:rbac:groups="",resources=nodes;pods;namespaces;resourcequotas;limitranges,verbs=list
 // +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues;podgroups,verbs=list
 // +kubebuilder:rbac:groups=scheduling.k8s.io,resources=priorityclasses,verbs=list
-// +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;clusterqueues;workloads,verbs=list
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
 
 // SwappableModel is a model with yieldSeconds, as the control plane's caches describe it.
@@ -136,7 +136,15 @@ func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, 
 			m.Observe(objects[m.ID], pods[m.ID], classes.Items)
 		}
 	}
-	return &swapping.Cluster{Cluster: found.Cluster, Pods: found.Pods}, nil
+	cluster := &swapping.Cluster{Cluster: found.Cluster, Pods: found.Pods}
+	if slices.ContainsFunc(all, func(m swapping.Model) bool { return m.UsesKueue() }) {
+		cluster.Kueue, err = kueuequota.Read(ctx, live)
+		if err != nil {
+			return nil, err
+		}
+		cluster.Kueue.Link(cluster.Pods)
+	}
+	return cluster, nil
 }
 
 // listModels makes one API call for each combination of namespace and kind.

@@ -21,7 +21,11 @@ func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
 
 // expectedWithStandby is like expected, but the models in keepStandby keep their standby replicas.
 func (p *pass) expectedWithStandby(waiting *member, victims, keepStandby []*member) *capacity.Cluster {
-	return p.cluster.Without(func(pod *corev1.Pod) bool {
+	cluster := p.cluster.Cluster
+	if waiting.kueue != nil {
+		cluster = cluster.WithShortfalls(waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
+	}
+	return cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
 		if m == nil {
 			return p.willStop(pod)

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
@@ -19,6 +20,8 @@ import (
 type Cluster struct {
 	*capacity.Cluster
 	Pods []corev1.Pod
+	// Kueue is read only if a model UsesKueue.
+	Kueue kueuequota.Objects
 }
 
 // pass is the state of one call to Decide.
@@ -54,6 +57,9 @@ type member struct {
 	replicas  [][]*corev1.Pod
 	footprint capacity.Footprint
 	standby   []*corev1.Pod
+
+	// kueue is nil unless the model's Pods need Kueue's admission.
+	kueue *submission
 
 	// isQueued is true while the model waits for capacity. Its Pods then do not count, because it claims one replica instead.
 	isQueued bool
@@ -122,7 +128,7 @@ func (p *pass) isBefore(deadline time.Time) bool {
 // enter moves a model to a phase other than None. The model keeps its place in the queue.
 func (p *pass) enter(m *member, phase turn.Phase) {
 	next := &m.next.Swap
-	next.Phase, next.Began, next.Cause = phase, p.now, turn.Cause{}
+	next.Phase, next.Began, next.Cause, next.Submitted = phase, p.now, turn.Cause{}, time.Time{}
 	if phase == m.Swap.Phase {
 		next.Began = m.Swap.Began
 	}

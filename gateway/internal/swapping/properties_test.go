@@ -46,7 +46,7 @@ func (j *judged) check(decisions []Decision) {
 			j.fail("%s falls asleep with an open request", m.Name)
 		}
 		isUnderWay := func(other Decision) bool {
-			return other.Swap.Phase == turn.Asked || other.Swap.Phase == turn.Next || other.Swap.Phase == turn.Woken
+			return other.Swap.Phase == turn.Asked || other.Swap.Phase == turn.Next || other.Swap.Phase == turn.Woken || !other.Swap.Submitted.IsZero()
 		}
 		if d.Swap.Withholds && !slices.ContainsFunc(decisions, isUnderWay) {
 			j.fail("%s withholds replicas although no turn is under way", m.Name)
@@ -96,19 +96,21 @@ func (j *judged) checkNeed(m *simulated, others []*simulated, isOnlyTurn bool) {
 	j.turns++
 	m.helps++
 	makeRoom := func(set []*simulated) bool {
-		return j.place(m, func(r *replica) bool { return !r.goneAt.IsZero() || slices.Contains(set, r.of) }) != nil
+		return j.couldStart(m, func(r *replica) bool { return !r.goneAt.IsZero() || slices.Contains(set, r.of) })
 	}
 	switch {
 	case len(m.held) == 0, j.isScheduled(m):
 		j.fail("models give way for %s, which has a replica or no request", m.Name)
 	case m.helps > 1:
 		j.fail("models give way for %s a second time", m.Name)
+	case j.kueue != nil && j.kueue.hasWaitingJob():
+		j.fail("models are swapped out for %s while a Job waits for the quota", m.Name)
 	case !makeRoom(others):
 		j.fail("%s has no room although models give way for it", m.Name)
 	}
 	// Beside other turns, failed models and pending replicas, more than the fewest GPUs can be needed.
 	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool { return o != m && (len(o.held) > 0 || o.isBroken || o.Swap.Phase == turn.Next) }) &&
-		!slices.ContainsFunc(j.replicas, func(r *replica) bool { return r.nodes == nil })
+		!slices.ContainsFunc(j.replicas, func(r *replica) bool { return r.nodes == nil && (j.kueue == nil || r.of != m) })
 	if !isOnlyTurn || !isAlone {
 		return
 	}
@@ -230,7 +232,7 @@ func (j *judged) answerAll() {
 	j.traffic(150, 10+j.random.IntN(60))
 	j.run(120)
 	for _, m := range j.models {
-		if canEverFit := j.place(m, func(*replica) bool { return true }) != nil; canEverFit && len(m.held) > 0 {
+		if canEverFit := j.couldStart(m, func(*replica) bool { return true }); canEverFit && len(m.held) > 0 {
 			j.fail("%s never gets its turn: %s", m.Name, m.why)
 		}
 		m.held = nil

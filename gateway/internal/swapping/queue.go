@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -43,6 +44,8 @@ func (p *pass) needsCapacity(m *member) bool {
 func (p *pass) enqueue(m *member) {
 	next := &m.next.Swap
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
+	// A model that waits with Pods is decided like one at zero. At the end of the pass, submit decides whether it keeps them.
+	m.next.IsAtZero = m.next.IsAtZero || !next.Submitted.IsZero()
 	if next.Phase == turn.Unneeded && !p.expectsRetry(m) {
 		next.WaitsSince = time.Time{}
 	}
@@ -84,7 +87,8 @@ func (p *pass) serve(queue []*member) {
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
 	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)
-	queue, stranded := p.excludeFailingNodes(queue)
+	p.readVerdicts()
+	queue, stranded := p.excludeFailingNodes(p.removeAwaitingChecks(queue))
 	queue = p.removeTooLarge(queue)
 	slices.SortStableFunc(queue, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
 
@@ -109,11 +113,12 @@ func (p *pass) serve(queue []*member) {
 }
 
 // offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been
-// allowed to swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs.
+// allowed to swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs. Models
+// in a Kueue queue have withdrawn for the swap, and need a new verdict first.
 func (p *pass) offerFreedCapacity(ahead []*member) {
 	for _, m := range ahead {
 		hasNoVictims := m.next.Swap.Phase == turn.Waiting && m.victims == nil && m.reserved == nil
-		if hasNoVictims && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
+		if hasNoVictims && m.kueue == nil && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
 			p.claim(m)
 		}
 	}
@@ -128,7 +133,9 @@ func (p *pass) removeTooLarge(queue []*member) []*member {
 			withoutPool[m.Pool] = p.withoutPool(m.Pool)
 		}
 		m.nodes = withoutPool[m.Pool].NodesFor(m.FirstReplica)
-		m.isTooLarge = !withoutPool[m.Pool].HasRoom(m.FirstReplica) || p.cluster.Limits.LacksKueueQueue(m.FirstReplica)
+		// Until Kueue has chosen a flavor, the nodes are not certain. Such a model has Pods in any case.
+		awaitsKueue := m.kueue != nil && m.kueue.verdict != kueuequota.Admitted && !m.kueue.lacksResourceQuota
+		m.isTooLarge = !awaitsKueue && !withoutPool[m.Pool].HasRoom(m.FirstReplica)
 		if m.isTooLarge {
 			m.isQueued = false
 			p.leaveToScheduler(m)

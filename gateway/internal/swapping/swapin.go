@@ -24,7 +24,7 @@ func (p *pass) swapIn() {
 		if !p.present.HasRoom(with) {
 			continue // Even if it is already Woken, it cannot take any capacity yet.
 		}
-		if m.next.Swap.Phase == turn.Next && !m.hasOldPods() && !p.couldDisplace(m, largestFirst[:i]) {
+		if m.next.Swap.Phase == turn.Next && !m.hasOldPods() && !p.awaitsReleasedQuota(m) && !p.couldDisplace(m, largestFirst[:i]) {
 			p.enter(m, turn.Woken)
 		}
 		if m.next.Swap.Phase == turn.Woken {

@@ -25,7 +25,8 @@ func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
 	isBeingScheduled := func(other *member) bool {
 		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
 	}
-	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) || p.awaitsWithheldPods(m, lastPaused) {
+	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) ||
+		p.awaitsWithheldPods(m, lastPaused) || p.awaitsWithdrawals(m) {
 		return false
 	}
 	for _, v := range victims {

@@ -17,7 +17,7 @@
 // gets the GPU of a or c, whichever becomes idle first.
 //
 // A model that fails to start on a node gets another node (failingnodes.go), and standby replicas do not keep a waiting model from
-// its GPUs (standby.go).
+// its GPUs (standby.go). A model in a Kueue queue has gated Pods while it waits, so that Kueue says what it lacks (kueue.go).
 package swapping
 
 import (
@@ -61,6 +61,7 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 		p.keepPausesForRetries()
 		p.serve(queue)
 		p.withhold()
+		p.submit()
 	}
 
 	decisions := make([]Decision, len(models))
@@ -97,9 +98,10 @@ func (p *pass) cancelIgnoredSwapOut(m *member) {
 // decideOutsideQueue decides for a model that does not need capacity. It resumes a paused model, so a model stays paused only
 // if a waiting model pauses it again later in the same pass.
 func (p *pass) decideOutsideQueue(m *member) {
+	waitsWithPods := !m.next.Swap.Submitted.IsZero() && p.cluster != nil && !m.hasReplica()
 	switch phase := m.next.Swap.Phase; {
 	case phase == turn.GaveWay && (p.cluster != nil || !m.isInDemand()):
-	case !m.next.IsAtZero:
+	case !m.next.IsAtZero && !waitsWithPods:
 		m.next = Decision{IsAtZero: m.IsPastIdleSeconds}
 	case m.isInDemand():
 		m.next = Decision{}

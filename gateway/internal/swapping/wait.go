@@ -4,19 +4,20 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
 // This file contains the reasons why a model is Waiting for its GPUs. The same rules make the decision and produce the message in
-// the model's status.
+// the model's status. kueue.go adds the reasons that come from Kueue.
 //
 // A model without GPUs can also be in other phases. It is Next while its victims' Pods stop, or while larger Pods are scheduled
 // first (swapin.go). If no swap can help it, it gets Pending Pods, and the scheduler explains the problem (queue.go).
 
 // claimOrWait decides for a model in the queue that has no claim yet.
 func (p *pass) claimOrWait(m *member) {
-	rivals := p.rivalsOf(m)
-	fits := p.willFit(m, rivals, nil)
+	rivals, cause := p.rivalsOf(m), p.kueueObstacle(m)
+	fits := cause.Text == "" && p.willFit(m, rivals, nil)
 	switch {
 	case fits && !p.isOverdue(m):
 		p.claim(m)
@@ -26,9 +27,8 @@ func (p *pass) claimOrWait(m *member) {
 	default:
 		p.enter(m, turn.Waiting)
 		p.recordLostCapacity(m)
-		cause := p.swapOrExplain(m, rivals)
-		if caveat := p.cluster.Limits.KueueCaveat(m.FirstReplica); caveat != "" && cause.Text != "" {
-			cause.Text += "; it may still have to wait for Kueue, because model swapping does not consider " + caveat
+		if cause.Text == "" {
+			cause = p.swapOrExplain(m, rivals)
 		}
 		m.next.Swap.Cause = cause
 	}
@@ -43,12 +43,17 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 	if m.LacksReports {
 		return turn.Cause{Text: missingReport}
 	}
+	if p.hasUnrelatedCompetitor(m) {
+		return unrelatedWorkloads
+	}
 	victims, worst := p.selectVictims(m, rivals)
 	var note string
 	switch {
 	case victims == nil:
-		// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
-		return turn.Cause{Text: earlierModels + p.describeFullLimit(m)}
+		return p.describeMissingVictims(m)
+	case worst <= intermittent && p.hasOutdatedVerdict(m):
+		m.kueue.resubmits = true
+		return KueueEvaluates
 	case p.hasPausedTooLong(m, victims):
 		p.giveUpReservation(m, victims)
 	case worst == available:
@@ -189,6 +194,20 @@ func (p *pass) describeObstacle(waiting *member, victims []*member) turn.Cause {
 	}
 	// All victims are available, so a reservation has just ended before the swap could be completed.
 	return turn.Cause{Text: "other models have resumed serving, because their requests were buffered for too long"}
+}
+
+// describeMissingVictims explains why a model would not fit even if all other models of its pool were swapped out.
+func (p *pass) describeMissingVictims(m *member) turn.Cause {
+	if m.kueue != nil && m.kueue.verdict == kueuequota.LacksCapacity {
+		switch withoutOthers := p.expected(m, membersOf(p.candidatesFor(m))); {
+		case !withoutOthers.WithinLimits(m.FirstReplica):
+			return quotaHeldByOthers
+		case !withoutOthers.HasRoom(m.FirstReplica):
+			return flavorLacksNodes
+		}
+	}
+	// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
+	return turn.Cause{Text: earlierModels + p.describeFullLimit(m)}
 }
 
 // describeFullLimit names a quota or a queue that is too full for a model. Such a model waits even if GPUs are free.

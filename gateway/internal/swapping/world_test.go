@@ -76,6 +76,8 @@ type world struct {
 	unrelated []corev1.Pod
 	// describe can express the same cluster in another way. It can be nil.
 	describe func(nodes []corev1.Node, pods []corev1.Pod) *capacity.Cluster
+	// kueue is nil unless the models use a Kueue queue.
+	kueue *mockKueue
 	// judge is called with each set of decisions before they are stored.
 	judge func([]Decision)
 	log   []string
@@ -148,6 +150,11 @@ func (w *world) place(m *simulated, gone func(*replica) bool) (nodes []int) {
 	return nodes
 }
 
+// couldStart reports whether a replica would have nodes and quota if some replicas had gone.
+func (w *world) couldStart(m *simulated, gone func(*replica) bool) bool {
+	return w.place(m, gone) != nil && (w.kueue == nil || w.kueue.wouldAdmit(m, gone))
+}
+
 func (w *world) run(seconds int) {
 	for range seconds {
 		w.now = w.now.Add(time.Second)
@@ -161,6 +168,9 @@ func (w *world) run(seconds int) {
 			w.runManager(m)
 		}
 		w.replicas = slices.DeleteFunc(w.replicas, func(r *replica) bool { return !r.goneAt.IsZero() && !r.goneAt.After(w.now) })
+		if w.kueue != nil {
+			w.kueue.run()
+		}
 		w.schedule()
 	}
 }
@@ -222,6 +232,9 @@ func (w *world) runLeader() {
 	var cluster *Cluster
 	if slices.ContainsFunc(all, func(m Model) bool { return m.NeedsCluster() }) {
 		cluster = w.cluster()
+		if w.kueue != nil {
+			w.kueue.describe(cluster, all)
+		}
 	}
 	decisions, recheckAt := Decide(all, cluster, w.now)
 	w.checkValidity(all, cluster, decisions, recheckAt)
@@ -331,7 +344,7 @@ func (w *world) schedule() {
 	byPriority := slices.Clone(w.replicas)
 	slices.SortStableFunc(byPriority, func(a, b *replica) int { return int(b.of.Priority - a.of.Priority) })
 	for _, r := range byPriority {
-		if r.nodes == nil && r.of != w.refuses {
+		if r.nodes == nil && r.of != w.refuses && (w.kueue == nil || w.kueue.admits(r)) {
 			r.nodes, r.readyAt = w.place(r.of, func(*replica) bool { return false }), w.now.Add(loadTime)
 		}
 	}

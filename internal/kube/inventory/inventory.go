@@ -60,7 +60,7 @@ func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Tim
 		return in, fmt.Errorf("list Pods: %w", err)
 	}
 	rules := readRules(ctx, c, namespace)
-	rules.Now, rules.Kueue = now, readKueue(ctx, c, namespace)
+	rules.Now = now
 	rules.UnreadPods = capacity.Unread{Any: !in.AllPods, Except: in.Namespace}
 	rules.DRA, err = readDRA(ctx, c, namespace, in.Pods, capacity.DRAObjects{UnreadPods: rules.UnreadPods, Now: now})
 	if err != nil {

@@ -14,10 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
@@ -31,8 +29,7 @@ type listed struct {
 	nodes []corev1.Node
 	pods  []corev1.Pod
 	dra   nvidia.Objects
-	// custom has the items of unstructured lists in YAML, and refusals has errors. Both are keyed by the kind of the list.
-	custom   map[string]string
+	// refusals has errors by the kind of the list.
 	refusals map[string]error
 	kinds    []string
 }
@@ -78,13 +75,6 @@ func (c *listed) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 		list.Items = c.dra.Claims
 	case *resourcev1.ResourceClaimTemplateList:
 		list.Items = c.dra.Templates
-	case *unstructured.UnstructuredList:
-		var items []map[string]any
-		err := yaml.Unmarshal([]byte(c.custom[kind]), &items)
-		for _, item := range items {
-			list.Items = append(list.Items, unstructured.Unstructured{Object: item})
-		}
-		return err
 	}
 	return nil
 }
@@ -101,12 +91,12 @@ func (c *listed) explain(t *testing.T, pod corev1.Pod) string {
 
 var forbidden = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
 
-func TestAClusterWithoutDRAOrKueueCostsOneListForEach(t *testing.T) {
+func TestAClusterWithoutDRACostsOneList(t *testing.T) {
 	for _, err := range []error{nil, &meta.NoKindMatchError{}} {
 		c := newListed()
-		c.refusals = map[string]error{"ResourceSliceList": err, "LocalQueueList": err}
+		c.refusals = map[string]error{"ResourceSliceList": err}
 		c.explain(t, gpuPod("new", 1))
-		if want := []string{"NodeList", "PodList", "ResourceQuotaList", "QueueList", "LocalQueueList", "ResourceSliceList"}; !slices.Equal(c.kinds, want) {
+		if want := []string{"NodeList", "PodList", "ResourceQuotaList", "QueueList", "ResourceSliceList"}; !slices.Equal(c.kinds, want) {
 			t.Errorf("with the error %v, got the lists %q, want %q", err, c.kinds, want)
 		}
 	}
@@ -148,36 +138,11 @@ func TestASummaryCountsClaims(t *testing.T) {
 	}
 }
 
-func TestKueueQuota(t *testing.T) {
-	const (
-		fits    = "the nodes have enough capacity, based on requests, selectors and taints | "
-		flavor  = "{resources: [{name: nvidia.com/gpu, nominalQuota: 2}]}"
-		limited = "{resources: [{name: nvidia.com/gpu, nominalQuota: 1, borrowingLimit: '1'}]}"
-		full    = "ClusterQueue gpus has 0 of nvidia.com/gpu left, but 1 is needed; the limit is 2, of which job/train is using 1 and pod/chat is using 1 | " +
-			fits + "raise the ClusterQueue's nominalQuota, or stop pod/chat"
-		admission = "admission: {clusterQueue: gpus, podSetAssignments: [{resourceUsage: {nvidia.com/gpu: '1'}}]}"
-	)
-	for name, tc := range map[string]struct{ flavors, spec, active, refused, want string }{
-		"a full queue":             {flavors: flavor, want: full},
-		"a borrowing limit":        {flavors: limited, spec: "cohortName: all", want: strings.Replace(full, fits, fits+"not counted: how much quota Kueue can borrow or must lend | ", 1)},
-		"unlimited borrowing":      {flavors: flavor, spec: "cohortName: all", want: fits + "not counted: how much quota Kueue can borrow or must lend | "},
-		"two flavors":              {flavors: flavor + "," + flavor, want: fits + "not counted: how Kueue's quota is divided among flavors | "},
-		"an inactive queue":        {flavors: flavor, active: "False", want: fits + "not counted: Kueue's quota (the queue local is missing or inactive) | "},
-		"Workloads cannot be read": {flavors: flavor, refused: "WorkloadList", want: fits + "not counted: Kueue's quota (its queues and Workloads cannot be read) | "},
-	} {
-		c := newListed()
-		c.refusals, c.custom = map[string]error{tc.refused: forbidden}, map[string]string{
-			"LocalQueueList":   fmt.Sprintf("[{metadata: {namespace: team, name: local}, spec: {clusterQueue: gpus}, status: {conditions: [{type: Active, status: '%s'}]}}]", tc.active),
-			"ClusterQueueList": fmt.Sprintf("[{metadata: {name: gpus}, spec: {resourceGroups: [{flavors: [%s]}], %s}}]", tc.flavors, tc.spec),
-			"WorkloadList": fmt.Sprintf(`
-- {metadata: {namespace: team, name: chat, ownerReferences: [{kind: Pod, name: chat}]}, status: {%s}}
-- {metadata: {namespace: team, name: job-train, ownerReferences: [{kind: Job, name: train, controller: true}]}, status: {%[1]s}}
-- {metadata: {namespace: team, name: job-done}, status: {%[1]s, conditions: [{type: Finished, status: 'True'}]}}`, admission),
-		}
-		pod := gpuPod("new", 1)
-		pod.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.Gate}, {Name: kueuepod.Prefix + "topology"}}
-		if got := c.explain(t, pod); got != tc.want {
-			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
-		}
+func TestTheEstimateSaysThatItLeavesOutKueue(t *testing.T) {
+	pod := gpuPod("new", 1)
+	pod.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: kueuepod.Gate}, {Name: kueuepod.Prefix + "topology"}}
+	want := "the nodes have enough capacity, based on requests, selectors and taints | not counted: Kueue's quota and flavors | "
+	if got := newListed().explain(t, pod); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }

@@ -26,7 +26,9 @@ type Settings struct {
 	HoldsRequests bool `json:"holdsRequests,omitzero"`
 	// WaitsForTurn says that the model cannot wake, because others keep the GPUs.
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
-	// RetryAfter is set if that wait is known to be long.
+	// WaitsForQuota says that the model has no server, because Kueue has not admitted its Pods.
+	WaitsForQuota bool `json:"waitsForQuota,omitzero"`
+	// RetryAfter is set if one of these waits is known to be long.
 	RetryAfter time.Duration `json:"retryAfter,omitzero"`
 	// FailsToStart says that the turn of the model has failed.
 	FailsToStart bool `json:"failsToStart,omitzero"`

@@ -81,6 +81,8 @@ type Turn struct {
 	Began time.Time `json:"began,omitzero"`
 	// WaitsSince is the model's place in the line. It is zero while no request waits.
 	WaitsSince time.Time `json:"waitsSince,omitzero"`
+	// Submitted is set while a model that is Waiting or Next has Pods in a Kueue queue. It is when the manager was told to create them.
+	Submitted time.Time `json:"submitted,omitzero"`
 	// Helped is when other models gave way for it during this wait.
 	Helped time.Time `json:"helped,omitzero"`
 	// For is the WaitsSince of the model for which it is Asked or gave way. That model is not named, since it can be of another
@@ -114,6 +116,8 @@ type Cause struct {
 	Text string `json:"text"`
 	// IsLasting is true if the wait is expected to last for at least LastingWait.
 	IsLasting bool `json:"lasting,omitzero"`
+	// IsQuota is true if the model waits for Kueue, and not for another model to yield.
+	IsQuota bool `json:"quota,omitzero"`
 }
 
 // Pause is the state of a running model whose new requests are buffered so that it can be swapped out.

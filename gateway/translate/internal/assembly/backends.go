@@ -19,6 +19,10 @@ func (in Input) backend(use attachment.Use) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
 	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotWake
+	// For a model that waits to be swapped in, the leader has decided whether to blame Kueue or another model.
+	if !plain.ScaleToZero.WaitsForTurn {
+		plain.ScaleToZero.WaitsForQuota = found.WaitsForQuota
+	}
 	if use.Encrypted {
 		plain.Name = b.NameWithTLS()
 	}

@@ -31,6 +31,8 @@ type Servers struct {
 	Count int
 	// CannotWake: the model scales to zero, and its Pods cannot be scheduled.
 	CannotWake bool
+	// WaitsForQuota is true if the model scales to zero, and Kueue has not admitted any of its replicas.
+	WaitsForQuota bool
 }
 
 // Finder finds servers. Each of its results is computed only for those who ask for it.
@@ -89,7 +91,8 @@ func serversOf(c *cluster.Cluster, b *backends.Backend, lineupOf func(backends.M
 		s.Addresses = nil
 	}
 	if b.ScaleToZero.Model != "" && !hasActiveServer(s.Addresses) {
-		s.CannotWake = models.AreUnschedulable(c.PodsOfModel(cmp.Or(b.Owner, b.OfModel.Model)))
+		pods := c.PodsOfModel(cmp.Or(b.Owner, b.OfModel.Model))
+		s.CannotWake, s.WaitsForQuota = models.AreUnschedulable(pods), models.AwaitQuota(pods)
 	}
 	return s
 }

@@ -14,6 +14,7 @@ var (
 	errHoldFull      = asleep("model_loading", "the model is scaling up from zero and too many requests are waiting for it; try again")
 	errHoldTimeout   = asleep("model_loading", "the model is scaling up from zero and is not ready yet; try again")
 	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
+	errWaitsForQuota = asleep("model_waiting_for_quota", "the model cannot start, because it is waiting for quota in its Kueue queue; try again later")
 	errFailsToStart  = asleep("model_failed", "the model failed to start the last time it was swapped in; check its status for the cause")
 	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model that cannot be swapped out now, or other models are ahead of it; try again later")
 )
@@ -32,6 +33,8 @@ func forClient(r *queue.Refusal) error {
 	switch {
 	case r.Asleep && r.FailsToStart:
 		e = errFailsToStart
+	case r.Asleep && r.WaitsForQuota:
+		e = errWaitsForQuota
 	case r.Asleep && r.WaitsForTurn:
 		e = errGPUsBusy
 	case r.Asleep && r.Unschedulable:

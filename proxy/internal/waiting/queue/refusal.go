@@ -25,6 +25,8 @@ type Refusal struct {
 	Asleep, Unschedulable bool
 	// WaitsForTurn says that other models keep the GPUs that the model needs, and FailsToStart that its last turn has failed.
 	WaitsForTurn, FailsToStart bool
+	// WaitsForQuota says that Kueue has not admitted the model's Pods.
+	WaitsForQuota bool
 	// RetryAfter is set if the model's wait for GPUs is known to be long.
 	RetryAfter time.Duration
 	// SlotTime is how long requests have recently held a slot.
@@ -50,7 +52,7 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 	}
 	t.refusal = &Refusal{
 		Reason: reason, Asleep: q.isAsleepFor(t), SlotTime: q.Load.SlotTime(), RetryAfter: q.Sleep.RetryAfter,
-		Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, FailsToStart: q.Sleep.FailsToStart,
+		Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, FailsToStart: q.Sleep.FailsToStart, WaitsForQuota: q.Sleep.WaitsForQuota,
 	}
 	q.drop(t)
 }

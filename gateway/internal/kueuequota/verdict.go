@@ -1,0 +1,144 @@
+package kueuequota
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
+)
+
+// Kueue reports a shortfall only in the message of the QuotaReserved condition, for example:
+//
+//	couldn't assign flavors to pod set main: flavor a100 doesn't match node affinity, insufficient unused quota for nvidia.com/gpu in flavor h100, 2 more needed
+//
+// A message that this file does not recognize counts as Rejected, so a change in Kueue's wording cannot cause a needless swap.
+
+// Verdict is Kueue's decision on a Workload. A higher value is closer to running.
+type Verdict int
+
+const (
+	// Undecided means that Kueue has not evaluated the Workload. It skips the Workloads behind the head of a StrictFIFO queue, and
+	// those that are equivalent to one that does not fit.
+	Undecided Verdict = iota
+	// Rejected means that free quota would not help, for example because the queue is missing or the request exceeds the whole quota.
+	Rejected
+	// Preempting means that Kueue is already freeing quota for the Workload.
+	Preempting
+	// LacksCapacity means that other Workloads hold the quota or, with topology-aware scheduling, the nodes.
+	LacksCapacity
+	// AwaitsChecks means that the Workload has quota, and waits for an admission check.
+	AwaitsChecks
+	// Admitted means that Kueue lets the Pods be scheduled.
+	Admitted
+)
+
+const podSetPrefix = "couldn't assign flavors to pod set "
+
+var (
+	lacksUnusedQuota = regexp.MustCompile(`insufficient unused quota for (\S+) in flavor (\S+), (\S+) more needed`)
+	exceedsQuota     = regexp.MustCompile(`insufficient quota for \S+ in flavor ([^\s,]+)`)
+	namesFlavor      = regexp.MustCompile(`[Ff]lavor "?([\w.-]*\w)`)
+	lacksNodes       = regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`)
+)
+
+// Verdict accepts a nil Workload, which Kueue has yet to create.
+func (w *Workload) Verdict() Verdict {
+	if w == nil {
+		return Undecided
+	}
+	switch message := w.message(); {
+	case !w.isActive(), w.HoldsQuota() && w.has(conditionEvicted):
+		return Rejected
+	case w.has(conditionAdmitted):
+		return Admitted
+	case w.HoldsQuota():
+		return AwaitsChecks
+	case message == "":
+		return Undecided
+	case strings.Contains(message, "Pending the preemption"):
+		return Preempting
+	case strings.Contains(message, "unavailable in ClusterQueue"):
+		return Rejected
+	case lacksUnusedQuota.MatchString(message), lacksNodes.MatchString(message):
+		return LacksCapacity
+	}
+	return Rejected
+}
+
+func (w *Workload) message() string {
+	if c := meta.FindStatusCondition(w.Status.Conditions, conditionQuotaReserved); c != nil {
+		return c.Message
+	}
+	return ""
+}
+
+// rejection is what Kueue says about one PodSet.
+type rejection struct {
+	// flavors contains the flavors that Kueue has tried. The value is true if the PodSet would fit once enough quota is free.
+	flavors map[string]bool
+	// missing includes the quota that the earlier PodSets would take.
+	missing map[Quota]int64
+}
+
+// rejections returns the rejection of each PodSet that the message names.
+func (w *Workload) rejections() map[string]rejection {
+	all := map[string]rejection{}
+	for _, part := range strings.Split(w.message(), podSetPrefix)[1:] {
+		podSet, reasons, _ := strings.Cut(part, ": ")
+		r := rejection{flavors: map[string]bool{}, missing: map[Quota]int64{}}
+		for _, match := range namesFlavor.FindAllStringSubmatch(reasons, -1) {
+			r.flavors[match[1]] = false
+		}
+		for _, match := range lacksUnusedQuota.FindAllStringSubmatch(reasons, -1) {
+			if amount, err := resource.ParseQuantity(match[3]); err == nil {
+				quota := Quota{Flavor: match[2], Resource: corev1.ResourceName(match[1])}
+				r.flavors[quota.Flavor], r.missing[quota] = true, quota.amountOf(amount)
+			}
+		}
+		for _, match := range exceedsQuota.FindAllStringSubmatch(reasons, -1) {
+			r.flavors[match[1]] = false
+		}
+		all[podSet] = r
+	}
+	return all
+}
+
+// allows reports whether a PodSet could get one of a group's flavors. Kueue names no flavor of a group in which the PodSet fits.
+func (r rejection) allows(group ResourceGroup, flavor string) bool {
+	return r.flavors[flavor] || !slices.ContainsFunc(group.Flavors, func(f corev1.LocalObjectReference) bool {
+		_, isNamed := r.flavors[f.Name]
+		return isNamed
+	})
+}
+
+// shortfalls returns the quota that the Workload lacks if its PodSets get the given flavors.
+//
+// It starts from the first PodSet that lacks a quota, and adds the requests of the later ones. Kueue's numbers for those would be too
+// low: it can stop at the first PodSet that does not fit, or assume that this PodSet gets another flavor.
+func (w *Workload) shortfalls(rejections map[string]rejection, flavors flavorsByPodSet) map[Quota]int64 {
+	all := map[Quota]int64{}
+	requests := w.Status.ResourceRequests
+	for i, first := range requests {
+		for quota, missing := range rejections[first.Name].missing {
+			if _, isCounted := all[quota]; isCounted {
+				continue
+			}
+			for _, set := range requests[i:] {
+				amount := quota.amountOf(set.Resources[quota.Resource])
+				if slices.Contains(flavors[set.Name], quota.Flavor) {
+					missing += amount
+				}
+				if w.areEvaluatedTogether(first.Name, set.Name) {
+					missing -= amount
+				}
+			}
+			all[quota] = missing
+		}
+	}
+	maps.DeleteFunc(all, func(_ Quota, missing int64) bool { return missing <= 0 })
+	return all
+}

@@ -1,0 +1,272 @@
+package swapping
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Only Kueue knows whether it would admit a model, so a model in a Kueue queue keeps the gated Pods of its first replica while it is
+// Waiting or Next (submit.go). This file turns Kueue's verdict on these Pods into input for the usual selection of victims: the
+// shortfall becomes a limit that only the victims' admitted quota can satisfy, and the flavor restricts the nodes.
+//
+// For example, a is idle and holds the only GPU of a ClusterQueue, and a request arrives for b:
+//
+//  1. b is Waiting, and gets a gated Pod. Kueue reports that it needs one more GPU.
+//  2. a is swapped out, and b is Next. Its Workload stays in the queue, ahead of any Job that is submitted from now on.
+//  3. The Pod of a stops, and b is Woken. Kueue admits it.
+
+// submission is the state of a model whose Pods need Kueue's admission.
+type submission struct {
+	clusterQueue string
+	// workload belongs to the model's first replica. It is nil until Kueue has created it.
+	workload *kueuequota.Workload
+	verdict  kueuequota.Verdict
+	// shortfalls are those of the option that the model has chosen.
+	shortfalls []capacity.Shortfall
+	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so only the estimate can decide.
+	lacksResourceQuota bool
+	// resubmits is true if the model deletes its Pods to get a new verdict.
+	resubmits bool
+}
+
+// UsesKueue reports whether the decision for a model depends on Cluster.Kueue. It is valid after Observe.
+func (m *Model) UsesKueue() bool { return slices.ContainsFunc(m.FirstReplica, kueuequota.IsSubmitted) }
+
+// readVerdicts sets the submission of each model that uses Kueue, and gives its first replica the flavors that it will probably get.
+func (p *pass) readVerdicts() {
+	for _, m := range p.members {
+		if !m.UsesKueue() {
+			continue
+		}
+		s := &submission{clusterQueue: p.cluster.Kueue.ClusterQueueOf(m.FirstReplica[0]), workload: p.firstWorkloadOf(m)}
+		if s.workload != nil {
+			s.clusterQueue = s.workload.ClusterQueue
+		}
+		m.kueue, s.verdict = s, s.workload.Verdict()
+		if m.bypassesKueue() {
+			s.verdict = kueuequota.Admitted
+			continue
+		}
+		s.lacksResourceQuota = m.isQueued && s.workload == nil && !p.expected(m, nil).WithinLimits(m.FirstReplica)
+		options := p.cluster.Kueue.Options(s.workload, s.clusterQueue, m.FirstReplica)
+		if len(options) == 0 && s.verdict == kueuequota.LacksCapacity {
+			s.verdict = kueuequota.Rejected
+		}
+		p.chooseOption(m, options)
+	}
+}
+
+// bypassesKueue reports whether a model's Pods have turned out not to need admission, for example because kueue.enabled is not set.
+func (m *member) bypassesKueue() bool {
+	isManaged := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) }
+	return len(m.replicas) > 0 && !slices.ContainsFunc(slices.Concat(m.replicas...), isManaged)
+}
+
+// firstWorkloadOf returns the Workload that is closest to running among those that are large enough to serve.
+func (p *pass) firstWorkloadOf(m *member) (first *kueuequota.Workload) {
+	size := func(w *kueuequota.Workload) int { return min(len(w.Pods), len(m.FirstReplica)) }
+	for i := range p.cluster.Kueue.Workloads {
+		w := &p.cluster.Kueue.Workloads[i]
+		if p.ownerOf(w) != m || w.DeletionTimestamp != nil {
+			continue
+		}
+		if first == nil || cmp.Or(cmp.Compare(size(w), size(first)), cmp.Compare(w.Verdict(), first.Verdict())) > 0 {
+			first = w
+		}
+	}
+	return first
+}
+
+// ownerOf returns nil for a Workload that has no active Pod of a model with yieldSeconds.
+func (p *pass) ownerOf(w *kueuequota.Workload) *member {
+	for _, pod := range w.Pods {
+		if m := p.owners[pod]; m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// chooseOption selects the flavors for which the victims are available soonest, and then those for which the fewest GPUs are freed.
+func (p *pass) chooseOption(m *member, options []kueuequota.Option) {
+	if len(options) == 0 {
+		return
+	}
+	best := options[0]
+	if m.isQueued && len(options) > 1 {
+		bestAvailability, bestCost := protected+1, int64(0)
+		for _, option := range options {
+			p.useOption(m, option)
+			victims, worst := p.selectVictims(m, p.rivalsOf(m))
+			if victims == nil && worst == protected {
+				continue
+			}
+			var cost int64
+			for _, v := range victims {
+				cost += v.cost()
+			}
+			if cmp.Or(cmp.Compare(worst, bestAvailability), cmp.Compare(cost, bestCost)) < 0 {
+				best, bestAvailability, bestCost = option, worst, cost
+			}
+		}
+	}
+	p.useOption(m, best)
+}
+
+func (p *pass) useOption(m *member, option kueuequota.Option) {
+	admitted := *m.Model
+	admitted.FirstReplica = option.Pods
+	m.Model, m.kueue.shortfalls = &admitted, nil
+	// Kueue repeats its old verdict until a moment after the victims have released their quota. That must not cause a second swap.
+	if p.hadClaim(m) {
+		return
+	}
+	byName := func(a, b kueuequota.Quota) int {
+		return cmp.Or(cmp.Compare(a.Flavor, b.Flavor), cmp.Compare(a.Resource, b.Resource))
+	}
+	for _, quota := range slices.SortedFunc(maps.Keys(option.Shortfalls), byName) {
+		shortfall := capacity.Shortfall{Kind: "ClusterQueue", Name: m.kueue.clusterQueue, Missing: option.Shortfalls[quota], Held: map[*corev1.Pod]int64{}}
+		for _, w := range p.workloadsBeside(m) {
+			switch {
+			case len(w.Pods) > 0:
+				shortfall.Held[p.lastToStop(w)] += w.Held(quota)
+			case p.hasOutlivedItsPods(w):
+				shortfall.Missing -= w.Held(quota)
+			}
+		}
+		m.kueue.shortfalls = append(m.kueue.shortfalls, shortfall)
+	}
+}
+
+// workloadsBeside returns the Workloads in a model's ClusterQueue, except for the model's own.
+func (p *pass) workloadsBeside(m *member) (others []*kueuequota.Workload) {
+	for i := range p.cluster.Kueue.Workloads {
+		if w := &p.cluster.Kueue.Workloads[i]; w.ClusterQueue != "" && w.ClusterQueue == m.kueue.clusterQueue && p.ownerOf(w) != m {
+			others = append(others, w)
+		}
+	}
+	return others
+}
+
+// lastToStop returns the Pod that represents a Workload's quota in the estimate, because the quota is held until all Pods have stopped.
+func (p *pass) lastToStop(w *kueuequota.Workload) *corev1.Pod {
+	rank := func(pod *corev1.Pod) int {
+		switch m := p.owners[pod]; {
+		case pod.DeletionTimestamp != nil:
+			return 0
+		case m != nil && slices.Contains(m.standby, pod):
+			return 1
+		}
+		return 2
+	}
+	return slices.MaxFunc(w.Pods, func(a, b *corev1.Pod) int { return rank(a) - rank(b) })
+}
+
+// hasOutlivedItsPods reports whether a Workload without Pods is about to release its quota. A ModelServing keeps its Workloads during a
+// recovery.
+func (p *pass) hasOutlivedItsPods(w *kueuequota.Workload) bool {
+	owner := modelinfo.ID{Namespace: w.Namespace, Kind: modelinfo.ModelServing, Name: w.Labels[names.LabelModelServing]}
+	hasScaledToZero := func(m *member) bool { return m.ID == owner && m.HasScaledToZero }
+	return w.IsAbandoned() && (owner.Name == "" || slices.ContainsFunc(p.members, hasScaledToZero))
+}
+
+// awaitsReleasedQuota reports whether Kueue cannot admit a claimant yet, because Pods that hold quota are still stopping.
+func (p *pass) awaitsReleasedQuota(m *member) bool {
+	if m.kueue == nil || m.kueue.verdict != kueuequota.LacksCapacity {
+		return false
+	}
+	return slices.ContainsFunc(p.workloadsBeside(m), func(w *kueuequota.Workload) bool {
+		if !w.HoldsQuota() || len(w.Pods) == 0 {
+			return false
+		}
+		pod := p.lastToStop(w)
+		owner := p.owners[pod]
+		return p.willStop(pod) || owner != nil && (owner.isLeaving() || slices.Contains(owner.standby, pod) && !owner.standbyNeeded.IsZero())
+	})
+}
+
+// hasOutdatedVerdict reports whether a model may lack more quota than Kueue has reported. Kueue evaluates a waiting Workload again when
+// quota is released, but not when another Workload takes some.
+func (p *pass) hasOutdatedVerdict(m *member) bool {
+	return m.kueue != nil && len(m.kueue.shortfalls) > 0 && slices.ContainsFunc(p.workloadsBeside(m), func(w *kueuequota.Workload) bool {
+		return w.HoldsQuota() && !w.ReservedAt().Before(m.kueue.workload.CreationTimestamp.Time)
+	})
+}
+
+// hasUnrelatedCompetitor reports whether a Workload that Gangway cannot withdraw is waiting in a model's ClusterQueue. Kueue could give
+// it the freed quota, and then neither the victim nor the waiting model would run.
+func (p *pass) hasUnrelatedCompetitor(m *member) bool {
+	return m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), func(w *kueuequota.Workload) bool {
+		return w.IsWaiting() && !p.canWithdraw(w, m) && !w.IsAbandoned()
+	})
+}
+
+// verdictTime is how long Kueue usually needs to evaluate new Pods, including the time that the manager needs to create them.
+const verdictTime = 10 * time.Second
+
+// kueueObstacle returns why no swap can be planned for a model, or nothing if Kueue's verdict allows one.
+func (p *pass) kueueObstacle(m *member) turn.Cause {
+	s := m.kueue
+	switch {
+	case s == nil:
+		return turn.Cause{}
+	case slices.ContainsFunc(p.members, func(other *member) bool { return p.mustWithdrawFor(m, other) }):
+		return turn.Cause{Text: earlierModels}
+	case s.verdict == kueuequota.Admitted, s.verdict == kueuequota.LacksCapacity:
+		return turn.Cause{}
+	case p.cluster.Kueue.IsForbidden:
+		return kueueForbidden
+	case s.verdict == kueuequota.Rejected:
+		return kueueRejects
+	case s.verdict == kueuequota.Preempting:
+		return kueuePreempts
+	case s.lacksResourceQuota && s.clusterQueue != "":
+		return turn.Cause{}
+	case p.hasUnrelatedCompetitor(m):
+		return unrelatedWorkloads
+	case m.Swap.Submitted.IsZero() || p.isBefore(m.Swap.Submitted.Add(verdictTime)):
+		return KueueEvaluates
+	}
+	return kueueUndecided
+}
+
+// KueueEvaluates is the cause for a model that expects Kueue's verdict within seconds.
+var KueueEvaluates = turn.Cause{Text: "Kueue has yet to decide whether there is quota for it", IsQuota: true}
+
+// These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, which can
+// be in another namespace.
+var (
+	kueueUndecided = turn.Cause{
+		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind that of another model", IsQuota: true,
+	}
+	kueuePreempts     = turn.Cause{Text: "Kueue is preempting other Workloads for it, so no model is swapped out", IsQuota: true}
+	kueueAwaitsChecks = turn.Cause{Text: "it has quota and is waiting for Kueue's admission checks, so no model is swapped out for it", IsQuota: true}
+	kueueRejects      = turn.Cause{
+		Text: "no model is swapped out for it, because Kueue would not admit it even with more unused quota", IsQuota: true, IsLasting: true,
+	}
+	kueueForbidden = turn.Cause{
+		Text:    "no model is swapped out for it, because the control plane may not list Kueue's objects; upgrade the ClusterRole gangway-gateway to this release",
+		IsQuota: true, IsLasting: true,
+	}
+	unrelatedWorkloads = turn.Cause{
+		Text:    "no model is swapped out for it while other Workloads are waiting in its ClusterQueue, because Kueue could give them the freed quota",
+		IsQuota: true, IsLasting: true,
+	}
+	quotaHeldByOthers = turn.Cause{
+		Text: "no model is swapped out for it, because the models that it can be swapped with do not hold enough of the quota that it needs", IsQuota: true, IsLasting: true,
+	}
+	flavorLacksNodes = turn.Cause{
+		Text: "no model is swapped out for it, because it would not fit on the nodes of its ResourceFlavor even if it had quota", IsQuota: true, IsLasting: true,
+	}
+)

@@ -1,0 +1,130 @@
+package swapping
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// This file decides which waiting models have Pods in a Kueue queue. Normally all of them do, so that Kueue can admit them whenever
+// quota becomes free. But Kueue does not know for whom a swap has freed quota, so during a swap the other models withdraw: they scale
+// to zero, and submit new Pods afterward.
+
+// removeAwaitingChecks takes the models that wait for an admission check out of the queue. They keep their quota, like a model that is
+// loading, because a check such as the provisioning of nodes would otherwise have to start again.
+func (p *pass) removeAwaitingChecks(queue []*member) []*member {
+	for _, m := range queue {
+		if m.kueue != nil && m.kueue.verdict == kueuequota.AwaitsChecks && !m.IsAtZero && (m.isInDemand() || m.LacksReports) {
+			p.enter(m, turn.Waiting)
+			m.isQueued, m.next.Swap.Cause = false, kueueAwaitsChecks
+		}
+	}
+	return slices.DeleteFunc(queue, func(m *member) bool { return !m.isQueued })
+}
+
+// submit gives Pods to the models that wait for Kueue, and takes them from those that must withdraw.
+func (p *pass) submit() {
+	inOrder := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return m.kueue == nil })
+	slices.SortStableFunc(inOrder, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+	for i, m := range inOrder {
+		next := &m.next.Swap
+		switch {
+		case next.Phase != turn.Waiting && next.Phase != turn.Next && next.Phase != turn.Woken:
+		case slices.ContainsFunc(p.members, func(other *member) bool { return p.mustWithdrawFor(m, other) }):
+			p.enter(m, turn.Waiting)
+			next.Cause = turn.Cause{Text: earlierModels}
+		case next.Phase != turn.Woken && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
+			// Its own additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
+			m.next.IsAtZero, m.withholds, next.Submitted = false, true, cmp.Or(m.Swap.Submitted, p.now)
+		}
+		if p.needsFirstPlace(m) {
+			p.withholdWaitingReplicas(m)
+		}
+	}
+}
+
+// canHavePods reports whether a waiting model can keep its Pods, or create them now.
+func (p *pass) canHavePods(m *member, earlier []*member) bool {
+	s := m.kueue
+	if s.resubmits || s.lacksResourceQuota || m.isLeavingFailingNode() || p.mustStepAside(m) {
+		return false
+	}
+	if !m.IsAtZero {
+		return true
+	}
+	// Models submit one at a time, so that Kueue's queue has the same order as this one.
+	isSubmitting := func(other *member) bool {
+		submitted := other.next.Swap.Submitted
+		hasNoWorkload := other.kueue.workload == nil && other.kueue.verdict == kueuequota.Undecided
+		return other.kueue.clusterQueue == s.clusterQueue && hasNoWorkload && !submitted.IsZero() && p.isBefore(submitted.Add(verdictTime))
+	}
+	return m.HasScaledToZero && len(m.replicas) == 0 && !slices.ContainsFunc(earlier, isSubmitting)
+}
+
+// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, for which a swap may be
+// possible. It then submits new Pods, which puts it at the end of Kueue's queue.
+func (p *pass) mustStepAside(m *member) bool {
+	isAvailable := func(c candidate) bool { return c.availability == available }
+	isBlocked := func(other *member) bool {
+		return other.next.Swap.Cause == kueueUndecided && other.kueue.workload != nil && other.kueue.clusterQueue == m.kueue.clusterQueue &&
+			!p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable)
+	}
+	return m.next.Swap.Cause.IsLasting && m.kueue.verdict != kueuequota.Admitted && slices.ContainsFunc(p.members, isBlocked)
+}
+
+// mustWithdrawFor reports whether the Pods of a waiting model could take the quota or the nodes that another model is about to get.
+func (p *pass) mustWithdrawFor(m, other *member) bool {
+	if m == other || m.kueue == nil || !m.isQueued && !m.isTooLarge || m.victims != nil || slices.Contains(p.claimants, m) {
+		return false
+	}
+	sharesQueue := other.kueue != nil && m.kueue.clusterQueue != "" && other.kueue.clusterQueue == m.kueue.clusterQueue
+	switch {
+	case sharesQueue && other.kueue.resubmits:
+		return m.kueue.verdict != kueuequota.Admitted // Otherwise, it would overtake the other model.
+	case !sharesQueue && (other.Pool != m.Pool || m.isTooLarge):
+		return false
+	case other.victims != nil:
+		return true
+	case !slices.Contains(p.claimants, other):
+		return false
+	case !other.next.Swap.Helped.IsZero(), sharesQueue && other.kueue.verdict != kueuequota.Admitted:
+		return true
+	}
+	// The other model starts on free capacity, unless this model's Pods are in its way.
+	isGone := func(pod *corev1.Pod) bool { return p.owners[pod] == other }
+	return !p.cluster.Without(isGone).HasRoom(other.FirstReplica)
+}
+
+// needsFirstPlace reports whether other models' additional replicas must leave the queue so that Kueue evaluates or admits a model.
+func (p *pass) needsFirstPlace(m *member) bool {
+	isSkipped := m.isQueued && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
+	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted
+}
+
+func (p *pass) withholdWaitingReplicas(m *member) {
+	for _, other := range p.members {
+		sharesQueue := other.kueue != nil && other.kueue.clusterQueue == m.kueue.clusterQueue
+		if sharesQueue && other.isHolder() && other.withholdsFor(m) && len(other.Additional) > 0 {
+			other.withholds = true
+		}
+	}
+}
+
+// canWithdraw reports whether Gangway removes a Workload from its queue during a swap for a waiting model.
+func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *member) bool {
+	m := p.ownerOf(w)
+	if m == nil {
+		return false
+	}
+	return !m.isHolder() || m.isTooLarge || m.withholdsFor(waiting) && slices.ContainsFunc(w.Pods, m.isAdditional)
+}
+
+// awaitsWithdrawals reports whether the victims of a model must keep running, because the manager has yet to delete competing Pods.
+func (p *pass) awaitsWithdrawals(m *member) bool {
+	hasPods := func(other *member) bool { return len(other.replicas) > 0 && p.mustWithdrawFor(other, m) }
+	return slices.ContainsFunc(p.members, hasPods) || m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), (*kueuequota.Workload).IsWaiting)
+}

@@ -1,0 +1,41 @@
+package capacity
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Shortfall is what another system, such as Kueue, has reported as missing in one of its quotas. The size of the quota is unknown.
+type Shortfall struct {
+	Kind, Name string
+	// Missing has the same unit as Held, which is what each existing Pod releases when it stops.
+	Missing int64
+	Held    map[*corev1.Pod]int64
+}
+
+// WithShortfalls returns the cluster with limits that a new Pod exceeds until enough of their holders have gone. The holders must
+// point into pods, which are the Pods that the cluster was built from.
+func (c *Cluster) WithShortfalls(waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
+	if len(shortfalls) == 0 {
+		return c
+	}
+	limited := new(*c)
+	limited.Limits.all, limited.Limits.pods = slices.Clone(c.Limits.all), pods
+	for _, s := range shortfalls {
+		l := limit{Limit: Limit{Kind: s.Kind, Name: s.Name}}
+		var uses []use
+		for pod, amount := range s.Held {
+			uses, l.Most = append(uses, use{pod: pod, amount: amount}), l.Most+amount
+		}
+		l.uses = func() []use { return uses }
+		l.takes = func(pod *corev1.Pod) int64 {
+			if pod != waiting {
+				return 0
+			}
+			return s.Missing
+		}
+		limited.Limits.all = append(limited.Limits.all, l)
+	}
+	return limited
+}
