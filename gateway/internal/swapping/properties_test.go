@@ -111,7 +111,9 @@ func (j *judged) checkNeed(m *simulated, others []*simulated, isOnlyTurn bool) {
 	// Beside other turns, failed models and pending replicas, more than the fewest GPUs can be needed.
 	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool { return o != m && (len(o.held) > 0 || o.isBroken || o.Swap.Phase == turn.Next) }) &&
 		!slices.ContainsFunc(j.replicas, func(r *replica) bool { return r.nodes == nil && (j.kueue == nil || r.of != m) })
-	if !isOnlyTurn || !isAlone {
+	// For a second after a Workload is deleted, Kueue's verdict still includes its quota.
+	awaitsRequeue := j.kueue != nil && !j.kueue.requeueAt.IsZero()
+	if !isOnlyTurn || !isAlone || awaitsRequeue {
 		return
 	}
 	j.compared++

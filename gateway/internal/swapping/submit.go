@@ -65,13 +65,13 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 	return m.HasScaledToZero && len(m.replicas) == 0 && !slices.ContainsFunc(earlier, isSubmitting)
 }
 
-// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, for which a swap may be
-// possible. It then submits new Pods, which puts it at the end of Kueue's queue.
+// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. It
+// then submits new Pods, which puts it at the end of Kueue's queue.
 func (p *pass) mustStepAside(m *member) bool {
 	isAvailable := func(c candidate) bool { return c.availability == available }
 	isBlocked := func(other *member) bool {
 		return other.next.Swap.Cause == kueueUndecided && other.kueue.workload != nil && other.kueue.clusterQueue == m.kueue.clusterQueue &&
-			!p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable)
+			(m.kueue.verdict == kueuequota.Rejected || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
 	}
 	return m.next.Swap.Cause.IsLasting && m.kueue.verdict != kueuequota.Admitted && slices.ContainsFunc(p.members, isBlocked)
 }
@@ -101,7 +101,7 @@ func (p *pass) mustWithdrawFor(m, other *member) bool {
 
 // needsFirstPlace reports whether other models' additional replicas must leave the queue so that Kueue evaluates or admits a model.
 func (p *pass) needsFirstPlace(m *member) bool {
-	isSkipped := m.isQueued && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
+	isSkipped := !m.next.Swap.Submitted.IsZero() && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
 	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted
 }
 
