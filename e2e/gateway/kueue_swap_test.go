@@ -3,11 +3,13 @@
 package gateway
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -17,7 +19,7 @@ import (
 
 const (
 	inQueue = "metadata: {labels: {" + queueLabel + ": " + localQueue + "}}"
-	// givesUpSoon is like takesTurns, but leaves only enough time for Kueue's verdict.
+	// givesUpSoon is like takesTurns, but a request that cannot be served fails sooner.
 	givesUpSoon = "{idleSeconds: 86400, yieldSeconds: 1, holdSeconds: 20}"
 )
 
@@ -98,6 +100,12 @@ func TestKueueSwapsModelsWhateverTheQueuesPolicy(t *testing.T) {
 			q.setQuota(t, 2*gpusPerNode)
 			return inQueue
 		}},
+		// The ResourceQuota rejects the second model's Pods, so Kueue cannot give a verdict on them.
+		{"ResourceQuota", 2, func(t *testing.T, q *team) string {
+			hard := corev1.ResourceList{"requests." + gpu: *resource.NewQuantity(gpusPerNode, resource.DecimalSI)}
+			create(t, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "gpus"}, Spec: corev1.ResourceQuotaSpec{Hard: hard}})
+			return inQueue
+		}},
 		{"topology", 1, func(t *testing.T, q *team) string {
 			q.setQuota(t, 2*gpusPerNode)
 			applyIn(t, q.namespace, strings.NewReplacer("TEAM", q.namespace, "RESERVED", reservedFor).Replace(topologyFlavor))
@@ -138,11 +146,39 @@ spec:
   tolerations: [{key: RESERVED, operator: Exists}]
   topologyName: TEAM`
 
+// All models have the same shape and a second replica for which there is no quota, so Kueue evaluates few of their Workloads.
+func TestKueueSwapsSeveralWaitingModelsInTurn(t *testing.T) {
+	t.Parallel()
+	for strategy, s := range map[string]shape{"StrictFIFO": kubernetesPods, "BestEffortFIFO": kubernetesVLLM} {
+		t.Run(strategy, func(t *testing.T) {
+			p, q := newQueuedPool(t, 2)
+			q.patchClusterQueue(t, fmt.Sprintf(`"queueingStrategy": %q`, strategy))
+			p.addWith(t, "first", s, takesTurns, inQueue, "spec: {replicas: 2}").wantAnswer(t)
+			var waiting []*pooledModel
+			for _, name := range []string{"second", "third"} {
+				waiting = append(waiting, p.addWith(t, name, s, takesTurns, inQueue, "spec: {replicas: 2}"))
+			}
+			for _, m := range waiting {
+				m.waitAsleep(t)
+			}
+			served := make(chan error, len(waiting))
+			for _, m := range waiting {
+				go func() { served <- m.ask(t.Context(), 0) }()
+			}
+			for range waiting {
+				if err := <-served; err != nil {
+					t.Errorf("a request has failed: %v\n%s", err, p.history)
+				}
+			}
+		})
+	}
+}
+
 func TestKueueSwapsModelsOnNodesThatOnlyTheFlavorTolerates(t *testing.T) {
 	p, _ := newQueuedPool(t, 1)
 	// The models are created at zero replicas, because the pool gives them tolerations of their own.
 	add := func(name string) *pooledModel {
-		m := p.addWith(t, name, shape{onePod, kubernetesPods.scheduler, 1}, takesTurns, inQueue, "spec: {replicas: 0}")
+		m := p.addWith(t, name, shape{onePod, corev1.DefaultSchedulerName, 1}, takesTurns, inQueue, "spec: {replicas: 0}")
 		edit(t, m.Object.(*workloadv1alpha1.ModelServing), func(ms *workloadv1alpha1.ModelServing) {
 			ms.Spec.Replicas, ms.Spec.Template.Roles[0].EntryTemplate.Spec.Tolerations = new(int32(1)), nil
 		})
@@ -181,11 +217,11 @@ func TestKueueDoesNotSwapWhileAJobWaitsForTheQuota(t *testing.T) {
 				t.Errorf("the first model was restarted: %v", err)
 			}
 
-			if err := k8s.Delete(t.Context(), job, client.PropagationPolicy("Background")); err != nil {
+			if err := k8s.Delete(t.Context(), job, client.PropagationPolicy(metav1.DeletePropagationBackground)); err != nil {
 				t.Fatal(err)
 			}
 			q.waitUsage(t, gpusPerNode, 0)
-			gangwaytesting.Eventually(t, "the second model is swapped in", func(ctx context.Context) error { return second.ask(ctx, 0) })
+			second.wantAnswer(t)
 		})
 	}
 }

@@ -73,13 +73,17 @@ func (p *pass) mustStepAside(m *member) bool {
 		return other.next.Swap.Cause == kueueUndecided && other.kueue.workload != nil && other.kueue.clusterQueue == m.kueue.clusterQueue &&
 			(m.kueue.verdict == kueuequota.Rejected || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
 	}
-	return m.next.Swap.Cause.IsLasting && m.kueue.verdict != kueuequota.Admitted && slices.ContainsFunc(p.members, isBlocked)
+	w := m.kueue.workload
+	return m.next.Swap.Cause.IsLasting && w != nil && w.IsWaiting() && slices.ContainsFunc(p.members, isBlocked)
 }
 
 // mustWithdrawFor reports whether the Pods of a waiting model could take the quota or the nodes that another model is about to get.
 func (p *pass) mustWithdrawFor(m, other *member) bool {
 	if m == other || m.kueue == nil || !m.isQueued && !m.isTooLarge || m.victims != nil || slices.Contains(p.claimants, m) {
 		return false
+	}
+	if w := m.kueue.workload; w != nil && !w.IsWaiting() && !w.HoldsQuota() {
+		return false // The Workload is deactivated, and a new one would be active.
 	}
 	sharesQueue := other.kueue != nil && m.kueue.clusterQueue != "" && other.kueue.clusterQueue == m.kueue.clusterQueue
 	switch {
