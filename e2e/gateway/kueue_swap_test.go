@@ -3,6 +3,7 @@
 package gateway
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -153,7 +154,8 @@ func TestKueueSwapsSeveralWaitingModelsInTurn(t *testing.T) {
 		t.Run(strategy, func(t *testing.T) {
 			p, q := newQueuedPool(t, 2)
 			q.patchClusterQueue(t, fmt.Sprintf(`"queueingStrategy": %q`, strategy))
-			p.addWith(t, "first", s, takesTurns, inQueue, "spec: {replicas: 2}").wantAnswer(t)
+			first := p.addWith(t, "first", s, takesTurns, inQueue, "spec: {replicas: 2}")
+			gangwaytesting.Eventually(t, "the first model serves", func(ctx context.Context) error { return first.ask(ctx, 0) })
 			var waiting []*pooledModel
 			for _, name := range []string{"second", "third"} {
 				waiting = append(waiting, p.addWith(t, name, s, takesTurns, inQueue, "spec: {replicas: 2}"))
