@@ -13,6 +13,8 @@ import (
 
 // The estimate does not predict Kueue's decisions. This file only recognizes the Pods that depend on one.
 
+const uncountedKueue = "Kueue's quota and flavors"
+
 // WithKueueLabels returns the labels of a Pod that a model will create, including those that select one of Kueue's quotas.
 func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]string {
 	pod := metav1.ObjectMeta{Labels: maps.Clone(labels)}

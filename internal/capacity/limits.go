@@ -238,7 +238,7 @@ func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 		names = append(names, "ResourceQuotas (cannot be read)")
 	}
 	if slices.ContainsFunc(pods, needsKueue) {
-		names = append(names, "Kueue's quota and flavors")
+		names = append(names, uncountedKueue)
 	}
 	switch {
 	case !slices.ContainsFunc(pods, usesVolcano):

@@ -145,4 +145,7 @@ func TestTheEstimateSaysThatItLeavesOutKueue(t *testing.T) {
 	if got := newListed().explain(t, pod); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
+	if got := newListed().explain(t, gpuPod("large", 3)); !strings.Contains(got, "not counted: Kueue's quota and flavors") {
+		t.Errorf("for a Pod that does not fit, got %s", got)
+	}
 }
