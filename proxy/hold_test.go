@@ -134,9 +134,9 @@ func TestAColdStartThatWaitsForQuotaSaysSo(t *testing.T) {
 		s := sleepingModel(time.Millisecond)
 		s.Backends[0].ScaleToZero.WaitsForQuota = true
 		settings(&s.Backends[0].ScaleToZero)
-		header, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}")
-		if header.Get("Retry-After") != retryAfter || !strings.Contains(got, `"code":"model_waiting_for_quota"`) {
-			t.Errorf("got %v %s, want Retry-After: %s", header, got, retryAfter)
+		r, got := do(t, newBed(t, s).client(t), "GET http://llm/", "Accept: application/json")
+		if r.StatusCode != http.StatusServiceUnavailable || r.Header.Get("Retry-After") != retryAfter || !strings.Contains(got, `"code":"model_waiting_for_quota"`) {
+			t.Errorf("got %d %v %s, want Retry-After: %s", r.StatusCode, r.Header, got, retryAfter)
 		}
 	}
 }

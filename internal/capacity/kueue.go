@@ -13,8 +13,6 @@ import (
 
 // The estimate does not predict Kueue's decisions. This file only recognizes the Pods that depend on one.
 
-const uncountedKueue = "Kueue's quota and flavors"
-
 // WithKueueLabels returns the labels of a Pod that a model will create, including those that select one of Kueue's quotas.
 func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]string {
 	pod := metav1.ObjectMeta{Labels: maps.Clone(labels)}
@@ -42,3 +40,31 @@ func hasUnknownGate(pod *corev1.Pod) bool {
 		return !needsKueue(pod) || !strings.HasPrefix(gate.Name, kueuepod.Prefix)
 	})
 }
+
+// labelAdmittedBy is the label that Kueue sets on the Pods of an admitted Job.
+const labelAdmittedBy = kueuepod.Prefix + "local-queue-name"
+
+func anyUsesKueue(pods []corev1.Pod) bool {
+	for i := range pods {
+		if pod := &pods[i]; kueuepod.IsManaged(pod) || pod.Labels[labelAdmittedBy] != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// UsesKueue reports whether Kueue manages any Pod that the reader can see.
+func (l Limits) UsesKueue() bool { return l.usesKueue }
+
+// KueueCaveat names what the estimate leaves out for Pods that need Kueue's admission. It is empty for other Pods.
+func (Limits) KueueCaveat(pods []*corev1.Pod) string {
+	if !slices.ContainsFunc(pods, needsKueue) {
+		return ""
+	}
+	return "Kueue's quota and flavors"
+}
+
+// LacksKueueQueue always returns false, which has always been the result if Kueue's queues are unknown.
+//
+// Deprecated: The estimate does not read Kueue's queues. Kueue reports a missing queue in the status of the Workload.
+func (Limits) LacksKueueQueue([]*corev1.Pod) bool { return false }

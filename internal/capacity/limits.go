@@ -49,6 +49,8 @@ type Limits struct {
 	pods  []corev1.Pod
 	// gone are the Pods that Without has removed.
 	gone sets.Set[*corev1.Pod]
+
+	usesKueue bool
 }
 
 // The kinds of a Limit.
@@ -98,7 +100,7 @@ func withUnknownPods(uses []use, reported int64) []use {
 
 // NewLimits keeps pointers into pods.
 func NewLimits(rules Rules, pods []corev1.Pod) Limits {
-	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods))}
+	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods)), usesKueue: anyUsesKueue(pods)}
 	if len(l.all) > 0 {
 		l.pods = pods
 	}
@@ -237,8 +239,8 @@ func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !isCreated(pod) && rules.UnreadQuotas.has(pod.Namespace) }) {
 		names = append(names, "ResourceQuotas (cannot be read)")
 	}
-	if slices.ContainsFunc(pods, needsKueue) {
-		names = append(names, uncountedKueue)
+	if caveat := l.KueueCaveat(pods); caveat != "" {
+		names = append(names, caveat)
 	}
 	switch {
 	case !slices.ContainsFunc(pods, usesVolcano):

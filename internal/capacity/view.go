@@ -133,9 +133,9 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	}
 	if e.Verdict != DoesNotFit {
 		a.Why = append(a.Why, describeUncounted(e.NotCounted)...)
-	} else if slices.ContainsFunc(pods, needsKueue) {
+	} else if caveat := v.Limits.KueueCaveat(pods); caveat != "" {
 		// The tolerations of a flavor can make more nodes eligible.
-		a.Why = append(a.Why, describeUncounted([]string{uncountedKueue})...)
+		a.Why = append(a.Why, describeUncounted([]string{caveat})...)
 	}
 	return a
 }

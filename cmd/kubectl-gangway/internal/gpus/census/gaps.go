@@ -2,13 +2,9 @@ package census
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // gaps returns a sentence for each thing that the user's permissions hide, or that the figures leave out.
@@ -25,18 +21,13 @@ func gaps(in Input) (gaps []string) {
 	case !in.AllPods:
 		return append(gaps, "Pods are not counted because you do not have permission to list them; use --namespace to select another namespace")
 	}
-	if slices.ContainsFunc(in.Pods, func(pod corev1.Pod) bool { return isUnderKueue(&pod) }) {
+	if in.Limits.UsesKueue() {
 		gaps = append(gaps, "the numbers of free GPUs do not take Kueue's quotas into account; to see those, run kubectl describe clusterqueues")
 	}
 	if len(in.MissingOfModels) > 0 {
 		gaps = append(gaps, "more models may be idle or waiting to be swapped in, because you do not have permission to list "+strings.Join(unreadable.Kinds(in.MissingOfModels), ", "))
 	}
 	return gaps
-}
-
-// isUnderKueue also recognizes the Pods of a Job, on which Kueue sets a label of its own for the queue.
-func isUnderKueue(pod *corev1.Pod) bool {
-	return kueuepod.IsManaged(pod) || pod.Labels[kueuepod.Prefix+"local-queue-name"] != ""
 }
 
 // withoutGPUs says no more than the user can know.
