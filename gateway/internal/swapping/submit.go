@@ -68,10 +68,11 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 // mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. It
 // then submits new Pods, which puts it at the end of Kueue's queue.
 func (p *pass) mustStepAside(m *member) bool {
+	isHopeless := m.kueue.verdict == kueuequota.Rejected || m.next.Swap.Cause == flavorLacksNodes
 	isAvailable := func(c candidate) bool { return c.availability == available }
 	isBlocked := func(other *member) bool {
 		return other.next.Swap.Cause == kueueUndecided && other.kueue.workload != nil && other.kueue.clusterQueue == m.kueue.clusterQueue &&
-			(m.kueue.verdict == kueuequota.Rejected || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
+			(isHopeless || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
 	}
 	w := m.kueue.workload
 	return m.next.Swap.Cause.IsLasting && w != nil && w.IsWaiting() && slices.ContainsFunc(p.members, isBlocked)
