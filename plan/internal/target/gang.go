@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -124,6 +125,9 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 			role, _ := r.target.Template.Role(r.Role)
 			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
 			out.Version = r.target.Template.RoleHashes[r.Role]
+			// A role that had no replicas in this revision is needed only while it has Pods. If it queued with the group for that
+			// reason, its Pods would be recreated in a loop.
+			out.Needed = out.Needed && ptr.Deref(role.Replicas, 1) > 0
 		}
 		if r.ActivePods > 0 {
 			out.Version = r.RoleHash
