@@ -132,6 +132,8 @@ func causes(w *Workload) (all []string) {
 	switch reserved := find(conditionQuotaReserved); {
 	case !w.isActive():
 		all = append(all, "the Workload is deactivated (spec.active is false)")
+	case w.isHeldBack() && w.Status.RequeueState.RequeueAt.IsZero():
+		all = append(all, "the Workload is deactivated, and setting spec.active has not requeued it")
 	case w.has(conditionQuotaReserved) && !w.has(conditionEvicted):
 		for _, check := range w.Status.AdmissionChecks {
 			if check.State != "Ready" {
@@ -156,8 +158,8 @@ func causes(w *Workload) (all []string) {
 	return all
 }
 
-// Timeouts describes the evictions of a Workload by waitForPodsReady, or returns "" if there were none. They matter even after the
-// Workload is admitted again, because the model will probably be evicted before it has loaded.
+// Timeouts describes the evictions of a Workload by waitForPodsReady, or returns "" if the current version had none. They matter even
+// after the Workload is admitted again, because the model will probably be evicted before it has loaded.
 func Timeouts(w *Workload) string {
 	count := 0
 	for _, e := range w.Status.SchedulingStats.Evictions {
@@ -165,7 +167,7 @@ func Timeouts(w *Workload) string {
 			count += e.Count
 		}
 	}
-	if count == 0 {
+	if count == 0 || w.Annotations[annotationVersions] == inheritedTimeouts {
 		return ""
 	}
 	return fmt.Sprintf("Kueue's waitForPodsReady has evicted the Pods %s because they were not Ready in time", words.Count(count, "time"))

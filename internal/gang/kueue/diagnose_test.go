@@ -76,6 +76,12 @@ func TestExplain(t *testing.T) {
 			workload: evicted("The workload is deactivated due to exceeding the maximum number of re-queuing retries", timeOut, deactivate),
 			reason:   waiting, advice: "recoveryTimeout in Kueue's configuration, and then run kubectl delete workload m-0",
 		},
+		"the Workload was reactivated in vain": {
+			workload: evicted("The workload is deactivated due to exceeding the maximum number of re-queuing retries", func(w *Workload) {
+				w.Status.Conditions = append(w.Status.Conditions, metav1.Condition{Type: conditionRequeued, Status: metav1.ConditionFalse, Reason: reasonBackoffLimit})
+			}),
+			reason: waiting, message: "has not requeued it", advice: "kubectl delete workload m-0",
+		},
 		"the flavor's topology has no nodes": {workload: pending("no topology domains at level: rack"), reason: waiting, advice: "add Ready nodes"},
 		"the flavor has no topology":         {workload: pending(`Flavor "a" does not support TopologyAwareScheduling`), reason: waiting, advice: "topologyName"},
 		"no flavor matches the Pods":         {workload: pending("flavor a doesn't match node affinity"), reason: waiting, advice: "match one of the queue's flavors"},
