@@ -67,7 +67,7 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 	}
 	if ms, isModelServing := model.(*workloadv1alpha1.ModelServing); isModelServing && ms.Status.Replicas > 0 && !found.IsMissing {
 		var err error
-		if found.Workloads, err = kueueobjects.AdmittedWorkloads(ctx, c.live, ms); err != nil {
+		if found.Admitted, err = kueueobjects.AdmittedWorkloads(ctx, c.live, ms); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Kueue Workloads not checked")
 		}
 	}

@@ -67,7 +67,10 @@ func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	if oldMS == nil {
 		return sharedTimeoutWarnings(ms, nil)
 	}
-	admitted := ptr.Deref(s.Kueue, kueue.ForAdmission{}).Workloads
+	var admitted []kueue.Workload
+	if s.Kueue != nil && s.Kueue.Admitted != nil {
+		admitted = s.Kueue.Admitted.Items
+	}
 	return slices.Concat(sharedTimeoutWarnings(ms, admitted), rolloutQuotaWarnings(ms, oldMS), topologyScaleDownWarnings(ms, oldMS, admitted))
 }
 
