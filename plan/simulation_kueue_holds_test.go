@@ -16,9 +16,9 @@ import (
 
 const versionsAnnotation = "gangway.dev/role-templates"
 
-// holdHistory has its maps by the UID of a Workload.
+// holdHistory records why Workloads were held back. Its maps are keyed by a Workload's UID.
 type holdHistory struct {
-	// timed are the versions that have run since the timer started. blamed are those that have run toward any timeout.
+	// timed are the versions that have run since the timer started. blamed are the versions that ran before any of the timeouts.
 	timed, blamed map[types.UID]map[string]bool
 	// deleted are the Workloads that the manager has deleted although it saw that they were held back.
 	deleted map[types.UID]deletedHold
@@ -66,7 +66,8 @@ func (sim *simulation) recordTimeout(w *kueue.Workload) {
 	maps.Copy(h.blamed[w.UID], h.timed[w.UID])
 }
 
-// checkNoInheritedBackoff checks at rest that no Pods are held back for the timeouts of a version that their Workload no longer has.
+// checkNoInheritedBackoff checks, once the simulation has settled, that no Pods are held back for the timeouts of a version that their
+// Workload no longer has.
 func (sim *simulation) checkNoInheritedBackoff() {
 	for _, w := range sim.workloads() {
 		members, reason := sim.membersOf(w.Name), evictionOf(w).Reason
@@ -90,7 +91,7 @@ func hasVersions(all []*corev1.Pod, versions map[string]bool) bool {
 	return len(missing) == 0
 }
 
-// recordDeletedHold takes the Workload as the manager has seen it.
+// recordDeletedHold records the deletion of a Workload that is held back. w must be the version that the manager has seen.
 func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
 	h := &sim.kueue.history
 	blocksQuota := isActive(w) && holdsQuota(w) && w.Annotations[versionsAnnotation] != "changed"
@@ -99,7 +100,7 @@ func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
 	}
 }
 
-// checkNoEscape checks that a Workload does not start a Pod that the manager took out of a hold, although the model is unchanged.
+// checkNoEscape checks that the manager has not ended a backoff or deactivation of an unchanged model by replacing its Workload.
 func (sim *simulation) checkNoEscape(w *kueue.Workload) {
 	h := &sim.kueue.history
 	for uid, hold := range h.holds.deleted {

@@ -159,7 +159,7 @@ func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 	}
 }
 
-// timeOut changes w. Kueue resets the count only when it deactivates a Workload, not when the Pods become Ready.
+// timeOut records a timeout in w. Kueue resets the count only when it deactivates a Workload, not when the Pods become Ready.
 func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.recordTimeout(w)
 	state := &w.Status.RequeueState

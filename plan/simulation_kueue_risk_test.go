@@ -44,7 +44,7 @@ func (c quietCluster) servingReplicas() (n int) {
 	return n
 }
 
-// checkReported takes some steps, and compares their effect with the status before them.
+// checkReported runs the steps, and checks that the status had reported the risk beforehand if a serving replica stays down.
 func (c quietCluster) checkReported(before int, steps ...string) {
 	isReported := meta.IsStatusConditionTrue(c.modelServing().Status.Conditions, riskIsReported)
 	c.do(steps...)

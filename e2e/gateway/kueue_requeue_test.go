@@ -60,8 +60,8 @@ func testCorrections(t *testing.T, requeuingStrategy, reason string) {
 			held := q.waitMainWorkload(t, evictionReason, reason)
 			q.waitPods(t, m.Name, 0, 4)
 
-			// Release 9de420ea wrote no annotation. Neither that nor new Pods may end the backoff of an unchanged model, and Kueue
-			// ignores the reactivation of a Workload that it has deactivated.
+			// A Workload from release 0.8.0 has no annotation. Neither the missing annotation nor new Pods may end the backoff of an
+			// unchanged model. Kueue ignores the reactivation of a Workload that it has deactivated itself.
 			patchWorkload(t, held, `{"metadata": {"annotations": {"gangway.dev/role-templates": null}}, "spec": {"active": true}}`)
 			remove(t, &m.pods(t)[0])
 			q.waitPods(t, m.Name, 0, 4)
@@ -126,7 +126,7 @@ func TestKueueDeactivationByAnAdministratorOutlastsChanges(t *testing.T) {
 	q.waitUsage(t, 4, 0)
 }
 
-// Kueue never releases the nodes of a PodSet, so the role can grow again only in its old places.
+// Kueue never releases the nodes of a PodSet, so the role can grow again only on the nodes that it had before.
 func TestKueueTopologyReusesTheNodesOfRemovedReplicas(t *testing.T) {
 	q, m := newRoleOnReservedNodes(t)
 	m.start(t)

@@ -140,7 +140,7 @@ func TestKueueTimeoutDuringARoleRollingUpdate(t *testing.T) {
 	})
 }
 
-// The model that never becomes Ready is the clock: its timeout expires after a recoveryTimeout of the same length would have.
+// A second model never becomes Ready. Its eviction shows that enough time has passed for a recoveryTimeout of the same length to expire.
 func TestKueueWithoutARecoveryTimeoutSparesReadyReplicas(t *testing.T) {
 	runKueue(t, usualKueue+"\nwaitForPodsReady: {timeout: 10s, recoveryTimeout: 0s, requeuingStrategy: {backoffBaseSeconds: 3600}}")
 	setKueueFlag(t, true)

@@ -28,7 +28,7 @@ func (q *team) followAdvice(t *testing.T, s *service, pattern string) {
 	q.kubectl(t, strings.Fields(strings.ReplaceAll(command, "'", ""))[1:]...)
 }
 
-// The test is the controller of the admission check.
+// The test acts as the controller of the admission check.
 func TestKueueAdmissionChecks(t *testing.T) {
 	q := newParallelTeam(t, 2)
 	check := kueueObject("AdmissionCheck", "", q.namespace)

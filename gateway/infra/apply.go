@@ -102,8 +102,8 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 	return desired, nil
 }
 
-// keepReplicas gives a configuration the replica count of the running Deployment. It also keeps annotationReplicas, so that a later
-// pass still applies a change of the parameter.
+// keepReplicas gives a configuration the replica count of the running Deployment. It also keeps annotationReplicas, so that a later pass
+// still notices a change of the replicas parameter.
 func keepReplicas(configuration *unstructured.Unstructured, running *appsv1.Deployment) error {
 	err := errors.Join(
 		unstructured.SetNestedField(configuration.Object, int64(ptr.Deref(running.Spec.Replicas, 1)), "spec", "replicas"),

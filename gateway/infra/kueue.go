@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// Kueue's webhook does not let a Deployment with Ready Pods change its queue, and it never takes back what it has added. After a
-// LocalQueue named default is created, the webhook therefore rejects every update, because it adds that queue to each of them. After
+// Kueue's webhook does not let a Deployment with Ready Pods change its queue, and it never removes the labels that it has added. After a
+// LocalQueue named default is created, the webhook adds that queue to every update, and then rejects the update as a queue change. After
 // the LocalQueue is deleted, new Pods wait for it forever.
 //
 // In both cases, the controller recreates the Deployment without deleting its Pods. The new Deployment adopts the ReplicaSets, and a
@@ -31,7 +31,7 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 
-// recheckQueue is how often the queue is checked while Pods are gated, because no watch reports a change in Kueue.
+// recheckQueue is how often the queue is checked while Pods are gated, because the controller does not watch Kueue's objects.
 const recheckQueue = 15 * time.Second
 
 // successorKey includes the Gateway's UID, so that a new Gateway with the same name does not inherit a Deployment.
@@ -56,8 +56,8 @@ func (r *reconciler) recreateAfterDenial(ctx context.Context, gateway *gatewayv1
 	return r.recreate(ctx, gateway, running, wanted, kueue.QueueOf(next))
 }
 
-// leaveObsoleteQueue recreates a Deployment whose Pods are gated because of a default that Kueue no longer applies. Any other queue
-// was chosen by a user.
+// leaveObsoleteQueue recreates a Deployment whose Pods are gated because of a default that Kueue no longer applies. It ignores queues other
+// than default, because a user has chosen those.
 func (r *reconciler) leaveObsoleteQueue(ctx context.Context, d dataPlane, running *appsv1.Deployment) error {
 	queue := kueue.QueueOf(running)
 	if !isManagedByKueue(running) || queue != "" && queue != kueue.DefaultQueue || !r.hasProxyPod(ctx, d.gateway, kueue.IsGated) {
@@ -76,7 +76,7 @@ func (r *reconciler) leaveObsoleteQueue(ctx context.Context, d dataPlane, runnin
 
 func isManagedByKueue(d *appsv1.Deployment) bool { return kueue.IsRewritten(&d.Spec.Template) }
 
-// createInDryRun returns what admission would make of a new Deployment. It needs another name, because the old one still exists.
+// createInDryRun returns a new Deployment as admission would change it. It uses a generated name, because the old one still exists.
 func (r *reconciler) createInDryRun(ctx context.Context, wanted *unstructured.Unstructured) (*appsv1.Deployment, error) {
 	next := &appsv1.Deployment{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(wanted.Object, next); err != nil {
@@ -91,8 +91,8 @@ func (r *reconciler) createInDryRun(ctx context.Context, wanted *unstructured.Un
 	return next, nil
 }
 
-// recreate deletes a Deployment but not its Pods, and leaves the rest to createSuccessor. It always returns an error for the
-// Gateway's status. queue is the one that the new Deployment will get.
+// recreate deletes a Deployment but not its Pods, and stores the configuration from which createSuccessor creates the new one. It always
+// returns an error for the Gateway's status. queue is the one that the new Deployment will get.
 func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, running *appsv1.Deployment, wanted *unstructured.Unstructured, queue string) error {
 	if err := keepReplicas(wanted, running); err != nil {
 		return err
@@ -128,7 +128,7 @@ func (r *reconciler) createSuccessor(ctx context.Context, gateway *gatewayv1.Gat
 	case err != nil:
 		return fmt.Errorf("read Deployment %s: %w", name, err)
 	}
-	// A successor that is rejected is dropped too, because it would otherwise block the corrected parameters.
+	// The configuration is dropped even if the API server rejects it, because retrying it would block corrected parameters.
 	r.successors.Delete(key)
 	return err
 }

@@ -29,7 +29,7 @@ func (w *Writer) withGatedPods(ctx context.Context, gateway types.NamespacedName
 	return message + ". " + explainGatedPod(newest), nil
 }
 
-// isNewer breaks a tie by name, so that the message does not depend on the order of a list.
+// isNewer compares creation times. It breaks a tie by name, so that the message does not depend on the order of a list.
 func isNewer(a, b *corev1.Pod) bool {
 	return a.CreationTimestamp.After(b.CreationTimestamp.Time) || a.CreationTimestamp.Equal(&b.CreationTimestamp) && a.Name > b.Name
 }

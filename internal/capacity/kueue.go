@@ -34,7 +34,7 @@ func needsKueue(pod *corev1.Pod) bool {
 	return pod.Labels[kueuepod.LabelQueue] != "" && !usesVolcano(pod) && (!isCreated(pod) || AwaitsKueue(pod))
 }
 
-// hasUnknownGate reports whether a Pod has a scheduling gate other than Kueue's, which the estimate reports separately.
+// hasUnknownGate reports whether a Pod has a scheduling gate other than Kueue's. KueueCaveat covers Kueue's gate.
 func hasUnknownGate(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.SchedulingGates, func(gate corev1.PodSchedulingGate) bool {
 		return !needsKueue(pod) || !strings.HasPrefix(gate.Name, kueuepod.Prefix)
@@ -64,7 +64,7 @@ func (Limits) KueueCaveat(pods []*corev1.Pod) string {
 	return "Kueue's quota and flavors"
 }
 
-// LacksKueueQueue always returns false, which has always been the result if Kueue's queues are unknown.
+// LacksKueueQueue always returns false.
 //
 // Deprecated: The estimate does not read Kueue's queues. Kueue reports a missing queue in the status of the Workload.
 func (Limits) LacksKueueQueue([]*corev1.Pod) bool { return false }

@@ -9,13 +9,13 @@ import (
 // Shortfall is what another system, such as Kueue, has reported as missing in one of its quotas. The size of the quota is unknown.
 type Shortfall struct {
 	Kind, Name string
-	// Missing has the same unit as Held, which is what each existing Pod releases when it stops.
+	// Missing is the amount that must be freed, and Held is the amount that each existing Pod frees when it stops. Both use the same unit.
 	Missing int64
 	Held    map[*corev1.Pod]int64
 }
 
-// WithShortfalls returns the cluster with limits that a new Pod exceeds until enough of their holders have gone. The holders must
-// point into pods, which are the Pods that the cluster was built from.
+// WithShortfalls returns a copy of the cluster in which the waiting Pod exceeds a limit until the removed Pods cover each shortfall. The
+// keys of Held must point into pods, which are the Pods that the cluster was built from.
 func (c *Cluster) WithShortfalls(waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
 	if len(shortfalls) == 0 {
 		return c

@@ -78,7 +78,7 @@ type Replica struct {
 	Required bool
 	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
 	Needed bool
-	// Version identifies the role template of its active Pods or, if it has none, of its new Pods. It is "" if there are neither.
+	// Version is the role template hash of the replica's active Pods or, if it has none, of its new Pods. It is "" if there are neither.
 	Version             string
 	Active, Terminating []*corev1.Pod
 	// NewPods builds the entry Pod and, if the role has workers, one worker Pod. It is nil if Template is nil.

@@ -73,7 +73,7 @@ func (x *explanation) addSurgeQuota(f *Finding) {
 	f.Advice = kueue.StopFirstAdvice(x.needsNewQuota) + "; or " + f.Advice
 }
 
-// quotaAtRisk explains that condition while it is True.
+// quotaAtRisk explains the QuotaAtRisk condition while it is True.
 func quotaAtRisk(kind, name string, conditions []metav1.Condition) []Finding {
 	c := meta.FindStatusCondition(conditions, kueue.ConditionQuotaAtRisk)
 	if c == nil || c.Status != metav1.ConditionTrue {

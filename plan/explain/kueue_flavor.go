@@ -32,7 +32,7 @@ func (x *explanation) nodeSelectorOf(pod *corev1.Pod) map[string]string {
 	return pod.Spec.NodeSelector
 }
 
-// withFlavor replaces the advice for Pods that have no nodes because of the labels that Kueue has added.
+// withFlavor replaces the advice for Pods that are unschedulable because of the labels that Kueue has added.
 func (x *explanation) withFlavor(w waiter, f Finding) Finding {
 	pod := w.pods[0]
 	added := labels.Set(maps.Clone(pod.Spec.NodeSelector))

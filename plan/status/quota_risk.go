@@ -33,8 +33,8 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 	return c
 }
 
-// evictionRisk describes the first Workload that Kueue may evict although it has replicas that serve. A timer that is already running
-// comes first. The reason is "" if there is no such Workload.
+// evictionRisk describes the first Workload that Kueue may evict although it has replicas that serve. A running waitForPodsReady timer
+// takes precedence over unused nodes. The reason is "" if there is no such Workload.
 func (r *report) evictionRisk() (reason, message string) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -94,7 +94,8 @@ func (r *report) rolesNeedingNewQuota() (roles []string) {
 	return roles
 }
 
-// updateKeepsQuota is also true for a role that the update revision removes, because its replicas have no successors.
+// updateKeepsQuota reports whether a replica's successor can reuse its quota. It is also true for a role that the update revision removes,
+// because its replicas have no successors.
 func (r *report) updateKeepsQuota(replica *state.Replica) bool {
 	role, exists := r.Update.Template.Role(replica.Role)
 	return !exists || kueue.QuotaKeyOf(replica.Pods[0].Pod) == kueue.QuotaKey(r.ModelServing, &role, func(index int) *corev1.Pod {

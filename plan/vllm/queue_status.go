@@ -83,7 +83,8 @@ func checkQueue(s Snapshot) result {
 	return passed(workloadv1alpha1.ReasonGangScheduled, fmt.Sprintf("Kueue's queue %q has admitted all Pods", a.queue))
 }
 
-// quotaAtRisk returns that condition while running Pods are due to be replaced, or nil. A Pod's quota never passes to its successor.
+// quotaAtRisk returns the QuotaAtRisk condition while running Pods are due to be replaced, or nil. A Pod's quota never passes to its
+// successor.
 func quotaAtRisk(s Snapshot) *metav1.Condition {
 	isStarted := func(pod *corev1.Pod) bool { return !kueue.IsGated(pod) }
 	if !s.ownsDeployment() || !slices.ContainsFunc(activePods(s), isStarted) {

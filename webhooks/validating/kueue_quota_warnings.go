@@ -22,8 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// These rules warn before Kueue's policy can cost a model its quota. They assume Kueue's default configuration, and that
-// a job will be waiting, because admission can know neither.
+// These rules warn before Kueue's policy can make a model lose its quota. They assume Kueue's default configuration, and that a job will be
+// waiting, because admission can know neither.
 var (
 	warnKueueTimeout = newRule(Rule{
 		ID: "kueue-shared-timeout", Effect: Warns, Field: "spec.template.roles[].replicas",
@@ -52,7 +52,7 @@ var (
 	})
 )
 
-// quotaWarnings is for a model that Kueue admits. old is nil for a new model.
+// quotaWarnings returns the warnings for a model that is submitted to Kueue. old is nil for a new model.
 func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	var before metav1.Object
 	if old != nil {
@@ -74,8 +74,8 @@ func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	return slices.Concat(sharedTimeoutWarnings(ms, admitted), rolloutQuotaWarnings(ms, oldMS), topologyScaleDownWarnings(ms, oldMS, admitted))
 }
 
-// sharedRole returns the index of a role that keeps a ServingGroup serving while a Pod of its main Workload is not Ready, or -1.
-// isOnlyRole is true if no other role is in that Workload.
+// sharedRole returns the index of a required role with several replicas, or -1. Such a role keeps serving while one Pod of the main
+// Workload is not Ready, so a timeout would evict healthy replicas. isOnlyRole is true if no other role is in that Workload.
 func sharedRole(ms *workloadv1alpha1.ModelServing) (index int, isOnlyRole bool) {
 	index, total, roles := -1, 0, 0
 	for i := range ms.Spec.Template.Roles {

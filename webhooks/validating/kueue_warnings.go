@@ -65,7 +65,7 @@ func usesKueue(ms *workloadv1alpha1.ModelServing, s ClusterState) bool {
 // kueueWarnings is for a new model, or an update that changes the spec or Kueue's labels. old is nil for a new model.
 func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	queue, path := kueue.QueueOf(m), labelPath(kueue.LabelQueue)
-	// A caller that cannot know assumes that the label takes effect.
+	// If s.Kueue is nil, it is unknown whether the integration is enabled, so assume that the queue label takes effect.
 	if isSubmitted := queue != "" && (s.Kueue == nil || s.Kueue.Enabled); (isSubmitted || m.podQueue != "") && m.schedulerName != names.SchedulerVolcano {
 		warnings = quotaWarnings(m, old, s)
 	}

@@ -159,7 +159,7 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 		annotated, path = v, []string{"spec", "podAnnotations", naming.AnnotationRestartedAt}
 		result.reapplied = "will reset the restart annotation, which restarts the Pods again"
 	}
-	// Admission warns about a change to the VLLMService, but it does not see one to the Deployment.
+	// Admission warns only about changes to the VLLMService, so a restart through the Deployment must print the warning itself.
 	isQueued := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady) != nil
 	if annotated == client.Object(d) && isQueued && d.Status.ReadyReplicas > 0 && kueue.StopsFirst(d) {
 		fmt.Fprintf(r.ErrOut, "Warning: %s; in spec.strategy.rollingUpdate, %s\n", kueue.WarningReleasesQuota, kueue.KeepQuota)

@@ -29,9 +29,9 @@ type Objects struct {
 	LocalQueues   []LocalQueue
 	ClusterQueues []ClusterQueue
 	Flavors       []Flavor
-	// Workloads omits the finished ones after Link.
+	// Workloads includes finished Workloads until Link is called.
 	Workloads []Workload
-	// IsForbidden is true if the control plane may not list all of these kinds.
+	// IsForbidden is true if the control plane lacks permission to list one of these kinds.
 	IsForbidden bool
 }
 
@@ -46,7 +46,7 @@ type LocalQueue struct {
 	} `json:"status"`
 }
 
-// ClusterQueue says which flavors are alternatives to each other.
+// ClusterQueue has the resource groups of Kueue's ClusterQueue, which list the flavors that a PodSet can get.
 type ClusterQueue struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {

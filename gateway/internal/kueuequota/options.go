@@ -51,7 +51,7 @@ func (o *Objects) Options(w *Workload, clusterQueue string, pods []*corev1.Pod) 
 	return options
 }
 
-// assumedWorkload puts all Pods into one PodSet.
+// assumedWorkload returns a placeholder for a Workload without a verdict. Its only PodSet requests every resource that the Pods use.
 func assumedWorkload(pods []*corev1.Pod) *Workload {
 	requests := corev1.ResourceList{}
 	for _, pod := range pods {

@@ -45,7 +45,7 @@ var (
 	lacksNodes       = regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`)
 )
 
-// Verdict accepts a nil Workload, which Kueue has yet to create.
+// Verdict returns Kueue's decision. w can be nil if Kueue has not created the Workload yet.
 func (w *Workload) Verdict() Verdict {
 	if w == nil {
 		return Undecided
@@ -80,7 +80,7 @@ func (w *Workload) message() string {
 type rejection struct {
 	// flavors contains the flavors that Kueue has tried. The value is true if the PodSet would fit once enough quota is free.
 	flavors map[string]bool
-	// missing includes the quota that the earlier PodSets would take.
+	// missing is the shortfall that Kueue reports for each quota. Kueue has already subtracted what the earlier PodSets would use.
 	missing map[Quota]int64
 }
 
@@ -107,7 +107,8 @@ func (w *Workload) rejections() map[string]rejection {
 	return all
 }
 
-// allows reports whether a PodSet could get one of a group's flavors. Kueue names no flavor of a group in which the PodSet fits.
+// allows reports whether a PodSet could get one of a group's flavors. If the PodSet fits into a resource group, Kueue's message does not
+// mention that group's flavors.
 func (r rejection) allows(group ResourceGroup, flavor string) bool {
 	return r.flavors[flavor] || !slices.ContainsFunc(group.Flavors, func(f corev1.LocalObjectReference) bool {
 		_, isNamed := r.flavors[f.Name]
@@ -117,8 +118,8 @@ func (r rejection) allows(group ResourceGroup, flavor string) bool {
 
 // shortfalls returns the quota that the Workload lacks if its PodSets get the given flavors.
 //
-// It starts from the first PodSet that lacks a quota, and adds the requests of the later ones. Kueue's numbers for those would be too
-// low: it can stop at the first PodSet that does not fit, or assume that this PodSet gets another flavor.
+// It starts from the first PodSet that lacks a quota, and adds the requests of the later ones. Kueue's own numbers for the later PodSets
+// can be too low, because Kueue can stop at the first PodSet that does not fit, or assume that this PodSet gets another flavor.
 func (w *Workload) shortfalls(rejections map[string]rejection, flavors flavorsByPodSet) map[Quota]int64 {
 	all := map[Quota]int64{}
 	requests := w.Status.ResourceRequests

@@ -23,7 +23,7 @@ type Workload struct {
 	} `json:"spec"`
 	Status struct {
 		Conditions []metav1.Condition `json:"conditions"`
-		// ResourceRequests is set together with a rejection. It includes DRA devices and Kueue's resource transformations.
+		// ResourceRequests is set when Kueue rejects the Workload. It includes DRA devices and Kueue's resource transformations.
 		ResourceRequests []PodSetRequest `json:"resourceRequests"`
 		Admission        struct {
 			ClusterQueue      string             `json:"clusterQueue"`
@@ -92,7 +92,7 @@ func (w *Workload) isActive() bool { return w.Spec.Active == nil || *w.Spec.Acti
 // HoldsQuota reports whether Kueue has reserved quota for the Workload.
 func (w *Workload) HoldsQuota() bool { return w.has(conditionQuotaReserved) }
 
-// ReservedAt is only meaningful for a Workload that HoldsQuota. It is truncated to seconds.
+// ReservedAt returns when Kueue reserved the quota, truncated to seconds. Call it only if HoldsQuota is true.
 func (w *Workload) ReservedAt() time.Time {
 	return meta.FindStatusCondition(w.Status.Conditions, conditionQuotaReserved).LastTransitionTime.Time
 }

@@ -45,7 +45,7 @@ var watchedKinds = []schema.GroupVersionKind{
 	aiinfrav1alpha1.GroupVersion.WithKind("VLLMServiceList"),
 }
 
-// workloadList is watched only once a model waits for Kueue, so that other clusters get no calls to Kueue's API.
+// workloadList is watched only once a model waits for Kueue, so that Kueue's API is not called unless a model uses it.
 var workloadList = kueue.GroupVersion.WithKind("WorkloadList")
 
 // start watches the kinds that affect every waiting model.
@@ -55,7 +55,7 @@ func (w *clusterWatch) start() {
 	}
 }
 
-// add does nothing if the kind is already being watched.
+// add starts watching a kind, unless it is already being watched.
 func (w *clusterWatch) add(kind schema.GroupVersionKind) {
 	if w.cancels[kind] != nil {
 		return

@@ -16,11 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Only Kueue knows whether it would admit a model, so a model in a Kueue queue keeps the gated Pods of its first replica while it is
-// Waiting or Next (submit.go). This file turns Kueue's verdict on these Pods into input for the usual selection of victims: the
-// shortfall becomes a limit that only the victims' admitted quota can satisfy, and the flavor restricts the nodes.
+// Only Kueue knows whether it would admit a model, so a model in a Kueue queue keeps the gated Pods of its first replica while its phase is
+// Waiting or Next (submit.go). This file turns Kueue's verdict on these Pods into input for the usual selection of victims: the shortfall
+// becomes a limit that only the victims' admitted quota can satisfy, and the flavor restricts the nodes.
 //
-// For example, a is idle and holds the only GPU of a ClusterQueue, and a request arrives for b:
+// For example, model a is idle and holds the only GPU of a ClusterQueue, and a request arrives for model b:
 //
 //  1. b is Waiting, and gets a gated Pod. Kueue reports that it needs one more GPU.
 //  2. a is swapped out, and b is Next. Its Workload stays in the queue, ahead of any Job that is submitted from now on.
@@ -32,9 +32,9 @@ type submission struct {
 	// workload belongs to the model's first replica. It is nil until Kueue has created it.
 	workload *kueuequota.Workload
 	verdict  kueuequota.Verdict
-	// shortfalls are those of the option that the model has chosen.
+	// shortfalls is the quota that the model lacks for the flavors that chooseOption has selected.
 	shortfalls []capacity.Shortfall
-	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so only the estimate can decide.
+	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so the capacity estimate decides instead.
 	lacksResourceQuota bool
 	// resubmits is true if the model deletes its Pods to get a new verdict.
 	resubmits bool
@@ -73,7 +73,8 @@ func (m *member) bypassesKueue() bool {
 	return len(m.replicas) > 0 && !slices.ContainsFunc(slices.Concat(m.replicas...), isManaged)
 }
 
-// firstWorkloadOf returns the Workload that is closest to running among those that are large enough to serve.
+// firstWorkloadOf returns the Workload of a model's first replica, or nil. It prefers a Workload with enough Pods for that replica, and
+// then the one that is closest to running.
 func (p *pass) firstWorkloadOf(m *member) (first *kueuequota.Workload) {
 	size := func(w *kueuequota.Workload) int { return min(len(w.Pods), len(m.FirstReplica)) }
 	for i := range p.cluster.Kueue.Workloads {
@@ -88,7 +89,7 @@ func (p *pass) firstWorkloadOf(m *member) (first *kueuequota.Workload) {
 	return first
 }
 
-// ownerOf returns nil for a Workload that has no active Pod of a model with yieldSeconds.
+// ownerOf returns the model with yieldSeconds that has an active Pod in a Workload, or nil.
 func (p *pass) ownerOf(w *kueuequota.Workload) *member {
 	for _, pod := range w.Pods {
 		if m := p.owners[pod]; m != nil {
@@ -173,15 +174,16 @@ func (p *pass) lastToStop(w *kueuequota.Workload) *corev1.Pod {
 	return slices.MaxFunc(w.Pods, func(a, b *corev1.Pod) int { return rank(a) - rank(b) })
 }
 
-// hasOutlivedItsPods reports whether a Workload without Pods is about to release its quota. A ModelServing keeps its Workloads during a
-// recovery.
+// hasOutlivedItsPods reports whether a Workload without Pods is about to release its quota. A ModelServing's Workload counts only if the
+// model has scaled to zero, because the model keeps its Workloads during a recovery.
 func (p *pass) hasOutlivedItsPods(w *kueuequota.Workload) bool {
 	owner := modelinfo.ID{Namespace: w.Namespace, Kind: modelinfo.ModelServing, Name: w.Labels[names.LabelModelServing]}
 	hasScaledToZero := func(m *member) bool { return m.ID == owner && m.HasScaledToZero }
 	return w.IsAbandoned() && (owner.Name == "" || slices.ContainsFunc(p.members, hasScaledToZero))
 }
 
-// awaitsReleasedQuota reports whether Kueue cannot admit a claimant yet, because Pods that hold quota are still stopping.
+// awaitsReleasedQuota reports whether Kueue cannot yet admit a model that has claimed capacity, because Pods that hold quota are still
+// stopping.
 func (p *pass) awaitsReleasedQuota(m *member) bool {
 	if m.kueue == nil || m.kueue.verdict != kueuequota.LacksCapacity {
 		return false
@@ -215,7 +217,7 @@ func (p *pass) hasUnrelatedCompetitor(m *member) bool {
 // verdictTime is how long Kueue usually needs to evaluate new Pods, including the time that the manager needs to create them.
 const verdictTime = 10 * time.Second
 
-// kueueObstacle returns why no swap can be planned for a model, or nothing if Kueue's verdict allows one.
+// kueueObstacle returns why no swap can be planned for a model, or the zero Cause if Kueue's verdict allows one.
 func (p *pass) kueueObstacle(m *member) turn.Cause {
 	s := m.kueue
 	switch {
@@ -244,8 +246,8 @@ func (p *pass) kueueObstacle(m *member) turn.Cause {
 // KueueEvaluates is the cause for a model that expects Kueue's verdict within seconds.
 var KueueEvaluates = turn.Cause{Text: "Kueue has yet to decide whether there is quota for it", IsQuota: true}
 
-// These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, which can
-// be in another namespace.
+// These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, because it
+// could be in another namespace.
 var (
 	kueueUndecided = turn.Cause{
 		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind that of another model", IsQuota: true,

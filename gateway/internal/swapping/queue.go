@@ -44,7 +44,7 @@ func (p *pass) needsCapacity(m *member) bool {
 func (p *pass) enqueue(m *member) {
 	next := &m.next.Swap
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
-	// A model that waits with Pods is decided like one at zero. At the end of the pass, submit decides whether it keeps them.
+	// A model that waits with gated Pods is treated as scaled to zero. At the end of the pass, submit decides whether it keeps the Pods.
 	m.next.IsAtZero = m.next.IsAtZero || !next.Submitted.IsZero()
 	if next.Phase == turn.Unneeded && !p.expectsRetry(m) {
 		next.WaitsSince = time.Time{}
@@ -112,9 +112,9 @@ func (p *pass) serve(queue []*member) {
 	p.recordIdleness(append(waiting, stranded...))
 }
 
-// offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been
-// allowed to swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs. Models
-// in a Kueue queue have withdrawn for the swap, and need a new verdict first.
+// offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been allowed to
+// swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs. Models in a Kueue queue are
+// skipped, because their Pods are deleted during the swap and they need a new verdict.
 func (p *pass) offerFreedCapacity(ahead []*member) {
 	for _, m := range ahead {
 		hasNoVictims := m.next.Swap.Phase == turn.Waiting && m.victims == nil && m.reserved == nil
@@ -133,7 +133,8 @@ func (p *pass) removeTooLarge(queue []*member) []*member {
 			withoutPool[m.Pool] = p.withoutPool(m.Pool)
 		}
 		m.nodes = withoutPool[m.Pool].NodesFor(m.FirstReplica)
-		// Until Kueue has chosen a flavor, the nodes are not certain. Such a model has Pods in any case.
+		// Until Kueue has chosen a flavor, the eligible nodes are unknown, so the model does not count as too large. It gets Pods either
+		// way.
 		awaitsKueue := m.kueue != nil && m.kueue.verdict != kueuequota.Admitted && !m.kueue.lacksResourceQuota
 		m.isTooLarge = !awaitsKueue && !withoutPool[m.Pool].HasRoom(m.FirstReplica)
 		if m.isTooLarge {

@@ -10,11 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// This file decides which waiting models have Pods in a Kueue queue. Normally all of them do, so that Kueue can admit them whenever
-// quota becomes free. But Kueue does not know for whom a swap has freed quota, so during a swap the other models withdraw: they scale
-// to zero, and submit new Pods afterward.
+// This file decides which waiting models have Pods in a Kueue queue. Normally all of them do, so that Kueue can admit them whenever quota
+// becomes free. However, Kueue does not know which model a swap has freed quota for. During a swap, the other waiting models therefore
+// withdraw: they scale to zero, and submit new Pods afterward.
 
-// removeAwaitingChecks takes the models that wait for an admission check out of the queue. They keep their quota, like a model that is
+// removeAwaitingChecks takes the models that wait for an admission check out of the swap queue. They keep their quota, like a model that is
 // loading, because a check such as the provisioning of nodes would otherwise have to start again.
 func (p *pass) removeAwaitingChecks(queue []*member) []*member {
 	for _, m := range queue {
@@ -26,7 +26,7 @@ func (p *pass) removeAwaitingChecks(queue []*member) []*member {
 	return slices.DeleteFunc(queue, func(m *member) bool { return !m.isQueued })
 }
 
-// submit gives Pods to the models that wait for Kueue, and takes them from those that must withdraw.
+// submit lets the models that wait for Kueue create Pods, and scales the models that must withdraw to zero.
 func (p *pass) submit() {
 	inOrder := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return m.kueue == nil })
 	slices.SortStableFunc(inOrder, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
@@ -38,7 +38,7 @@ func (p *pass) submit() {
 			p.enter(m, turn.Waiting)
 			next.Cause = turn.Cause{Text: earlierModels}
 		case next.Phase != turn.Woken && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
-			// Its own additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
+			// The model's additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
 			m.next.IsAtZero, m.withholds, next.Submitted = false, true, cmp.Or(m.Swap.Submitted, p.now)
 		}
 		if p.needsFirstPlace(m) {
@@ -56,7 +56,7 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 	if !m.IsAtZero {
 		return true
 	}
-	// Models submit one at a time, so that Kueue's queue has the same order as this one.
+	// Models submit one at a time, so that Kueue's queue has the same order as the swap queue.
 	isSubmitting := func(other *member) bool {
 		submitted := other.next.Swap.Submitted
 		hasNoWorkload := other.kueue.workload == nil && other.kueue.verdict == kueuequota.Undecided
@@ -65,8 +65,8 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 	return m.HasScaledToZero && len(m.replicas) == 0 && !slices.ContainsFunc(earlier, isSubmitting)
 }
 
-// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. It
-// then submits new Pods, which puts it at the end of Kueue's queue.
+// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. The blocking
+// model then submits new Pods, which puts it at the end of Kueue's queue.
 func (p *pass) mustStepAside(m *member) bool {
 	isHopeless := m.kueue.verdict == kueuequota.Rejected || m.next.Swap.Cause == flavorLacksNodes
 	isAvailable := func(c candidate) bool { return c.availability == available }
@@ -84,12 +84,12 @@ func (p *pass) mustWithdrawFor(m, other *member) bool {
 		return false
 	}
 	if w := m.kueue.workload; w != nil && !w.IsWaiting() && !w.HoldsQuota() {
-		return false // The Workload is deactivated, and a new one would be active.
+		return false // Replacing a deactivated Workload would undo the deactivation.
 	}
 	sharesQueue := other.kueue != nil && m.kueue.clusterQueue != "" && other.kueue.clusterQueue == m.kueue.clusterQueue
 	switch {
 	case sharesQueue && other.kueue.resubmits:
-		return m.kueue.verdict != kueuequota.Admitted // Otherwise, it would overtake the other model.
+		return m.kueue.verdict != kueuequota.Admitted // Its Pods would be ahead of the other model's new Pods.
 	case !sharesQueue && (other.Pool != m.Pool || m.isTooLarge):
 		return false
 	case other.victims != nil:
@@ -99,12 +99,12 @@ func (p *pass) mustWithdrawFor(m, other *member) bool {
 	case !other.next.Swap.Helped.IsZero(), sharesQueue && other.kueue.verdict != kueuequota.Admitted:
 		return true
 	}
-	// The other model starts on free capacity, unless this model's Pods are in its way.
+	// The other model starts without a swap, so this model withdraws only if the other one would not fit beside its Pods.
 	isGone := func(pod *corev1.Pod) bool { return p.owners[pod] == other }
 	return !p.cluster.Without(isGone).HasRoom(other.FirstReplica)
 }
 
-// needsFirstPlace reports whether other models' additional replicas must leave the queue so that Kueue evaluates or admits a model.
+// needsFirstPlace reports whether other models' additional replicas must leave Kueue's queue so that Kueue evaluates or admits a model.
 func (p *pass) needsFirstPlace(m *member) bool {
 	isSkipped := !m.next.Swap.Submitted.IsZero() && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
 	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted

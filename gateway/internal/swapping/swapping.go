@@ -16,8 +16,9 @@
 // to zero, and c is Next. A request for b arrives, so b joins the queue behind d. c is Woken when the Pod of b has stopped. d
 // gets the GPU of a or c, whichever becomes idle first.
 //
-// A model that fails to start on a node gets another node (failingnodes.go), and standby replicas do not keep a waiting model from
-// its GPUs (standby.go). A model in a Kueue queue has gated Pods while it waits, so that Kueue says what it lacks (kueue.go).
+// A model that fails to start on a node gets another node (failingnodes.go), and standby replicas do not keep a waiting model from its GPUs
+// (standby.go). Unlike other Waiting models, a model in a Kueue queue has gated Pods, so that Kueue reports how much quota it lacks
+// (kueue.go).
 package swapping
 
 import (

@@ -21,8 +21,8 @@ const (
 	awaitTopology = "check that Kueue is running, and that the ResourceFlavor has a Ready node with enough free resources for the Pod"
 )
 
-// fixes match the messages of Explain and Timeouts, which quote Kueue. Present obstacles come before past evictions, because
-// those remain in the message.
+// fixes match the messages of Explain and Timeouts, which quote Kueue. The first match wins, so current obstacles come before past
+// evictions, which remain in the message.
 var fixes = []struct {
 	cause *regexp.Regexp
 	fix   string
@@ -81,7 +81,7 @@ var fixes = []struct {
 		regexp.MustCompile(`waiting for all admitted workloads to be in PodsReady condition`),
 		"wait until the admitted workloads are Ready, or turn off waitForPodsReady.blockAdmission in Kueue's configuration",
 	},
-	// One flavor that only lacks unused quota is enough, whatever Kueue says about the others.
+	// If any flavor lacks only unused quota, waiting is enough, so problems with the other flavors get no advice.
 	{regexp.MustCompile(`insufficient unused quota`), ""},
 	{
 		regexp.MustCompile(`maximum capacity`),

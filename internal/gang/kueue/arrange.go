@@ -20,8 +20,8 @@ import (
 // A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
 // must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
 //
-// A Workload that Kueue holds back (requeue.go) is the exception. An optional replica stays in it. If it has a required replica, the
-// group gets no new Workload until Kueue releases it.
+// A Workload that Kueue holds back (requeue.go) is not deleted, and an optional replica stays in it. If that Workload contains a required
+// replica, the group does not get any new Workload until the backoff or deactivation ends.
 
 // arranger implements gang.Gang. Its queue is empty for a group that is leaving Kueue.
 type arranger struct {
@@ -149,8 +149,8 @@ func (a arranger) matchesCurrent(r *replica) bool {
 	return r.Template != nil && r.current != nil && r.current.shape == a.shapeOf(r)
 }
 
-// hasOtherRequest reports whether a replica's new Pods would ask Kueue for something else than its existing ones, for example because
-// the model's queue or priority class has changed.
+// hasOtherRequest reports whether a replica's new Pods would request something different from Kueue than its existing Pods, for example
+// because the model's queue or priority class has changed.
 func (a arranger) hasOtherRequest(r *replica) bool {
 	return a.queue == "" || r.Template != nil && !a.matchesCurrent(r)
 }
@@ -217,9 +217,9 @@ func (a arranger) promote(replicas []*replica, workloads workloads) {
 	}
 }
 
-// keepReservedNodes prevents a PodSet from shrinking if topology-aware scheduling has reserved nodes for it. Kueue would release the
-// quota but not the nodes, and a PodSet cannot grow again, so the role's next replicas could never use them. The quota is still
-// released if a replica with another shape is waiting for it.
+// keepReservedNodes prevents a PodSet from shrinking if topology-aware scheduling has reserved nodes for it. Kueue would release the quota
+// but not the nodes, and a PodSet cannot grow again, so replicas that are added to the role later could never use those nodes. The quota is
+// still released if a replica with another shape is waiting for it.
 func (a arranger) keepReservedNodes(replicas []*replica, workloads workloads) {
 	waiting := map[shape]bool{}
 	for _, r := range replicas {

@@ -12,21 +12,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
-// Kueue can hold back a Workload, whatever quota is free. After each waitForPodsReady timeout, it waits twice as long before it
-// requeues the Workload, and it deactivates the Workload at backoffLimitCount. Administrators and admission checks can deactivate
-// it too. A new Workload would escape all of that, so Gangway keeps a Workload that is held back.
+// Kueue can hold back a Workload even if quota is free. After each waitForPodsReady timeout, Kueue doubles the backoff before it requeues
+// the Workload, and at backoffLimitCount it deactivates the Workload. Administrators and admission checks can deactivate it too. A new
+// Workload would bypass the backoff or deactivation, so Gangway keeps a Workload that is held back.
 //
-// However, a Workload also outlives a rollout, and a corrected model must not pay for the timeouts of a broken one. Only Kueue may
-// reset the count or the running timer, and replacing an admitted Workload would give its quota away. Gangway therefore records on
-// the Workload that it has inherited them, and replaces the Workload if Kueue holds it back because of a timeout.
+// However, a Workload also outlives a rollout, and the timeouts of a broken version must not delay the corrected one. Only Kueue can reset
+// the timeout count or the running timer, and replacing an admitted Workload would release its quota. Gangway therefore annotates a
+// Workload that has inherited a count or a timer, and replaces it only once Kueue holds it back because of a timeout.
 
 const (
-	// annotationVersions lists the role templates that are responsible for a Workload's timeouts, or is inheritedTimeouts.
+	// annotationVersions lists the versions (role=template hash) that a Workload's timeouts count against, or is inheritedTimeouts.
 	annotationVersions = "gangway.dev/role-templates"
 	// inheritedTimeouts means that the templates changed after a timeout, or while the timer was running.
 	inheritedTimeouts = "changed"
 
-	// deactivatedByKueue starts the reason for an eviction if Kueue itself has deactivated the Workload.
+	// deactivatedByKueue is the prefix of the eviction reason if Kueue itself has deactivated the Workload.
 	deactivatedByKueue = "DeactivatedDueTo"
 	reasonBackoffLimit = deactivatedByKueue + "RequeuingLimitExceeded"
 )
@@ -39,8 +39,8 @@ func (w *Workload) isHeldBack() bool {
 	return !w.isActive() || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
 }
 
-// isHeldBackByTimeout is false if an administrator or an admission check is the cause, because a new version does not change their
-// decision.
+// isHeldBackByTimeout reports whether waitForPodsReady has caused a backoff or a deactivation. It is false if an administrator or an
+// admission check is the cause, because a new version does not change their decision.
 func (w *Workload) isHeldBackByTimeout() bool {
 	if !w.isHeldBack() || !w.has(conditionEvicted) {
 		return false
@@ -82,8 +82,8 @@ func (w *occupancy) hasInheritedBackoff() bool {
 	return w.observed != nil && w.observed.isHeldBackByTimeout() && w.versionRecord() == inheritedTimeouts
 }
 
-// returnToHeldWorkloads assigns the replicas whose own Workloads are held back, and returns the others. If another replica took such a
-// place, the hold would pass to the wrong replica.
+// returnToHeldWorkloads assigns the replicas whose own Workloads are held back, and returns the others. Otherwise, another replica could
+// take the vacant place and be held back instead.
 func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workloads workloads) (others []*replica) {
 	for _, r := range unplaced {
 		own := naming.ReplicaWorkload(group, r.ID)
@@ -97,7 +97,7 @@ func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workl
 	return others
 }
 
-// holdsBack reports whether a replica has to wait until Kueue releases its Workload.
+// holdsBack reports whether a replica has to wait until the backoff or deactivation of its Workload ends.
 func (all workloads) holdsBack(r *replica) bool {
 	w := all.find(r.assigned)
 	return w != nil && w.isHeldBack() && !all[w.Name].isClosed
@@ -105,8 +105,9 @@ func (all workloads) holdsBack(r *replica) bool {
 
 // closeInheritedBackoffs replaces the Workloads that Kueue holds back because of an earlier version, along with their gated Pods.
 //
-// A new version also counts if it is waiting behind such a Workload. With maxUnavailable 0, the rollout replaces no replica before its
-// surge replica is Ready, and that optional replica is not queued until the required ones have quota.
+// A replica that waits for such a Workload to be admitted also counts as a new version. With maxUnavailable 0, the rollout does not replace
+// any replica before its surge replica is Ready, and the surge replica is optional, so it is not queued until the required replicas have
+// quota.
 func (all workloads) closeInheritedBackoffs(replicas []*replica) {
 	isBehind := func(r *replica) bool { return r.waits && r.Template != nil && r.current == nil }
 	for _, r := range replicas {

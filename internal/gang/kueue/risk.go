@@ -23,7 +23,7 @@ import (
 // the kubectl plugin all report them with these terms.
 
 const (
-	// ConditionQuotaAtRisk is present while a model has one of the following reasons.
+	// ConditionQuotaAtRisk is present while one of the following reasons applies to a model.
 	ConditionQuotaAtRisk = "QuotaAtRisk"
 	// ReasonNewQuotaNeeded means that the successors of some running replicas cannot reuse their quota. The condition is False if the
 	// rollout strategy stops a replica only after its successor is Ready.
@@ -34,7 +34,7 @@ const (
 	ReasonUnusedNodes = "UnusedNodes"
 )
 
-// WarningReleasesQuota is the risk of ReasonNewQuotaNeeded, and KeepQuota is its fix.
+// WarningReleasesQuota is the message for ReasonNewQuotaNeeded, and KeepQuota is the fix.
 const (
 	WarningReleasesQuota = "the new Pods must queue for Kueue quota, so a replica that the rollout stops stays down if the queue is full or a waiting job takes its quota"
 	KeepQuota            = "set maxSurge: 1 and maxUnavailable: 0, so that old replicas keep serving until their replacements are Ready"
@@ -81,7 +81,8 @@ func StopsFirst(d *appsv1.Deployment) bool {
 	return unavailable > 0 || surge == 0
 }
 
-// QuotaKey is equal for the role replicas that can reuse each other's quota. newPod builds the replica's Pod with an index.
+// QuotaKey returns a key that is equal for role replicas that can reuse each other's quota. newPod builds the entry Pod for index 0, and a
+// worker for index 1.
 func QuotaKey(model metav1.Object, role *workloadv1alpha1.Role, newPod func(index int) *corev1.Pod) string {
 	pods := []*corev1.Pod{newPod(0)}
 	if role.WorkerReplicas > 0 {
@@ -104,7 +105,7 @@ func notReadyCondition(w *Workload) *metav1.Condition {
 	return nil
 }
 
-// PendingTimeout describes the eviction that threatens a Workload whose Pods are not all Ready, or returns "".
+// PendingTimeout describes the upcoming eviction of a Workload whose Pods are not all Ready, or returns "".
 func PendingTimeout(w *Workload) string {
 	c := notReadyCondition(w)
 	if c == nil {
@@ -118,8 +119,8 @@ func PendingTimeout(w *Workload) string {
 		"Kueue also stops the Workload's Ready replicas", w.Name, since.UTC().Format(time.RFC3339), setting)
 }
 
-// ReadinessDeadline returns until when Kueue can be expected to notice that all Pods of a Workload have become Ready. It is zero if
-// Kueue has noticed, or if some of them are missing or not Ready. pods are those of the whole ServingGroup.
+// ReadinessDeadline returns the time by which Kueue should notice that all Pods of a Workload have become Ready. It is zero if Kueue has
+// noticed, or if some Pods are missing or not Ready. pods must include all Pods of the ServingGroup.
 func ReadinessDeadline(o gang.Object, pods iter.Seq[*corev1.Pod]) time.Time {
 	if w, isWorkload := o.(*Workload); !isWorkload || notReadyCondition(w) == nil {
 		return time.Time{}

@@ -21,7 +21,7 @@ func ReservesNodes(w *Workload) bool {
 	return slices.ContainsFunc(w.Status.Admission.PodSetAssignments, func(a PodSetAssignment) bool { return a.TopologyAssignment != nil })
 }
 
-// UnusedNodes describes the nodes that a Workload keeps for removed role replicas, or returns "". pods are those of the whole
+// UnusedNodes describes the nodes that a Workload keeps for removed role replicas, or returns "". pods must include all Pods of the
 // ServingGroup.
 func UnusedNodes(w *Workload, pods iter.Seq[*corev1.Pod]) string {
 	if !w.isAdmitted() || !ReservesNodes(w) {
@@ -41,7 +41,7 @@ func UnusedNodes(w *Workload, pods iter.Seq[*corev1.Pod]) string {
 // podSetGroup is the PodSets of a main Workload that have the same value of kueuepod.AnnotationPodSetGroup.
 type podSetGroup struct {
 	name string
-	// field is the first place that has the annotation.
+	// field is the path of the first annotation that names the group.
 	field  string
 	counts []int
 }

@@ -25,7 +25,7 @@ type occupancy struct {
 	expected int
 	// kept names the PodSets whose unused places are not released.
 	kept []string
-	// versions has the distinct versions of the assigned replicas, in order.
+	// versions lists the distinct role templates of the assigned replicas as role=hash, sorted.
 	versions []string
 	hasPods  bool
 	// isClosed is true if the Workload must be deleted before its name can be used for new Pods.

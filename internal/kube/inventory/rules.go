@@ -64,7 +64,7 @@ func listWidest(ctx context.Context, c client.Reader, list client.ObjectList, na
 	return capacity.Unread{Any: true, Except: namespace}
 }
 
-// listUnstructured decodes the objects itself, so that the reader's scheme need not have the types of Volcano.
+// listUnstructured decodes the objects itself, so that the reader's scheme does not need Volcano's types.
 func listUnstructured[T any](ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace string) ([]T, capacity.Unread) {
 	var list unstructured.UnstructuredList
 	list.SetGroupVersionKind(kind)

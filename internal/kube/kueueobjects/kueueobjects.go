@@ -40,7 +40,7 @@ func exists(ctx context.Context, from client.Reader, kind string, key client.Obj
 	return err == nil, nil
 }
 
-// workloadSample limits the size of a response for a large model, whose ServingGroups are alike.
+// workloadSample limits how many Workloads are listed. A sample is enough, because a model's ServingGroups are alike.
 const workloadSample = 50
 
 // AdmittedWorkloads returns a sample of a ModelServing's admitted Workloads.

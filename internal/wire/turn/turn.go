@@ -81,7 +81,7 @@ type Turn struct {
 	Began time.Time `json:"began,omitzero"`
 	// WaitsSince is the model's place in the line. It is zero while no request waits.
 	WaitsSince time.Time `json:"waitsSince,omitzero"`
-	// Submitted is set while a model that is Waiting or Next has Pods in a Kueue queue. It is when the manager was told to create them.
+	// Submitted is when the manager was told to create Pods in a Kueue queue. It is set only while the model is Waiting or Next.
 	Submitted time.Time `json:"submitted,omitzero"`
 	// Helped is when other models gave way for it during this wait.
 	Helped time.Time `json:"helped,omitzero"`

@@ -125,8 +125,8 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 			role, _ := r.target.Template.Role(r.Role)
 			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
 			out.Version = r.target.Template.RoleHashes[r.Role]
-			// A role that had no replicas in this revision is needed only while it has Pods. If it queued with the group for that
-			// reason, its Pods would be recreated in a loop.
+			// A role that has 0 replicas in this revision is Needed only while it has Pods. It must not queue with the group for that
+			// reason, because its Pods would then be recreated in a loop.
 			out.Needed = out.Needed && ptr.Deref(role.Replicas, 1) > 0
 		}
 		if r.ActivePods > 0 {

@@ -31,9 +31,9 @@ type poolTrial struct {
 	safe int
 	// roleIsDown is true if no group has a replica of the role that works or might still start.
 	roleIsDown bool
-	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not fit now, and
-	// would later take the nodes that a working replica frees when it fails. The replicas of a gang that is held back are not
-	// waiting for nodes, and only a new template may release them.
+	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not fit now, and would
+	// later take the nodes that a working replica frees when it fails. It is false if Kueue holds back one of the group's gangs, because
+	// those replicas are not waiting for nodes, and only a new template can end their backoff.
 	excludesSpares bool
 }
 

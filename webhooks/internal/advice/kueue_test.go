@@ -167,7 +167,7 @@ func (w *world) workloads() (all []kueue.Workload) {
 	return all
 }
 
-// timeoutStopsReadyReplicas is the harm that one Pod which stays unready gets other replicas evicted.
+// timeoutStopsReadyReplicas fails if one Pod that stays unready would get other replicas evicted.
 func timeoutStopsReadyReplicas(w *world) error {
 	if n := kueue.MostReplicas(w.workloads(), "server"); n > 1 && !w.settings().Kueue.NoRecoveryTimeout {
 		return fmt.Errorf("%d replicas share a Workload", n)
@@ -175,7 +175,7 @@ func timeoutStopsReadyReplicas(w *world) error {
 	return nil
 }
 
-// rolloutReleasesQuota is the harm that an update stops a replica whose successor has to queue.
+// rolloutReleasesQuota fails if an update stops a replica whose successor has to queue.
 func rolloutReleasesQuota(w *world) error {
 	d := w.deploy("model")
 	switch {
@@ -187,7 +187,7 @@ func rolloutReleasesQuota(w *world) error {
 	return nil
 }
 
-// replacementQueuesLast is the harm that the replacement of a deleted Pod has neither the old Pod's Workload nor a priority.
+// replacementQueuesLast fails if the replacement of a deleted Pod has neither the old Pod's Workload nor a priority.
 func replacementQueuesLast(w *world) error {
 	return inEachPod(func(_ *world, pod *corev1.Pod) error {
 		if pod.Labels[kueue.LabelGroup] == "" && pod.Labels[kueue.LabelPriorityClass] == "" {
@@ -197,7 +197,7 @@ func replacementQueuesLast(w *world) error {
 	})(w)
 }
 
-// nodesStayReserved is the harm that a Workload with a topology assignment outlives some of its Pods.
+// nodesStayReserved fails if a Workload with a topology assignment outlives some of its Pods.
 func nodesStayReserved(w *world) error {
 	if left, admitted := kueue.MostReplicas(w.workloads(), "server"), kueue.MostReplicas(w.running.workloads(), "server"); left < admitted {
 		return fmt.Errorf("a Workload uses %d of its %d nodes", left, admitted)

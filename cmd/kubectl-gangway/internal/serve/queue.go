@@ -76,8 +76,8 @@ func (r *runner) updateWarnings(ctx context.Context, d decision) ([]string, erro
 	})
 }
 
-// keepAffinity lets the same command find a model unchanged after the queue's flavors have changed, or if an earlier release has
-// written it. Without --overwrite, serve does not write a changed model anyway.
+// keepAffinity keeps an existing model's node affinity if nothing else would change and --overwrite is not set. Otherwise, repeating a
+// serve command would fail after the queue's flavors have changed, or for a model that an earlier release wrote.
 func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.ModelServing) {
 	if r.overwrite || d.Hardware.Queue == nil || len(before.Spec.Template.Roles) != 1 {
 		return
@@ -90,8 +90,8 @@ func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.Model
 	}
 }
 
-// withQueue adds what Kueue does to a change: it gives the Pods the tolerations and labels of their flavor, and limits their quota.
-// before is nil for a new model.
+// withQueue adjusts a change for Kueue. It gives the Pods the tolerations and node labels of their flavors, and records whether the queue
+// lacks quota for a replica or for the surge. before is nil for a new model.
 func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing, change waiting.Change) (waiting.Change, error) {
 	queue, assigned := d.Hardware.Queue, d.Hardware.Assigned
 	if queue == nil {

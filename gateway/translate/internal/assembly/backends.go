@@ -19,7 +19,7 @@ func (in Input) backend(use attachment.Use) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
 	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotWake
-	// For a model that waits to be swapped in, the leader has decided whether to blame Kueue or another model.
+	// For a model that waits to be swapped in, the leader has already decided whether the cause is Kueue or another model.
 	if !plain.ScaleToZero.WaitsForTurn {
 		plain.ScaleToZero.WaitsForQuota = found.WaitsForQuota
 	}

@@ -20,8 +20,8 @@ func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 		selectUpTo(p.Partition, p.HasCurrent)
 		return protected, false
 	}
-	// A queued group ranks like one without Pods. Protection can change its size, and it then has to queue anew with new Pods. If it
-	// lost its protection meanwhile, it would be recreated in a loop.
+	// A group that is waiting for quota ranks like a group without Pods. Becoming protected can change its size, which recreates its Pods.
+	// If the group lost its protection while it had no Pods, it would be recreated in a loop.
 	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued })
 	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for them is removed
 	// afterward, so it must not take their places.

@@ -1,6 +1,6 @@
 // Package flavors describes which nodes and how much quota a Kueue queue offers, so that serve can size a model for them.
 //
-// It only considers what a queue could ever grant. Whether Kueue admits a model now is for Kueue to say.
+// It considers only what a queue could ever grant, and does not predict whether Kueue would admit a model now.
 package flavors
 
 import (
@@ -30,7 +30,7 @@ type Flavor struct {
 	// NodeLabels and Tolerations are added to the Pods that get the flavor.
 	NodeLabels  map[string]string
 	Tolerations []corev1.Toleration
-	// Taints are those that a Pod must tolerate itself to get the flavor.
+	// Taints are the flavor's nodeTaints that its Tolerations do not cover. A Pod must tolerate them to get the flavor.
 	Taints []corev1.Taint
 	Quotas map[corev1.ResourceName]Quota
 
@@ -38,7 +38,7 @@ type Flavor struct {
 	group int
 }
 
-// Quota is what a flavor offers of one resource.
+// Quota is a flavor's quota for one resource.
 type Quota struct {
 	Nominal resource.Quantity
 	// BorrowingLimit is nil if only the cohort limits borrowing. It is zero without a cohort.
@@ -74,10 +74,11 @@ type Assignment struct {
 	NodeLabels labels.Set
 }
 
-// podResources are requested by Pods without GPUs too.
+// podResources are the resources that any Pod can request, with or without GPUs.
 var podResources = []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory, corev1.ResourceEphemeralStorage, corev1.ResourcePods}
 
-// Assignments returns the possible assignments for a Pod that also requests a device, in Kueue's order. device can be empty.
+// Assignments returns the possible assignments for a Pod that requests podResources and a device, in the order in which Kueue tries them.
+// device is empty for a Pod without GPUs.
 func (q *Queue) Assignments(device corev1.ResourceName) []Assignment {
 	all := []Assignment{{}}
 	for _, group := range q.Groups {
@@ -107,8 +108,8 @@ func (q *Queue) Covers(name corev1.ResourceName) bool {
 	return slices.ContainsFunc(q.Groups, func(group []*Flavor) bool { return group[0].covers(name) })
 }
 
-// ResourceOfClass returns the resource as which the queue probably counts the GPUs of a DeviceClass. The mapping is in Kueue's
-// configuration file, so this is a guess: a name for GPUs outside the vendor's domain exists only for such a mapping.
+// ResourceOfClass guesses the resource name under which the queue counts the GPUs of a DeviceClass. The real mapping is in Kueue's
+// configuration file, which serve cannot read. A GPU resource outside the vendor's domain is assumed to come from that mapping.
 func (q *Queue) ResourceOfClass(class string, ofVendor corev1.ResourceName) corev1.ResourceName {
 	var candidates []corev1.ResourceName
 	for _, group := range q.Groups {
@@ -136,8 +137,8 @@ func mentions(name corev1.ResourceName, word string) bool {
 	return strings.Contains(strings.ToLower(string(name)), word)
 }
 
-// Replicas returns how many replicas the flavors of some assignments can admit beside a usage. It ignores the requests for resources
-// that the queue does not cover.
+// Replicas returns how many replicas fit into the quota of the assignments, after subtracting used. It ignores requests for resources that
+// the queue does not cover.
 func Replicas(assignments []Assignment, requests corev1.ResourceList, basis Basis, used Usage) int {
 	if len(assignments) == 0 {
 		return 0
@@ -170,7 +171,7 @@ func (f *Flavor) replicas(requests corev1.ResourceList, basis Basis, used corev1
 	return int(max(0, least))
 }
 
-// Of returns the distinct flavors of some assignments.
+// Of returns the distinct flavors of the assignments.
 func Of(assignments []Assignment) (all []*Flavor) {
 	for _, a := range assignments {
 		for _, f := range a.Flavors {
@@ -182,7 +183,7 @@ func Of(assignments []Assignment) (all []*Flavor) {
 	return all
 }
 
-// Alternatives returns the other flavors that Kueue could choose instead of those of some assignments.
+// Alternatives returns the other flavors that Kueue could choose instead of the assigned ones.
 func (q *Queue) Alternatives(assignments []Assignment) (others []*Flavor) {
 	chosen := Of(assignments)
 	for _, f := range slices.Concat(q.Groups...) {
@@ -193,7 +194,8 @@ func (q *Queue) Alternatives(assignments []Assignment) (others []*Flavor) {
 	return others
 }
 
-// Apply returns a copy of a Pod that can use the nodes of some assignments, as it could after Kueue has admitted it.
+// Apply returns a copy of a Pod with the tolerations that Kueue would add for the assignments. If there is only one assignment, the copy
+// also gets its node labels.
 func Apply(pod *corev1.Pod, assignments []Assignment) *corev1.Pod {
 	admitted := *pod
 	for _, f := range Of(assignments) {
@@ -205,7 +207,7 @@ func Apply(pod *corev1.Pod, assignments []Assignment) *corev1.Pod {
 	return &admitted
 }
 
-// Describe names some flavors with their node labels, as in "the flavor l4 (accelerator=l4)".
+// Describe lists flavors with their node labels, as in "the flavor l4 (accelerator=l4)".
 func Describe(all []*Flavor) string {
 	var texts []string
 	for _, f := range all {

@@ -133,7 +133,7 @@ func readSpec(ctx context.Context, from client.Reader, kind string, key client.O
 	return nil
 }
 
-// decode leaves into unchanged if the object lacks the field.
+// decode converts the field at path, and stores it in into. A missing field is not an error.
 func decode(object *unstructured.Unstructured, into any, path ...string) error {
 	fields, _, err := unstructured.NestedMap(object.Object, path...)
 	if err != nil {

@@ -79,7 +79,7 @@ type Cluster struct {
 	Nodes []corev1.Node
 	// ModelServings are the models that already exist in the namespace.
 	ModelServings []workloadv1alpha1.ModelServing
-	// Queue has the flavors of the queue that QueueName returns. If it is nil, UnreadableQueue can say why.
+	// Queue describes the flavors of the queue that QueueName returns. It is nil without a queue, or if UnreadableQueue is set.
 	Queue           *flavors.Queue
 	UnreadableQueue *flavors.UnreadableError
 	// Devices lists what the cluster offers through DRA. It can be nil.

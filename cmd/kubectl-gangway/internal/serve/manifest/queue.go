@@ -21,13 +21,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// QueueName returns the LocalQueue that Choose will submit a model to, or "". An existing model stays in its queue unless --queue is
-// set, because it would otherwise leave its quota unnoticed.
+// QueueName returns the LocalQueue that Choose will submit a model to, or "". An existing model stays in its queue unless --queue is set,
+// so that omitting the flag does not silently remove the model from its quota.
 func QueueName(m *model.Model, cluster Cluster, wish Wish) string {
 	if wish.Queue != nil {
 		return *wish.Queue
 	}
-	// Kueue does not admit a model that Volcano schedules, so such a model's label is like any other label.
+	// Kueue does not admit a model that Volcano schedules, so such a model's queue label has no effect.
 	existing := cluster.modelServing((&Choices{Wish: wish, Model: m}).resourceName())
 	if existing == nil || existing.Spec.SchedulerName == naming.SchedulerVolcano {
 		return ""
@@ -73,7 +73,7 @@ func (c *Choices) explainQueue(err error) error {
 func (c *Choices) ReplicaRequests() corev1.ResourceList {
 	requests, pods := corev1.ResourceList{}, int64(max(1, c.Layout.Nodes))
 	for name, text := range c.Requests {
-		quantity, _ := resource.ParseQuantity(text) // The flags are checked.
+		quantity, _ := resource.ParseQuantity(text) // The flags have been validated.
 		quantity.Mul(pods)
 		requests[corev1.ResourceName(name)] = quantity
 	}
@@ -84,7 +84,7 @@ func (c *Choices) ReplicaRequests() corev1.ResourceList {
 	return requests
 }
 
-// DescribeQuota names the most quota that the model's flavors can grant, and what one replica needs of the scarcest resource.
+// DescribeQuota describes the scarcest resource: how much one replica needs, and the quota of each of the model's flavors.
 func (c *Choices) DescribeQuota(used flavors.Usage) string {
 	requests, assigned := c.ReplicaRequests(), c.Hardware.Assigned
 	replicas := func(name corev1.ResourceName) int {
@@ -106,7 +106,7 @@ func (c *Choices) DescribeQuota(used flavors.Usage) string {
 	return fmt.Sprintf("each replica needs %s %s, and the ClusterQueue %s has %s", &request, scarcest, c.Hardware.Queue.ClusterQueue, words.Join(quotas))
 }
 
-// noteFlavors says where the choice of flavors is uncertain.
+// noteFlavors adds a note if the flavor's nodes are only assumed, or if Kueue could assign an unsuitable flavor.
 func (c *Choices) noteFlavors() {
 	hardware := c.Hardware
 	assigned := flavors.Of(hardware.Assigned)
@@ -124,7 +124,8 @@ func (c *Choices) noteFlavors() {
 	}
 }
 
-// noteQuota says what the queue can never grant. It must run after the requests and HasSurge are final.
+// noteQuota adds a note if the queue can never grant the quota that the model needs, or must borrow it. It must run after the requests and
+// HasSurge are final.
 func (c *Choices) noteQuota() {
 	q, assigned := c.Hardware.Queue, c.Hardware.Assigned
 	if q == nil {

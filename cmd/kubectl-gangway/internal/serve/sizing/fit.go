@@ -32,7 +32,8 @@ type Layout struct {
 	// Assignments are the flavors of the model's queue that can run a replica.
 	Assignments []flavors.Assignment
 
-	// quotaReplicas is how many replicas the Assignments have GPU quota for, unless the queue does not cover the GPUs (isUncovered).
+	// quotaReplicas is how many replicas the Assignments have GPU quota for. It is meaningless if isUncovered is true, which means that the
+	// queue does not cover the GPU resource.
 	quotaReplicas int
 	isUncovered   bool
 	// hasFewSequences reports whether the layout is only expected to hold the state of one request.

@@ -31,7 +31,7 @@ type kind struct {
 	// like selects the nodes, if they state their memory.
 	like  gpulabels.Term
 	nodes []*corev1.Node
-	// assumedFor are the flavors for which an autoscaler would add the nodes, if there are none.
+	// assumedFor is set if this kind has no nodes yet. It lists the flavors for which an autoscaler would add them.
 	assumedFor []*flavors.Flavor
 	// deviceType is zero for a device plugin.
 	deviceType

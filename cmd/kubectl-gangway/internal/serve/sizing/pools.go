@@ -122,7 +122,7 @@ func (s survey) withoutSmallShares(m *model.Model, kinds []*kind, wish Wish) []*
 	return kinds
 }
 
-// withAssumed adds the nodes that an autoscaler would add, if there are no others or a flavor has none.
+// withAssumed adds the kinds of nodes that an autoscaler would create, if kinds is empty or a flavor has no nodes.
 func (s survey) withAssumed(kinds []*kind) ([]*kind, error) {
 	switch {
 	case s.Queue != nil:

@@ -18,8 +18,9 @@ import (
 
 // With a Kueue queue, only the nodes of its flavors count, and a replica must fit into the nodes and the quota of one flavor.
 //
-// Kueue assigns the first flavor that has quota and whose nodeLabels do not contradict the Pod. It does not look at nodes, so it would
-// also assign a flavor whose nodes the Pod's GPU labels exclude. The Pod must therefore contradict such a flavor in one of its own labels.
+// Kueue assigns the first flavor that has quota and whose nodeLabels do not contradict the Pod. It does not look at nodes, so it would also
+// assign a flavor whose nodes lack the GPU labels that the Pod selects. To rule out such a flavor, the Pod's node affinity must exclude one
+// of the flavor's own nodeLabels.
 
 // placeInQueue prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that more quota would allow.
 func (s survey) placeInQueue(m *model.Model, wish Wish) (l Layout, terms []gpulabels.Term, err error) {
@@ -64,7 +65,7 @@ func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]flavors
 	return usable, h.withoutOtherFlavors([]gpulabels.Term{nil}, usable, large), nil
 }
 
-// quotaName returns the resource as which the queue counts some GPUs. class is empty for a device plugin.
+// quotaName returns the resource name under which the queue counts GPUs. class is empty for a device plugin.
 func (h Hardware) quotaName(gpus corev1.ResourceName, class string) corev1.ResourceName {
 	if class != "" {
 		return h.Queue.ResourceOfClass(class, gpus)
@@ -72,17 +73,17 @@ func (h Hardware) quotaName(gpus corev1.ResourceName, class string) corev1.Resou
 	return gpus
 }
 
-// QuotaName returns the resource as which the model's queue counts the pool's GPUs.
+// QuotaName returns the resource name under which the model's queue counts the pool's GPUs.
 func (p Pool) QuotaName() corev1.ResourceName { return p.hardware.quotaName(p.Resource, p.Claim.Class) }
 
-// assignments returns those that the user's flags allow for a Pod that requests a device, which can be empty.
+// assignments returns the queue's assignments that --node-selector and --tolerate allow. device is empty for a Pod without GPUs.
 func (h Hardware) assignments(device corev1.ResourceName) []flavors.Assignment {
 	return slices.DeleteFunc(h.Queue.Assignments(device), func(a flavors.Assignment) bool {
 		return labels.Conflicts(a.NodeLabels, h.NodeSelector) || h.untoleratedByFlavors(a, device != "") != ""
 	})
 }
 
-// untoleratedByFlavors returns the key of a taint that keeps Kueue from assigning some flavors.
+// untoleratedByFlavors returns the key of a flavor's taint that the Pod does not tolerate, or "".
 func (h Hardware) untoleratedByFlavors(a flavors.Assignment, hasGPUs bool) string {
 	for _, f := range a.Flavors {
 		for _, taint := range f.Taints {
@@ -94,7 +95,7 @@ func (h Hardware) untoleratedByFlavors(a flavors.Assignment, hasGPUs bool) strin
 	return ""
 }
 
-// grants reports whether the queue could admit some GPUs with an assignment.
+// grants reports whether the queue could admit a number of GPUs with an assignment.
 func (h Hardware) grants(a flavors.Assignment, device corev1.ResourceName, gpus int, basis flavors.Basis) bool {
 	return basis == flavors.Ignored || h.Queue.Covers(device) && flavors.Replicas([]flavors.Assignment{a}, countOf(device, gpus), basis, nil) > 0
 }
@@ -146,8 +147,8 @@ func (h Hardware) reaches(a flavors.Assignment, node *corev1.Node) bool {
 	return selectsNode(a, node) && h.selects(node) && h.untolerated(withoutToleratedTaints(node, a)) == ""
 }
 
-// assumeInQueue returns the nodes that an autoscaler would add for the flavors that have none. A flavor without labels can always
-// get other nodes, but they are assumed only if no existing nodes qualify. whyNone is for a caller that has no kinds at all.
+// assumeInQueue returns the kinds of nodes that an autoscaler would add for flavors without nodes. For a flavor without labels, it assumes
+// new nodes only if no existing nodes qualify. whyNone is the error to report if the caller ends up with no kinds.
 func (s survey) assumeInQueue(hasCandidates bool) (kinds []*kind, whyNone error) {
 	resource, class := cmp.Or(s.Resource, NVIDIA), s.assumedClass()
 	for _, a := range s.assignments(s.quotaName(resource, class)) {
@@ -213,13 +214,13 @@ func (l Layout) fitsNodesOf(a flavors.Assignment) bool {
 	return false
 }
 
-// selectsOnly reports whether all nodes with some labels have the GPUs that a term selects.
+// selectsOnly reports whether nodeLabels alone guarantee the GPUs that a term selects.
 func selectsOnly(term gpulabels.Term, nodeLabels map[string]string) bool {
 	return len(term) > 0 && term.Admits(nodeWith(nodeLabels))
 }
 
-// withoutOtherFlavors narrows the terms until Kueue can choose only among some assignments, which reach the nodes. UnsuitableFlavors
-// returns the flavors for which that is impossible.
+// withoutOtherFlavors narrows the node affinity terms so that Kueue can choose only among the given assignments. UnsuitableFlavors returns
+// the flavors that no term can exclude.
 func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flavors.Assignment, nodes []corev1.Node) []gpulabels.Term {
 	var wanted []map[string]string
 	for _, a := range assignments {
@@ -229,7 +230,7 @@ func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flav
 				wanted = append(wanted, nodes[i].Labels)
 			}
 		}
-		if len(wanted) == known { // The labels stand for future nodes.
+		if len(wanted) == known { // No node matches yet, so use the labels that new nodes would have.
 			wanted = append(wanted, labels.Merge(a.NodeLabels, h.NodeSelector))
 		}
 	}
@@ -245,8 +246,8 @@ func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flav
 	return terms
 }
 
-// UnsuitableFlavors returns the flavors that Kueue can assign to Pods with some terms, although they are not among the Assigned ones.
-// An example is a flavor without labels that lacks the toleration for the chosen nodes.
+// UnsuitableFlavors returns the flavors that Kueue can still assign to Pods with these node affinity terms, although they are not in
+// Assigned. An example is a flavor without labels that lacks the toleration for the chosen nodes.
 func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*flavors.Flavor {
 	return slices.DeleteFunc(h.Queue.Alternatives(h.Assigned), func(f *flavors.Flavor) bool {
 		isTainted := slices.ContainsFunc(f.Taints, func(taint corev1.Taint) bool { return !slices.Contains(h.Tolerated, taint.Key) })
@@ -254,7 +255,8 @@ func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*flavors.Flavor {
 	})
 }
 
-// distinguishingKey returns the key of the flavor's label that the fewest wanted nodes have, or "" if all of them have all labels.
+// distinguishingKey returns the key of the flavor's label that the fewest wanted nodes have, or "" if every wanted node has all of the
+// flavor's labels.
 func distinguishingKey(f *flavors.Flavor, wanted []map[string]string) (best string) {
 	fewest := len(wanted)
 	for _, key := range slices.Sorted(maps.Keys(f.NodeLabels)) {

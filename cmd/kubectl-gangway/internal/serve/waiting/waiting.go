@@ -31,7 +31,7 @@ type Change struct {
 	Neighbours []route.Input
 	// QuotaForSurge says what a quota lacks for the Pods of Surge, or is empty.
 	QuotaForSurge string
-	// QuotaForReplica says why Kueue could never admit one new replica, although it has admitted the old ones. It can be empty.
+	// QuotaForReplica says why Kueue could never admit one new replica, although it has admitted the old ones, or is empty.
 	QuotaForReplica string
 	AllowsDowntime  bool
 	// IsNoted says that the user knows already that the nodes are too few.
