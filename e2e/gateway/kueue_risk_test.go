@@ -206,7 +206,7 @@ func TestKueueRolloutsThatNeedNewQuota(t *testing.T) {
 
 			wantNoPhrase(t, patch("none", tc.change, tc.surge), mustQueue)
 			waitRisk(t, s, metav1.ConditionFalse, "NewQuotaNeeded")
-			q.waitWhy(t, s, "lets a job that waits in Kueue's queue take that replica's quota")
+			q.waitWhy(t, s, "lets a Job that waits in Kueue's queue take that replica's quota")
 			q.waitPods(t, "llm", 2, 1)
 
 			wantPhrases(t, patch("none", tc.stopFirst), "Warning", mustQueue)

@@ -163,6 +163,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	gateway := &gatewayv1.Gateway{}
 	if err := r.gateways.Get(ctx, req.NamespacedName, gateway); err != nil || !gateway.DeletionTimestamp.IsZero() {
+		r.forgetSuccessors(req.NamespacedName)
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	class := &gatewayv1.GatewayClass{}

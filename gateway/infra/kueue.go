@@ -36,8 +36,22 @@ const recheckQueue = 15 * time.Second
 
 // successorKey includes the Gateway's UID, so that a new Gateway with the same name does not inherit a Deployment.
 type successorKey struct {
-	gateway types.UID
+	gateway types.NamespacedName
+	uid     types.UID
 	name    string
+}
+
+func successorOf(gateway *gatewayv1.Gateway, name string) successorKey {
+	return successorKey{client.ObjectKeyFromObject(gateway), gateway.UID, name}
+}
+
+// forgetSuccessors drops the unfinished recreations of a Gateway that has been deleted.
+func (r *reconciler) forgetSuccessors(gateway types.NamespacedName) {
+	for key := range r.successors.Range {
+		if key.(successorKey).gateway == gateway {
+			r.successors.Delete(key)
+		}
+	}
 }
 
 // recreateAfterDenial handles a write of a Deployment that Kueue has rejected. It always returns an error for the Gateway's status.
@@ -97,7 +111,7 @@ func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, r
 	if err := keepReplicas(wanted, running); err != nil {
 		return err
 	}
-	r.successors.Store(successorKey{gateway.UID, running.Name}, wanted)
+	r.successors.Store(successorOf(gateway, running.Name), wanted)
 	err := r.writer.Delete(ctx, running, client.PropagationPolicy(metav1.DeletePropagationOrphan), client.Preconditions{UID: &running.UID})
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete Deployment %s to change its Kueue LocalQueue: %w", running.Name, err)
@@ -112,7 +126,7 @@ func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, r
 // createSuccessor creates the Deployment that recreate has prepared, or returns an error while the old one exists. If
 // the leader changes meanwhile, the new leader creates a Deployment from the parameters, which adopts the Pods too.
 func (r *reconciler) createSuccessor(ctx context.Context, gateway *gatewayv1.Gateway, name string) error {
-	key := successorKey{gateway.UID, name}
+	key := successorOf(gateway, name)
 	successor, isPrepared := r.successors.Load(key)
 	if !isPrepared {
 		return nil

@@ -39,7 +39,7 @@ func explainGatedPod(pod *corev1.Pod) string {
 		"or exclude the namespace from managedJobsNamespaceSelector in Kueue's configuration"
 	queue := kueue.QueueOf(pod)
 	if queue == "" {
-		return fmt.Sprintf("Kueue cannot admit proxy Pod %s, because it manages Pods without a LocalQueue (manageJobsWithoutQueueName); %s", pod.Name, alternatives)
+		return fmt.Sprintf("Kueue cannot admit proxy Pod %s, because the Pod has no LocalQueue and manageJobsWithoutQueueName is set; %s", pod.Name, alternatives)
 	}
 	return fmt.Sprintf("Proxy Pod %s is waiting in Kueue's LocalQueue %q; for the reason, run kubectl describe workloads --namespace=%s; "+
 		"add quota to that queue, %s; if the Pod still waits after the LocalQueue is deleted or the namespace is excluded, delete the Pod",

@@ -25,7 +25,7 @@ func TestProxyPodsThatKueueHasNotAdmitted(t *testing.T) {
 	}
 	report, version := b.dataPlane(), b.publish()
 	addGated("pod-1", "")
-	expect("Kueue cannot admit proxy Pod pod-1, because it manages Pods without a LocalQueue (manageJobsWithoutQueueName)")
+	expect("Kueue cannot admit proxy Pod pod-1, because the Pod has no LocalQueue and manageJobsWithoutQueueName is set")
 
 	// The newest Pod shows the queue that the Deployment uses now, and the Pod that is running keeps the Gateway Programmed.
 	addGated("pod-2", "default")

@@ -94,7 +94,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 }
 
 func newVLLMExplanation(s vllm.Snapshot, o Observed) *explanation {
-	return &explanation{Observed: o, nodes: s.Nodes, needsNewQuota: s.Kueue.Enabled && slices.ContainsFunc(s.Pods, isManagedByKueue)}
+	return &explanation{Observed: o, nodes: s.Nodes, needsNewQuota: kueue.ManagesAny(s.Pods)}
 }
 
 // keepFailedWrites copies the conditions about rejected writes into a plan that still has writes, because a plan assumes that they succeed.

@@ -22,8 +22,6 @@ import (
 // isInQueue reports whether gatedPods explains a Pod.
 func isInQueue(s vllm.Snapshot, pod *corev1.Pod) bool { return s.Kueue.Enabled && kueue.IsGated(pod) }
 
-func isManagedByKueue(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) }
-
 // gatedPods explains the Pods of a VLLMService that Kueue has not admitted. They are alike, so the first reason stands for all.
 func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	gated := slices.DeleteFunc(sorted(pods), func(pod *corev1.Pod) bool { return !isInQueue(s, pod) })

@@ -56,7 +56,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitQueue:        {"replaces UNIT", "queue OBJECTS to be open, because new Pods would not be scheduled"},
 	arbiter.WaitHold:        {"replaces UNIT", "the hold on the rollout to end"},
 	arbiter.WaitNames:       {"replaces UNIT, which serves a model name that the older replicas lack", "minReadySeconds to pass, so that an older replica can be replaced first"},
-	arbiter.WaitReadiness:   {"replaces UNIT", "Kueue to notice that all Pods are Ready, which resets its waitForPodsReady timeout"},
+	arbiter.WaitReadiness:   {"replaces UNIT", "Kueue to notice that all Pods are Ready, which resets the waitForPodsReady timer"},
 	arbiter.WaitWeights:     {"replaces UNIT", "the new revision's weights to be downloaded"},
 	arbiter.WaitOwnWeights:  {"creates the Pods of UNIT", "the weights to be downloaded"},
 	action.WaitImages:       {"updates the images of UNIT in place", "OBJECTS to finish serving open requests"},

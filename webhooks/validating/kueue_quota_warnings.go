@@ -42,13 +42,13 @@ var (
 		ID: "kueue-topology-scale-down", Effect: Warns, Field: "spec.template.roles[].replicas",
 		Requirement: "Kueue's topology-aware scheduling keeps the nodes and the quota of role replicas that were admitted together, even after you remove some of them",
 		Example:     "scaling a role from 4 required replicas to 2",
-		Fix:         "scale with spec.replicas instead, or release them with kubectl delete workload, which restarts the ServingGroup",
+		Fix:         "scale with spec.replicas instead, or release the nodes and the quota with kubectl delete workload NAME, which restarts the ServingGroup",
 	})
 	warnKueuePodQuota = newRule(Rule{
 		ID: "kueue-pod-quota", Effect: Warns, Field: "metadata.labels[" + kueue.LabelPriorityClass + "]",
-		Requirement: "a VLLMService releases a Pod's Kueue quota when that Pod is deleted, for example during a drain, so a job that waits in the queue can take it",
+		Requirement: "a VLLMService releases a Pod's Kueue quota when that Pod is deleted, for example during a drain, so a Job that waits in the queue can take it",
 		Example:     "a new VLLMService with a queue label and no priority class",
-		Fix:         "set this label to a WorkloadPriorityClass that can preempt your jobs, or use a ModelServing, which keeps its quota",
+		Fix:         "set this label to a WorkloadPriorityClass that can preempt your Jobs, or use a ModelServing, which keeps its quota",
 	})
 )
 
@@ -102,15 +102,15 @@ func sharedTimeoutWarnings(ms *workloadv1alpha1.ModelServing, admitted []kueue.W
 		index = slices.IndexFunc(roles, func(r workloadv1alpha1.Role) bool {
 			return ptr.Deref(r.Replicas, 1) > 1 && kueue.MostReplicas(admitted, r.Name) > 1
 		})
-		fix = "minRoleReplicas applies only to new ServingGroups, so scale this role to 1 and back"
+		fix = "the running replicas still share one Workload, so scale this role to 1 and then up again"
 	case isOnlyRole && len(admitted) == 0:
-		fix = fmt.Sprintf("set gangPolicy.minRoleReplicas to {%s: 1}, %s", clip(roles[index].Name), fix)
+		fix = fmt.Sprintf("set gangPolicy.minRoleReplicas to {%s: 1}, or %s", clip(roles[index].Name), fix)
 	}
 	if index < 0 {
 		return nil
 	}
 	if len(admitted) > 0 {
-		fix += " (the replicas that this stops must queue again)"
+		fix += " (the stopped replicas must queue again)"
 	}
 	return []Warning{warnKueueTimeout.warn(roleReplicasPath(index), "%s, or set waitForPodsReady.recoveryTimeout to 0s in Kueue's configuration", fix)}
 }

@@ -84,7 +84,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	o.Deployment = deployment(snapshot, p.now)
 	o.Deployment.Download = pending
 	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
-	o.needsNewQuota = snapshot.Kueue.Enabled && kueue.QueueOf(v) != ""
+	o.needsNewQuota = kueue.ManagesAny(snapshot.Pods)
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
 	}

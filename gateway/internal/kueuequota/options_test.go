@@ -113,7 +113,7 @@ func TestOptions(t *testing.T) {
 		for i, podSet := range []string{"entry", "worker"} {
 			pods[i].ObjectMeta = metav1.ObjectMeta{
 				Namespace: "a", Labels: map[string]string{kueuepod.LabelGroup: "llm", names.LabelEntry: fmt.Sprint(i == 0)},
-				Annotations: map[string]string{annotationPodSet: podSet},
+				Annotations: map[string]string{kueuepod.AnnotationPodSet: podSet},
 			}
 		}
 		o := read(t, fmt.Sprintf(`

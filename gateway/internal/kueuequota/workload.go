@@ -78,9 +78,6 @@ const (
 	conditionAdmitted      = "Admitted"
 	conditionEvicted       = "Evicted"
 	conditionFinished      = "Finished"
-
-	// annotationPodSet names the PodSet of a Pod in a group.
-	annotationPodSet = kueuepod.Prefix + "role-hash"
 )
 
 func (w *Workload) has(conditionType string) bool {
@@ -127,7 +124,7 @@ func (w *Workload) podSetOf(pod *corev1.Pod) string {
 	}
 	for _, other := range w.Pods {
 		if other.Labels[names.LabelRole] == pod.Labels[names.LabelRole] && other.Labels[names.LabelEntry] == pod.Labels[names.LabelEntry] {
-			return other.Annotations[annotationPodSet]
+			return other.Annotations[kueuepod.AnnotationPodSet]
 		}
 	}
 	return ""

@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -69,8 +69,7 @@ func (p *pass) readVerdicts() {
 
 // bypassesKueue reports whether a model's Pods have turned out not to need admission, for example because kueue.enabled is not set.
 func (m *member) bypassesKueue() bool {
-	isManaged := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) }
-	return len(m.replicas) > 0 && !slices.ContainsFunc(slices.Concat(m.replicas...), isManaged)
+	return len(m.replicas) > 0 && !kueue.ManagesAny(slices.Concat(m.replicas...))
 }
 
 // firstWorkloadOf returns the Workload of a model's first replica, or nil. It prefers a Workload with enough Pods for that replica, and
@@ -244,18 +243,18 @@ func (p *pass) kueueObstacle(m *member) turn.Cause {
 }
 
 // KueueEvaluates is the cause for a model that expects Kueue's verdict within seconds.
-var KueueEvaluates = turn.Cause{Text: "Kueue has yet to decide whether there is quota for it", IsQuota: true}
+var KueueEvaluates = turn.Cause{Text: "Kueue has not evaluated its Workload yet", IsQuota: true}
 
 // These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, because it
 // could be in another namespace.
 var (
 	kueueUndecided = turn.Cause{
-		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind that of another model", IsQuota: true,
+		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind another model's Workload", IsQuota: true,
 	}
 	kueuePreempts     = turn.Cause{Text: "Kueue is preempting other Workloads for it, so no model is swapped out", IsQuota: true}
 	kueueAwaitsChecks = turn.Cause{Text: "it has quota and is waiting for Kueue's admission checks, so no model is swapped out for it", IsQuota: true}
 	kueueRejects      = turn.Cause{
-		Text: "no model is swapped out for it, because Kueue would not admit it even with more unused quota", IsQuota: true, IsLasting: true,
+		Text: "no model is swapped out for it, because Kueue would not admit it even if quota were freed", IsQuota: true, IsLasting: true,
 	}
 	kueueForbidden = turn.Cause{
 		Text:    "no model is swapped out for it, because the control plane may not list Kueue's objects; upgrade the ClusterRole gangway-gateway to this release",
@@ -266,7 +265,7 @@ var (
 		IsQuota: true, IsLasting: true,
 	}
 	quotaHeldByOthers = turn.Cause{
-		Text: "no model is swapped out for it, because the models that it can be swapped with do not hold enough of the quota that it needs", IsQuota: true, IsLasting: true,
+		Text: "no model is swapped out for it, because swapping out the other models would not free enough quota", IsQuota: true, IsLasting: true,
 	}
 	flavorLacksNodes = turn.Cause{
 		Text: "no model is swapped out for it, because it would not fit on the nodes of its ResourceFlavor even if it had quota", IsQuota: true, IsLasting: true,

@@ -33,13 +33,18 @@ const (
 	// annotationServing keeps the quota of a Pod that has terminated.
 	annotationServing = Prefix + "pod-group-serving"
 	// annotationPodSet names the Pod's PodSet in the Workload; see shape.go.
-	annotationPodSet = Prefix + "role-hash"
+	annotationPodSet = kueuepod.AnnotationPodSet
 )
 
 var admissionGate = corev1.PodSchedulingGate{Name: kueuepod.Gate}
 
 // QueueOf returns the LocalQueue that the label of a model or a Pod names, or "".
 func QueueOf(o metav1.Object) string { return o.GetLabels()[LabelQueue] }
+
+// ManagesAny reports whether Kueue manages any of the Pods, whoever submitted them.
+func ManagesAny(pods []*corev1.Pod) bool {
+	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) })
+}
 
 // IsSubmitted reports whether Gangway has submitted a Pod to Kueue.
 func IsSubmitted(pod metav1.Object) bool { return pod.GetAnnotations()[annotationParent] == parentName }

@@ -36,7 +36,7 @@ const (
 
 // WarningReleasesQuota is the message for ReasonNewQuotaNeeded, and KeepQuota is the fix.
 const (
-	WarningReleasesQuota = "the new Pods must queue for Kueue quota, so a replica that the rollout stops stays down if the queue is full or a waiting job takes its quota"
+	WarningReleasesQuota = "the new Pods must queue for Kueue quota, so a replica that the rollout stops stays down if the queue is full or a waiting Job takes its quota"
 	KeepQuota            = "set maxSurge: 1 and maxUnavailable: 0, so that old replicas keep serving until their replacements are Ready"
 )
 
@@ -63,7 +63,7 @@ func NeedsNewQuota(conditions []metav1.Condition) bool {
 func StopFirstAdvice(needsNewQuota bool) string {
 	const advice = "set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"
 	if needsNewQuota {
-		return advice + " and lets a job that waits in Kueue's queue take that replica's quota"
+		return advice + " and lets a Job that waits in Kueue's queue take that replica's quota"
 	}
 	return advice
 }

@@ -58,7 +58,7 @@ func unsupportedPodSetGroups(ms *workloadv1alpha1.ModelServing) (findings []gang
 		if len(g.counts) > 2 || len(g.counts) == 2 && slices.Min(g.counts) > 1 {
 			findings = append(findings, gang.Finding{Field: g.field, Certain: true, Message: fmt.Sprintf(
 				"Kueue places only one entry Pod and its workers in the PodSet group %q, so the other Pods stay gated; "+
-					"remove the annotation, or give each role its own group name and one required replica (use spec.replicas for more) and delete any existing Workloads", g.name)})
+					"either remove the annotation, or give each role its own group name and one required replica (use spec.replicas for more) and then delete any existing Workloads", g.name)})
 		}
 	}
 	return findings

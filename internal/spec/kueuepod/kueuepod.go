@@ -33,6 +33,9 @@ const Gate = Prefix + "admission"
 // TopologyGate is the scheduling gate that Kueue removes when its topology-aware scheduling has chosen nodes for a Pod.
 const TopologyGate = Prefix + "topology"
 
+// AnnotationPodSet names a Pod's PodSet in its Workload.
+const AnnotationPodSet = Prefix + "role-hash"
+
 // AnnotationPodSetGroup asks Kueue to place the Pods of two PodSets in the same topology domain.
 const AnnotationPodSetGroup = Prefix + "podset-group-name"
 

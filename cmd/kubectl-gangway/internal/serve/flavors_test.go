@@ -274,7 +274,7 @@ func testResourcesOfTheQueue(w *queueWorld) {
 }
 
 func testQueueThatCannotBeRead(w *queueWorld) {
-	const effect = "sized without regard to the queue's flavors"
+	const effect = "sized for all nodes"
 	w.dryRun("").succeeds("the LocalQueue team does not exist", effect)
 	w.applyKueue("LocalQueue", "team", "spec: {clusterQueue: missing}")
 	w.dryRun("").succeeds("the ClusterQueue missing does not exist", effect)
@@ -327,7 +327,7 @@ func testExistingModelInAQueue(w *queueWorld) {
 	w.onOwnNodes(again+"--gpus=4 --overwrite").fails("was not changed", "each replica needs 4 nvidia.com/gpu", "a waiting Job can then take the model's quota")
 
 	w.offer(gpuFlavor("h100", 8), gpuFlavor("l4", 2))
-	w.onOwnNodes(again).succeeds("keeps its node affinity", "unchanged")
+	w.onOwnNodes(again).succeeds("node affinity no longer matches", "unchanged")
 	w.onOwnNodes(again + "--overwrite").succeeds("configured")
 	ms := &workloadv1alpha1.ModelServing{}
 	w.must(server.Client.Get(w.Context(), client.ObjectKey{Namespace: w.namespace, Name: "midsize"}, ms))

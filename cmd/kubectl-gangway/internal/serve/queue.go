@@ -86,7 +86,7 @@ func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.Model
 	kept.Spec.Template.Roles[0].EntryTemplate.Spec.Affinity = before.Spec.Template.Roles[0].EntryTemplate.Spec.Affinity
 	if !equality.Semantic.DeepEqual(kept.Spec, after.Spec) && len(compare(before, kept)) == 0 {
 		after.Spec = kept.Spec
-		d.Notes = append(d.Notes, "the model keeps its node affinity, which differs from the one that the queue's flavors now require; to update it, add --overwrite")
+		d.Notes = append(d.Notes, "the model's node affinity no longer matches the queue's flavors; to update it, add --overwrite")
 	}
 }
 

@@ -48,7 +48,7 @@ func (c *Choices) chooseQueue(cluster Cluster) error {
 	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
 		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
 	}
-	const effect = "so the model was sized without regard to the queue's flavors, and its Pods stay Pending if Kueue assigns a flavor with other nodes"
+	const effect = "so the model was sized for all nodes, and its Pods stay Pending if Kueue assigns a flavor with unsuitable nodes"
 	switch unreadable := cluster.UnreadableQueue; {
 	case unreadable == nil:
 	case unreadable.IsForbidden:
@@ -118,7 +118,7 @@ func (c *Choices) noteFlavors() {
 	case c.Layout.Pool.IsAssumed:
 		c.note("serve assumes that these nodes belong to %s; to use another flavor, pass its labels to --node-selector", flavors.Describe(assigned))
 	case len(unsuitable) > 0:
-		c.note("Kueue can also assign %s, which no node label can exclude, and the Pods then stay Pending because they lack the tolerations of %s; "+
+		c.note("Kueue can also assign %s, and a node affinity cannot prevent that; the Pods would then stay Pending, because they need the tolerations of %s; "+
 			"pass the keys of those tolerations to --tolerate, or ask an administrator to give the flavors distinct nodeLabels",
 			flavors.Describe(unsuitable), flavors.Describe(assigned))
 	}

@@ -29,7 +29,7 @@ func QueueWarningsOf(config *rest.Config, c client.Client, write func(dryRun cli
 		return nil, fmt.Errorf("check the model's queue in a dry run: %w", err)
 	}
 	for _, text := range heard {
-		if strings.Contains(strings.ToLower(text), "kueue") {
+		if strings.Contains(text, "Kueue") || strings.Contains(text, kueue.Prefix) {
 			texts = append(texts, strings.TrimPrefix(text, "metadata.labels["+kueue.LabelQueue+"]: "))
 		}
 	}
