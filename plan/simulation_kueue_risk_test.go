@@ -61,6 +61,11 @@ func (c quietCluster) checkReported(before int, steps ...string) {
 func (c quietCluster) changeBesideJobs() {
 	before, role := c.servingReplicas(), c.modelServing().Spec.Template.Roles[0]
 	c.do("kueue job", "kueue schedule")
+	if c.g.IntN(8) == 0 && before > 0 {
+		c.do("kueue queue other", "round")
+		c.checkReported(before, "fail "+c.ownedPods()[0].Name, "run")
+		return
+	}
 	if c.g.IntN(3) == 0 {
 		c.do(fmt.Sprint("set roleReplicas a ", *role.Replicas+1), "run")
 	}
@@ -106,6 +111,10 @@ func TestKueueQuotaAtRisk(t *testing.T) {
 		"a new image while a role's scale-up waits": {
 			"type=group roles=a:1:0", "run; kueue job; set roleReplicas a 2; run; set image a 2; round; expect " + newQuota,
 		},
+		"new quota is still reported beside another risk": {
+			"type=group maxUnavailable=0 maxSurge=1 roles=a:3:0",
+			"kueue configure topology; run; kueue job; set roleReplicas a 2; run; set workers a 1; run; expect " + newQuota,
+		},
 		"another queue": {"roles=a:1:0", "run; kueue queue other; run; expect " + newQuota},
 		"removed replicas under topology-aware scheduling": {
 			"roles=a:3:0", "kueue configure topology; run; set roleReplicas a 1; run; expect condition 1 QuotaAtRisk UnusedNodes; " +
@@ -113,6 +122,14 @@ func TestKueueQuotaAtRisk(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) { playInQueue(t, tc.spec, tc.steps+"; converge") })
+	}
+}
+
+// Otherwise, the failing replica would get the others evicted again after each backoff.
+func TestALowerMinimumAppliesAfterATimeout(t *testing.T) {
+	sim := playInQueue(t, "roles=a:3:0", "run; sicken m-0-a-2-0; run-now; set minimum a 1; tick 31m; run-now; expect ready 0")
+	if w := sim.workload("m-0"); sum(placesOf(w)) != 1 || !isHeldBack(w) {
+		t.Errorf("the main Workload has the PodSets %v and the backoff %v, want one Pod in a backoff", w.Spec.PodSets, w.Status.RequeueState)
 	}
 }
 

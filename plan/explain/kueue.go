@@ -80,9 +80,13 @@ func quotaAtRisk(kind, name string, conditions []metav1.Condition) []Finding {
 		return nil
 	}
 	f := Finding{Subject: kind, Names: []string{name}, State: "may lose its quota", Why: []string{c.Message}, Advice: kueue.Advice(c.Message)}
-	if c.Reason == kueue.ReasonNewQuotaNeeded {
-		f.Advice = strings.TrimSuffix(kueue.KeepQuota+"; in addition, "+f.Advice, "; in addition, ")
+	switch {
+	case strings.HasPrefix(c.Message, kueue.WarningReleasesQuota):
+		f.Advice = kueue.KeepQuota + "; in addition, " + f.Advice
+	case strings.HasPrefix(c.Message, kueue.WarningOutdatedLabels):
+		f.Advice = kueue.KeepQuota + ", and then run kubectl gangway restart " + name + "; in addition, " + f.Advice
 	}
+	f.Advice = strings.TrimSuffix(f.Advice, "; in addition, ")
 	return []Finding{f}
 }
 

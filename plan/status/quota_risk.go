@@ -20,13 +20,16 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 		return nil
 	}
 	var c *metav1.Condition
-	if roles := r.rolesNeedingNewQuota(); len(roles) > 0 {
+	if r.hasOutdatedLabels() {
+		c = new(condition(kueue.ConditionQuotaAtRisk, true, kueue.ReasonNewQuotaNeeded, kueue.WarningOutdatedLabels))
+	} else if roles := r.rolesNeedingNewQuota(); len(roles) > 0 {
 		c = new(kueue.NewQuotaNeeded(slices.ContainsFunc(roles, r.stopsFirst)))
 	}
 	switch reason, message := r.evictionRisk(); {
 	case reason == "":
-	case c != nil && c.Status == metav1.ConditionTrue:
-		c.Message += "; " + message
+	case c != nil:
+		// The reason stays, because admission needs it to warn about a change of the rollout strategy.
+		c.Status, c.Message = metav1.ConditionTrue, c.Message+"; "+message
 	default:
 		c = new(condition(kueue.ConditionQuotaAtRisk, true, reason, message))
 	}
@@ -64,6 +67,18 @@ func (r *report) workloadsOf(g *Group) (all []*kueue.Workload) {
 	return all
 }
 
+func isStarted(r *state.Replica) bool {
+	return r.ActivePods > 0 && !kueue.API.AwaitsQuota(r.Pods[0].Pod)
+}
+
+// hasOutdatedLabels reports whether a started replica has another queue or priority than the model. Even a recovery then loses its quota.
+func (r *report) hasOutdatedLabels() bool {
+	isOutdated := func(replica *state.Replica) bool {
+		return isStarted(replica) && kueue.ChangedLabel(replica.Pods[0], r.ModelServing) != ""
+	}
+	return slices.ContainsFunc(r.Groups, func(g Group) bool { return (g.Kept || g.Recreating) && slices.ContainsFunc(g.Replicas, isOutdated) })
+}
+
 // rolesNeedingNewQuota returns the roles with a started replica whose successor has to queue.
 func (r *report) rolesNeedingNewQuota() (roles []string) {
 	// The result for a role and a revision is the same in all groups, and building Pods is expensive.
@@ -71,17 +86,17 @@ func (r *report) rolesNeedingNewQuota() (roles []string) {
 	byRole := rollout.IsRoleRollingUpdate(&r.ModelServing.Spec)
 	for i := range r.Groups {
 		g := &r.Groups[i]
-		if !g.Kept && !g.Recreating {
+		if !g.Outdated || !g.Kept && !g.Recreating {
 			continue
 		}
-		lacksQuota := g.Outdated && r.lacksRequiredQuota(g)
+		lacksQuota := r.lacksRequiredQuota(g)
 		for _, replica := range g.Replicas {
-			if replica.ActivePods == 0 || kueue.API.AwaitsQuota(replica.Pods[0].Pod) || slices.Contains(roles, replica.Role) {
+			if !isStarted(replica) || slices.Contains(roles, replica.Role) {
 				continue
 			}
-			isReplaced := g.Outdated && !(byRole && r.Update.Matches(replica.Role, replica.Revision, replica.RoleHash))
+			isReplaced := !byRole || !r.Update.Matches(replica.Role, replica.Revision, replica.RoleHash)
 			switch key := [2]string{replica.Role, replica.Revision}; {
-			case kueue.ChangedLabel(replica.Pods[0], r.ModelServing) != "", isReplaced && lacksQuota:
+			case isReplaced && lacksQuota:
 				roles = append(roles, replica.Role)
 			case !isReplaced || keepsQuota[key]:
 			case r.updateKeepsQuota(replica):

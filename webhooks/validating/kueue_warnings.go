@@ -51,7 +51,7 @@ var (
 	})
 	warnKueueRunning = newRule(Rule{
 		ID: "kueue-running-replicas", Effect: Warns, Field: "metadata.labels[" + kueue.Prefix + "{queue-name,priority-class}]",
-		Requirement: "running replicas keep their present queue and priority until they are replaced",
+		Requirement: "running replicas keep their present queue and priority until they are replaced, and must then queue again, even after a crash",
 		Example:     "adding, changing or removing the label on an existing model",
 		Fix:         "to replace them now, run kubectl gangway restart",
 	})

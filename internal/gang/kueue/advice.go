@@ -11,7 +11,8 @@ const (
 	// raiseTimeout is the fix for a model that Kueue evicts while it is loading.
 	raiseTimeout = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
 	// orCorrect completes raiseTimeout for a Workload that Kueue is holding back.
-	orCorrect  = "; if the model is broken, correct it, and the new revision joins the queue at once"
+	orCorrect = "; if the model is broken, correct it, and the new revision joins the queue at once" +
+		"; if its Pods found no nodes, add nodes, or run kubectl delete workload WORKLOAD to queue again without the backoff"
 	reactivate = `run kubectl patch workload WORKLOAD --type=merge -p '{"spec":{"active":true}}'`
 	// retry is for a Workload that Kueue has deactivated itself. Kueue 0.19 does not always requeue such a Workload if it is reactivated.
 	retry = "run kubectl delete workload WORKLOAD"
@@ -66,7 +67,7 @@ var fixes = []struct {
 	{regexp.MustCompile(`admission check "[^"]+" is`), awaitCheck},
 	{
 		regexp.MustCompile(`Kueue also stops the Workload's Ready replicas`),
-		"fix or roll back the replicas that are not Ready, or allow more time in Kueue's configuration, where recoveryTimeout: 0s means no limit",
+		"if the other replicas will not be Ready in time, fix them or roll back, or allow more time in Kueue's configuration, where recoveryTimeout: 0s means no limit",
 	},
 	{
 		regexp.MustCompile(`cannot release part of a Workload`),

@@ -90,18 +90,22 @@ func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	if slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads) {
 		return replicas, workloads
 	}
-	if slices.ContainsFunc(replicas, func(r *replica) bool { return r.isRequired && workloads.holdsBack(r) }) {
-		for _, r := range replicas {
-			r.waits = r.waits || workloads.find(r.assigned) == nil
-		}
-		return replicas, workloads
-	}
 
 	requeued, renewed := readReplicas(described), readWorkloads(g.Objects)
 	if main := renewed[g.Name]; main != nil {
 		main.isClosed = main.isClosed || workloads[g.Name].hasInheritedBackoff()
 	}
 	a.queueTogether(g.Name, requeued, renewed)
+	// A main Workload that only has to shrink stays held back, so the group does not escape by queuing together.
+	wouldEscape := func(r *replica) bool {
+		return r.isRequired && workloads.holdsBack(r) && (r.assigned.workload != g.Name || renewed[g.Name].isClosed)
+	}
+	if slices.ContainsFunc(replicas, wouldEscape) {
+		for _, r := range replicas {
+			r.waits = r.waits || workloads.find(r.assigned) == nil
+		}
+		return replicas, workloads
+	}
 	for i, r := range replicas {
 		if workloads.holdsBack(r) && r.assigned.workload != g.Name {
 			requeued[i], renewed[r.assigned.workload] = r, workloads[r.assigned.workload]

@@ -40,6 +40,9 @@ const (
 	KeepQuota            = "set maxSurge: 1 and maxUnavailable: 0, so that old replicas keep serving until their replacements are Ready"
 )
 
+// WarningOutdatedLabels replaces WarningReleasesQuota if no rollout strategy is safe.
+const WarningOutdatedLabels = "running replicas have an earlier queue or priority, so each must queue again after a crash, a drain or a restart"
+
 // NewQuotaNeeded returns the condition for a model whose replicas will need new quota. stopsFirst is true if its rollout strategy
 // stops a replica before the replacement is Ready.
 func NewQuotaNeeded(stopsFirst bool) metav1.Condition {
