@@ -1,6 +1,6 @@
 // Package kueuequota tells model swapping what Kueue has decided: which Workloads hold quota, which are waiting, and how much quota
-// a waiting Workload lacks. It never reads a ClusterQueue's quotas or policies, because Kueue's verdict already accounts for
-// priorities, preemption and cohorts.
+// a waiting Workload lacks. It does not evaluate a ClusterQueue's policies, because Kueue's verdict already accounts for
+// priorities, preemption and borrowing.
 package kueuequota
 
 import (
@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -50,14 +51,27 @@ type LocalQueue struct {
 type ClusterQueue struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
+		CohortName     string          `json:"cohortName"`
 		ResourceGroups []ResourceGroup `json:"resourceGroups"`
 	} `json:"spec"`
 }
 
 // ResourceGroup is a set of resources for which a PodSet gets one of the group's flavors.
 type ResourceGroup struct {
-	CoveredResources []corev1.ResourceName         `json:"coveredResources"`
-	Flavors          []corev1.LocalObjectReference `json:"flavors"`
+	CoveredResources []corev1.ResourceName `json:"coveredResources"`
+	Flavors          []FlavorQuotas        `json:"flavors"`
+}
+
+// FlavorQuotas are a ClusterQueue's quotas in one flavor.
+type FlavorQuotas struct {
+	Name      string          `json:"name"`
+	Resources []ResourceQuota `json:"resources"`
+}
+
+// ResourceQuota is a ClusterQueue's own quota for one resource, without what it can borrow.
+type ResourceQuota struct {
+	Name         corev1.ResourceName `json:"name"`
+	NominalQuota resource.Quantity   `json:"nominalQuota"`
 }
 
 // Flavor is a ResourceFlavor. Kueue adds its labels to the nodeSelector of an admitted Pod, and its tolerations to the Pod's own.

@@ -35,7 +35,7 @@ func (o *Objects) Options(w *Workload, clusterQueue string, pods []*corev1.Pod) 
 	default:
 		w = assumedWorkload(pods)
 	}
-	rejections, groups := w.rejections(), o.resourceGroups(clusterQueue)
+	rejections, groups := w.rejections(), o.clusterQueue(clusterQueue).Spec.ResourceGroups
 	var tried []flavorsByPodSet
 	for _, group := range groups {
 		// Trying every combination would be exponential, so each flavor is tried once for all the PodSets that can use it.
@@ -101,15 +101,6 @@ func (o *Objects) withFlavors(w *Workload, pods []*corev1.Pod, flavors flavorsBy
 		}
 	}
 	return admitted
-}
-
-func (o *Objects) resourceGroups(clusterQueue string) []ResourceGroup {
-	for i := range o.ClusterQueues {
-		if q := &o.ClusterQueues[i]; q.Name == clusterQueue {
-			return q.Spec.ResourceGroups
-		}
-	}
-	return nil
 }
 
 // flavor returns an empty Flavor for a missing one. Kueue deactivates the ClusterQueues that refer to it.

@@ -110,7 +110,7 @@ func (w *Workload) rejections() map[string]rejection {
 // allows reports whether a PodSet could get one of a group's flavors. If the PodSet fits into a resource group, Kueue's message does not
 // mention that group's flavors.
 func (r rejection) allows(group ResourceGroup, flavor string) bool {
-	return r.flavors[flavor] || !slices.ContainsFunc(group.Flavors, func(f corev1.LocalObjectReference) bool {
+	return r.flavors[flavor] || !slices.ContainsFunc(group.Flavors, func(f FlavorQuotas) bool {
 		_, isNamed := r.flavors[f.Name]
 		return isNamed
 	})

@@ -89,9 +89,18 @@ func (w *Workload) isActive() bool { return w.Spec.Active == nil || *w.Spec.Acti
 // HoldsQuota reports whether Kueue has reserved quota for the Workload.
 func (w *Workload) HoldsQuota() bool { return w.has(conditionQuotaReserved) }
 
-// ReservedAt returns when Kueue reserved the quota, truncated to seconds. Call it only if HoldsQuota is true.
-func (w *Workload) ReservedAt() time.Time {
+// reservedAt returns when Kueue reserved the quota, truncated to seconds. Call it only if HoldsQuota is true.
+func (w *Workload) reservedAt() time.Time {
 	return meta.FindStatusCondition(w.Status.Conditions, conditionQuotaReserved).LastTransitionTime.Time
+}
+
+// TimedOutAt returns when waitForPodsReady evicted the Workload. It is zero if the Workload is not evicted for that reason.
+func (w *Workload) TimedOutAt() time.Time {
+	c := meta.FindStatusCondition(w.Status.Conditions, conditionEvicted)
+	if !w.has(conditionEvicted) || c.Reason != kueuepod.ReasonPodsReadyTimeout {
+		return time.Time{}
+	}
+	return c.LastTransitionTime.Time
 }
 
 // IsWaiting reports whether the Workload competes for the quota that becomes free. An evicted Workload does so as soon as it is requeued.

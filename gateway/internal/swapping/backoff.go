@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -55,7 +56,12 @@ func (p *pass) recordLostCapacity(m *member) {
 	}
 	// Began must be later than the victims' swap-out, or enqueue would find it again and each pass would count another failure.
 	m.next.Swap.Helped, m.next.Swap.Began = time.Time{}, p.now
-	if p.isOverdue(m) || !p.hasScheduledSince(freedAt, m.nodes) {
+	switch {
+	case !p.isOverdue(m) && p.hasScheduledSince(freedAt, m.nodes):
+	case m.kueue != nil && m.kueue.verdict < kueuequota.AwaitsChecks:
+		p.startBackoff(m, "Kueue did not admit it, although quota was freed for it")
+		m.failure.IsQuota = true
+	default:
 		p.startBackoff(m, "the scheduler rejected its Pods, or other Pods took the GPUs that were freed for it")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -34,6 +35,7 @@ type submission struct {
 	verdict  kueuequota.Verdict
 	// shortfalls is the quota that the model lacks for the flavors that chooseOption has selected.
 	shortfalls []capacity.Shortfall
+	lacking    []kueuequota.Quota
 	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so the capacity estimate decides instead.
 	lacksResourceQuota bool
 	// resubmits is true if the model deletes its Pods to get a new verdict.
@@ -58,6 +60,7 @@ func (p *pass) readVerdicts() {
 			s.verdict = kueuequota.Admitted
 			continue
 		}
+		p.recordTimeout(m)
 		s.lacksResourceQuota = m.isQueued && s.workload == nil && !p.expected(m, nil).WithinLimits(m.FirstReplica)
 		options := p.cluster.Kueue.Options(s.workload, s.clusterQueue, m.FirstReplica)
 		if len(options) == 0 && s.verdict == kueuequota.LacksCapacity {
@@ -127,7 +130,7 @@ func (p *pass) chooseOption(m *member, options []kueuequota.Option) {
 func (p *pass) useOption(m *member, option kueuequota.Option) {
 	admitted := *m.Model
 	admitted.FirstReplica = option.Pods
-	m.Model, m.kueue.shortfalls = &admitted, nil
+	m.Model, m.kueue.shortfalls, m.kueue.lacking = &admitted, nil, nil
 	// Kueue repeats its old verdict until a moment after the victims have released their quota. That must not cause a second swap.
 	if p.hadClaim(m) {
 		return
@@ -135,8 +138,10 @@ func (p *pass) useOption(m *member, option kueuequota.Option) {
 	byName := func(a, b kueuequota.Quota) int {
 		return cmp.Or(cmp.Compare(a.Flavor, b.Flavor), cmp.Compare(a.Resource, b.Resource))
 	}
-	for _, quota := range slices.SortedFunc(maps.Keys(option.Shortfalls), byName) {
+	m.kueue.lacking = slices.SortedFunc(maps.Keys(option.Shortfalls), byName)
+	for _, quota := range m.kueue.lacking {
 		shortfall := capacity.Shortfall{Kind: "ClusterQueue", Name: m.kueue.clusterQueue, Missing: option.Shortfalls[quota], Held: map[*corev1.Pod]int64{}}
+		shortfall.Missing += p.cluster.Kueue.Overdraft(m.kueue.clusterQueue, quota)
 		for _, w := range p.workloadsBeside(m) {
 			switch {
 			case len(w.Pods) > 0:
@@ -197,12 +202,38 @@ func (p *pass) awaitsReleasedQuota(m *member) bool {
 	})
 }
 
-// hasOutdatedVerdict reports whether a model may lack more quota than Kueue has reported. Kueue evaluates a waiting Workload again when
-// quota is released, but not when another Workload takes some.
+// hasOutdatedVerdict reports whether a model needs a new verdict before others are swapped out for it.
 func (p *pass) hasOutdatedVerdict(m *member) bool {
-	return m.kueue != nil && len(m.kueue.shortfalls) > 0 && slices.ContainsFunc(p.workloadsBeside(m), func(w *kueuequota.Workload) bool {
-		return w.HoldsQuota() && !w.ReservedAt().Before(m.kueue.workload.CreationTimestamp.Time)
-	})
+	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsOutdated(m.kueue.workload, q) })
+}
+
+// needsReclaimedQuota reports whether the quota that a model lacks is borrowed, and another ClusterQueue is waiting to get it back.
+func (p *pass) needsReclaimedQuota(m *member) bool {
+	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsReclaimed(m.kueue.clusterQueue, q) })
+}
+
+// timeoutNoticeTime is how long an eviction by waitForPodsReady counts as new. It is shorter than minBackoff, so it counts only once.
+const timeoutNoticeTime = time.Minute
+
+// recordTimeout starts a backoff for a model that Kueue has just evicted because its Pods were not Ready in time. The manager sees no
+// failure then, because the progress deadline can be longer than Kueue's timeout.
+func (p *pass) recordTimeout(m *member) {
+	if !m.isQueued || p.isInBackoff(m) {
+		return
+	}
+	var last time.Time
+	if w := m.kueue.workload; w != nil {
+		last = w.TimedOutAt()
+	}
+	// A VLLMService's Workload is deleted together with its Pod.
+	for i := range p.cluster.Pods {
+		if pod := &p.cluster.Pods[i]; pod.DeletionTimestamp != nil && capacity.OwnerOf(pod) == m.ID {
+			last = latest(last, kueuepod.TimedOutAt(pod))
+		}
+	}
+	if p.now.Sub(last) < timeoutNoticeTime {
+		p.startBackoff(m, "Kueue's waitForPodsReady evicted its Pods, because they were not Ready in time")
+	}
 }
 
 // hasUnrelatedCompetitor reports whether a Workload that Gangway cannot withdraw is waiting in a model's ClusterQueue. Kueue could give
@@ -254,14 +285,19 @@ var (
 	kueuePreempts     = turn.Cause{Text: "Kueue is preempting other Workloads for it, so no model is swapped out", IsQuota: true}
 	kueueAwaitsChecks = turn.Cause{Text: "it has quota and is waiting for Kueue's admission checks, so no model is swapped out for it", IsQuota: true}
 	kueueRejects      = turn.Cause{
-		Text: "no model is swapped out for it, because Kueue would not admit it even if quota were freed", IsQuota: true, IsLasting: true,
+		Text: "no model is swapped out for it, because Kueue would not admit it now even if quota were freed", IsQuota: true, IsLasting: true,
 	}
 	kueueForbidden = turn.Cause{
 		Text:    "no model is swapped out for it, because the control plane may not list Kueue's objects; upgrade the ClusterRole gangway-gateway to this release",
 		IsQuota: true, IsLasting: true,
 	}
 	unrelatedWorkloads = turn.Cause{
-		Text:    "no model is swapped out for it while other Workloads are waiting in its ClusterQueue, because Kueue could give them the freed quota",
+		Text: "no model is swapped out for it while other Workloads are waiting in its ClusterQueue, because Kueue could give them the freed quota; " +
+			"find them with kubectl get workloads -A, or give the models their own ClusterQueue",
+		IsQuota: true, IsLasting: true,
+	}
+	quotaIsReclaimed = turn.Cause{
+		Text:    "no model is swapped out for it, because the quota is borrowed, and another ClusterQueue of the cohort is waiting for it",
 		IsQuota: true, IsLasting: true,
 	}
 	quotaHeldByOthers = turn.Cause{

@@ -128,7 +128,7 @@ func (k *mockKueue) run() {
 }
 
 func (k *mockKueue) evaluate(w *mockWorkload) {
-	unused := k.unused(func(*mockWorkload) bool { return true })
+	unused := max(0, k.unused(func(*mockWorkload) bool { return true }))
 	var parts []string
 	for i := range w.size {
 		needed, prefix := (i+1)*w.gpus, fmt.Sprintf("couldn't assign flavors to pod set %d: ", i)
@@ -170,7 +170,9 @@ func (k *mockKueue) describe(cluster *Cluster, all []Model) {
 	o.ClusterQueues, o.Flavors, o.LocalQueues = make([]kueuequota.ClusterQueue, 1), make([]kueuequota.Flavor, 1), make([]kueuequota.LocalQueue, 3)
 	o.ClusterQueues[0].Name, o.Flavors[0].Name = mockQueue, "f"
 	o.ClusterQueues[0].Spec.ResourceGroups = []kueuequota.ResourceGroup{
-		{CoveredResources: []corev1.ResourceName{gpu}, Flavors: []corev1.LocalObjectReference{{Name: "f"}}},
+		{CoveredResources: []corev1.ResourceName{gpu}, Flavors: []kueuequota.FlavorQuotas{
+			{Name: "f", Resources: []kueuequota.ResourceQuota{{Name: gpu, NominalQuota: *resource.NewQuantity(int64(k.quota), resource.DecimalSI)}}},
+		}},
 	}
 	o.Flavors[0].Spec.Tolerations = []corev1.Toleration{{Key: gpu, Operator: corev1.TolerationOpExists}}
 	for i, namespace := range []string{"a", "b", "jobs"} {

@@ -112,7 +112,10 @@ func TestNoModelIsSwappedOutIfQuotaWouldNotHelp(t *testing.T) {
 		"more than the whole quota": {2, 3, func(*mockKueue) {}, kueueRejects},
 		"an admission check":        {3, 2, func(k *mockKueue) { k.hasPendingCheck = true }, kueueAwaitsChecks},
 		"a Job holds the quota":     {3, 2, func(k *mockKueue) { k.addJob(2) }, quotaHeldByOthers},
-		"the nodes are too small":   {9, 9, func(*mockKueue) {}, flavorLacksNodes},
+		"the quota was lowered": {3, 1, func(k *mockKueue) {
+			k.addJob(2).reservedAt, k.quota = k.now.Add(-time.Minute), 2
+		}, quotaHeldByOthers},
+		"the nodes are too small": {9, 9, func(*mockKueue) {}, flavorLacksNodes},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j := judge(t, newWorld(1, 8))
@@ -147,6 +150,21 @@ func TestAnOutdatedVerdictIsRenewedBeforeASwap(t *testing.T) {
 	a.isAlwaysBusy, b.isAlwaysBusy = false, false
 	j.run(20)
 	j.expectSwap(a, large)
+}
+
+func TestOneLargeModelIsSwappedOutInsteadOfTwoSmallOnes(t *testing.T) {
+	j := judge(t, newWorld(1, 8))
+	a, b, large, waiting := j.add("a", 1, 1), j.add("b", 1, 1), j.add("large", 1, 2), j.add("waiting", 1, 2)
+	j.useKueue(4)
+	for _, m := range []*simulated{a, b, large} {
+		j.request(m)
+		j.run(30)
+	}
+	j.request(waiting)
+	j.expectSwap(large, waiting)
+	if !j.serves(a) || !j.serves(b) {
+		j.fail("a small model was swapped out too")
+	}
 }
 
 // The three models have the same shape, so even a BestEffortFIFO queue evaluates only the first one that waits.

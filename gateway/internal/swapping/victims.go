@@ -38,6 +38,9 @@ func byVictimPreference(a, b *member) int {
 func (p *pass) selectVictims(m *member, rivals []rival) ([]*member, availability) {
 	candidates, cluster := p.candidatesFor(m), p.expected(m, nil)
 	victims, fits := cheapestVictims(cluster, p.withClaims(m, nil), candidates)
+	if m.kueue != nil && len(victims) > 1 {
+		victims = preferSingleVictim(cluster.NewFit(p.withClaims(m, nil)), victims, candidates)
+	}
 	if fits && len(rivals) > 0 {
 		victims, fits = p.extendForRivals(m, rivals, victims, candidates)
 	}
@@ -76,6 +79,21 @@ func cheapestVictims(cluster *capacity.Cluster, pods []*corev1.Pod, candidates [
 		return smallest, true
 	}
 	return preferred, true
+}
+
+// preferSingleVictim returns one candidate instead of several victims if it is enough, is available as soon, and frees no more GPUs.
+func preferSingleVictim(fit *capacity.Fit, victims, candidates []candidate) []candidate {
+	for _, c := range candidates {
+		if c.availability > worstOf(victims) || c.cost() > costOf(victims) {
+			continue
+		}
+		fit.Remove(&c.footprint)
+		if fit.Fits() {
+			return []candidate{c}
+		}
+		fit.Restore(&c.footprint)
+	}
+	return victims
 }
 
 // greedyVictims removes candidates in order until the Pods fit. It then restores those that were not needed, in reverse order.

@@ -46,6 +46,9 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 	if p.hasUnrelatedCompetitor(m) {
 		return unrelatedWorkloads
 	}
+	if p.needsReclaimedQuota(m) {
+		return quotaIsReclaimed
+	}
 	victims, worst := p.selectVictims(m, rivals)
 	var note string
 	switch {

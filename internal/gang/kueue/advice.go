@@ -48,6 +48,10 @@ var fixes = []struct {
 		regexp.MustCompile(`Kueue has gated Pod \S+ which has no queue`),
 		"add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model",
 	},
+	{
+		regexp.MustCompile(`for Kueue's reason, run kubectl describe workloads`),
+		"wait for quota, or set the chart value kueue.enabled and add the label " + LabelQueue + " to the model, which gang admission and model swapping require",
+	},
 	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
 	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
 	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -90,6 +91,16 @@ func Eviction(pod *corev1.Pod) string {
 		}
 	}
 	return ""
+}
+
+// TimedOutAt returns when waitForPodsReady evicted a Pod. It is zero for any other Pod.
+func TimedOutAt(pod *corev1.Pod) time.Time {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == ConditionStopped && strings.Contains(c.Reason, ReasonPodsReadyTimeout) {
+			return c.LastTransitionTime.Time
+		}
+	}
+	return time.Time{}
 }
 
 // Timeout describes the eviction of a Pod by waitForPodsReady.

@@ -138,6 +138,8 @@ type Idleness struct {
 // Failure is a turn in which a model did not start.
 type Failure struct {
 	Cause string `json:"cause"`
+	// IsQuota is true if the model never tried to start, because Kueue did not admit it.
+	IsQuota bool `json:"quota,omitzero"`
 	// Template identifies the spec of the Pods that have failed.
 	Template string `json:"template"`
 	// Pause is how long nobody gives way for the model. Until is the end of the pause. The first later request clears Until.

@@ -97,8 +97,8 @@ func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStat
 	}
 	trouble := turn.Trouble(conditions).Reason
 	s.HoldsRequests, s.WaitsForTurn = t.Phase.HoldsRequests(), t.Phase == turn.Waiting
-	s.WaitsForQuota = s.WaitsForTurn && t.Cause.IsQuota
-	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut()
+	s.WaitsForQuota = s.WaitsForTurn && t.Cause.IsQuota || t.SitsOut() && t.Failure.IsQuota
+	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut() && !t.Failure.IsQuota
 	s.FreesRoom = turn.FreesRoom(status)
 	if s.WaitsForTurn && t.Cause.IsLasting {
 		s.RetryAfter = turn.LastingWait
