@@ -290,7 +290,7 @@ func TestKueueLeavesNothingBehind(t *testing.T) {
 		},
 		"recovering": func(t *testing.T, q *team) client.Object {
 			m := running(t, q)
-			annotate(t, &stopSlowly(t, q)[0], cluster.RestartsAnnotation, "1")
+			annotate(t, &stopSlowly(t, q)[0], cluster.BehaviorAnnotation, cluster.BehaviorFail)
 			waitTerminating(t, q)
 			return m.ModelServing
 		},
