@@ -22,3 +22,9 @@
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"GangwayAuditLogNotRecording",*'
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: adds {"alert":"GangwayAuditLogNewSettingsFail",*'
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: *: rules: GangwayAuditLogLosesRecords: expr: was *'
+- release: 0.9.0
+  reason: Model swapping reads Kueue's flavors and watches its Workloads. The chart grants both, and keeps all earlier permissions.
+  differences:
+    - 'chart-*: ClusterRole gangway-gateway: rules: drops {"apiGroups":["kueue.x-k8s.io"],"resources":["clusterqueues","localqueues","workloads"],"verbs":["list"]}'
+    - 'chart-*: ClusterRole gangway-gateway: rules: adds {"apiGroups":["kueue.x-k8s.io"],"resources":["clusterqueues","localqueues","resourceflavors"],"verbs":["list"]}'
+    - 'chart-*: ClusterRole gangway-gateway: rules: adds {"apiGroups":["kueue.x-k8s.io"],"resources":["workloads"],"verbs":["list","watch"]}'
