@@ -5,6 +5,8 @@ package gateway
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -31,6 +33,17 @@ func (q *team) kubectl(t *testing.T, args ...string) string {
 	if err != nil {
 		t.Fatalf("kubectl %s: %v: %s", strings.Join(args, " "), err, out)
 	}
+	return out
+}
+
+// plan returns the output of kubectl gangway plan for a manifest.
+func (q *team) plan(t *testing.T, manifest string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "model.yaml")
+	if err := os.WriteFile(file, []byte(manifest), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	out, _ := q.run(t.Context(), "bin/kubectl-gangway", "plan", "--filename="+file) // Its exit code says whether anything changes.
 	return out
 }
 
@@ -203,6 +216,7 @@ func TestKueueRolloutsThatNeedNewQuota(t *testing.T) {
 			job := q.submitJob(t, "training", 1, false)
 			q.waitUsage(t, 2, 1)
 			wantPhrases(t, patch("server", tc.change), "Warning", mustQueue, "maxSurge: 1 and maxUnavailable: 0")
+			wantPhrases(t, q.plan(t, q.kubectl(t, "patch", objectName(s), "--dry-run=client", "--output=yaml", "--type=json", "--patch=["+tc.change+"]")), mustQueue)
 
 			wantNoPhrase(t, patch("none", tc.change, tc.surge), mustQueue)
 			waitRisk(t, s, metav1.ConditionFalse, "NewQuotaNeeded")
