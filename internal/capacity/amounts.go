@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -82,17 +81,12 @@ func (a Amounts) GPUs() (sum int64) {
 	return sum
 }
 
-// gpuResource matches accelerators, their MIG slices, partitions and time slices. Other devices are network cards, or
-// the memory and cores of a shared GPU.
-var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron|neuroncore|gaudi|mig-.*)$|^gpu\.intel\.com/(i915|xe)$|` +
-	`^amd\.com/\wpx_nps\d$|^huawei\.com/Ascend\w+$`)
-
 // IsGPU reports whether a resource counts GPUs, or parts of them that one Pod gets.
 func IsGPU(name corev1.ResourceName) bool {
 	if class, isDRA := strings.CutPrefix(string(name), classPrefix); isDRA {
 		return devices.IsGPUClass(class)
 	}
-	return isDevice(name) && gpuResource.MatchString(string(name))
+	return devices.IsGPUResource(name)
 }
 
 // isDevice reports whether a resource is an extended resource, or stands for DRA devices.
