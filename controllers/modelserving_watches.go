@@ -65,7 +65,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		client:   mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),
-			Live:      mgr.GetAPIReader(),
+			Live:      newLiveReader(mgr.GetAPIReader()),
 			Moves:     newMoveGate(mgr, opts),
 			Gang:      gangSupport(capabilities),
 			Route:     routes.ForModelServing,

@@ -141,7 +141,7 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		volcano:  gangScheduler,
 		client:   mgr.GetClient(),
 		gather: &gather.VLLMServices{
-			Cache: mgr.GetCache(), Live: mgr.GetAPIReader(), Routes: routes.Routes, Pods: pods, Downloads: downloads,
+			Cache: mgr.GetCache(), Live: newLiveReader(mgr.GetAPIReader()), Routes: routes.Routes, Pods: pods, Downloads: downloads,
 			Monitors: func(ctx context.Context) (bool, error) { return caps.Served(ctx, ServiceMonitors) },
 		},
 		writer: &apply.Writer{

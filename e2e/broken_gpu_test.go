@@ -79,7 +79,7 @@ func (m *fragileModel) runEngines(ctx context.Context) error {
 		if pod.Status.Phase != corev1.PodRunning || pod.DeletionTimestamp != nil || works && podReady(pod) {
 			continue
 		}
-		if time.Since(pod.Status.ContainerStatuses[0].State.Running.StartedAt.Time) < 2*time.Second {
+		if running := pod.Status.ContainerStatuses[0].State.Running; running == nil || time.Since(running.StartedAt.Time) < 2*time.Second {
 			continue
 		}
 		endStart(&pod.Status, works)
@@ -132,23 +132,68 @@ func TestAModelLeavesABrokenGPU(t *testing.T) {
 // The manager must count DRA devices with the permissions that it is installed with.
 func TestDRAModelLeavesABrokenGPUOnlyForAFreeDevice(t *testing.T) {
 	gangwaytesting.Variant(t)
-	for gpus, reason := range map[int]string{0: workloadv1alpha1.ReasonNoCapacity, 1: workloadv1alpha1.ReasonMoving} {
+	for reason, gpus := range map[string]int{workloadv1alpha1.ReasonNoOtherNode: 0, workloadv1alpha1.ReasonMoving: 1, workloadv1alpha1.ReasonNoCapacity: 1} {
 		t.Run(reason, func(t *testing.T) {
 			p := newDRAPool(t)
 			p.addGPUNode(nvidia.L4, 1)
-			p.addGPUNode(nvidia.L4, gpus)
 			create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(devices.ClassGPU, 1)))
-			spec := p.spec("")
-			spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: new("gpu")}}
-			spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}
-			m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, spec)
-			m.broken.Insert(mustPods(t, m.ms, nil)[0].Spec.NodeName)
+			m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, p.specWithClaim())
+			p.addGPUNode(nvidia.L4, gpus)
+			if reason == workloadv1alpha1.ReasonNoCapacity {
+				other := p.model("other", 1, p.specWithClaim())
+				other.Spec.SchedulerName = corev1.DefaultSchedulerName
+				create(t, other)
+				waitReady(t, other)
+			}
+			m.broken.Insert(p.nodes[0].Name)
 			m.runUntil(workloadv1alpha1.ConditionStartsFailing, reason)
-			if gpus > 0 {
+			if reason == workloadv1alpha1.ReasonMoving {
 				m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
 			}
 		})
 	}
+}
+
+func (p *draPool) specWithClaim() corev1.PodSpec {
+	spec := p.spec("")
+	spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: new("gpu")}}
+	spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}
+	return spec
+}
+
+// Only an Event shows this failure, so the manager must find it without a change to the Pod.
+func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
+	const message = "Failed to prepare dynamic resources: DRA driver gpu.nvidia.com is not registered"
+	p := newDRAPool(t)
+	p.addGPUNode(nvidia.L4, 1)
+	create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(devices.ClassGPU, 1)))
+	m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, p.specWithClaim())
+	pod := &mustPods(t, m.ms, nil)[0]
+	create(t, &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: p.namespace, Name: "unrelated"},
+		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: p.namespace, Name: pod.Name, UID: "earlier"},
+		Type:           corev1.EventTypeWarning, Reason: "FailedPrepareDynamicResources", Message: "about an earlier Pod", Count: 9, LastTimestamp: metav1.Now(),
+	})
+
+	// The node has restarted, and its kubelet has not started the container again.
+	patch := fmt.Sprintf(`{"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}], "containerStatuses": [{"name": %q, "image": %q,
+		"imageID": "", "ready": false, "restartCount": 0, "state": {"waiting": {"reason": "ContainerCreating"}}}]}}`, pod.Spec.Containers[0].Name, pod.Spec.Containers[0].Image)
+	if err := k8s.Status().Patch(t.Context(), pod, client.RawPatch(types.MergePatchType, []byte(patch))); err != nil {
+		t.Fatal(err)
+	}
+	p.awaitWhy(m.ms, "waits for the kubelet to start the containers")
+	create(t, &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: p.namespace, Name: "prepare"},
+		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: p.namespace, Name: pod.Name, UID: pod.UID},
+		Type:           corev1.EventTypeWarning, Reason: "FailedPrepareDynamicResources", Message: message, Count: 3, LastTimestamp: metav1.Now(),
+	})
+	p.awaitWhy(m.ms, message, "DRA driver's Pod")
+	p.addGPUNode(nvidia.L4, 1)
+	gangwaytesting.Eventually(t, "the replica moves", func(ctx context.Context) error {
+		return condition(ctx, m.ms, workloadv1alpha1.ConditionStartsFailing, metav1.ConditionTrue, workloadv1alpha1.ReasonMoving)
+	})
+	m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
+	p.awaitWhy(m.ms, "replica moved after failed startups", p.nodes[0].Name, message)
 }
 
 func TestAReplicaKeepsItsGPUInAFullClusterUntilANodeIsAdded(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -82,6 +83,9 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	report.AddFailingStarts(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)
 	observed.Clock.RequeueAt(reported.RequeueAt)
+	if slices.ContainsFunc(s.Pods, podstate.MayAwaitDevices) {
+		observed.Clock.RequeueAt(now.Add(podstate.DeviceCheckInterval))
+	}
 	// The control plane would count a replica twice if it saw the Pods of a new ordinal while the status still lists the old one.
 	statusFirst := records.Changed || writes.Creates >= manyCreates || writes.Creates > 0 && report.ChangesWanted(ms.Status.Turn, in.Base.Turn)
 	return Plan{

@@ -31,7 +31,7 @@ import (
 type ModelServings struct {
 	// Cache is the manager's cached reader, with the indexes of Index.
 	Cache client.Reader
-	// Live reads from the API server. It is used for a Node that is not in the cache, and to find capacity for a move.
+	// Live reads from the API server. It is used for a Node that is not in the cache, for Events, and to find capacity for a move.
 	Live client.Reader
 	// Moves confirms that the cluster has capacity for a move. If it is nil, each Snapshot that needs to know reads the cluster from Live.
 	Moves *moveroom.Gate
@@ -73,6 +73,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Pods, err = owned(ctx, g, ms, &corev1.Pod{}, &corev1.PodList{}); err != nil {
 		return s, err
 	}
+	addDeviceFailures(ctx, g.Live, s.Pods)
 	if s.Services, err = owned(ctx, g, ms, &corev1.Service{}, &corev1.ServiceList{}); err != nil {
 		return s, err
 	}

@@ -11,7 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -25,7 +27,7 @@ func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) er
 	searchedInVain := sets.New[string]()
 	for _, pod := range podsThatMayMove(s) {
 		template := pod.Labels[names.LabelRoleTemplateHash] + "/" + pod.Labels[names.LabelEntry]
-		if searchedInVain.Has(template) || capacity.OtherNode(pod, maps.Values(s.Nodes)) != nil {
+		if searchedInVain.Has(template) || capacity.OtherNode(nil, pod, maps.Values(s.Nodes)) != nil {
 			continue
 		}
 		node, err := findOtherNode(ctx, g.Live, pod)
@@ -64,12 +66,19 @@ func podsThatMayMove(s *state.Snapshot) []*corev1.Pod {
 }
 
 func findOtherNode(ctx context.Context, live client.Reader, pod *corev1.Pod) (*corev1.Node, error) {
+	var dra *capacity.DRA
+	if podstate.UsesClaims(pod) {
+		var err error
+		if dra, err = inventory.ReadDevices(ctx, live, pod.Namespace, *pod); err != nil {
+			return nil, err
+		}
+	}
 	for next := ""; ; {
 		var page corev1.NodeList
 		if err := live.List(ctx, &page, client.MatchingLabels(pod.Spec.NodeSelector), client.Limit(nodesPerPage), client.Continue(next)); err != nil {
 			return nil, err
 		}
-		node := capacity.OtherNode(pod, slices.Values(pointers(page.Items)))
+		node := capacity.OtherNode(dra, pod, slices.Values(pointers(page.Items)))
 		if node != nil || page.Continue == "" {
 			return node.DeepCopy(), nil // A pointer into the page would keep all of its nodes in memory.
 		}

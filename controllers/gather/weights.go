@@ -61,7 +61,7 @@ func (r weightsReader) read(ctx context.Context, model client.Object, spec *work
 		return weightsjob.Observed{Forbidden: err.Error()}, nil
 	}
 	if err == nil && spec != nil {
-		r.addCluster(ctx, &o, spec, status.mayNeedJob(model.GetGeneration()))
+		r.addCluster(ctx, &o, spec, model.GetNamespace(), status.mayNeedJob(model.GetGeneration()))
 	}
 	return o, err
 }

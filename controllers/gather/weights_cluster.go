@@ -3,7 +3,6 @@ package gather
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -25,9 +26,9 @@ type quotaReader interface {
 
 // addCluster reads what a download needs only before it starts: the nodes for its Job, or why that Job is late. The plan
 // can do without any of it, so an error is only logged.
-func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, mayNeedJob bool) {
+func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, namespace string, mayNeedJob bool) {
 	if o.Job == nil {
-		r.addNodes(ctx, o, spec, mayNeedJob)
+		r.addNodes(ctx, o, spec, namespace, mayNeedJob)
 		return
 	}
 	if quotas, ok := r.downloads.(quotaReader); ok {
@@ -47,22 +48,30 @@ func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, s
 	}
 }
 
-func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, mayNeedJob bool) {
+func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, namespace string, mayNeedJob bool) {
+	budget := 0
 	switch {
 	case weightsjob.BindsToANode(o.Claim):
-		o.SetNodes(r.readNodes(ctx, maxNodesWithPods))
-	case mayNeedJob && (spec.ClaimName == "" || weightsjob.IsShared(o.Claim)):
-		o.SetNodes(r.readNodes(ctx, 0)) // Only their disks count.
+		budget, namespace = maxNodesWithPods, metav1.NamespaceAll
+	case mayNeedJob && (spec.ClaimName == "" || weightsjob.IsShared(o.Claim)): // It does not matter which GPUs are free.
+	default:
+		return
 	}
+	dra, err := inventory.ReadDevices(ctx, r.live, namespace)
+	if err != nil {
+		log.FromContext(ctx).V(1).Info("The DRA devices for a download cannot be read", "error", err)
+	}
+	o.SetNodes(r.readNodes(ctx, dra, budget))
+	o.PerNode.DRA = dra
 }
 
 // readNodes also reads the Pods of as many nodes with GPUs as the budget allows.
-func (r weightsReader) readNodes(ctx context.Context, budget int) (nodes []weightsjob.Node) {
+func (r weightsReader) readNodes(ctx context.Context, dra *capacity.DRA, budget int) (nodes []weightsjob.Node) {
 	var all corev1.NodeList
 	r.list(ctx, &all, fromWatchCache())
 	for i := range all.Items {
 		node := weightsjob.Node{Node: &all.Items[i]}
-		if hasDevices(node.Node) && budget > 0 {
+		if budget > 0 && capacity.HasDevices(dra, node.Node) {
 			budget--
 			var pods corev1.PodList
 			node.KnowsPods = r.list(ctx, &pods, fromWatchCache(), client.MatchingFields{"spec.nodeName": node.Name})
@@ -71,15 +80,6 @@ func (r weightsReader) readNodes(ctx context.Context, budget int) (nodes []weigh
 		nodes = append(nodes, node)
 	}
 	return nodes
-}
-
-func hasDevices(node *corev1.Node) bool {
-	for name, quantity := range node.Status.Allocatable {
-		if strings.Contains(string(name), "/") && !quantity.IsZero() {
-			return true
-		}
-	}
-	return false
 }
 
 // lastWarning returns the message of the latest warning among the Events of an object, or "".

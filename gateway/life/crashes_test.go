@@ -61,7 +61,18 @@ func (w *world) runCrashLoop(p *corev1.Pod) {
 // restartEngine lets a running engine exit.
 func (w *world) restartEngine(p *corev1.Pod) {
 	s := p.Status.ContainerStatuses[0]
-	if !s.State.Running.StartedAt.Time.Before(w.crashesSince) {
+	w.noteFailedStart(p, !s.State.Running.StartedAt.Time.Before(w.crashesSince))
+	w.changePod(p, func(p *gangwaytesting.PodWrapper) {
+		p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState.Terminated.StartedAt = s.State.Running.StartedAt
+		if s.RestartCount > 0 {
+			p.Waiting(crashLoopBackOff, "back-off restarting failed container").Status.ContainerStatuses[0].RestartCount--
+		}
+	})
+}
+
+// noteFailedStart tells the checks about a failure. isRecent is false for an engine that started before crashesSince.
+func (w *world) noteFailedStart(p *corev1.Pod, isRecent bool) {
+	if isRecent {
 		w.crashes[p.Name]++
 	}
 	w.noteCrash(p)
@@ -69,12 +80,6 @@ func (w *world) restartEngine(p *corev1.Pod) {
 		w.team.member(w.name).noteCrashOn(p)
 	}
 	w.noteFailure([]*corev1.Pod{p})
-	w.changePod(p, func(p *gangwaytesting.PodWrapper) {
-		p.Restarted(w.now).Status.ContainerStatuses[0].LastTerminationState.Terminated.StartedAt = s.State.Running.StartedAt
-		if s.RestartCount > 0 {
-			p.Waiting(crashLoopBackOff, "back-off restarting failed container").Status.ContainerStatuses[0].RestartCount--
-		}
-	})
 }
 
 // brokenWorkersOf returns the workers with a broken GPU that an entry Pod needs.

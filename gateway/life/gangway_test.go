@@ -105,7 +105,7 @@ func (w *world) isWatched(change write) bool {
 		return o.Name == w.name
 	case *corev1.ResourceQuota:
 		return len(w.faults) > 0
-	case *discoveryv1.EndpointSlice:
+	case *discoveryv1.EndpointSlice, *corev1.Event:
 		return false
 	case *workloadv1alpha1.ModelServing, *aiinfrav1alpha1.VLLMService, *gatewayv1.HTTPRoute:
 		return o.GetName() == w.name || !change.keepsSpec || w.team == nil

@@ -77,6 +77,8 @@ func (w *world) runKubelets() {
 				w.remove(p)
 			}
 		case p.Spec.NodeName == "", hasEnded(p), w.machineOf(p).shutsDown():
+		case w.cannotPrepareGPU(p):
+			w.failToPrepareGPU(p)
 		case len(p.Status.ContainerStatuses) == 0, p.Status.ContainerStatuses[0].Image != image:
 			w.changePod(p, w.startContainers)
 		case w.isInCrashLoop(p):

@@ -60,6 +60,7 @@ var (
 	teams    = flag.Uint64("teams", 6, "one in so many lives has several models that share GPUs")
 	crowds   = flag.Uint64("crowds", 20, "one in so many lives has engines that fail to start while other Pods wait for GPUs")
 	broken   = flag.Int("broken-gpus", 20, "how many percent of the teams have GPUs that break")
+	dra      = flag.Int("dra", 40, "how many percent of the lives with broken GPUs use DRA")
 	shrinks  = flag.Bool("shrink", true, "whether TestLives searches for the shortest failing script, which takes as long as 50 lives")
 	soak     = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
@@ -134,8 +135,14 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".life"), func(t *testing.T) {
 			lines := strings.Split(strings.TrimSpace(string(must(os.ReadFile(file)))), "\n")
 			script := slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "#") })
-			if w, isAccepted := l.live(script); w.violation != nil || !isAccepted {
-				t.Error(l.describe(script))
+			scripts := []life{script}
+			if scripts[0].breaksGPUs() {
+				scripts = append(scripts, append(slices.Clone(script), withDRA))
+			}
+			for _, script := range scripts {
+				if w, isAccepted := l.live(script); w.violation != nil || !isAccepted {
+					t.Error(l.describe(script))
+				}
 			}
 		})
 	}
@@ -173,7 +180,7 @@ func TestTheSoakDrawsEveryKindOfLife(t *testing.T) {
 			drawn.Insert(strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == ',' || r == '=' })...)
 		}
 	}
-	known := sets.New(modelServing, vllmService, stored, teamOfModels)
+	known := sets.New(modelServing, vllmService, stored, teamOfModels, withDRA)
 	known.Insert(slices.Concat(slices.Collect(maps.Keys(edits)), slices.Collect(maps.Keys(teamSteps)))...)
 	for _, f := range slices.Concat(features, failureFeatures(nil), memberFeatures(nil)) {
 		known.Insert(f.name)
@@ -190,6 +197,14 @@ func TestTheSoakDrawsEveryKindOfLife(t *testing.T) {
 
 func (l lives) draw(seed uint64) life {
 	random := rand.New(rand.NewPCG(seed, 0))
+	script := l.drawSteps(seed, random)
+	if script.breaksGPUs() && random.IntN(100) < *dra {
+		return append(script, withDRA)
+	}
+	return script
+}
+
+func (l lives) drawSteps(seed uint64, random *rand.Rand) life {
 	draw := l.drawModel
 	if seed%*teams == 0 {
 		draw = drawTeam
@@ -275,6 +290,8 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 			w.violate("panic: %v\n%s", problem, debug.Stack())
 		}
 	}()
+	w.usesDRA = slices.Contains(script, withDRA)
+	script = slices.DeleteFunc(slices.Clone(script), func(line string) bool { return line == withDRA })
 	header := strings.Fields(script[0])
 	switch header[0] {
 	case teamOfModels:

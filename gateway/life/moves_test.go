@@ -132,7 +132,7 @@ func (w *world) noteCrash(p *corev1.Pod) {
 	r := w.failingReplicaOf(p)
 	r.crashes++
 	r.neverStarts = failingTags.MatchString(p.Spec.Containers[0].Image)
-	if w.isInCrashLoop(p) {
+	if w.cannotPrepareGPU(p) || w.isInCrashLoop(p) {
 		r.failedOn.Insert(p.Spec.NodeName)
 	}
 	if !w.couldMove(p) {

@@ -38,6 +38,7 @@ const (
 
 // cluster has what all models of a life share.
 type cluster struct {
+	usesDRA bool
 	*store
 	// team is nil unless the models share GPUs.
 	team *team

@@ -2,32 +2,55 @@ package capacity
 
 import (
 	"iter"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 )
 
 // OtherNode returns a node on which the replacement of a Pod could run, or nil. That node is Ready, matches the Pod's selectors
-// and tolerations, and has enough healthy devices. HasRoomToMove checks whether they are free.
-func OtherNode(pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.Node {
-	replacement, requests := *pod, Requests(pod)
+// and tolerations, and has enough healthy devices. HasRoomToMove checks whether they are free. If dra is nil, OtherNode assumes
+// that each node has the Pod's DRA devices.
+func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.Node {
+	replacement := *pod
 	replacement.Spec.NodeName = ""
-	// No node lists the devices that come from a DRA driver.
-	usesClaim := pod.Status.ExtendedResourceClaimStatus != nil
+	c := New(nil, []corev1.Pod{replacement})
+	c.DRA = dra
 	for node := range nodes {
-		n := Node{Node: node, Allocatable: amountsOf(node.Status.Allocatable)}
-		isOpen := n.IsUsable() && barriers(&replacement, requests, []Node{n}, Barrier{})[0] == Barrier{}
-		if node.Name != pod.Spec.NodeName && isOpen && (usesClaim || n.hasDevicesFor(requests)) {
-			return node
+		if n := NewNode(node, nil); node.Name != pod.Spec.NodeName && n.IsUsable() {
+			c.Nodes = append(c.Nodes, n)
+		}
+	}
+	c, q := c.ask([]*corev1.Pod{&replacement})
+	q = q.countingOnly(slices.DeleteFunc(q.resources(), func(name corev1.ResourceName) bool { return !isDevice(name) })).onEmpty(c)
+	for i := range c.Nodes {
+		if q.hasSlotOn(i) {
+			return c.Nodes[i].Node
 		}
 	}
 	return nil
 }
 
-func (n *Node) hasDevicesFor(requests Amounts) bool {
-	for name, amount := range requests {
-		if isDevice(name) && n.Allocatable[name] < amount {
-			return false
+// NodesFor returns the nodes that could run a Pod if they were empty, and those among them that have capacity for it now. It
+// ignores their limit on the number of Pods, and returns none if it cannot tell which nodes have the devices of the Pod's claims.
+func NodesFor(c *Cluster, pod *corev1.Pod) (large, free []*corev1.Node) {
+	c, q := c.ask([]*corev1.Pod{pod})
+	if needs := q.shapes[0].devices; len(pod.Spec.ResourceClaims) > 0 && len(needs.counted) == 0 && needs.pinnedTo == "" {
+		return nil, nil
+	}
+	q = q.countingOnly(slices.DeleteFunc(q.resources(), func(name corev1.ResourceName) bool { return name == corev1.ResourcePods }))
+	empty := q.onEmpty(c)
+	for i := range c.Nodes {
+		if empty.hasSlotOn(i) {
+			large = append(large, c.Nodes[i].Node)
+		}
+		if q.hasSlotOn(i) {
+			free = append(free, c.Nodes[i].Node)
 		}
 	}
-	return true
+	return large, free
+}
+
+// HasDevices reports whether a node offers any device, through a device plugin or through DRA. dra can be nil.
+func HasDevices(dra *DRA, node *corev1.Node) bool {
+	return len(dra.Devices().OnNode(node.Name)) > 0 || slices.ContainsFunc(amountsOf(node.Status.Allocatable).names(), isDevice)
 }

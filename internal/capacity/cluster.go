@@ -48,15 +48,13 @@ func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 	c := &Cluster{Nodes: make([]Node, len(nodes)), fromClaims: map[corev1.ResourceName]bool{}}
 	byName := make(map[string]*Node, len(nodes))
 	for i := range nodes {
-		allocatable := amountsOf(nodes[i].Status.Allocatable)
-		c.Nodes[i] = Node{Node: &nodes[i], Allocatable: allocatable, Free: maps.Clone(allocatable)}
+		c.Nodes[i] = NewNode(&nodes[i], nil)
 		byName[nodes[i].Name] = &c.Nodes[i]
 	}
 	for i := range pods {
 		pod := &pods[i]
 		if node := byName[pod.Spec.NodeName]; node != nil && IsHolding(pod) {
-			node.Pods = append(node.Pods, pod)
-			node.Free.add(Requests(pod), -1)
+			node.add(pod)
 		}
 		if claim := pod.Status.ExtendedResourceClaimStatus; claim != nil {
 			for _, mapping := range claim.RequestMappings {
@@ -65,6 +63,23 @@ func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 		}
 	}
 	return c
+}
+
+// NewNode returns a node with the Pods that are assigned to it. It ignores Pods that have finished, and keeps pointers into the slice.
+func NewNode(node *corev1.Node, pods []corev1.Pod) Node {
+	allocatable := amountsOf(node.Status.Allocatable)
+	n := Node{Node: node, Allocatable: allocatable, Free: maps.Clone(allocatable)}
+	for i := range pods {
+		n.add(&pods[i])
+	}
+	return n
+}
+
+func (n *Node) add(pod *corev1.Pod) {
+	if !isFinished(pod) {
+		n.Pods = append(n.Pods, pod)
+		n.Free.add(Requests(pod), -1)
+	}
 }
 
 // IsHolding reports whether a Pod holds resources of a node.

@@ -15,6 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
 // This file determines who holds the devices of Dynamic Resource Allocation. dra_requests.go determines which devices a Pod can
@@ -55,11 +56,6 @@ type DRA struct {
 	holdersOf map[*resourcev1.ResourceClaim][]*corev1.Pod
 }
 
-// UsesClaims reports whether a Pod names a ResourceClaim, or has received one for an extended resource.
-func UsesClaims(pod *corev1.Pod) bool {
-	return len(pod.Spec.ResourceClaims) > 0 || pod.Status.ExtendedResourceClaimStatus != nil
-}
-
 // NewDRA keeps pointers into the objects and into pods, which must be the same slice that New and NewLimits receive.
 func NewDRA(objects DRAObjects, pods []corev1.Pod) *DRA {
 	d := &DRA{
@@ -71,7 +67,7 @@ func NewDRA(objects DRAObjects, pods []corev1.Pod) *DRA {
 	d.add(objects.Templates, objects.Claims)
 	for i := range pods {
 		// A Pod receives the claim for an extended resource before its status says so.
-		if pod := &pods[i]; len(objects.Claims) > 0 && !isFinished(pod) && (UsesClaims(pod) || pod.Spec.NodeName == "") {
+		if pod := &pods[i]; len(objects.Claims) > 0 && !isFinished(pod) && (podstate.UsesClaims(pod) || pod.Spec.NodeName == "") {
 			d.pods[nameOf(pod)] = pod
 		}
 	}

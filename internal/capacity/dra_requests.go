@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -22,9 +23,25 @@ type claimProblem struct {
 	// lack completes the phrase "waiting for".
 	lack, why string
 	ways      []string
+	// lacksGPUDriver means that the first way is to install a DRA driver for GPUs. driver is its name, if that is known.
+	lacksGPUDriver bool
+	driver         string
 }
 
-const installDriver = "install the vendor's DRA driver on nodes that have the hardware"
+// withoutDriver marks a problem whose first way is to install the driver of a class.
+func (p *claimProblem) withoutDriver(class string) *claimProblem {
+	if devices.IsGPUClass(class) {
+		_, vendor, _ := strings.Cut(class, ".")
+		p.lacksGPUDriver, p.driver = true, "gpu."+vendor
+	}
+	return p
+}
+
+func newProblem(lack, why string, ways ...string) *claimProblem {
+	return &claimProblem{lack: lack, why: why, ways: ways}
+}
+
+const installDriver = "install or restart the vendor's DRA driver on nodes that have the hardware"
 
 // offer is the devices that a class, some selectors and some tolerations allow.
 type offer struct {
@@ -116,21 +133,19 @@ func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, 
 	inClass, _ := catalog.Select(r.DeviceClassName, nil) // err already covers a failure of the class's selectors.
 	switch {
 	case errors.Is(err, devices.ErrNoClass):
-		p := &claimProblem{"a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), []string{"install the DRA driver that provides this class"}}
+		p := newProblem("a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), "install the DRA driver that provides this class")
 		if others := catalog.ClassNames(); len(others) > 0 {
 			p.ways = append(p.ways, "use a claim for an existing class ("+listed(others)+")")
 		}
-		return p
+		return p.withoutDriver(r.DeviceClassName)
 	case err != nil:
-		return &claimProblem{lack, err.Error(), []string{"correct the selector"}}
+		return newProblem(lack, err.Error(), "correct the selector")
 	case len(matches) > 0:
 		taint := matches[0].Untolerated(r.Tolerations)
-		return &claimProblem{
-			lack, fmt.Sprintf("all matching devices of DeviceClass %s have taints, such as %s", r.DeviceClassName, taint),
-			[]string{"repair the devices and remove the taint", "use a claim that tolerates it"},
-		}
+		return newProblem(lack, fmt.Sprintf("all matching devices of DeviceClass %s have taints, such as %s", r.DeviceClassName, taint),
+			"repair the devices and remove the taint", "use a claim that tolerates it")
 	case len(inClass) == 0:
-		return &claimProblem{lack, "no node offers devices of DeviceClass " + r.DeviceClassName, []string{installDriver}}
+		return newProblem(lack, "no node offers devices of DeviceClass "+r.DeviceClassName, installDriver).withoutDriver(r.DeviceClassName)
 	}
 	why := fmt.Sprintf("none of the %s of DeviceClass %s matches the claim's selectors", words.Count(len(inClass), "device"), r.DeviceClassName)
 	if len(inClass) == 1 {
@@ -139,7 +154,7 @@ func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, 
 	if kinds := distinct(inClass, func(d *devices.Device) string { return cmp.Or(d.Profile(), d.Product()) }); len(kinds) > 0 {
 		why += "; the cluster has " + listed(kinds)
 	}
-	return &claimProblem{lack, why, []string{"add nodes with matching devices", changeSelectors}}
+	return newProblem(lack, why, "add nodes with matching devices", changeSelectors)
 }
 
 func listed(names []string) string { return words.Join(words.Limit(names, maxListed+1, "%d more")) }
@@ -252,9 +267,8 @@ func (d *DRA) needsOfPod(pod *corev1.Pod, claims []podClaim) deviceNeeds {
 	switch {
 	case n.selectorFailure == nil:
 	case slices.ContainsFunc(pod.Status.Conditions, isSchedulerError):
-		n.problem = cmp.Or(n.problem, &claimProblem{
-			"a valid device selector", n.selectorFailure.Error(), []string{"use a claim whose selector first checks for the attribute with has()"},
-		})
+		n.problem = cmp.Or(n.problem, newProblem(
+			"a valid device selector", n.selectorFailure.Error(), "use a claim whose selector first checks for the attribute with has()"))
 	default:
 		n.notCounted = append(n.notCounted, fmt.Sprintf("errors that can stop the scheduler (%v)", n.selectorFailure))
 	}
@@ -269,14 +283,13 @@ func (d *DRA) needsOf(claims []podClaim) (n deviceNeeds) {
 		}
 		switch {
 		case d.IsUnused:
-			n.problem = &claimProblem{"a DRA driver", "the Pods have resourceClaims, but no node offers DRA devices", []string{installDriver}}
+			n.problem = newProblem("a DRA driver", "the Pods have resourceClaims, but no node offers DRA devices", installDriver)
+			n.problem.lacksGPUDriver = true // The claims were not read, and most claims are for GPUs.
 		case c.spec == nil && unread.has(c.source.Namespace):
 			n.notCounted = append(n.notCounted, fmt.Sprintf("DRA devices (you do not have permission to list %ss)", kind))
 		case c.spec == nil:
-			n.problem = cmp.Or(n.problem, &claimProblem{
-				"a " + kind, fmt.Sprintf("%s %s does not exist in namespace %s", kind, c.source.Name, c.source.Namespace),
-				[]string{"create it", "correct its name in the Pod template's resourceClaims"},
-			})
+			n.problem = cmp.Or(n.problem, newProblem("a "+kind, fmt.Sprintf("%s %s does not exist in namespace %s", kind, c.source.Name, c.source.Namespace),
+				"create it", "correct its name in the Pod template's resourceClaims"))
 		default:
 			for i := range c.spec.Devices.Requests {
 				n.add(d.offers, &c.spec.Devices.Requests[i])

@@ -57,7 +57,7 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 	}
 	for _, sh := range q.shapes {
 		if sh.devices.problem != nil {
-			e.Shortages = []Shortage{{Cause: NoResource, problem: sh.devices.problem}}
+			e.Shortages = []Shortage{{Cause: NoResource, problem: c.withPluginNodes(sh.devices.problem, sh.requests)}}
 			return e
 		}
 	}

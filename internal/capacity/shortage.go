@@ -58,6 +58,7 @@ type Shortage struct {
 	IsPartial bool
 
 	Remedies
+	gpuNodes gpuNodes
 
 	// If problem is set, it replaces all figures.
 	problem *claimProblem
@@ -89,7 +90,7 @@ func (c *Cluster) shortage(q question) Shortage {
 		s.Offered, s.Free, s.MostFree = s.Offered+node.Allocatable[s.Resource], s.Free+free, max(s.MostFree, free)
 		c.holdersOn(node, s.Resource, isFinished, held)
 	}
-	s.Holders = largestFirst(held)
+	s.Holders, s.gpuNodes = largestFirst(held), c.gpuNodesOf(q, s.Resource)
 	if s.Cause == Held && s.Free >= s.Needed {
 		s.Cause = Scattered
 	}

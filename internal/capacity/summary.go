@@ -5,6 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
 // Summary collects just enough about the Pods of a cluster for HasRoomToMove. Most Pods only add to a total for their node, so
@@ -16,7 +17,7 @@ type Summary struct {
 
 // Add counts an existing Pod. It keeps the Pod only if the Pod may take a node, may move, or affects a queue or a DRA resource.
 func (s *Summary) Add(pod *corev1.Pod) {
-	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || UsesClaims(pod)
+	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || podstate.UsesClaims(pod)
 	switch {
 	case isNeeded || IsWaiting(pod):
 		s.pods = append(s.pods, schedulingFields(pod))

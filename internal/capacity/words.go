@@ -90,7 +90,7 @@ func (s Shortage) Why(namespace string) []string {
 	if len(s.Barriers) > 0 && (s.Cause == Excluded || s.Cause == TooFewNodes || len(s.Lift) > 0 || s.isPinned) {
 		why = append(why, s.barriers())
 	}
-	return why
+	return append(why, s.gpuNodes.why(s.Resource)...)
 }
 
 func (s Shortage) cause() string {
@@ -205,7 +205,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	case s.isPinned && s.Cause > TooLarge:
 		ways = append(ways, "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes")
 	case s.Cause == NoResource && isDevice(s.Resource):
-		ways = append(ways, "add nodes with "+one, "start the device plugin on the nodes that have the hardware")
+		ways = append(ways, s.gpuNodes.waysToGet(s.Resource, one)...)
 	case s.Cause <= TooLarge:
 		ways = append(ways, "add nodes with "+one)
 	default:

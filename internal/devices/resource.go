@@ -2,6 +2,7 @@ package devices
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -46,4 +47,14 @@ func PluginResource(node *corev1.Node, driver string) (found corev1.ResourceName
 		}
 	}
 	return found
+}
+
+// Replaces reports whether a DRA driver manages the GPUs that a device plugin offers, or used to offer, as a resource of a node.
+func Replaces(c *Catalog, node string, name corev1.ResourceName) bool {
+	onNode := c.OnNode(node)
+	if len(onNode) == 0 {
+		return false
+	}
+	driver := DriverFor(name)
+	return slices.ContainsFunc(onNode, func(d *Device) bool { return d.Driver == driver })
 }

@@ -8,7 +8,7 @@ import (
 var (
 	// ofNode matches errors of GPUs, drivers and disks. They take precedence, because such an error can name a file from a bucket.
 	ofNode = regexp.MustCompile(`(?i)CUDA (error|driver|out of memory|init)|\b(nccl|nvml|cublas|cudnn|HIP error|Xid|ECC)|NVIDIA driver|` +
-		`No space left|Input/output error|Read-only file system|Stale file handle|UnexpectedAdmissionError`)
+		`No space left|Input/output error|Read-only file system|Stale file handle|UnexpectedAdmissionError|FailedPrepareDynamicResources`)
 
 	// ofOtherCause matches the errors that an engine would get on any node.
 	ofOtherCause = regexp.MustCompile(`(?i)` + strings.Join([]string{

@@ -7,22 +7,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
 
-// lastTime returns when an Event was last observed. Recorders of the two Event APIs set different fields.
-func lastTime(e *corev1.Event) time.Time {
-	last := e.CreationTimestamp.Time
-	times := []time.Time{e.FirstTimestamp.Time, e.EventTime.Time, e.LastTimestamp.Time}
-	if e.Series != nil {
-		times = append(times, e.Series.LastObservedTime.Time)
-	}
-	for _, t := range times {
-		if t.After(last) {
-			last = t
-		}
-	}
-	return last
-}
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+)
 
 // firstTime returns when an Event was first observed. Recorders merge equal Events.
 func firstTime(e *corev1.Event) time.Time {
@@ -34,13 +21,6 @@ func firstTime(e *corev1.Event) time.Time {
 	return e.CreationTimestamp.Time
 }
 
-func occurrences(e *corev1.Event) int32 {
-	if e.Series != nil {
-		return e.Series.Count
-	}
-	return max(e.Count, 1)
-}
-
 // selectEvents returns the Events for which keep is true, oldest first.
 func selectEvents(events []corev1.Event, keep func(*corev1.Event) bool) []*corev1.Event {
 	var out []*corev1.Event
@@ -50,7 +30,7 @@ func selectEvents(events []corev1.Event, keep func(*corev1.Event) bool) []*corev
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *corev1.Event) int {
-		return cmp.Or(lastTime(a).Compare(lastTime(b)), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(podstate.LastSeen(a).Compare(podstate.LastSeen(b)), cmp.Compare(a.Name, b.Name))
 	})
 	return out
 }
@@ -69,24 +49,16 @@ func entries(events []*corev1.Event) []Entry {
 	out := make([]Entry, 0, len(events))
 	for _, e := range events {
 		out = append(out, Entry{
-			Time: metav1.NewTime(lastTime(e)), Object: e.InvolvedObject.Kind + " " + e.InvolvedObject.Name,
-			Type: e.Type, Reason: e.Reason, Message: e.Message, Count: occurrences(e),
+			Time: metav1.NewTime(podstate.LastSeen(e)), Object: e.InvolvedObject.Kind + " " + e.InvolvedObject.Name,
+			Type: e.Type, Reason: e.Reason, Message: e.Message, Count: podstate.Occurrences(e),
 		})
 	}
 	return out
 }
 
-// isAbout reports whether an Event is about this Pod, and not about an earlier one of the same name.
-func isAbout(e *corev1.Event, pod *corev1.Pod) bool {
-	about := e.InvolvedObject
-	hasItsName := about.Kind == "Pod" && about.Name == pod.Name
-	hasAnotherUID := about.UID != "" && about.UID != pod.UID
-	return hasItsName && !hasAnotherUID
-}
-
 // probeFailure returns the message of the last failed probe of a Pod that is not Ready; "" for none.
 func probeFailure(events []corev1.Event, pod *corev1.Pod) string {
-	failed := selectEvents(events, func(e *corev1.Event) bool { return e.Reason == "Unhealthy" && isAbout(e, pod) })
+	failed := selectEvents(events, func(e *corev1.Event) bool { return e.Reason == "Unhealthy" && podstate.IsAbout(e, pod) })
 	if len(failed) == 0 {
 		return ""
 	}

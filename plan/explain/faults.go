@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -54,6 +55,11 @@ var faults = []fault{
 		message: anyOf(`unresolvable CDI devices \S*nvidia\.com/`), // the CDI library in containerd, CRI-O and NVIDIA's container toolkit
 		cause:   "the node's CDI specification for its GPUs is missing or out of date",
 		advice:  "check that nvidia-smi works on the node; then restart the NVIDIA device plugin, DRA driver or container toolkit on that node",
+	},
+	{
+		message: anyOf(`Failed to prepare dynamic resources`), // the kubelet
+		cause:   "the DRA driver on the node cannot prepare the Pod's devices",
+		advice:  "check that the DRA driver's Pod is running on the node, and read its logs; until the node is repaired, keep new Pods off it with kubectl cordon",
 	},
 	{
 		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd
@@ -116,7 +122,7 @@ var faults = []fault{
 	},
 }
 
-// nameFaults adds the known faults of unready Pods to the findings about these Pods and their ServingGroups.
+// nameFaults adds the known faults and the warnings of unready Pods to the findings about these Pods and their ServingGroups.
 func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}
@@ -127,7 +133,7 @@ func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 			}
 		}
 	}
-	warnings := x.podWarnings()
+	events := podstate.EventsByPod(x.Events)
 	for i, f := range findings {
 		if f.Subject != "Pod" && f.Subject != "ServingGroup" {
 			continue
@@ -136,40 +142,35 @@ func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 		for _, name := range f.Names {
 			own = append(own, unready[subject{f.Subject, name}]...)
 		}
-		nameFault(&findings[i], own, warnings)
+		x.addFaults(&findings[i], own, events)
 	}
 }
 
-// podWarnings returns the recent warnings by the name of their Pod.
-func (x *explanation) podWarnings() map[string][]*corev1.Event {
-	isRecentWarning := func(e *corev1.Event) bool {
-		return e.InvolvedObject.Kind == "Pod" && e.Type == corev1.EventTypeWarning && x.Now.Sub(lastTime(e)) < replaceTime
-	}
-	byPod := map[string][]*corev1.Event{}
-	for _, e := range selectEvents(x.Events, isRecentWarning) {
-		byPod[e.InvolvedObject.Name] = append(byPod[e.InvolvedObject.Name], e)
-	}
-	return byPod
-}
-
-// nameFault adds the cause to a finding and replaces its advice, if the messages about its Pods show a known fault.
-func nameFault(f *Finding, pods []*corev1.Pod, warnings map[string][]*corev1.Event) {
+// addFaults adds what the statuses and Events of some Pods show to the finding about them.
+func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[string][]*corev1.Event) {
 	var messages []string
 	past := slices.Clone(f.Why)
 	for _, pod := range pods {
 		messages = append(messages, failuresOf(pod)...)
-		for _, e := range warnings[pod.Name] {
-			switch {
-			case e.Reason == "Evicted":
+		for _, e := range events[pod.Name] {
+			if e.Reason == "Evicted" && x.Now.Sub(podstate.LastSeen(e)) < replaceTime {
 				past = append(past, e.Message)
-			case isAbout(e, pod) && waitsForKubelet(pod) && e.Reason != "FailedScheduling":
-				messages = append(messages, e.Message)
 			}
 		}
+	}
+	warnings := startupWarnings(pods, events)
+	for _, e := range warnings {
+		messages = append(messages, e.Message)
 	}
 	if len(messages) == 0 { // A new Pod has not failed yet, so the end of the Pod before it is all that is known.
 		messages = past
 	}
+	nameFault(f, messages)
+	x.quoteWarnings(f, warnings)
+}
+
+// nameFault adds the cause to a finding and replaces its advice, if some messages show a known fault.
+func nameFault(f *Finding, messages []string) {
 	for _, fault := range faults {
 		i := slices.IndexFunc(messages, fault.message.MatchString)
 		if i < 0 {
@@ -182,13 +183,6 @@ func nameFault(f *Finding, pods []*corev1.Pod, warnings map[string][]*corev1.Eve
 		f.Why, f.Advice = append(slices.Clip(f.Why), cause), fault.advice
 		return
 	}
-}
-
-// waitsForKubelet reports whether a Pod is still being set up. The kubelet reports a failed mount or sandbox only in Events,
-// which stay after it has succeeded.
-func waitsForKubelet(pod *corev1.Pod) bool {
-	isPastSetUp := func(c corev1.ContainerStatus) bool { return c.State.Running != nil || c.RestartCount > 0 }
-	return pod.Status.Phase == corev1.PodPending && !slices.ContainsFunc(pod.Status.InitContainerStatuses, isPastSetUp)
 }
 
 // failuresOf returns what the status of a Pod says of its failures.

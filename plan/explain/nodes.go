@@ -11,8 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
@@ -31,7 +32,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(byNode)) {
 		node, own := x.node(name), byNode[name]
-		f := cmp.Or(x.downNode(node, own), announcedEnd(node), unhealthyDevices(node, own))
+		f := cmp.Or(x.downNode(node, own), announcedEnd(node), x.unhealthyDevices(node, own), x.contestedGPUs(node, own))
 		if f == nil {
 			continue
 		}
@@ -136,17 +137,11 @@ func announcedEnd(node *corev1.Node) *Finding {
 	return &Finding{State: "about to be terminated", Why: []string{"the taint " + notice.Key + " is a termination notice"}, Advice: checkRoom}
 }
 
-// unhealthyDevices only informs, because a device plugin can mark all GPUs of a node by mistake.
-func unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
+// unhealthyDevices only informs, because a device plugin or a DRA driver can mark all GPUs of a node by mistake.
+func (x *explanation) unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	var why []string
 	for _, pod := range pods {
-		why = append(why, unhealthyDevicesOf(pod)...)
-		// Without the feature gate ResourceHealthStatus, only the node shows such a device.
-		for _, name := range engine.Devices(engine.Read(&pod.Spec).Container()) {
-			if installed, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]; healthy.Cmp(installed) < 0 {
-				why = append(why, fmt.Sprintf("the node reports %d of its %d %s as unhealthy", installed.Value()-healthy.Value(), installed.Value(), name))
-			}
-		}
+		why = append(why, capacity.UnhealthyDevices(x.dra(), node, pod)...)
 	}
 	if len(why) == 0 {
 		return nil
@@ -159,17 +154,23 @@ func unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: "Gangway does not stop Pods because of this report; " + remedy}
 }
 
-func unhealthyDevicesOf(pod *corev1.Pod) (sentences []string) {
-	for i := range pod.Status.ContainerStatuses {
-		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
-			for _, device := range allocated.Resources {
-				if device.Health == corev1.ResourceHealthStatusUnhealthy {
-					sentences = append(sentences, fmt.Sprintf("device %s (%s) of Pod %s is unhealthy", device.ResourceID, allocated.Name, pod.Name))
-				}
-			}
-		}
+func (x *explanation) contestedGPUs(node *corev1.Node, pods []*corev1.Pod) *Finding {
+	resource := capacity.ContestedResource(x.dra(), node, pods)
+	if resource == "" || !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return x.dra().Requests(pod).GPUs() > 0 }) {
+		return nil
 	}
-	return sentences
+	return &Finding{
+		State: "GPUs offered twice", Advice: capacity.ContestedAdvice,
+		Why: []string{fmt.Sprintf("the node's GPUs are given out both as %s and through DRA", resource), capacity.ContestedWhy},
+	}
+}
+
+// dra returns nil if the cluster's DRA devices were not read.
+func (x *explanation) dra() *capacity.DRA {
+	if x.Capacity == nil {
+		return nil
+	}
+	return x.Capacity.DRA
 }
 
 // waitFor returns what resolves a problem of some Pods without the user. No Pod loads or restarts on a node that is down.
@@ -179,14 +180,30 @@ func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
 			return []Step{{WaitsFor: fmt.Sprintf("node %s to be Ready again, or for Pod %s to be replaced", name, pod.Name)}}
 		}
 	}
-	isGated := func(pod *corev1.Pod) bool { return len(unscheduled.Gates(pod)) > 0 }
-	if reason == workloadv1alpha1.ReasonPodsNotReady && slices.ContainsFunc(pods, isGated) {
-		return []Step{{WaitsFor: "the scheduling gates to be removed"}}
+	waitsFor := problems[reason].waitsFor
+	if reason == workloadv1alpha1.ReasonPodsNotReady {
+		waitsFor = nextStartupStep(slices.DeleteFunc(slices.Clone(pods), state.IsReady))
 	}
-	if problems[reason].waitsFor == "" {
+	if waitsFor == "" {
 		return nil
 	}
-	return []Step{{WaitsFor: problems[reason].waitsFor}}
+	return []Step{{WaitsFor: waitsFor}}
+}
+
+// nextStartupStep returns the earliest step that one of some unready Pods has yet to complete.
+func nextStartupStep(pods []*corev1.Pod) string {
+	ready := problems[workloadv1alpha1.ReasonPodsNotReady].waitsFor
+	switch {
+	case len(pods) == 0:
+		return ready
+	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return len(unscheduled.Gates(pod)) > 0 }):
+		return "the scheduling gates to be removed"
+	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !podstate.HasNode(pod) }):
+		return "the scheduler to place the Pods"
+	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !runsEngine(pod) }):
+		return "the kubelet to start the containers"
+	}
+	return ready + "; large models can take a long time to load"
 }
 
 func podsOf(replicas ...*state.Replica) (pods []*corev1.Pod) {

@@ -13,6 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -260,7 +261,7 @@ func (x *explanation) recreated(p position, pod *state.Pod, past []*corev1.Event
 	created := pod.CreationTimestamp.Time
 	cause := x.deletionCause(p, created)
 	if cause == "" {
-		if !slices.ContainsFunc(past, func(e *corev1.Event) bool { return !isAbout(e, pod.Pod) }) {
+		if !slices.ContainsFunc(past, func(e *corev1.Event) bool { return !podstate.IsAbout(e, pod.Pod) }) {
 			return nil
 		}
 		cause = unknownCause
@@ -282,17 +283,17 @@ const (
 // its role replica or ServingGroup. The one about rollouts and scaling names only the role, so it must be recent.
 func (x *explanation) deletionCause(p position, until time.Time) string {
 	recovered := x.recoveryEvent(p.group, p.roleID, until)
-	if e := x.recoveryEvent(p.group, "", until); e != nil && (recovered == nil || lastTime(e).After(lastTime(recovered))) {
+	if e := x.recoveryEvent(p.group, "", until); e != nil && (recovered == nil || podstate.LastSeen(e).After(podstate.LastSeen(recovered))) {
 		recovered = e
 	}
 	deleted := x.lastEvent(names.RoleField(p.role), until, workloadv1alpha1.EventRoleDeleting)
-	if deleted != nil && until.Sub(lastTime(deleted)) > replaceTime {
+	if deleted != nil && until.Sub(podstate.LastSeen(deleted)) > replaceTime {
 		deleted = nil
 	}
 	switch {
 	case recovered == nil && deleted == nil:
 		return x.recordedRecovery(p, until)
-	case deleted == nil, recovered != nil && lastTime(recovered).After(lastTime(deleted)):
+	case deleted == nil, recovered != nil && podstate.LastSeen(recovered).After(podstate.LastSeen(deleted)):
 		return "it was deleted during a recovery: " + recovered.Message
 	}
 	var reasons []string

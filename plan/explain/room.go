@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -92,7 +93,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 const claimsAreBlocked = "its ResourceClaims cannot be created or allocated"
 
 func (x *explanation) blocksClaims(pods []*corev1.Pod) bool {
-	return x.Capacity != nil && slices.ContainsFunc(pods, capacity.UsesClaims) && x.Capacity.BlocksClaims(pods)
+	return x.Capacity != nil && slices.ContainsFunc(pods, podstate.UsesClaims) && x.Capacity.BlocksClaims(pods)
 }
 
 // isShort reports whether fewer ServingGroups, or fewer replicas of a role, have nodes than the spec wants.
@@ -289,7 +290,7 @@ func (x *explanation) smallerWays(w waiter, fewer []string) (ways []string) {
 func (x *explanation) nodeAutoscaler(pods []*corev1.Pod) []string {
 	events := selectEvents(x.Events, func(e *corev1.Event) bool {
 		return slices.Contains([]string{"TriggeredScaleUp", "NotTriggerScaleUp", "FailedScaleUp", "Nominated"}, e.Reason) &&
-			slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return isAbout(e, pod) })
+			slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return podstate.IsAbout(e, pod) })
 	})
 	if len(events) == 0 {
 		return nil

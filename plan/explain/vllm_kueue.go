@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -91,7 +92,7 @@ func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
 		return nil
 	}
 	last := events[len(events)-1]
-	why := fmt.Sprintf("%s (%s ago)", kueuepod.Timeout(last.InvolvedObject.Name), duration.HumanDuration(x.Now.Sub(lastTime(last))))
+	why := fmt.Sprintf("%s (%s ago)", kueuepod.Timeout(last.InvolvedObject.Name), duration.HumanDuration(x.Now.Sub(podstate.LastSeen(last))))
 	return []Finding{{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, State: "evicted while loading", Why: []string{why}, Advice: kueue.Advice(why)}}
 }
 

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
@@ -34,6 +35,6 @@ func (x *explanation) missingWeights(kind, name string, conditions []metav1.Cond
 			pods = append(pods, job.JobPod)
 		}
 	}
-	nameFault(&f, pods, x.podWarnings())
+	x.addFaults(&f, pods, podstate.EventsByPod(x.Events))
 	return []Finding{f}
 }

@@ -111,7 +111,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonPodTerminating:       {"the objects to terminate", ""},
 	workloadv1alpha1.ReasonRecovering:           {"the new Pods to become Ready", ""},
 	workloadv1alpha1.ReasonGroupsCreating:       {"the new Pods to be observed and scheduled", ""},
-	workloadv1alpha1.ReasonPodsNotReady:         {"the Pods to become Ready; large models can take a long time to load", ""},
+	workloadv1alpha1.ReasonPodsNotReady:         {"the Pods to become Ready", ""},
 	workloadv1alpha1.ReasonNoPair:               {advice: "let the rollout replace the old replicas of both roles (partition, paused, maxUnavailable), or apply the previous template"},
 	workloadv1alpha1.ReasonRollingUpdate:        {"the new Pods to become Ready", ""},
 	workloadv1alpha1.ReasonRolloutStalled:       {advice: "check the Pods of the new revision; to roll back, apply the previous template"},

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
@@ -155,6 +156,9 @@ func imagePull(p *state.Pod) *problem {
 }
 
 func configError(p *state.Pod) *problem {
+	if failure := podstate.DeviceFailureOf(p.Pod); failure != nil {
+		return &problem{reason: workloadv1alpha1.ReasonContainerConfigError, message: fmt.Sprintf("Pod %q: %.1000s", p.Name, words.Printable(failure.Message))}
+	}
 	return waitingFor(p, ended.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
 }
 

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -50,6 +51,9 @@ func Compute(s Snapshot, now time.Time) Plan {
 	p.requeueWithin(recheck)
 	_, nextVerdict := judgeStart(s, nil, now)
 	p.requeueWithin(nextVerdict)
+	if slices.ContainsFunc(s.Pods, podstate.MayAwaitDevices) {
+		p.requeueWithin(podstate.DeviceCheckInterval)
+	}
 	p.requeueWithin(s.admission.recheck.Sub(now))
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)

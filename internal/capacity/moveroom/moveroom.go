@@ -57,7 +57,7 @@ func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map
 			continue
 		}
 		for _, pod := range podsOf(pods, record.Group, record.RoleID) {
-			if other := capacity.OtherNode(pod, maps.Values(nodes)); other != nil && hasFailedOn(record, pod.Spec.NodeName) {
+			if other := capacity.OtherNode(nil, pod, maps.Values(nodes)); other != nil && hasFailedOn(record, pod.Spec.NodeName) {
 				all = append(all, candidate{record, pod, other.Name})
 			}
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/devices"
 	"github.com/gangway-serving/gangway/internal/devices/celselector"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
 // Catalog lists the cluster's DRA devices and their classes. A cluster without DRA costs at most one empty list, and has an empty Catalog.
@@ -23,6 +24,27 @@ func Catalog(ctx context.Context, c client.Reader) (*devices.Catalog, error) {
 		return devices.NewCatalog(nil, nil, celselector.Compile), nil
 	}
 	return catalog, err
+}
+
+// ReadDevices lists the cluster's DRA devices, and the claims and templates of one namespace or, with "", of all namespaces. It reads
+// no Pods, and skips the claims if the cluster has no devices and none of the given Pods has a claim. It returns nil if the cluster
+// does not serve the API.
+func ReadDevices(ctx context.Context, c client.Reader, namespace string, pods ...corev1.Pod) (*capacity.DRA, error) {
+	return readDRA(ctx, claimsOfNamespace{c, namespace}, "", pods, capacity.DRAObjects{UnreadPods: capacity.Unread{Any: true}})
+}
+
+// claimsOfNamespace spares the API server the claims of other namespaces, of which a large cluster has thousands.
+type claimsOfNamespace struct {
+	client.Reader
+	namespace string
+}
+
+func (r claimsOfNamespace) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	switch list.(type) {
+	case *resourcev1.ResourceClaimList, *resourcev1.ResourceClaimTemplateList:
+		opts = append(opts, client.InNamespace(r.namespace))
+	}
+	return r.Reader.List(ctx, list, opts...)
 }
 
 // ClaimSpecs lists only the claims and their templates, which is enough for DRA.Requests. It leaves out what cannot be read.
@@ -68,7 +90,7 @@ func readCatalog(ctx context.Context, c client.Reader, needsClasses bool) (*devi
 
 // readDRA completes objects, which already describe the Pods. It returns nil if the cluster does not serve the API.
 func readDRA(ctx context.Context, c client.Reader, namespace string, pods []corev1.Pod, objects capacity.DRAObjects) (*capacity.DRA, error) {
-	hasClaims := slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return capacity.UsesClaims(&pod) })
+	hasClaims := slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return podstate.UsesClaims(&pod) })
 	catalog, err := readCatalog(ctx, c, hasClaims)
 	switch {
 	case isNotServed(err):

@@ -1,9 +1,17 @@
 package weightsjob
 
+import (
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
 // PerNode has the lists of an Observed. Copies of an Observed share it, so the setters replace it.
 type PerNode struct {
 	Jobs  []Observed
 	Nodes []Node
+	// DRA has the devices of the Nodes and their holders. It can be nil.
+	DRA *capacity.DRA
 }
 
 // NodeJobs have the Job, JobPod and Log of each download to one node.
@@ -23,7 +31,13 @@ func (o *Observed) Nodes() []Node {
 }
 
 // SetNodeJobs replaces the NodeJobs.
-func (o *Observed) SetNodeJobs(jobs []Observed) { o.PerNode = &PerNode{Jobs: jobs, Nodes: o.Nodes()} }
+func (o *Observed) SetNodeJobs(jobs []Observed) {
+	o.PerNode = new(ptr.Deref(o.PerNode, PerNode{}))
+	o.PerNode.Jobs = jobs
+}
 
 // SetNodes replaces the Nodes.
-func (o *Observed) SetNodes(nodes []Node) { o.PerNode = &PerNode{Jobs: o.NodeJobs(), Nodes: nodes} }
+func (o *Observed) SetNodes(nodes []Node) {
+	o.PerNode = new(ptr.Deref(o.PerNode, PerNode{}))
+	o.PerNode.Nodes = nodes
+}

@@ -16,7 +16,8 @@ import (
 )
 
 // Only the failures that a plan has seen count. The kubelet's count of restarts includes crashes under requests and failures from
-// before an upgrade of Gangway, and it ends with the Pod, as when a model gives way to another.
+// before an upgrade of Gangway, and it ends with the Pod, as when a model gives way to another. The kubelet's failed attempts to
+// prepare a Pod's devices all count, because the manager only polls for them, and no engine is running that a move could interrupt.
 
 const (
 	// noticeTime is how soon a running manager sees a failure. A first failure that is older may be from before an upgrade.
@@ -87,6 +88,7 @@ func (e *Entry) count(failures []start.EngineFailure, countsFrom time.Time) {
 		if f.Ended.After(countsFrom) {
 			n.Count++
 		}
+		n.Count = min(max(n.Count, f.Attempts), modelinfo.MaxFailedStarts)
 	}
 	e.Record.Nodes = nodes[max(0, len(nodes)-len(e.Replica.Pods)-maxEarlierNodes):]
 }

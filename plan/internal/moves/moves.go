@@ -167,7 +167,7 @@ func (e *Entry) hasOtherNode(m *target.Model) bool {
 	r, pod := e.Replica, e.Failure.Pod
 	id := children.PodID{Group: r.Group.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: min(pod.Index, r.Target().Workers(r.Role))}
 	isPinned := children.Pod(m.ModelServing, r.Target().Template, r.Target().Hash, id).Spec.NodeName != ""
-	return !isPinned && capacity.OtherNode(pod.Pod, maps.Values(m.View.Nodes)) != nil
+	return !isPinned && capacity.OtherNode(nil, pod.Pod, maps.Values(m.View.Nodes)) != nil
 }
 
 // Begin records a move that was due. The counts start anew, also if the replica returns to the same node.

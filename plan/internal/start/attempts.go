@@ -57,6 +57,10 @@ func failedAttempts(pods []*state.Pod, since time.Time) (all []attempt) {
 		}
 		all = append(all, runs...)
 	}
+	for _, f := range deviceFailures(pods) {
+		isRepeated := f.Attempts > 1 && !f.Pod.CreationTimestamp.Time.Before(since)
+		all = append(all, attempt{began: f.Began, ended: f.Ended, cause: "its devices cannot be prepared: " + f.Exit, isRepeated: isRepeated})
+	}
 	slices.SortFunc(all, func(a, b attempt) int { return cmp.Or(a.ended.Compare(b.ended), cmp.Compare(a.cause, b.cause)) })
 	return slices.DeleteFunc(all, func(a attempt) bool { return a.began.Before(since) })
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -16,7 +17,7 @@ import (
 // deviceRefusal is the reason of a Pod to which the kubelet could not give its devices.
 const deviceRefusal = "UnexpectedAdmissionError"
 
-// EngineFailure is the last run of a Pod's engine, if its replica did not serve at any time of that run.
+// EngineFailure is the last attempt to start a Pod's engine, if its replica did not serve at any time of that attempt.
 type EngineFailure struct {
 	Pod          *state.Pod
 	Began, Ended time.Time
@@ -24,11 +25,16 @@ type EngineFailure struct {
 	Exit string
 	// RunsAgain is true if the kubelet has begun the next start.
 	RunsAgain bool
+	// Attempts is how many failed startups this failure proves, if the kubelet has counted them for this Pod. Otherwise it is 0.
+	Attempts int32
 }
 
 // EngineFailures returns the failed starts that the Pods of one replica show, the earliest first. A crash of an engine that has
 // served may be the fault of a request, and a failed download is no fault of the node, so neither is among them.
 func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
+	if unprepared := deviceFailures(pods); len(unprepared) > 0 {
+		return unprepared
+	}
 	for _, p := range pods {
 		if p.Status.Reason == deviceRefusal && !p.IsTerminating() {
 			created := p.CreationTimestamp.Time
@@ -49,6 +55,21 @@ func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 		return mayHaveServed || !f.Ended.After(initialized)
 	})
 	slices.SortStableFunc(failures, func(a, b EngineFailure) int { return a.Ended.Compare(b.Ended) })
+	return failures
+}
+
+// deviceFailures returns a failure for each Pod whose DRA devices the kubelet cannot prepare. It returns none while a Pod has no
+// node, because a driver can wait for all Pods of a replica, as NVIDIA's driver does for a ComputeDomain.
+func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
+	for _, p := range pods {
+		if !podstate.HasNode(p.Pod) {
+			return nil
+		}
+		if f := podstate.DeviceFailureOf(p.Pod); f != nil && !p.IsTerminating() {
+			exit := withDetails(podstate.ReasonDevicesNotPrepared, f.Message)
+			failures = append(failures, EngineFailure{Pod: p, Began: f.Time, Ended: f.Time, Exit: exit, Attempts: f.Attempts})
+		}
+	}
 	return failures
 }
 

@@ -8,6 +8,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
 	"github.com/gangway-serving/gangway/internal/engine/images"
+	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -42,6 +43,13 @@ func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	case !hasOwnNodes:
 		bindForEngine(pod, in, mayTolerate)
 	}
+}
+
+func isOpenTo(node *corev1.Node, tolerations []corev1.Toleration) bool {
+	repels := func(taint corev1.Taint) bool {
+		return taint.Effect != corev1.TaintEffectPreferNoSchedule && !nodestate.IsTolerated(&taint, tolerations...)
+	}
+	return !node.Spec.Unschedulable && !slices.ContainsFunc(node.Spec.Taints, repels)
 }
 
 // smallHosts returns the sorted host names of the nodes that cannot hold the Job's image. It returns nil for a Job that must run

@@ -36,11 +36,11 @@ func (m *model) wantPlacement(gpus int64, nodes ...string) {
 	m.t.Helper()
 	m.pass("Create", ReasonDownloading)
 	pod := &corev1.Pod{Spec: m.Job.Spec.Template.Spec}
-	requested := requestsOf(pod)[nvidiaGPU]
+	requested := pod.Spec.Containers[0].Resources.Limits[nvidiaGPU]
 	var got []string
 	for _, node := range m.Nodes() {
 		isSelected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node.Node)
-		if isSelected && hasRoom(node.Node, corev1.ResourceList{nvidiaGPU: requested}, nil) {
+		if isSelected && requested.Cmp(node.Status.Allocatable[nvidiaGPU]) <= 0 {
 			got = append(got, node.Name)
 		}
 	}

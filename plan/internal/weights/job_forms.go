@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -142,7 +143,8 @@ func deviceTolerations(server *corev1.Container) (tolerations []corev1.Toleratio
 
 func leaveGPUNodes(pod *corev1.PodSpec, server *corev1.Container) {
 	pod.Tolerations = slices.DeleteFunc(pod.Tolerations, func(t corev1.Toleration) bool {
-		return slices.Contains(engine.Devices(server), corev1.ResourceName(t.Key))
+		name := corev1.ResourceName(t.Key)
+		return slices.Contains(engine.Devices(server), name) || len(server.Resources.Claims) > 0 && capacity.IsGPU(name)
 	})
 	maps.DeleteFunc(pod.NodeSelector, func(key, _ string) bool {
 		isOfGKE := strings.HasPrefix(key, "cloud.google.com/")

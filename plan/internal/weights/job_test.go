@@ -11,9 +11,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
 const gpu = "nvidia.com/gpu"
@@ -238,4 +241,42 @@ func TestADownloadThatWaitsForRoomSaysSo(t *testing.T) {
 	m.run(0)
 	m.Log = strings.Replace(m.Log, "{", `{"message": "it waits for org/other", `, 1)
 	m.pass("", ReasonDownloading, "0% of 16.0 GB; it waits for org/other")
+}
+
+func TestAClaimIsBoundOnANodeWithTheEnginesDRADevices(t *testing.T) {
+	for name, tc := range map[string]struct {
+		edit func(*nvidia.Objects)
+		// hosts is empty if the Job must claim the GPUs itself.
+		hosts []string
+	}{
+		"one node is free": {func(*nvidia.Objects) {}, []string{"free"}},
+		"all are busy":     {func(o *nvidia.Objects) { o.Slices = o.Slices[:1] }, []string{"busy"}},
+		"a GPU has failed": {func(o *nvidia.Objects) { o.Slices[1].Spec.Devices = o.Slices[1].Spec.Devices[1:] }, []string{"busy"}},
+		"no GPU node":      {func(o *nvidia.Objects) { o.Slices = nil }, nil},
+		"no template":      {func(o *nvidia.Objects) { o.Templates = nil }, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, objects := newModel(t), &nvidia.Objects{Classes: nvidia.Classes()}
+			m.withUnboundClaim(corev1.ReadWriteOnce)
+			m.Pod.Spec.Containers = []corev1.Container{*engine.Read(&m.Pod.Spec).Container()}
+			objects.Request(m.Owner.GetNamespace(), &m.Pod.Spec)
+			objects.Slices = append(objects.Slices, *nvidia.Slice("busy", nvidia.H100, 8), *nvidia.Slice("free", nvidia.H100, 8))
+			objects.Claims = append(objects.Claims, *nvidia.Allocated("other", "train", "busy", []string{"gpu-0"}))
+			tc.edit(objects)
+			var nodes []weightsjob.Node
+			for _, name := range []string{"busy", "free", "no-gpus"} {
+				nodes = append(nodes, node(name, func(n *weightsjob.Node) {
+					n.Name, n.Spec.Taints = name, nil
+					delete(n.Status.Allocatable, gpu)
+				}))
+			}
+			m.SetNodes(nodes)
+			m.PerNode.DRA = capacity.NewDRA(objects.Read(), nil)
+			m.pass("Create", ReasonDownloading)
+			want(t, tc.hosts == nil, len(m.jobPod().ResourceClaims) > 0)
+			if tc.hosts != nil {
+				want(t, tc.hosts, m.jobPod().Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms[0].MatchExpressions[0].Values)
+			}
+		})
+	}
 }

@@ -3,7 +3,9 @@ package diagnosis
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -11,8 +13,29 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
+
+// readDevices reads the DRA devices for a model with GPUs, because only ResourceSlices show that such a device has failed, or that
+// a node has moved from the device plugin to DRA.
+func readDevices(ctx context.Context, c client.Reader, m *evidence.Model) error {
+	pods := evidence.Pods(m)
+	i := slices.IndexFunc(pods, podstate.UsesClaims)
+	if i < 0 {
+		i = slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return capacity.Requests(pod).GPUs() > 0 })
+	}
+	if i < 0 {
+		return nil
+	}
+	dra, err := inventory.ReadDevices(ctx, c, pods[i].Namespace, *pods[i])
+	if dra != nil && !dra.IsUnused && !dra.Catalog.IsDenied {
+		m.Capacity = &capacity.View{DRA: dra}
+	}
+	return err
+}
 
 // addDeletedTemplates reports the ResourceClaimTemplates that were deleted while Pods still use them. The Pods keep their
 // devices, so nothing else shows the problem until one of them has to be replaced.

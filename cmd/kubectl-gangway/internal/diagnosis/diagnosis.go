@@ -67,7 +67,7 @@ func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
 	lacksNodes := slices.ContainsFunc(evidence.Pods(m), func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" })
 	lacksQuota := slices.ContainsFunc(model.Conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })
 	if !lacksNodes && !lacksQuota {
-		return nil
+		return readDevices(ctx, c, m)
 	}
 	found, err := inventory.Read(ctx, c, model.ID.Namespace)
 	if err != nil {

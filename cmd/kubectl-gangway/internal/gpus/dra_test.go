@@ -1,6 +1,7 @@
 package gpus
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
@@ -65,5 +67,50 @@ func TestAUserWhoMayNotListSlicesGetsANote(t *testing.T) {
 	want := []string{"the numbers of total and free DRA devices are unknown because you do not have permission to list ResourceSlices and DeviceClasses"}
 	if !slices.Equal(got.Gaps, want) || len(got.Pools) != 1 || got.Pools[0].Held != 20 || got.Pools[0].Free != nil {
 		t.Errorf("got the notes %q and the types %+v", got.Gaps, got.Pools)
+	}
+}
+
+func TestAGPUCountsOnceWhateverOffersIt(t *testing.T) {
+	gpus := func(n int64) corev1.ResourceList {
+		return corev1.ResourceList{gpustest.NVIDIA: *resource.NewQuantity(n, resource.DecimalSI)}
+	}
+	addPlugin := func(c *gpustest.Cluster, healthy int64) {
+		c.Nodes[0].Status.Capacity = gpus(8)
+		maps.Copy(c.Nodes[0].Status.Allocatable, gpus(healthy))
+	}
+	type counts struct {
+		total, held, free int64
+		types             int
+		isContested       bool
+	}
+	for name, tc := range map[string]struct {
+		edit func(*gpustest.Cluster)
+		want counts
+	}{
+		"both mechanisms":        {func(c *gpustest.Cluster) { addPlugin(c, 8) }, counts{8, 2, 6, 1, true}},
+		"the plugin has stopped": {func(c *gpustest.Cluster) { addPlugin(c, 0) }, counts{8, 2, 6, 1, false}},
+		"Pods of both mechanisms": {func(c *gpustest.Cluster) {
+			addPlugin(c, 8)
+			c.Pod("chat/ms/old", "node", gpustest.NVIDIA, 3)
+		}, counts{8, 5, 3, 2, true}},
+		"a Pod outlives the plugin": {func(c *gpustest.Cluster) { c.Pod("chat/ms/old", "node", gpustest.NVIDIA, 3) }, counts{8, 5, 3, 2, true}},
+		"an allocated GPU is withdrawn": {func(c *gpustest.Cluster) {
+			c.DRA.Slices[0].Spec.Devices = c.DRA.Slices[0].Spec.Devices[1:]
+		}, counts{8, 2, 6, 1, false}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := &gpustest.Cluster{}
+			c.Node("node", gpustest.NVIDIA, 8)
+			c.Pod("chat/ms/llama", "node", gpustest.NVIDIA, 2)
+			tc.edit(c.WithDRA())
+			counted := census.Of(c.Input())
+			got := counts{types: len(counted.Pools), isContested: strings.Contains(strings.Join(counted.Gaps, ""), "device plugin")}
+			for _, pool := range counted.Pools {
+				got.total, got.held, got.free = got.total+*pool.Total, got.held+pool.Held, got.free+*pool.Free
+			}
+			if got != tc.want {
+				t.Errorf("got %+v, want %+v", got, tc.want)
+			}
+		})
 	}
 }

@@ -39,7 +39,7 @@ type Census struct {
 	IsPartial bool `json:"partial,omitempty"`
 	// Missing is what the user may not read, in the words of the API server.
 	Missing []string `json:"missing,omitempty"`
-	// Gaps say in words what follows from Missing.
+	// Gaps say in words what follows from Missing, and what else the figures do not show.
 	Gaps []string `json:"-"`
 	// WithoutGPUs is what to say if there are no Pools.
 	WithoutGPUs string `json:"-"`
@@ -152,7 +152,7 @@ func Of(in Input) Census {
 	for _, t := range slices.SortedFunc(maps.Keys(byType), Type.compare) {
 		c.Pools = append(c.Pools, newPool(t, byType[t]))
 	}
-	c.Gaps = append(c.Gaps, deviceGaps(in, len(c.Pools) > 0)...)
+	c.Gaps = slices.Concat(c.Gaps, deviceGaps(in, len(c.Pools) > 0), contestedGPUs(in))
 	c.IsPartial = c.IsPartial || in.DRA.HasUnreadClaims() && len(in.DRA.Catalog.Devices) > 0
 	if len(c.Pools) == 0 {
 		c.WithoutGPUs = withoutGPUs(in)

@@ -1,6 +1,8 @@
 package census
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/devices"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
 // deviceGroup is the DRA devices of one Type on a node.
@@ -26,27 +29,71 @@ func typeOfDevice(d *devices.Device) Type {
 	return t
 }
 
+func typeOfSibling(d *devices.Device, onNode []*devices.Device) Type {
+	for _, other := range onNode {
+		if capacity.ResourceOf(other) == capacity.ResourceOf(d) {
+			return typeOfDevice(other)
+		}
+	}
+	return typeOfDevice(d)
+}
+
 func productName(attribute string) string { return strings.ReplaceAll(attribute, " ", "-") }
 
 // addDevices adds the GPUs that DRA offers on a node, or that claims hold there. node is nil if the user may not read it.
-func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.Node, idle map[modelinfo.ID]bool) {
+// taken is the number of these GPUs that Pods have from the device plugin.
+func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.Node, taken int64, idle map[modelinfo.ID]bool) {
 	groups, held := groupDevices(in.DRA, name, idle)
-	for t, g := range groups {
+	for _, t := range slices.SortedFunc(maps.Keys(groups), Type.compare) {
+		g := groups[t]
 		n := Node{Name: name, Holders: sumByOwner(g.holders), Counts: Counts{Held: int64(len(g.held))}}
 		if catalog := in.DRA.Devices(); node != nil && !catalog.IsDenied {
 			total, healthy := catalog.Available(g.offered, nil), slices.DeleteFunc(slices.Clone(g.offered), isTainted)
 			free := catalog.Available(healthy, held)
+			withdrawn := countWithdrawn(catalog, g.held)
 			switch {
+			case withdrawn > 0:
+				n.Obstacle = "withdrawn"
 			case len(healthy) < len(g.offered):
 				n.Obstacle = "tainted"
 			case free+n.Held < total:
 				n.Obstacle = "partitioned"
 			}
 			// Claims keep their devices while a driver restarts, and its slices can then be missing.
-			n.count(node, max(total, free+n.Held), free, in.AllPods && !in.DRA.HasUnreadClaims())
+			total = max(total+withdrawn, free+n.Held)
+			lost := min(taken, free)
+			total, free, taken = total-lost, free-lost, taken-lost
+			n.count(node, total, free, in.AllPods && !in.DRA.HasUnreadClaims())
 		}
 		byType[t] = append(byType[t], n)
 	}
+}
+
+func countWithdrawn(catalog *devices.Catalog, held []*devices.Device) (count int64) {
+	for _, d := range held {
+		if catalog.Device(d.ID) == nil {
+			count++
+		}
+	}
+	return count
+}
+
+// contestedGPUs warns about the nodes on which the device plugin and DRA both give out the same GPUs.
+func contestedGPUs(in Input) []string {
+	if in.Cluster == nil {
+		return nil
+	}
+	var names []string
+	for _, node := range in.Cluster.Nodes {
+		if capacity.ContestedResource(in.DRA, node.Node, node.Pods) != "" {
+			names = append(names, node.Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("the GPUs of %s are counted once, but both mechanisms give them out: %s; %s",
+		capacity.NodeList(names), capacity.ContestedWhy, capacity.ContestedAdvice)}
 }
 
 func isTainted(d *devices.Device) bool { return !d.IsTolerated(nil) }
@@ -56,6 +103,9 @@ func groupDevices(dra *capacity.DRA, node string, idle map[modelinfo.ID]bool) (g
 	groups = map[Type]*deviceGroup{}
 	groupOf := func(d *devices.Device) *deviceGroup {
 		t := typeOfDevice(d)
+		if t.Product == "" { // Only a ResourceSlice names the product, so a withdrawn device is taken to be like the node's others.
+			t = typeOfSibling(d, dra.Devices().OnNode(node))
+		}
 		if groups[t] == nil {
 			groups[t] = &deviceGroup{}
 		}
@@ -99,7 +149,7 @@ func hasDevice(all []*devices.Device, d *devices.Device) bool {
 // deviceGaps reports missing DRA permissions only if the cluster may use DRA. Elsewhere, most users lack
 // these permissions and do not need them.
 func deviceGaps(in Input, hasGPUs bool) []string {
-	usesClaims := func(pod corev1.Pod) bool { return capacity.UsesClaims(&pod) }
+	usesClaims := func(pod corev1.Pod) bool { return podstate.UsesClaims(&pod) }
 	switch catalog := in.DRA.Devices(); {
 	case catalog == nil:
 	case catalog.IsDenied && (in.Cluster != nil && !hasGPUs || slices.ContainsFunc(in.Pods, usesClaims)):

@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -125,7 +126,7 @@ func ExtraGPUs(dra *capacity.DRA, model client.Object) (sum int64) {
 
 // UsesClaims reports whether a model's Pods have resourceClaims.
 func UsesClaims(model client.Object) bool {
-	return slices.ContainsFunc(templates(model), func(t template) bool { return capacity.UsesClaims(t.pod) })
+	return slices.ContainsFunc(templates(model), func(t template) bool { return podstate.UsesClaims(t.pod) })
 }
 
 // template is a kind of Pod.

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/devices"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -14,8 +15,8 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	byType := map[Type][]Node{}
 	for i := range in.Cluster.Nodes {
 		node := &in.Cluster.Nodes[i]
-		addDevices(byType, in, node.Name, node, idle)
 		holders := holdersOf(in.DRA, node.Pods, idle)
+		var takenFromDRA int64
 		for resource := range node.Status.Capacity {
 			if _, isHeld := holders[resource]; !isHeld && capacity.IsGPU(resource) {
 				holders[resource] = nil
@@ -24,17 +25,23 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 		for resource, list := range holders {
 			n := newNode(node.Name, list)
 			installed, healthy := node.Status.Capacity[resource], node.Status.Allocatable[resource]
-			if healthy.Value() < installed.Value() {
+			// Pods keep their GPUs while a device plugin restarts, and the node then reports none.
+			total, free := max(installed.Value(), healthy.Value(), n.Held), max(node.Free[resource], 0)
+			switch {
+			case devices.Replaces(in.DRA.Devices(), node.Name, resource):
+				// A GPU that both mechanisms offer counts once: here while a Pod has it from the device plugin, and otherwise for DRA.
+				total, free, takenFromDRA = n.Held, 0, takenFromDRA+n.Held
+			case healthy.Value() < installed.Value():
 				n.Obstacle = "unhealthy"
 			}
-			// Pods keep their GPUs while a device plugin restarts, and the node then reports none.
-			n.count(node, max(installed.Value(), healthy.Value(), n.Held), max(node.Free[resource], 0), in.AllPods)
+			n.count(node, total, free, in.AllPods)
 			// A kubelet keeps the name of a resource that its device plugin no longer offers.
 			if *n.Total > 0 {
 				t := typeOf(resource, node.Labels)
 				byType[t] = append(byType[t], n)
 			}
 		}
+		addDevices(byType, in, node.Name, node, takenFromDRA, idle)
 	}
 	return byType
 }
@@ -49,7 +56,7 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	}
 	byType := map[Type][]Node{}
 	for name, pods := range podsByNode {
-		addDevices(byType, in, name, nil, idle)
+		addDevices(byType, in, name, nil, 0, idle)
 		for resource, list := range holdersOf(in.DRA, pods, idle) {
 			t := typeOf(resource, nil)
 			byType[t] = append(byType[t], newNode(name, list))

@@ -1,0 +1,43 @@
+package gather
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+)
+
+// deviceEventReader is a reader with a cheaper way to find the Events that podstate.WithDeviceFailure needs.
+type deviceEventReader interface {
+	DeviceEvents(ctx context.Context, namespace string) ([]corev1.Event, error)
+}
+
+// addDeviceFailures replaces each Pod whose DRA devices the kubelet cannot prepare with a copy that says so. An error is only
+// logged, because the model must still scale and recover.
+func addDeviceFailures(ctx context.Context, live client.Reader, pods []*corev1.Pod) {
+	if !slices.ContainsFunc(pods, podstate.MayAwaitDevices) {
+		return
+	}
+	events, err := readDeviceEvents(ctx, live, pods[0].Namespace)
+	if err != nil {
+		log.FromContext(ctx).V(1).Info("The Events of Pods with DRA devices cannot be read", "error", err)
+		return
+	}
+	byPod := podstate.EventsByPod(events)
+	for i, pod := range pods {
+		pods[i] = podstate.WithDeviceFailure(pod, byPod[pod.Name])
+	}
+}
+
+func readDeviceEvents(ctx context.Context, live client.Reader, namespace string) ([]corev1.Event, error) {
+	if reader, ok := live.(deviceEventReader); ok {
+		return reader.DeviceEvents(ctx, namespace)
+	}
+	var events corev1.EventList
+	err := live.List(ctx, &events, client.InNamespace(namespace))
+	return events.Items, err
+}

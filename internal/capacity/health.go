@@ -1,0 +1,104 @@
+package capacity
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/devices"
+)
+
+// UnhealthyDevices returns a sentence for each sign that a device of a running Pod, or another such device on its node, has failed.
+// The kubelet, a device plugin and a DRA driver each report that in their own way. dra can be nil.
+func UnhealthyDevices(dra *DRA, node *corev1.Node, pod *corev1.Pod) (sentences []string) {
+	for i := range pod.Status.ContainerStatuses {
+		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
+			for _, device := range allocated.Resources {
+				if device.Health == corev1.ResourceHealthStatusUnhealthy {
+					sentences = append(sentences, fmt.Sprintf("device %s (%s) of Pod %s is unhealthy", device.ResourceID, allocated.Name, pod.Name))
+				}
+			}
+		}
+	}
+	// Without the feature gate ResourceHealthStatus, only the node and its ResourceSlices show such a device.
+	for _, name := range Requests(pod).names() {
+		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !devices.Replaces(dra.Devices(), node.Name, name) {
+			installed := node.Status.Capacity[name]
+			sentences = append(sentences, fmt.Sprintf("the node reports %d of its %d %s as unhealthy", units, installed.Value(), name))
+		}
+	}
+	for _, result := range dra.allocationsOf(pod) {
+		sentences = append(sentences, dra.faultsOfAllocation(result, node.Name, pod.Name)...)
+	}
+	return sentences
+}
+
+// unhealthyUnits returns how much of a resource a device plugin has taken out of service. That is all of it while the plugin is down.
+func unhealthyUnits(node *corev1.Node, name corev1.ResourceName) int64 {
+	installed, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]
+	return max(0, installed.Value()-healthy.Value())
+}
+
+// allocationsOf returns the DRA devices that a Pod has. It returns none if the reader cannot compare them with the ResourceSlices.
+func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequestAllocationResult) {
+	if d == nil || d.Catalog.IsDenied {
+		return nil
+	}
+	claims := d.claimsOf(pod)
+	if status := pod.Status.ExtendedResourceClaimStatus; status != nil {
+		claims = append(claims, podClaim{object: d.claims[types.NamespacedName{Namespace: pod.Namespace, Name: status.ResourceClaimName}]})
+	}
+	for _, claim := range claims {
+		if claim.object != nil && claim.object.Status.Allocation != nil {
+			results = append(results, claim.object.Status.Allocation.Devices.Results...)
+		}
+	}
+	return results
+}
+
+// faultsOfAllocation covers both ways in which a DRA driver reports a failed device: it taints the device, or withdraws it.
+func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
+	if d.Catalog.Device(devices.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
+		sentences = append(sentences, fmt.Sprintf("the DRA driver %s no longer offers device %s of Pod %s", result.Driver, result.Device, pod))
+	}
+	for _, device := range d.Catalog.OnNode(node) {
+		if taint := device.Untolerated(result.Tolerations); taint != nil && device.Driver == result.Driver {
+			sentences = append(sentences, fmt.Sprintf("the node's device %s has the taint %s", device.Name, taint))
+		}
+	}
+	return sentences
+}
+
+// ContestedResource returns a device plugin's resource whose GPUs a DRA driver also manages on a node, or "". Such a GPU can be
+// given to two Pods. That remains possible after the device plugin has stopped, until the Pods that got GPUs from it have ended.
+func ContestedResource(dra *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.ResourceName {
+	if len(dra.Devices().OnNode(node.Name)) == 0 {
+		return ""
+	}
+	inUse := amountsOf(node.Status.Allocatable)
+	for _, pod := range pods {
+		if pod.Status.ExtendedResourceClaimStatus == nil {
+			for i := range pod.Spec.Containers { // This is much cheaper than Requests, and a device always has a limit.
+				for name, limit := range pod.Spec.Containers[i].Resources.Limits {
+					inUse[name] += int64(limit.Sign())
+				}
+			}
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(inUse)) {
+		if inUse[name] > 0 && devices.Replaces(dra.Catalog, node.Name, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// ContestedWhy and ContestedAdvice describe a node that has a ContestedResource.
+const (
+	ContestedWhy    = "the device plugin and the DRA driver do not know each other's allocations, so two Pods can get the same GPU"
+	ContestedAdvice = "run only one of them on each node, and recreate the Pods that got their GPUs from the other"
+)

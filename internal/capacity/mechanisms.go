@@ -1,0 +1,103 @@
+package capacity
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// A node offers its GPUs through a device plugin or through DRA, and a Pod can get them only through the mechanism that it uses.
+// This file keeps the advice for a shortage from starting the second mechanism on a node, which would offer each GPU twice.
+
+// gpuNodes names the nodes whose GPUs do not count toward a shortage, although a user would expect them to.
+type gpuNodes struct {
+	// withDRA offer their GPUs through DRA, while the Pods request them from a device plugin.
+	withDRA []string
+	// unhealthy have GPUs that their device plugin or DRA driver has taken out of service.
+	unhealthy []string
+	// mayUseDRA is true if the reader cannot tell which nodes use DRA.
+	mayUseDRA bool
+}
+
+func (c *Cluster) gpuNodesOf(q question, resource corev1.ResourceName) (found gpuNodes) {
+	if !IsGPU(resource) {
+		return found
+	}
+	catalog := c.DRA.Devices()
+	isOnlyForPlugin := devices.DriverFor(resource) != "" && catalog.ClassFor(resource) == nil
+	found.mayUseDRA = isOnlyForPlugin && catalog != nil && catalog.IsDenied
+	for i := range c.Nodes {
+		node := &c.Nodes[i]
+		mayUse := func(sh shape) bool { return sh.requests[resource] > 0 && sh.barriers[i] == Barrier{} }
+		hasTaints := func(sh shape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
+		switch {
+		case isOnlyForPlugin && node.Allocatable[resource] == 0 && devices.Replaces(catalog, node.Name, resource):
+			found.withDRA = append(found.withDRA, node.Name)
+		case unhealthyUnits(node.Node, resource) > 0 && slices.ContainsFunc(q.shapes, mayUse), slices.ContainsFunc(q.shapes, hasTaints):
+			found.unhealthy = append(found.unhealthy, node.Name)
+		}
+	}
+	return found
+}
+
+func (p podDevices) lacksTolerationOn(node string) bool {
+	return slices.ContainsFunc(slices.Concat(p.counted, p.extended), func(r deviceRequest) bool {
+		return slices.ContainsFunc(r.options, func(o option) bool { return o.withTaints.Has(node) })
+	})
+}
+
+func (g gpuNodes) why(resource corev1.ResourceName) (sentences []string) {
+	if len(g.unhealthy) > 0 {
+		sentences = append(sentences, "GPUs are out of service on "+NodeList(g.unhealthy))
+	}
+	if len(g.withDRA) > 0 {
+		sentences = append(sentences, fmt.Sprintf("the GPUs of %s are offered through DRA, so a request for %s cannot get them", NodeList(g.withDRA), resource))
+	}
+	return sentences
+}
+
+// waysToGet returns how Pods can get a device that no node offers. request describes one of the Pods.
+func (g gpuNodes) waysToGet(resource corev1.ResourceName, request string) []string {
+	const startPlugin = "start the device plugin on "
+	useClaim := fmt.Sprintf("replace the limit on %s with a resource claim (for a model from kubectl gangway serve, add --dra --overwrite)", resource)
+	addNodes := "add nodes with " + request
+	switch {
+	case len(g.withDRA) > 0 && len(g.unhealthy) > 0:
+		return []string{useClaim, startPlugin + NodeList(g.unhealthy)}
+	case len(g.withDRA) > 0:
+		return []string{useClaim, addNodes}
+	case g.mayUseDRA:
+		return []string{addNodes, startPlugin + "the nodes that have the hardware, unless they use DRA"}
+	}
+	return []string{addNodes, startPlugin + "the nodes that have the hardware"}
+}
+
+// withPluginNodes corrects the advice for claims that lack a DRA driver for GPUs, if nodes offer GPUs through a device plugin.
+func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProblem {
+	if !p.lacksGPUDriver {
+		return p
+	}
+	for i := range c.Nodes {
+		for _, name := range slices.Sorted(maps.Keys(c.Nodes[i].Allocatable)) {
+			if driver := devices.DriverFor(name); driver != "" && requests[name] == 0 && (p.driver == "" || p.driver == driver) {
+				corrected := *p
+				corrected.ways = slices.Concat([]string{
+					fmt.Sprintf("replace the claim with a limit on %s, which a device plugin offers", name),
+					p.ways[0] + ", but not on a node that runs the device plugin",
+				}, p.ways[1:])
+				return &corrected
+			}
+		}
+	}
+	return p
+}
+
+// NodeList names some nodes, as in "nodes a and b".
+func NodeList(names []string) string {
+	return words.Plural(len(names), "node ", "nodes ") + listed(names)
+}

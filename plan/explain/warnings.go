@@ -1,0 +1,59 @@
+package explain
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// maxWarnings limits the warnings that one finding quotes. The latest warning alone is not enough, because the kubelet repeats
+// harmless ones, such as a warning about DNS, with each attempt.
+const maxWarnings = 4
+
+// repeatsStatus matches the warnings that only repeat the reason in a container's status, such as "Error: ImagePullBackOff".
+var repeatsStatus = regexp.MustCompile(`^Error: \w+$`)
+
+func runsEngine(pod *corev1.Pod) bool {
+	name := engine.Read(&pod.Spec).Container().Name
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == name && c.State.Running != nil })
+}
+
+// startupWarnings returns the current warnings about those Pods whose engine is not running, beginning with the latest.
+func startupWarnings(pods []*corev1.Pod, events map[string][]*corev1.Event) (warnings []*corev1.Event) {
+	for _, pod := range pods {
+		if len(events[pod.Name]) > 0 && pod.DeletionTimestamp == nil && !runsEngine(pod) {
+			warnings = append(warnings, podstate.CurrentWarnings(pod, events[pod.Name])...)
+		}
+	}
+	slices.SortStableFunc(warnings, func(a, b *corev1.Event) int { return podstate.LastSeen(b).Compare(podstate.LastSeen(a)) })
+	return slices.DeleteFunc(warnings, func(e *corev1.Event) bool { return repeatsStatus.MatchString(e.Message) })
+}
+
+// quoteWarnings adds the latest warning of each kind to a finding, whether Gangway recognizes it or not.
+func (x *explanation) quoteWarnings(f *Finding, warnings []*corev1.Event) {
+	reasons := sets.New[string]()
+	for _, e := range warnings {
+		if reasons.Has(e.Reason) || reasons.Len() == maxWarnings {
+			continue
+		}
+		reasons.Insert(e.Reason)
+		message := words.Printable(e.Message)
+		if slices.ContainsFunc(f.Why, func(why string) bool { return strings.Contains(words.Printable(why), message) }) {
+			continue
+		}
+		f.Why = append(slices.Clip(f.Why), fmt.Sprintf("Pod %s had the warning %s %s ago: %s",
+			e.InvolvedObject.Name, e.Reason, duration.HumanDuration(x.Now.Sub(podstate.LastSeen(e))), message))
+		if f.Advice == "" {
+			f.Advice = fmt.Sprintf("fix the problem shown in the warning; to see all Events, run kubectl gangway why pod/%s", e.InvolvedObject.Name)
+		}
+	}
+}
