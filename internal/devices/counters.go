@@ -50,6 +50,23 @@ func (c *Catalog) Available(candidates, held []*Device) (count int64) {
 	return count
 }
 
+// Pack returns candidates that can all be allocated together while the held devices stay allocated. It takes each candidate that still
+// fits, so the order of the candidates decides between overlapping partitions.
+func (c *Catalog) Pack(candidates, held []*Device) (packed []*Device) {
+	used := consumedBy(held)
+	for _, d := range candidates {
+		needs := d.consumption()
+		if slices.Contains(held, d) || c.timesLeft(needs, used, 1) == 0 {
+			continue
+		}
+		packed = append(packed, d)
+		for name, amount := range needs {
+			used[name] += amount
+		}
+	}
+	return packed
+}
+
 func consumedBy(held []*Device) map[counter]int64 {
 	used := map[counter]int64{}
 	for _, d := range held {

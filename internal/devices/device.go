@@ -55,6 +55,9 @@ func (d *Device) Architecture() string { return d.attribute("architecture") }
 // Profile returns a MIG profile such as "1g.10gb".
 func (d *Device) Profile() string { return d.attribute("profile") }
 
+// UUID identifies a GPU or a static MIG device.
+func (d *Device) UUID() string { return d.attribute("uuid") }
+
 // ComputeCapability returns a semantic version such as "9.0.0".
 func (d *Device) ComputeCapability() string { return d.attribute("cudaComputeCapability") }
 
@@ -65,6 +68,25 @@ func (d *Device) DriverVersion() string { return d.attribute("driverVersion") }
 func (d *Device) Memory() int64 {
 	memory := lookUp(d.Spec.Capacity, d.Driver, "memory").Value
 	return memory.Value()
+}
+
+// IsShared reports whether the scheduler can allocate the device to several claims at once.
+func (d *Device) IsShared() bool { return ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
+
+// ReservesMemory reports whether a claim without capacity requests gets all of the device's memory. On a shared device, such a claim
+// consumes the default of the request policy, which NVIDIA's driver sets to zero unless it shares GPUs by memory.
+func (d *Device) ReservesMemory() bool {
+	memory := lookUp(d.Spec.Capacity, d.Driver, "memory")
+	policy := memory.RequestPolicy
+	return !d.IsShared() || policy == nil || policy.Default == nil || policy.Default.Cmp(memory.Value) >= 0
+}
+
+// IsInMIGMode reports whether a whole GPU is the parent of a static MIG device, so that CUDA cannot use it as a whole. That does not
+// apply to dynamic MIG, where shared counters keep a GPU and its partitions from being allocated together.
+func (c *Catalog) IsInMIGMode(gpu *Device) bool {
+	uuid := gpu.UUID()
+	return gpu.Type() == TypeGPU && !gpu.IsPartition() && uuid != "" &&
+		slices.ContainsFunc(c.OnNode(gpu.Node), func(d *Device) bool { return d.attribute("parentUUID") == uuid })
 }
 
 func (d *Device) attribute(name string) string {

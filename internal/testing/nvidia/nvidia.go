@@ -66,6 +66,58 @@ func MIGSlice(node string, p Product, profiles ...string) *resourcev1.ResourceSl
 	return s
 }
 
+// h100Profiles are MIG profiles of the H100. Each starts at certain of the GPU's eight memory slices, and takes a number of them.
+var h100Profiles = []struct {
+	name, memory string
+	size         int
+	starts       []int
+}{
+	{"1g.10gb", "9984Mi", 1, []int{0, 1, 2, 3, 4, 5, 6}}, {"1g.20gb", "20096Mi", 2, []int{0, 2, 4, 6}}, {"2g.20gb", "20096Mi", 2, []int{0, 2, 4}},
+	{"3g.40gb", "40448Mi", 4, []int{0, 4}}, {"4g.40gb", "40448Mi", 4, []int{0}}, {"7g.80gb", "81152Mi", 8, []int{0}},
+}
+
+// DynamicMIGSlice returns a node's slice for one H100 with dynamic MIG. It lists the whole GPU, with the memory of its largest profile,
+// and every placement of each profile. The counters are in the same slice, as Kubernetes 1.34 requires.
+func DynamicMIGSlice(node string) *resourcev1.ResourceSlice {
+	const set = "gpu-0-counter-set"
+	counters := func(start, size int) map[string]resourcev1.Counter {
+		all := map[string]resourcev1.Counter{}
+		for i := range size {
+			all[fmt.Sprint("memory-slice-", start+i)] = resourcev1.Counter{Value: resource.MustParse("1")}
+		}
+		return all
+	}
+	p := H100
+	p.Memory = h100Profiles[len(h100Profiles)-1].memory
+	s := Slice(node, p, 1)
+	s.Spec.SharedCounters = []resourcev1.CounterSet{{Name: set, Counters: counters(0, 8)}}
+	s.Spec.Devices[0].ConsumesCounters = []resourcev1.DeviceCounterConsumption{{CounterSet: set, Counters: counters(0, 8)}}
+	for _, profile := range h100Profiles {
+		for _, start := range profile.starts {
+			name := fmt.Sprintf("gpu-0-mig-%s-%d", strings.ReplaceAll(profile.name, ".", ""), start)
+			d := p.device(name, devices.TypeMIG, resource.MustParse(profile.memory))
+			d.Attributes["profile"], d.Attributes["parentUUID"] = text(profile.name), s.Spec.Devices[0].Attributes["uuid"]
+			d.ConsumesCounters = []resourcev1.DeviceCounterConsumption{{CounterSet: set, Counters: counters(start, profile.size)}}
+			s.Spec.Devices = append(s.Spec.Devices, d)
+		}
+	}
+	return s
+}
+
+// Share lets several claims allocate a device. By default, a claim consumes all of the memory if the driver shares GPUs by memory, and
+// otherwise none of it.
+func Share(d *resourcev1.Device, byMemory bool) {
+	memory := d.Capacity["memory"]
+	memory.RequestPolicy = &resourcev1.CapacityRequestPolicy{
+		Default:    &resource.Quantity{},
+		ValidRange: &resourcev1.CapacityRequestPolicyRange{Min: &resource.Quantity{}, Max: new(memory.Value), Step: new(resource.MustParse("1Mi"))},
+	}
+	if byMemory {
+		memory.RequestPolicy.Default, memory.RequestPolicy.ValidRange.Min = new(memory.Value), new(resource.MustParse("1Mi"))
+	}
+	d.AllowMultipleAllocations, d.Capacity["memory"] = new(true), memory
+}
+
 func (p Product) device(name, kind string, memory resource.Quantity) resourcev1.Device {
 	return resourcev1.Device{
 		Name: name,
