@@ -93,6 +93,16 @@ func OfNode(resource corev1.ResourceName, node *corev1.Node) GPU {
 	return g
 }
 
+// MIGConfig is the label with the configuration that NVIDIA's MIG manager applies to a node.
+const MIGConfig = "nvidia.com/mig.config"
+
+// IsInMIGMode reports whether the MIG manager has enabled MIG on all GPUs of a node. Such a node can still offer whole GPUs, which CUDA
+// cannot use: the device plugin does so with the MIG strategy "none", and the DRA driver until it restarts.
+func IsInMIGMode(node *corev1.Node) bool {
+	config := node.Labels[MIGConfig]
+	return strings.HasPrefix(config, "all-") && config != "all-disabled" && node.Labels[MIGConfig+".state"] != "failed"
+}
+
 // The domains of the resources.
 const (
 	nvidia = "nvidia.com"

@@ -15,11 +15,25 @@ type source struct {
 	key string
 	// values has the MiB for each known value. It is nil if the value is a number of MiB.
 	values map[string]int
+	// isInGiB says that the value has the form 192G.
+	isInGiB bool
 	// isLimit says that the GPU can have less.
 	isLimit bool
 	// cloud begins a label that each node has where this label is in use, also a node without GPUs.
 	cloud string
 }
+
+// LeastShare is the smallest part of its nominal memory that a GPU reports: an L4 with 24 GB has 22.5 GiB. Drivers, firmware and the ECC
+// mode change the reported memory within this range.
+const LeastShare = 0.93
+
+// IsSimilar reports whether one GPU could report both amounts of memory.
+func IsSimilar(mib, other int) bool {
+	return float64(min(mib, other)) >= LeastShare*float64(max(mib, other))
+}
+
+// isAmount reports whether the label's value is an amount of memory, and not the name of a product.
+func (s source) isAmount() bool { return s.values == nil || s.isInGiB }
 
 func (s source) mib(value string) int {
 	if s.values == nil {
@@ -58,7 +72,9 @@ func amdMemory() map[string]int {
 	return values
 }
 
-var amdSources = []source{{key: "amd.com/gpu.vram", values: amdMemory()}, {key: "beta.amd.com/gpu.vram", values: amdMemory()}}
+var amdSources = []source{
+	{key: "amd.com/gpu.vram", values: amdMemory(), isInGiB: true}, {key: "beta.amd.com/gpu.vram", values: amdMemory(), isInGiB: true},
+}
 
 // vendorSources are written on a running node. They describe the slice, if the GPU is divided.
 func vendorSources(resource corev1.ResourceName) []source {
@@ -66,6 +82,16 @@ func vendorSources(resource corev1.ResourceName) []source {
 		return amdSources
 	}
 	return []source{{key: nameInLabels(resource) + ".memory"}}
+}
+
+// MemoryLabels returns the labels whose values are amounts of GPU memory.
+func MemoryLabels(resource corev1.ResourceName) (keys []string) {
+	for _, s := range slices.Concat(vendorSources(resource), cloudSources) {
+		if s.isAmount() {
+			keys = append(keys, s.key)
+		}
+	}
+	return keys
 }
 
 // leastOf returns the least memory that some sources state, or 0.

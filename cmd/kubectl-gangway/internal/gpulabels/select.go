@@ -2,6 +2,7 @@ package gpulabels
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,24 +39,20 @@ func (t Term) Admits(node *corev1.Node) bool {
 	return matches || len(t) == 0
 }
 
-// Like returns a term for the nodes that have the same GPUs as a node, also for those that are added later.
-// It prefers the labels of the cloud, since an autoscaler adds no node for a label that only a running node gets.
-func Like(resource corev1.ResourceName, node *corev1.Node, withGeneration bool) (t Term) {
-	labels, name := node.Labels, nameInLabels(resource)
-	var keys []string
+// Like returns a term for the nodes that have the same GPUs as a node, also for those that are added later. The GPUs may report similar
+// memory, but no less than leastMiB. The term prefers the labels of the cloud, since an autoscaler adds no node for a label that only
+// a running node gets.
+func Like(resource corev1.ResourceName, node *corev1.Node, leastMiB int) (t Term) {
+	labels := node.Labels
 	if leastOf(cloudSources, labels) > 0 {
-		keys = keysInUse(cloudSources, labels)
+		t = t.withSimilar(cloudSources, labels, leastMiB)
 	}
-	if len(keys) == 0 || OfNode(resource, node).IsPart() {
-		keys = append(keys, keysInUse(vendorSources(resource), labels)...)
-		keys = append(keys, name+".replicas", gkeSlice, gkeShares, gkeSharing, amdSlice, earlierAMDSlice)
-		if withGeneration {
-			keys = append(keys, nvidiaMajor, nvidiaMinor)
-		}
-	}
-	for _, key := range keys {
-		if value, has := labels[key]; has {
-			t = t.With(key, corev1.NodeSelectorOpIn, value)
+	if len(t) == 0 || OfNode(resource, node).IsPart() {
+		t = t.withSimilar(vendorSources(resource), labels, leastMiB)
+		for _, key := range exactLabels(resource) {
+			if value, has := labels[key]; has {
+				t = t.With(key, corev1.NodeSelectorOpIn, value)
+			}
 		}
 	}
 	// GKE gives a pool that divides its GPUs the same product, and such a pool may have no nodes now.
@@ -67,13 +64,40 @@ func Like(resource corev1.ResourceName, node *corev1.Node, withGeneration bool) 
 	return t
 }
 
-func keysInUse(sources []source, labels map[string]string) (keys []string) {
-	for _, s := range sources {
-		if s.mib(labels[s.key]) > 0 {
-			keys = append(keys, s.key)
-		}
+// exactLabels returns the labels that tell GPUs with similar memory apart, such as a T4 and a V100.
+func exactLabels(resource corev1.ResourceName) []string {
+	return []string{nameInLabels(resource) + ".replicas", gkeSlice, gkeShares, gkeSharing, amdSlice, earlierAMDSlice, nvidiaMajor, nvidiaMinor}
+}
+
+// LikeLabels returns the labels that a result of Like can depend on.
+func LikeLabels(resource corev1.ResourceName) []string {
+	keys := exactLabels(resource)
+	for _, s := range slices.Concat(vendorSources(resource), cloudSources) {
+		keys = append(keys, s.key)
 	}
 	return keys
+}
+
+// withSimilar returns the term with requirements for each source that the labels have.
+func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB int) Term {
+	for _, s := range sources {
+		stated := float64(s.mib(labels[s.key]))
+		least, most := max(leastMiB, int(math.Ceil(stated*LeastShare))), int(stated/LeastShare)
+		switch {
+		case stated == 0:
+		case !s.isAmount():
+			t = t.With(s.key, corev1.NodeSelectorOpIn, labels[s.key])
+		case s.isInGiB: // Gt and Lt compare only plain numbers.
+			var values []string
+			for gib := (min(least, int(stated)) + 1023) >> 10; gib <= most>>10; gib++ {
+				values = append(values, strconv.Itoa(gib)+"G")
+			}
+			t = t.With(s.key, corev1.NodeSelectorOpIn, values...)
+		default:
+			t = t.With(s.key, corev1.NodeSelectorOpGt, strconv.Itoa(least-1)).With(s.key, corev1.NodeSelectorOpLt, strconv.Itoa(most+1))
+		}
+	}
+	return t
 }
 
 // NoLessThan returns terms for the nodes that state at least so much memory, or none. Of the labels of clouds, it takes those

@@ -20,6 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
@@ -35,19 +36,13 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if err != nil {
 		return err
 	}
-	dryRun, err := r.dryRunClient(d)
-	if err != nil {
-		return err
-	}
-	before, after, err := r.writeModel(ctx, d, dryRun)
+	before, after, err := r.tryModel(ctx, &d)
 	if err != nil {
 		return err
 	}
 	name, outcome := cli.ModelServing.Argument(d.Name), "created"
 	var changes []fields.Change
 	if before != nil {
-		r.keepEarlierChoices(&d, before, after)
-		r.keepAffinity(&d, before, after)
 		changes, outcome = compare(before, after), "unchanged"
 	}
 	if len(changes) > 0 && !r.overwrite {
@@ -84,6 +79,20 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	}
 	fmt.Fprintln(r.Out, name, outcome)
 	return nil
+}
+
+// tryModel writes the model in a dry run, and notes what an existing model keeps. before is nil for a new model.
+func (r *runner) tryModel(ctx context.Context, d *decision) (before, after *workloadv1alpha1.ModelServing, _ error) {
+	dryRun, err := r.dryRunClient(*d)
+	if err != nil {
+		return nil, nil, err
+	}
+	before, after, err = r.writeModel(ctx, *d, dryRun)
+	if err == nil && before != nil {
+		r.keepEarlierChoices(d, before, after)
+		r.keepAffinity(d, before, after)
+	}
+	return before, after, err
 }
 
 // write stores the Secret, if there is one, and the model.
@@ -152,6 +161,10 @@ func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alph
 		metav1.SetMetaDataLabel(&result.ObjectMeta, kueue.LabelQueue, d.QueueName)
 	} else if d.Queue != nil {
 		delete(result.Labels, kueue.LabelQueue)
+	}
+	delete(result.Annotations, manifest.AnnotationSizedFor)
+	if sizedFor := d.SizedFor(); sizedFor != "" {
+		metav1.SetMetaDataAnnotation(&result.ObjectMeta, manifest.AnnotationSizedFor, sizedFor)
 	}
 	record, _ := yaml.YAMLToJSON(d.manifest) // The object was read from it.
 	metav1.SetMetaDataAnnotation(&result.ObjectMeta, corev1.LastAppliedConfigAnnotation, string(record)+"\n")

@@ -190,7 +190,7 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err := r.readQueue(ctx, m, &cluster); err != nil {
 		return decision{}, err
 	}
-	d, err := r.choose(m, cluster)
+	d, err := r.chooseOrRepeat(ctx, m, cluster)
 	if err != nil {
 		return decision{}, err
 	}
@@ -204,11 +204,16 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	if err != nil {
 		return decision{}, err
 	}
-	d := decision{object: &workloadv1alpha1.ModelServing{}, neighbours: cluster.Models}
-	d.Choices, err = manifest.Choose(m, cluster, wish)
+	choices, err := manifest.Choose(m, cluster, wish)
 	if err != nil {
 		return decision{}, err
 	}
+	return r.render(choices, cluster)
+}
+
+// render writes the manifests for some choices.
+func (r *runner) render(choices *manifest.Choices, cluster manifest.Cluster) (_ decision, err error) {
+	d := decision{Choices: choices, object: &workloadv1alpha1.ModelServing{}, neighbours: cluster.Models}
 	if r.dryRun && d.DownloadSecret() != "" {
 		d.Notes = append(d.Notes, "the download needs a Secret: "+r.secretCommand(d.Choices))
 	}

@@ -137,8 +137,8 @@ func TestDRAClaimsTheGPUsThatTheModelWasSizedFor(t *testing.T) {
 
 	template, ms := w.onOwnNodes(quickStart).succeeds("Prune=false", "prune: disabled", "maxSurge").lacks("must wait", "nvidia.com/gpu").claims(1, l4).printed()
 	w.must(gangwaytesting.Equal(ms.Name, template.Labels[naming.LabelClaimTemplateFor]))
-	// A new hash for the same claim would restart the Pods of every unchanged command.
-	w.must(gangwaytesting.Equal("qwen3-8b-gpus-80890bdc", template.Name))
+	// A new hash for the same claim would restart the Pods when a user applies the output of an unchanged command.
+	w.must(gangwaytesting.Equal("qwen3-8b-gpus-ec9419fe", template.Name))
 
 	w.onOwnNodes(largeModel).succeeds().claims(1, h100)
 	w.onOwnNodes(quickStart+"--gpus=2").succeeds("--tensor-parallel-size=2").claims(2, l4)
@@ -274,8 +274,8 @@ func TestDRABesideTheDevicePlugin(t *testing.T) {
 	}
 	w.addNode("plugin-l4", "nvidia.com/gpu", 1, "nvidia.com/gpu.memory=23034,kubernetes.io/hostname=plugin-l4")
 	w.addForTest(nvidia.Slice("plugin-l4", nvidia.L4, 1))
-	w.onOwnNodes(quickStart).succeeds("nvidia.com/gpu: 1").admitted()
-	w.onOwnNodes(quickStart+"--dra").succeeds().claims(1, map[string]int{"l4": 1})
+	w.onOwnNodes(quickStart).succeeds("nvidia.com/gpu: 1", "node plugin-l4 "+offeredTwice).admitted()
+	w.onOwnNodes(quickStart+"--dra").succeeds().lacks(offeredTwice).claims(1, map[string]int{"l4": 1})
 }
 
 func TestAModelChangesItsMechanismOnlyOnRequest(t *testing.T) {

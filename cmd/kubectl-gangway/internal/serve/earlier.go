@@ -1,17 +1,62 @@
 package serve
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
+
+// chooseOrRepeat decides for the cluster as it is now, unless only an existing model's earlier sizing leaves that model unchanged.
+func (r *runner) chooseOrRepeat(ctx context.Context, m *model.Model, cluster manifest.Cluster) (decision, error) {
+	wish, err := r.withAccess(m)
+	if err != nil {
+		return decision{}, err
+	}
+	d, err := r.choose(m, cluster)
+	existing, exists := manifest.FindExisting(m, cluster, wish)
+	if !exists || r.overwrite || r.dryRun || err == nil && r.isUnchanged(ctx, d) {
+		return d, err
+	}
+	existing.Selector = r.readSelector(ctx, existing)
+	for choices := range manifest.Repeat(m, cluster, wish, existing) {
+		if earlier, err := r.render(choices, cluster); err == nil && r.isUnchanged(ctx, earlier) {
+			return earlier, nil
+		}
+	}
+	return d, err
+}
+
+// isUnchanged reports whether a decision equals the existing model. apply reports the errors of the decision that is finally made.
+func (r *runner) isUnchanged(ctx context.Context, d decision) bool {
+	choices := *d.Choices // The notes of a trial are discarded.
+	d.Choices = &choices
+	before, after, err := r.tryModel(ctx, &d)
+	return err == nil && before != nil && len(compare(before, after)) == 0
+}
+
+// readSelector returns the CEL expression in an existing model's ResourceClaimTemplate, or "" if it cannot be read.
+func (r *runner) readSelector(ctx context.Context, e manifest.Existing) string {
+	var template resourcev1.ResourceClaimTemplate
+	if e.TemplateName() == "" || r.client.Get(ctx, client.ObjectKey{Namespace: e.Namespace, Name: e.TemplateName()}, &template) != nil {
+		return ""
+	}
+	for _, request := range template.Spec.Spec.Devices.Requests {
+		if exact := request.Exactly; exact != nil && len(exact.Selectors) > 0 && exact.Selectors[0].CEL != nil {
+			return exact.Selectors[0].CEL.Expression
+		}
+	}
+	return ""
+}
 
 // keepEarlierChoices lets a command that has created a model with an earlier release still find it unchanged. Without --overwrite,
 // such a model keeps what serve now chooses differently, and a note says so. The fields in kubectl's record of the last applied

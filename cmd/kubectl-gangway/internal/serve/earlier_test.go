@@ -19,7 +19,7 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 	w := newWorld(t)
 	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false")...) }
 	const nodes = "--node-selector=pool=80"
-	newLines := regexp.MustCompile(`(?m)^ *(recoveryPolicy|minReadySeconds|leaveFailingNodes|nvidia\.com/gpu\.memory): .*\n`)
+	newLines := regexp.MustCompile(`(?m)^ *((recoveryPolicy|minReadySeconds|leaveFailingNodes): .*|affinity:(\n {12}.*)+)\n`)
 	record, err := yaml.YAMLToJSON([]byte(newLines.ReplaceAllString(serve(nodes, "--dry-run").succeeds().stdout.String(), "")))
 	w.must(err)
 	ms := w.createAsRecorded(string(record))

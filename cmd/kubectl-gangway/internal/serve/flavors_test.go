@@ -159,7 +159,7 @@ func TestFlavors(t *testing.T) {
 
 func testSizesForTheFlavorsOfTheQueue(w *queueWorld) {
 	w.offer(gpuFlavor("l4", 4))
-	w.wantSized(w.dryRun("").lacks("affinity", "cannot admit", "must wait"), 2, w.l4, "l4")
+	w.wantSized(w.dryRun("").lacks("NotIn", "cannot admit", "must wait"), 2, w.l4, "l4")
 
 	// Kueue would assign the first flavor, although its nodes do not match the Pods' GPU labels.
 	w.offer(gpuFlavor("l4", 4), gpuFlavor("h100", 8), gpuFlavor("l40s", 4))
@@ -171,7 +171,7 @@ func testSizesForTheFlavorsOfTheQueue(w *queueWorld) {
 	w.offer(gpuFlavor("l4", 4), flavor{name: "spot", labels: "capacity=spot", quota: "nominalQuota: 1"}, gpuFlavor("l40s", 1))
 	w.wantSized(w.dryRun("--replicas=2").lacks("can admit only"), 1, spot, "spot", "l40s")
 	w.offer(flavor{name: "small", labels: "nvidia.com/gpu.memory=23034", quota: "nominalQuota: 4"}, gpuFlavor("l40s", 4))
-	w.wantSized(w.dryRun("").lacks("affinity"), 1, w.l40s, "l40s")
+	w.wantSized(w.dryRun("").lacks("NotIn"), 1, w.l40s, "l40s")
 
 	w.offer(gpuFlavor("l4", 4), flavor{name: "any", quota: "nominalQuota: 4"})
 	w.wantSized(w.dryRun(""), 1, w.l40s, "any")

@@ -59,8 +59,8 @@ func TestMain(m *testing.M) {
 func runTests(m *testing.M) (err error) {
 	server, err = kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../../config/webhook/manifests.yaml"}},
-		// These feature gates are on by default from Kubernetes 1.35 and 1.36.
-		FeatureGates: "ImageVolume=true,DRAExtendedResource=true",
+		// These feature gates are on by default in Kubernetes 1.36.
+		FeatureGates: "ImageVolume=true,DRAExtendedResource=true,DRAConsumableCapacity=true,DRAPartitionableDevices=true,DRADeviceTaints=true",
 	})
 	if err != nil {
 		return err

@@ -130,6 +130,8 @@ type Choices struct {
 
 	// existing is the model that the manifest would replace, or nil.
 	existing *workloadv1alpha1.ModelServing
+	// kept is the existing model's Pod template if the manifest keeps its nodeSelector and node affinity, or nil.
+	kept *corev1.PodSpec
 	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
 	allowsHost bool
 	// sequences is how many requests of a model with a state have room at once, or 0.
@@ -142,6 +144,15 @@ type Choices struct {
 
 // Choose returns the choices, or why the model cannot be served.
 func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
+	c, err := chooseHardware(m, cluster, wish)
+	if err != nil {
+		return nil, err
+	}
+	return c, c.complete(cluster)
+}
+
+// chooseHardware makes the choices up to the model's size and nodes.
+func chooseHardware(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)
 	if c.Endpoint != "" {
@@ -163,11 +174,17 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err := c.chooseSize(cluster); err != nil {
 		return nil, c.suggestOtherMechanism(err, m, cluster, wish)
 	}
+	return c, nil
+}
+
+// complete makes the choices that follow chooseHardware.
+func (c *Choices) complete(cluster Cluster) error {
+	c.noteRisks(cluster)
 	if p := c.Layout.Pool; p.UsesDRA() && !p.IsAssumed {
 		cluster.Nodes = p.Members()
 	}
 	if err := c.chooseImage(); err != nil {
-		return nil, err
+		return err
 	}
 	c.noteObstacles(cluster.Nodes)
 	c.placeCompiledCode(cluster.Nodes)
@@ -175,10 +192,10 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	var err error
 	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := c.chooseSharing(); err != nil {
-		return nil, err
+		return err
 	}
 	c.HasSurge = c.HasSurge && !c.AllowDowntime
 	c.chooseScheduler(cluster)
@@ -190,14 +207,13 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c.provideAdditional()
 	c.noteDraft()
 	if err := c.chooseWeights(cluster); err != nil {
-		return nil, err
+		return err
 	}
 	if err := c.chooseAdapters(); err != nil {
-		return nil, err
+		return err
 	}
 	c.chooseFlags()
-	err = c.chooseNetwork()
-	return c, err
+	return c.chooseNetwork()
 }
 
 func (c *Choices) note(format string, args ...any) {

@@ -1,9 +1,11 @@
 package manifest
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -71,6 +73,32 @@ func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Clust
 		c.Name, current, wish.Hardware.Mechanism, flag)
 }
 
+// pluginProblem returns why a device plugin offers none of a node's GPUs and how to fix that, or "". The kubelet keeps unhealthy GPUs in
+// the capacity, and for five minutes also those of a plugin that has stopped.
+func (c *Choices) pluginProblem(cluster Cluster) string {
+	for i := range cluster.Nodes {
+		node := &cluster.Nodes[i]
+		if c.Hardware.Mechanism == sizing.DRA || !c.Hardware.Allows(node) {
+			continue
+		}
+		for _, name := range slices.Sorted(maps.Keys(node.Status.Capacity)) {
+			all, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]
+			vendor := sizing.VendorOf(name)
+			if vendor != "" && vendor == cmp.Or(c.Hardware.Resource, vendor) && healthy.Cmp(all) < 0 && !cluster.offersThroughDRA(name, node) {
+				return fmt.Sprintf("only %s of the %s %s on %s are healthy: check the device plugin's Pod on that node, and repair or replace the GPUs",
+					&healthy, &all, name, node.Name)
+			}
+		}
+	}
+	return ""
+}
+
+// offersThroughDRA reports whether a DRA driver offers the GPUs that a device plugin would offer as a resource.
+func (c Cluster) offersThroughDRA(resource corev1.ResourceName, node *corev1.Node) bool {
+	driver := devices.DriverFor(resource)
+	return slices.ContainsFunc(c.Devices.OnNode(node.Name), func(d *devices.Device) bool { return d.Driver == driver && d.IsGPU() })
+}
+
 // deviceProblem returns why GPUs in ResourceSlices cannot be used and how to fix that, or "". isFatal says that Pods with a
 // claim would not start on future nodes either.
 func (c *Choices) deviceProblem(cluster Cluster) (problem string, isFatal bool) {
@@ -117,9 +145,10 @@ func missingClass(name string) string {
 		"ask an administrator to install NVIDIA's DRA driver with GPU allocation enabled, which creates the class", name)
 }
 
-// explainFailure adds what the ResourceSlices say to an error from sizing.
+// explainFailure adds to an error from sizing why some GPUs cannot be used.
 func (c *Choices) explainFailure(err error, cluster Cluster) error {
 	problem, _ := c.deviceProblem(cluster)
+	problem = cmp.Or(problem, c.pluginProblem(cluster))
 	switch hasNoGPUs := errors.Is(err, sizing.ErrNoGPUs); {
 	case hasNoGPUs && cluster.hidesDevices():
 		return fmt.Errorf("%w; you do not have permission to list ResourceSlices, so if the cluster uses DRA, add --dra and the memory per GPU, as in --gpu-memory=80Gi", err)
@@ -134,6 +163,7 @@ func (c *Choices) explainFailure(err error, cluster Cluster) error {
 // checkAssumedDevices returns an error if Pods that wait for new nodes could not claim GPUs there either.
 func (c *Choices) checkAssumedDevices(p sizing.Pool, cluster Cluster) error {
 	problem, isFatal := c.deviceProblem(cluster)
+	problem = cmp.Or(problem, c.pluginProblem(cluster))
 	switch {
 	case !p.IsAssumed:
 	case isFatal:

@@ -6,7 +6,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 // modelsShare is the part of a node's allocatable memory that is divided among its GPUs. The rest is for DaemonSets and sidecars.
@@ -51,7 +50,7 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 		nodes = p.Members()
 	}
 	for _, s := range c.sites(nodes) {
-		memory, gpus := s.Status.Allocatable.Memory().AsApproximateFloat64(), c.gpusOn(s, cluster.Devices)
+		memory, gpus := s.Status.Allocatable.Memory().AsApproximateFloat64(), c.gpusOn(s)
 		share := modelsShare * memory * float64(c.GPUsOfPod()) / float64(gpus)
 		if memory > 0 && (n.node == "" || share < n.share) {
 			n.share, n.node, n.hasOtherGPUs = share, s.Name, gpus > c.GPUsOfPod()
@@ -63,24 +62,16 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 }
 
 // gpusOn also counts GPUs and slices of other types, because their Pods need memory too.
-func (c *Choices) gpusOn(s site, catalog *devices.Catalog) int {
-	var allocatable, claimable int
+func (c *Choices) gpusOn(s site) (gpus int) {
 	for name, units := range s.Status.Allocatable {
 		if sizing.VendorOf(name) != "" {
-			allocatable += int(units.Value())
+			gpus += int(units.Value())
 		}
 	}
 	if p := c.Layout.Pool; p.UsesDRA() {
-		for _, d := range catalog.Devices {
-			// A device that consumes shared counters is only another way to partition the same GPUs.
-			class := sizing.ClassOf(d)
-			isSeparate := class != "" && len(d.Spec.ConsumesCounters) == 0
-			if d.Node == s.Name && (class == p.Claim.Class || isSeparate) {
-				claimable++
-			}
-		}
+		return max(gpus, p.DevicesInUse(s.Name))
 	}
-	return max(allocatable, claimable)
+	return gpus
 }
 
 // memoryBudget is the host memory that a Pod may use. It is zero if the amount is unknown.

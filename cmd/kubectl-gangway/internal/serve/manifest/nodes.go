@@ -32,6 +32,7 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 	c.HasSurge = l.HasRoomForSurge(c.replicas())
 	c.explainNodes(l, cluster)
 	c.explainGeneration(l.Pool)
+	c.explainMemory(l)
 	c.adaptToSharedGPU(l.Pool, size.Settings.Share)
 	return l, nil
 }
@@ -42,7 +43,7 @@ func (c *Choices) explainNodes(l sizing.Layout, cluster Cluster) {
 	case c.needsExtendedResource(p, cluster): // Its note depends on the scheduler.
 	case p.IsAssumed && p.UsesDRA():
 		c.note("no nodes with such GPUs were found, so serve assumes nodes that offer up to %d GPUs through DRA; "+
-			"to change that, use --node-selector, --dra=false, --gpus and --nodes", p.GPUsPerNode)
+			"most autoscalers cannot add the first such node; to change the assumption, use --node-selector, --dra=false, --gpus and --nodes", p.GPUsPerNode)
 		c.noteNeedsOfImage(images.Find(c.imageFor(p.Vendor())))
 	case p.IsAssumed:
 		c.note("no nodes with such GPUs were found, so serve assumes that an autoscaler adds nodes with up to %d x %s; "+
@@ -78,16 +79,36 @@ func (c *Choices) explainGeneration(p sizing.Pool) {
 	}
 }
 
+// explainMemory says if the Pods get only a slice of a GPU, or if they cannot do with slightly less memory.
+func (c *Choices) explainMemory(l sizing.Layout) {
+	const tightShare = 0.99
+	gpu := l.Pool.GPU
+	if gpu.Slice != "" {
+		c.note("each replica gets the %s, not a whole GPU; to use whole GPUs, pass their memory to --gpu-memory, or select their nodes with --node-selector", gpu.Slice)
+	}
+	if gpu.MiB > 0 && float64(l.Pool.LeastMiB) > tightShare*float64(gpu.MiB) {
+		c.note("the model needs %d of the %d MiB that each GPU reports, so new Pods stay Pending if a driver upgrade lowers that amount; "+
+			"for more headroom, raise --gpus or lower --context-length", l.Pool.LeastMiB, gpu.MiB)
+	}
+}
+
+// memoryShareFlag returns the engine's flag for the part of a GPU's memory that it takes.
+func (c *Choices) memoryShareFlag() string {
+	if c.isVLLM() {
+		return "--gpu-memory-utilization"
+	}
+	return "--mem-fraction-static"
+}
+
 // adaptToSharedGPU keeps the engine from asking for memory that other Pods have. ownShare is from the user's flags, or 0.
 func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
-	flag := "--mem-fraction-static"
-	if c.isVLLM() {
-		flag = "--gpu-memory-utilization"
-	}
+	flag := c.memoryShareFlag()
 	switch gpu := p.GPU; {
 	case gpu.Sharing == gpulabels.TimeSlicing && ownShare == 0:
 		c.note("the GPUs are time-sliced, which does not partition their memory, so the model starts only on a GPU that no other Pod uses; "+
 			"to use only part of the memory, end the command with: -- %s=0.3", flag)
+	case gpu.Sharing == gpulabels.TimeSlicing:
+		c.note("the GPUs are time-sliced, so the model starts only if the other Pods on its GPU leave %g of the memory free", ownShare)
 	case gpu.Sharing != gpulabels.MPS || gpu.Shares == 0:
 	case !c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
 	case ownShare == 0:
@@ -109,10 +130,13 @@ func (c *Choices) noteHostIPC() {
 
 // NodeSelector returns the user's labels, and those that all chosen nodes have.
 func (c *Choices) NodeSelector() map[string]string {
+	if c.kept != nil {
+		return c.kept.NodeSelector
+	}
 	selector := map[string]string{}
 	if len(c.terms) == 1 {
 		for _, r := range c.terms[0] {
-			if r.Operator == corev1.NodeSelectorOpIn {
+			if isEquality(r) {
 				selector[r.Key] = r.Values[0]
 			}
 		}
@@ -121,11 +145,18 @@ func (c *Choices) NodeSelector() map[string]string {
 	return selector
 }
 
-// NodeAffinity returns what a nodeSelector cannot express: several sets of nodes, and labels that a node must not have.
+func isEquality(r corev1.NodeSelectorRequirement) bool {
+	return r.Operator == corev1.NodeSelectorOpIn && len(r.Values) == 1
+}
+
+// NodeAffinity returns what a nodeSelector cannot express: several sets of nodes, ranges of values, and labels that a node must not have.
 func (c *Choices) NodeAffinity() []gpulabels.Term {
+	if c.kept != nil {
+		return affinityOf(c.kept)
+	}
 	terms := c.terms
 	if len(terms) == 1 {
-		terms = []gpulabels.Term{slices.DeleteFunc(slices.Clone(terms[0]), func(r corev1.NodeSelectorRequirement) bool { return r.Operator == corev1.NodeSelectorOpIn })}
+		terms = []gpulabels.Term{slices.DeleteFunc(slices.Clone(terms[0]), isEquality)}
 	}
 	// An empty term stands for all nodes here, and for none in Kubernetes.
 	if slices.ContainsFunc(terms, func(t gpulabels.Term) bool { return len(t) == 0 }) {

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
 	"github.com/gangway-serving/gangway/internal/devices"
 )
@@ -42,24 +41,48 @@ func (p Pool) Members() (nodes []corev1.Node) {
 	return nodes
 }
 
-// claim selects the devices of the layout's pool. The term keeps the Pods off nodes that have such devices and an obstacle.
-func (s survey) claim(m *model.Model, l Layout, wish Wish) (Claim, gpulabels.Term) {
-	p := l.Pool
+// Devices returns the pool's DRA devices on a node, the smallest kind first.
+func (p Pool) Devices(node string) (all []*devices.Device) {
+	for _, k := range p.kinds {
+		all = append(all, k.devices[node]...)
+	}
+	return all
+}
+
+// DevicesInUse returns how many GPUs and slices of a node can be allocated together if the pool's Pods take as many as they can.
+func (p Pool) DevicesInUse(node string) int {
+	h := p.hardware
+	all := slices.DeleteFunc(sortedByMemory(h.Devices.OnNode(node)), func(d *devices.Device) bool { return ClassOf(d) == "" })
+	if h.Earlier.IsOldRelease {
+		return len(slices.DeleteFunc(all, func(d *devices.Device) bool { return d.IsPartition() && ClassOf(d) != p.Claim.Class }))
+	}
+	own := h.pack(p.Devices(node), nil)
+	return len(own) + len(h.pack(all, own))
+}
+
+// claim selects the devices of a pool. The term keeps the Pods off nodes that have such devices and an obstacle.
+func (s survey) claim(p Pool) (Claim, gpulabels.Term) {
 	c := Claim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.product != p.kinds[0].product })}
 	inClass, _ := s.Devices.Select(c.Class, nil) // For nodes that do not exist yet, the class may be unknown.
 	if p.IsAssumed {
-		c.Selector = strings.Join(s.assumedConditions(m, l, wish, inClass), and)
+		c.Selector = strings.Join(s.assumedConditions(p, inClass), and)
 		return c, nil
 	}
 	var alternatives []string
 	for _, k := range p.kinds {
-		alternatives = append(alternatives, strings.Join(k.conditions(inClass), and))
+		least := p.LeastMiB
+		if s.Earlier.IsOldRelease {
+			least = k.gpu.MiB
+		}
+		alternatives = append(alternatives, strings.Join(k.conditions(inClass, least), and))
 	}
 	c.Selector = alternatives[0]
 	if len(alternatives) > 1 {
 		c.Selector = "((" + strings.Join(alternatives, ") ||\n(") + "))"
 	}
-	oldDriver, term := s.withoutObstacles(p)
+	matched := s.matchedOffers(p)
+	c.Selector = strings.Join(append([]string{c.Selector}, s.exclusions(p, matched, inClass)...), and)
+	oldDriver, term := s.withoutObstacles(p, matched)
 	if oldDriver > 0 {
 		hasDriver := guard(inClass, attributes, "driverVersion", func(d *devices.Device) bool { return d.DriverVersion() == "" })
 		c.Selector += fmt.Sprintf("%s%s%s.driverVersion.major() > %d", and, hasDriver, attributes, oldDriver)
@@ -69,7 +92,7 @@ func (s survey) claim(m *model.Model, l Layout, wish Wish) (Claim, gpulabels.Ter
 
 // conditions returns the CEL conditions that select this kind of GPU. Text from ResourceSlices is quoted
 // with %+q, whose escapes mean the same in CEL.
-func (k *kind) conditions(inClass []*devices.Device) []string {
+func (k *kind) conditions(inClass []*devices.Device, leastMiB int) []string {
 	hasProduct := guard(inClass, attributes, "productName", func(d *devices.Device) bool { return d.Product() == "" })
 	all := []string{fmt.Sprintf("%s%s.productName == %+q", hasProduct, attributes, k.product)}
 	if k.profile != "" {
@@ -77,19 +100,54 @@ func (k *kind) conditions(inClass []*devices.Device) []string {
 		all = append(all, fmt.Sprintf("%s%s.profile == %+q", hasProfile, attributes, k.profile))
 	}
 	if k.gpu.MiB > 0 {
-		all = append(all, memoryCondition(inClass, k.gpu.MiB))
+		all = append(all, memoryCondition(inClass, leastMiB))
+	}
+	return all
+}
+
+// IsNamedIn reports whether a selector that serve has written names the pool's product and MIG profile.
+func (p Pool) IsNamedIn(selector string) bool {
+	conditions := (&kind{deviceType: p.kinds[0].deviceType}).conditions(nil, 0)
+	return !slices.ContainsFunc(conditions, func(text string) bool { return !strings.Contains(selector, text) })
+}
+
+// matchedOffers returns the offers that the conditions of a pool's kinds select, whether or not they belong to the pool.
+func (s survey) matchedOffers(p Pool) []offer {
+	return slices.DeleteFunc(s.deviceOffers(s.nodes), func(o offer) bool {
+		return !slices.ContainsFunc(p.kinds, func(k *kind) bool {
+			return k.class == o.class && k.product == o.product && k.profile == o.profile && (k.gpu.MiB == 0 || p.LeastMiB <= o.gpu.MiB)
+		})
+	})
+}
+
+// exclusions returns CEL conditions that keep a claim from matched devices that are shared or in MIG mode. A node can have such
+// devices next to suitable ones, so a node affinity is not enough.
+func (s survey) exclusions(p Pool, matched []offer, inClass []*devices.Device) (all []string) {
+	// The API server rejects this field unless consumable capacity is enabled, which only a shared device proves.
+	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
+		all = append(all, "!device.allowMultipleAllocations")
+	}
+	var uuids []string
+	for _, o := range matched {
+		if !o.isInMIGMode || gpulabels.IsInMIGMode(o.real) { // withoutObstacles excludes whole nodes.
+			continue
+		}
+		for _, d := range o.devices {
+			uuids = append(uuids, fmt.Sprintf("%+q", d.UUID()))
+		}
+	}
+	if len(uuids) > 0 {
+		slices.Sort(uuids)
+		hasUUID := guard(inClass, attributes, "uuid", func(d *devices.Device) bool { return d.UUID() == "" })
+		all = append(all, fmt.Sprintf("%s!(%s.uuid in [%s])", hasUUID, attributes, strings.Join(uuids, ", ")))
 	}
 	return all
 }
 
 // assumedConditions selects GPUs by memory and compute capability, because their product is not known.
-func (s survey) assumedConditions(m *model.Model, l Layout, wish Wish, inClass []*devices.Device) []string {
-	least := int(statedShare * float64(l.Pool.GPU.MiB))
-	if s.GPUMemory > 0 {
-		least = s.leastStated(m, l, wish)
-	}
-	all := []string{memoryCondition(inClass, least)}
-	if s.needs.Capability > leastCapability && !l.Pool.LacksKernels {
+func (s survey) assumedConditions(p Pool, inClass []*devices.Device) []string {
+	all := []string{memoryCondition(inClass, p.LeastMiB)}
+	if s.needs.Capability > leastCapability && !p.LacksKernels {
 		hasCapability := guard(inClass, attributes, "cudaComputeCapability", func(d *devices.Device) bool { return d.ComputeCapability() == "" })
 		all = append(all, fmt.Sprintf(`%s%s.cudaComputeCapability.compareTo(semver("%.1f.0")) >= 0`, hasCapability, attributes, s.needs.Capability))
 	}
@@ -110,9 +168,10 @@ func guard(inClass []*devices.Device, parent, field string, lacksField func(*dev
 	return fmt.Sprintf("%q in %s%s", field, parent, and)
 }
 
-// withoutObstacles excludes the nodes that have the pool's GPUs and an obstacle or a device plugin. It prefers the driver version to labels,
-// because the selector then also covers nodes that are added later. oldDriver is the newest major version to exclude, or 0.
-func (s survey) withoutObstacles(p Pool) (oldDriver int, term gpulabels.Term) {
+// withoutObstacles excludes the nodes of matched offers that have an obstacle or a device plugin, or are in MIG mode. It prefers the
+// driver version to labels, because the selector then also covers nodes that are added later. oldDriver is the newest major version to
+// exclude, or 0.
+func (s survey) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
 	pool := &kind{}
 	for _, k := range p.kinds {
 		pool.nodes = append(pool.nodes, k.nodes...)
@@ -121,11 +180,12 @@ func (s survey) withoutObstacles(p Pool) (oldDriver int, term gpulabels.Term) {
 	for _, node := range pool.nodes {
 		leastDriver = min(leastDriver, gpulabels.Driver(node))
 	}
-	for _, o := range s.deviceOffers(s.nodes) {
-		isMatched := slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.deviceType == o.deviceType && k.gpu.MiB <= o.gpu.MiB })
+	for _, o := range matched {
 		hasObstacle := s.avoids(o.resource, o.node)
 		switch driver := gpulabels.Driver(o.node); {
-		case !isMatched || !hasObstacle && !o.hasDevicePlugin():
+		case o.isInMIGMode && gpulabels.IsInMIGMode(o.real) && term.Admits(o.real):
+			term = pool.excluding(o.real, term, []string{gpulabels.MIGConfig})
+		case !hasObstacle && !o.isOfferedTwice():
 		case hasObstacle && driver > 0 && driver < leastDriver:
 			oldDriver = max(oldDriver, driver)
 		case term.Admits(o.real):

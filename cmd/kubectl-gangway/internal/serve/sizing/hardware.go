@@ -45,9 +45,21 @@ type Hardware struct {
 	Queue *flavors.Queue
 	// Assigned are the flavors that the Pods can get. They are known once the model is sized.
 	Assigned []flavors.Assignment
+	// Earlier is set to repeat the sizing of an existing model.
+	Earlier Earlier
 
 	// basis says which of the Queue's quotas a replica must fit into.
 	basis flavors.Basis
+}
+
+// Earlier describes the conditions under which an existing model was sized.
+type Earlier struct {
+	// MiB is the memory that the GPUs reported, or 0. Of the GPUs that now report similar memory, only those of Type count.
+	MiB  int
+	Type string
+	// IsOldRelease selects the rules of Gangway 0.8.0, which claimed the exact memory, and ignored MIG mode, shared devices and
+	// shared counters.
+	IsOldRelease bool
 }
 
 // Obstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs.
@@ -57,7 +69,7 @@ type Obstacle func(corev1.ResourceName, *corev1.Node) bool
 func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	domain, name, _ := strings.Cut(string(resource), "/")
 	vendor := corev1.ResourceName(domain + "/gpu")
-	if vendor != NVIDIA && vendor != AMD || !capacity.IsGPU(resource) || strings.HasPrefix(name, "vgpu") {
+	if vendor != NVIDIA && vendor != AMD || !devices.IsGPUResource(resource) || strings.HasPrefix(name, "vgpu") {
 		return ""
 	}
 	return vendor

@@ -7,15 +7,15 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/devices"
 )
 
 const (
-	// statedShare is the least part of its nominal memory that a GPU states: an L4 with 24 GB has 22.5 GiB.
-	statedShare = 0.93
 	// leastCapability is the oldest generation of NVIDIA's GPUs that the images of the engines are built for.
 	leastCapability = 7.5
 	// modernCapability is the first with bfloat16, in which nearly all models are trained.
@@ -28,9 +28,15 @@ const (
 type kind struct {
 	resource corev1.ResourceName
 	gpu      gpulabels.GPU
-	// like selects the nodes, if they state their memory.
-	like  gpulabels.Term
-	nodes []*corev1.Node
+	// example has the labels of the smallest GPUs, and like selects the nodes with similar ones. Both are nil for DRA, and if the
+	// nodes do not state their memory.
+	example *corev1.Node
+	like    gpulabels.Term
+	nodes   []*corev1.Node
+	// devices has the DRA devices by the name of their node.
+	devices map[string][]*devices.Device
+	// sharesMemory says that a claim does not reserve the memory of some of the devices.
+	sharesMemory bool
 	// assumedFor is set if this kind has no nodes yet. It lists the flavors for which an autoscaler would add them.
 	assumedFor []*flavors.Flavor
 	// deviceType is zero for a device plugin.
@@ -58,13 +64,17 @@ func NeedsOf(m *model.Model) model.Needs {
 
 // kinds returns those that the user's flags allow, the smallest GPUs first. If a flag could add further nodes, hint says so.
 func (s survey) kinds() (kinds []*kind, hint error) {
-	byKey := map[string]*kind{}
-	for _, o := range s.offers(s.nodes) {
-		k := s.kindOf(o)
+	byKey := map[string][]*kind{}
+	offers := s.Earlier.restore(s.offers(s.nodes))
+	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
+	for _, o := range offers {
+		k := kindOf(o)
 		switch isOffered, taint := s.offeredByQueue(o); {
-		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory, s.avoids(o.resource, o.node):
+		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < gpulabels.LeastShare*s.GPUMemory, s.avoids(o.resource, o.node):
 		case taint != "":
 			hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, o.node.Name)
+		case o.isInMIGMode:
+			hint = cmp.Or(hint, fmt.Errorf("node %s offers whole GPUs that are in MIG mode, which an engine cannot use: %s", o.node.Name, MIGModeFix))
 		case k.gpu.MiB == 0 && s.GPUMemory == 0:
 			source := "labels"
 			if k.class != "" {
@@ -72,32 +82,63 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 			}
 			hint = cmp.Or(hint, fmt.Errorf("the %s of %s do not specify its GPU memory: specify the memory per GPU, as in --gpu-memory=80Gi", source, o.node.Name))
 		default:
-			known := cmp.Or(byKey[k.key()], k)
-			known.gpu.MiB, known.nodes = min(known.gpu.MiB, k.gpu.MiB), append(known.nodes, o.node)
-			byKey[k.key()] = known
+			key := k.key()
+			i := slices.IndexFunc(byKey[key], func(known *kind) bool { return known.includes(k) })
+			if i < 0 {
+				i, byKey[key] = len(byKey[key]), append(byKey[key], k)
+			}
+			byKey[key][i].add(o)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(byKey)) {
-		kinds = append(kinds, byKey[key])
+		kinds = append(kinds, byKey[key]...)
 	}
 	slices.SortStableFunc(kinds, func(a, b *kind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	return kinds, hint
 }
 
-func (s survey) kindOf(o offer) *kind {
-	k := &kind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType}
+// MIGModeFix is the advice for a node that offers whole GPUs in MIG mode.
+const MIGModeFix = "disable MIG on the node, or make it offer its MIG slices by setting a MIG strategy for the device plugin or restarting the DRA driver"
+
+func kindOf(o offer) *kind {
+	k := &kind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType, devices: map[string][]*devices.Device{}}
 	if k.gpu.MiB > 0 && k.class == "" {
-		k.like = gpulabels.Like(o.resource, o.node, s.needs.Capability > leastCapability)
+		k.selectLike(o.node)
 	}
 	return k
 }
 
-// key is equal for the nodes of one kind. The keys of device plugins sort first, so a device plugin wins a tie with DRA.
+func (k *kind) add(o offer) {
+	k.nodes, k.devices[o.node.Name] = append(k.nodes, o.node), o.devices
+	if o.isShared && slices.ContainsFunc(o.devices, func(d *devices.Device) bool { return !d.ReservesMemory() }) {
+		k.sharesMemory = true
+	}
+}
+
+func (k *kind) selectLike(node *corev1.Node) {
+	k.example, k.like = node, gpulabels.Like(k.resource, node, 0)
+}
+
+// includes reports whether another kind with the same key has the same GPUs, or slightly larger ones.
+func (k *kind) includes(other *kind) bool {
+	if k.example == nil {
+		return hasSameMemory(k.gpu, other.gpu)
+	}
+	return equality.Semantic.DeepEqual(k.like, other.like) || hasSameMemory(k.gpu, other.gpu) && k.like.Admits(other.example)
+}
+
+// key is equal for kinds that differ only in their memory. The keys of device plugins sort first, so a device plugin wins a tie with DRA.
 func (k *kind) key() string {
 	if k.class != "" {
-		return fmt.Sprintf("~%q %d", k.deviceType, roundedGiB(k.gpu))
+		return fmt.Sprintf("~%q %q %q %t", k.class, k.product, k.profile, k.isShared)
 	}
-	return fmt.Sprint(k.resource, k.like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
+	like, amounts := slices.Clone(k.like), gpulabels.MemoryLabels(k.resource)
+	for i := range like {
+		if slices.Contains(amounts, like[i].Key) {
+			like[i].Values = nil
+		}
+	}
+	return fmt.Sprint(k.resource, like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
 }
 
 // memoryOf returns what an engine has of one GPU, by the labels or else by the user's word.

@@ -95,6 +95,11 @@ func (l Layout) Sequences(m *model.Model) int {
 	return l.sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
 }
 
+// startsWith reports whether the cache has a block for each of some sequences. Otherwise, vLLM exits.
+func (l Layout) startsWith(m *model.Model, sequences int) bool {
+	return !m.Shape.IsKnown() || float64(sequences)*l.Cache(m).BlockBytes()*l.stageShare(m) <= l.room(m)
+}
+
 // DefaultSequences returns vLLM's --max-num-seqs for such GPUs.
 func (l Layout) DefaultSequences() int {
 	if l.isLarge() {

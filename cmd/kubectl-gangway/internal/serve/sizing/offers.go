@@ -3,6 +3,7 @@ package sizing
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -33,10 +34,44 @@ type offer struct {
 	gpu        gpulabels.GPU
 	// deviceType is zero for a device plugin.
 	deviceType
+	// devices are all that a claim could get. Some of them can overlap.
+	devices []*devices.Device
+	// isInMIGMode says that the node offers whole GPUs that CUDA cannot use as such.
+	isInMIGMode bool
 }
 
 // deviceType is what a claim's selector can tell about a GPU, apart from its memory and driver.
-type deviceType struct{ class, product, profile string }
+type deviceType struct {
+	class, product, profile string
+	isShared                bool
+}
+
+// gpuType tells GPUs with similar memory apart.
+func (o offer) gpuType() string { return fmt.Sprint(o.resource, o.gpu.Product, o.gpu.Slice) }
+
+// TypesWith returns the possible values of Earlier.Type for GPUs that reported some memory.
+func (h Hardware) TypesWith(mib int, nodes []corev1.Node) (types []string) {
+	for _, o := range h.offers(nodes) {
+		if mib > 0 && gpulabels.IsSimilar(o.gpu.MiB, mib) {
+			types = append(types, o.gpuType())
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(types)))
+}
+
+// restore returns the offers as they were when an existing model was sized.
+func (e Earlier) restore(offers []offer) (restored []offer) {
+	for _, o := range offers {
+		if e.MiB > 0 && gpulabels.IsSimilar(o.gpu.MiB, e.MiB) {
+			if o.gpuType() != e.Type {
+				continue
+			}
+			o.gpu.MiB = e.MiB
+		}
+		restored = append(restored, o)
+	}
+	return restored
+}
 
 // offers returns the GPUs of the selected nodes and vendor, for the mechanism that the Pods may use.
 func (h Hardware) offers(nodes []corev1.Node) []offer {
@@ -44,7 +79,7 @@ func (h Hardware) offers(nodes []corev1.Node) []offer {
 		return h.pluginOffers(nodes)
 	}
 	all := h.deviceOffers(nodes)
-	exclusive := slices.DeleteFunc(slices.Clone(all), offer.hasDevicePlugin)
+	exclusive := slices.DeleteFunc(slices.Clone(all), offer.isOfferedTwice)
 	switch {
 	case h.Mechanism != DRA:
 		return append(h.pluginOffers(nodes), exclusive...)
@@ -54,15 +89,21 @@ func (h Hardware) offers(nodes []corev1.Node) []offer {
 	return all
 }
 
-// hasDevicePlugin reports whether a device plugin offers the node's GPUs. Claims avoid such a node, because neither mechanism
-// knows what the other has allocated.
-func (o offer) hasDevicePlugin() bool {
-	for name, units := range o.real.Status.Allocatable {
-		if VendorOf(name) == NVIDIA && units.Sign() > 0 {
-			return true
-		}
+// isOfferedTwice reports whether a device plugin also offers the DRA devices. Claims avoid such a node.
+func (o offer) isOfferedTwice() bool { return devices.PluginResource(o.real, devices.Driver) != "" }
+
+// IsInMIGMode reports whether a node's device plugin offers whole GPUs as a resource, although they are in MIG mode.
+func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
+	if resource != NVIDIA || !gpulabels.IsInMIGMode(node) {
+		return false
 	}
-	return false
+	gpu := gpulabels.OfNode(resource, node)
+	return gpu.MiB > 0 && !gpu.IsPart() // Without labels, the units could be slices.
+}
+
+// IsDeviceInMIGMode is IsInMIGMode for a DRA device on a node.
+func (h Hardware) IsDeviceInMIGMode(d *devices.Device, node *corev1.Node) bool {
+	return h.Devices.IsInMIGMode(d) || d.Type() == devices.TypeGPU && !d.IsPartition() && gpulabels.IsInMIGMode(node)
 }
 
 func (h Hardware) pluginOffers(nodes []corev1.Node) (offers []offer) {
@@ -70,7 +111,8 @@ func (h Hardware) pluginOffers(nodes []corev1.Node) (offers []offer) {
 		node := &nodes[i]
 		for name, units := range node.Status.Allocatable {
 			if vendor := VendorOf(name); vendor != "" && vendor == cmp.Or(h.Resource, vendor) && units.Sign() > 0 && h.selects(node) {
-				offers = append(offers, offer{node: node, real: node, resource: name, gpu: gpulabels.OfNode(name, node)})
+				isInMIGMode := IsInMIGMode(name, node) && !h.Earlier.IsOldRelease
+				offers = append(offers, offer{node: node, real: node, resource: name, gpu: gpulabels.OfNode(name, node), isInMIGMode: isInMIGMode})
 			}
 		}
 	}
@@ -85,7 +127,7 @@ func (h Hardware) deviceOffers(nodes []corev1.Node) (offers []offer) {
 		usable := h.usableDevices(class)
 		for i := range nodes {
 			if onNode := usable[nodes[i].Name]; len(onNode) > 0 && h.selects(&nodes[i]) {
-				offers = append(offers, offersOfDevices(&nodes[i], class, onNode)...)
+				offers = append(offers, h.offersOfDevices(&nodes[i], class, onNode)...)
 			}
 		}
 	}
@@ -94,10 +136,10 @@ func (h Hardware) deviceOffers(nodes []corev1.Node) (offers []offer) {
 
 // ClassOf returns the DeviceClass through which a container can claim a device, or "" for other vendors' devices and vfio devices.
 func ClassOf(d *devices.Device) string {
-	if d.Driver != devices.Driver {
+	if d.Driver != devices.Driver || !d.IsGPU() {
 		return ""
 	}
-	return map[string]string{devices.TypeGPU: devices.ClassGPU, devices.TypeMIG: devices.ClassMIG}[d.Type()]
+	return d.UsualClass()
 }
 
 // usableDevices returns the devices of a class by the name of their node. An administrator may have narrowed the class.
@@ -115,32 +157,45 @@ func (h Hardware) usableDevices(class string) map[string][]*devices.Device {
 	return byNode
 }
 
-// offersOfDevices groups the devices of one node.
-func offersOfDevices(node *corev1.Node, class string, all []*devices.Device) (offers []offer) {
-	type group struct {
-		deviceType
-		gib int
-	}
-	var order []group
-	members := map[group][]*devices.Device{}
-	for _, d := range all {
-		g := group{deviceType{class, d.Product(), d.Profile()}, roundedGiB(gpuOf(d))}
-		if members[g] == nil {
-			order = append(order, g)
+// offersOfDevices groups the devices of one node. Each offer describes its smallest device.
+func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*devices.Device) (offers []offer) {
+	for _, d := range sortedByMemory(all) {
+		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), deviceType: deviceType{class: class, product: d.Product(), profile: d.Profile()}}
+		if !h.Earlier.IsOldRelease {
+			o.isShared, o.isInMIGMode = d.IsShared(), h.IsDeviceInMIGMode(d, node)
 		}
-		members[g] = append(members[g], d)
-	}
-	for _, g := range order {
-		smallest := slices.MinFunc(members[g], func(a, b *devices.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
-		offers = append(offers, offer{
-			node: asDevicePluginNode(node, smallest, len(members[g])), real: node, resource: NVIDIA, gpu: gpuOf(smallest), deviceType: g.deviceType,
+		i := slices.IndexFunc(offers, func(known offer) bool {
+			return known.deviceType == o.deviceType && known.isInMIGMode == o.isInMIGMode && hasSameMemory(known.gpu, o.gpu)
 		})
+		if i < 0 {
+			i, offers = len(offers), append(offers, o)
+		}
+		offers[i].devices = append(offers[i].devices, d)
+	}
+	for i, o := range offers {
+		offers[i].node = asDevicePluginNode(node, o.devices[0], len(h.pack(o.devices, nil)))
 	}
 	return offers
 }
 
-// roundedGiB hides that GPUs of one product differ by a few MiB, depending on their firmware and driver.
-func roundedGiB(gpu gpulabels.GPU) int { return (gpu.MiB + 512) / 1024 }
+func sortedByMemory(all []*devices.Device) []*devices.Device {
+	return slices.SortedStableFunc(slices.Values(all), func(a, b *devices.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
+}
+
+// pack returns candidates that can exist together with the held devices. With dynamic MIG, a driver lists every possible slice.
+func (h Hardware) pack(candidates, held []*devices.Device) []*devices.Device {
+	if h.Earlier.IsOldRelease {
+		return candidates
+	}
+	return h.Devices.Pack(candidates, held)
+}
+
+// hasSameMemory hides that GPUs of one product differ slightly, depending on their firmware and driver. It is stricter than
+// gpulabels.IsSimilar, because a model is sized for the smallest GPU of a kind.
+func hasSameMemory(a, b gpulabels.GPU) bool {
+	const share = 0.98
+	return float64(min(a.MiB, b.MiB)) >= share*float64(max(a.MiB, b.MiB))
+}
 
 func gpuOf(d *devices.Device) gpulabels.GPU {
 	gpu := gpulabels.GPU{Product: strings.ReplaceAll(d.Product(), " ", "-"), MiB: int(d.Memory() / mib)}

@@ -24,6 +24,8 @@ type Pool struct {
 	GPUsPerNode, Nodes int
 	// GPU is what the labels say of the smallest GPUs.
 	GPU gpulabels.GPU
+	// LeastMiB is the memory that a GPU must report for a Pod to get it. Only Place sets it.
+	LeastMiB int
 	// Claim selects the GPUs if they are allocated through DRA. Resource then only names their vendor.
 	Claim Claim
 	// IsAssumed says that no such node is known, and IsClosed that the pool counts on nodes that are cordoned or not Ready.
@@ -43,6 +45,11 @@ func (p Pool) Vendor() corev1.ResourceName { return VendorOf(p.Resource) }
 // ShareUnderMPS returns the part of a GPU's whole memory that vLLM may ask for, so that it stays within the limit of a Pod.
 func (p Pool) ShareUnderMPS() float64 {
 	return math.Floor(1000*usableShare/float64(p.GPU.Shares)) / 1000
+}
+
+// SharesMemory reports whether other Pods can use the memory of a GPU that a Pod has got.
+func (p Pool) SharesMemory() bool {
+	return p.GPU.Sharing == gpulabels.TimeSlicing || slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.sharesMemory })
 }
 
 // Taints returns the keys of the taints with which the nodes are kept for Pods with GPUs. Nodes that do not exist yet may
@@ -101,18 +108,19 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 	case err != nil:
 		return Layout{}, nil, err
 	}
+	l.Pool.LeastMiB = s.leastMiB(m, l, wish)
 	if l.Pool.UsesDRA() {
-		claim, term := s.claim(m, l, wish)
+		claim, term := s.claim(l.Pool)
 		l.Pool.Claim = claim
 		return l, []gpulabels.Term{term}, nil
 	}
-	return l, s.selector(m, l, wish), nil
+	return l, s.selector(l.Pool), nil
 }
 
 // withoutSmallShares is for GPUs that have the GPUMemory, but of which MPS gives an engine less. They count only if no GPU gives
 // it all, and a share holds the model. Otherwise the user means whole GPUs, which an autoscaler may add.
 func (s survey) withoutSmallShares(m *model.Model, kinds []*kind, wish Wish) []*kind {
-	large := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return k.gpu.MiB > 0 && s.memoryOf(k) < statedShare*s.GPUMemory })
+	large := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return k.gpu.MiB > 0 && s.memoryOf(k) < gpulabels.LeastShare*s.GPUMemory })
 	if len(large) > 0 || len(kinds) == 0 {
 		return large
 	}
@@ -154,7 +162,7 @@ func (s survey) assume() (*kind, error) {
 	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
 	gpu := gpulabels.Read(resource, selector)
 	switch stated := float64(gpu.MiB) * mib; {
-	case stated > 0 && stated < statedShare*s.GPUMemory:
+	case stated > 0 && stated < gpulabels.LeastShare*s.GPUMemory:
 		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
 	case stated > 0 || s.GPUMemory > 0:
 		return &kind{resource: resource, gpu: gpu, deviceType: deviceType{class: s.assumedClass()}}, nil
@@ -236,14 +244,31 @@ func (p Pool) unjoined() Pool {
 
 // widened adds one other kind after the other to a pool. A replica stays on one node, so that all of its GPUs are equal.
 func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
-	first := p.kinds[0]
+	first, taken := p.kinds[0], map[string][]*devices.Device{}
+	s.take(first, taken)
 	for _, k := range others {
-		open := k.gpusOfNodes(isOpen)
-		if k.resource == first.resource && k.class == first.class && k.gpu.MiB >= first.gpu.MiB && s.canStandIn(k.gpu, first) && len(open) > 0 {
+		if k.resource != first.resource || k.class != first.class || k.isShared != first.isShared || k.gpu.MiB < first.gpu.MiB || !s.canStandIn(k.gpu, first) {
+			continue
+		}
+		if open := s.take(k, taken); len(open) > 0 {
 			p.kinds, p.open = append(slices.Clip(p.kinds), k), slices.Concat(p.open, open)
 			p.GPUsPerNode, p.Nodes = slices.Max(p.open), 1
 			pools = append(pools, p.unjoined())
 		}
 	}
 	return pools
+}
+
+// take returns how many GPUs of a kind each open node has in addition to the taken devices, and adds them to these. With dynamic MIG,
+// the slices of different kinds overlap.
+func (s survey) take(k *kind, taken map[string][]*devices.Device) (open []int) {
+	if k.class == "" {
+		return k.gpusOfNodes(isOpen)
+	}
+	for _, node := range k.nodes {
+		if packed := s.pack(k.devices[node.Name], taken[node.Name]); isOpen(node) && len(packed) > 0 {
+			open, taken[node.Name] = append(open, len(packed)), append(taken[node.Name], packed...)
+		}
+	}
+	return open
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -224,6 +225,7 @@ func TestSelectorKeepsItsPromises(t *testing.T) {
 		tr.checkAdmitted(tr.nodes)
 		tr.checkLaterNodes(stating)
 		tr.checkReplicas()
+		tr.checkChangedMemory()
 	}
 	if placed < 500 {
 		t.Errorf("only %d models were placed", placed)
@@ -256,6 +258,29 @@ func (tr trial) checkLaterNodes(names []string) {
 		isInUse := slices.ContainsFunc(tr.nodes, func(n corev1.Node) bool { return strings.HasPrefix(machineNamed(n.Name).labels, cloud) })
 		if !machines[name].isPart && (isInUse || cloud == "nvidia.com" || cloud == "amd.com") {
 			tr.checkAdmitted(nodesOf(tr.T, name))
+		}
+	}
+}
+
+// checkChangedMemory lets each admitted node report other amounts of memory. After a small change, the node must stay admitted if the
+// model fits. After any change, it must not be admitted if the model does not fit.
+func (tr trial) checkChangedMemory() {
+	l := tr.layout
+	for i := range tr.nodes {
+		node := tr.nodes[i].DeepCopy()
+		key := strings.TrimSuffix(string(l.Pool.Resource), ".shared") + ".memory"
+		mib, err := strconv.Atoi(node.Labels[key])
+		if err != nil || strings.HasPrefix(node.Name, "EKS") || l.Pool.IsAssumed || !admits(l, tr.terms, node) {
+			continue
+		}
+		for _, factor := range []float64{0.5, 0.9, 0.94, 0.97, 0.995, 1.005, 1.05} {
+			node.Labels[key] = strconv.Itoa(int(factor * float64(mib)))
+			on := machineNamed(node.Name)
+			on.gib *= factor
+			isAdmitted, fits := admits(l, tr.terms, node), tr.holds(l, on)
+			if isAdmitted && !fits || !isAdmitted && fits && factor > 0.95 {
+				tr.Errorf("%s: with %s=%s, the model fits on %s: %t, but %v admits it: %t", tr.about, key, node.Labels[key], node.Name, fits, tr.terms, isAdmitted)
+			}
 		}
 	}
 }

@@ -1,10 +1,6 @@
 package sizing
 
-import (
-	"cmp"
-
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-)
+import "cmp"
 
 // prefer orders layouts, the best first. Size decides only among layouts with the same flaws.
 func (w Wish) prefer(a, b Layout) int {
@@ -36,9 +32,9 @@ func (w Wish) flaws(l Layout) [9]bool {
 		p.IsDoubtful,  // It may never start.
 		!p.IsAssumed && l.Replicas() < w.Replicas,
 		len(l.Assignments) > 0 && l.quotaReplicas < w.Replicas,
-		p.GPU.MiB == 0,                         // Only the user says how large the GPUs are.
-		p.GPU.Sharing == gpulabels.TimeSlicing, // Other Pods can take the memory.
-		isOutdated(p.GPU),                      // The model is slow, and can overflow in float16.
+		p.GPU.MiB == 0,    // Only the user says how large the GPUs are.
+		p.SharesMemory(),  // Other Pods can take the memory.
+		isOutdated(p.GPU), // The model is slow, and can overflow in float16.
 	}
 }
 
@@ -51,8 +47,8 @@ func (l Layout) Replicas() int {
 	return pods / l.Nodes
 }
 
-// HasRoomForSurge reports whether the nodes could run a further replica beside some. A further time slice can be on the GPU
-// whose memory the old replica has.
+// HasRoomForSurge reports whether the nodes could run a further replica beside some. On shared GPUs, the new replica can
+// get the GPU whose memory the old replica uses.
 func (l Layout) HasRoomForSurge(replicas int) bool {
-	return l.Replicas() > replicas && l.Pool.GPU.Sharing != gpulabels.TimeSlicing
+	return l.Replicas() > replicas && !l.Pool.SharesMemory()
 }

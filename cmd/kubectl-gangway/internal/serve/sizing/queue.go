@@ -167,7 +167,7 @@ func (s survey) assumeInQueue(hasCandidates bool) (kinds []*kind, whyNone error)
 		}
 		k.class, k.assumedFor = class, a.Flavors
 		if gpulabels.Read(resource, a.NodeLabels).MiB > 0 && class == "" {
-			k.like = gpulabels.Like(resource, nodeWith(a.NodeLabels), s.needs.Capability > leastCapability)
+			k.selectLike(nodeWith(a.NodeLabels))
 		}
 		kinds = append(kinds, k)
 	}

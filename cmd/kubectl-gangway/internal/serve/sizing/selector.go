@@ -13,40 +13,49 @@ import (
 	"github.com/gangway-serving/gangway/internal/devices"
 )
 
-// selector returns terms that admit all nodes of the layout's pool, and no GPU that is known to be worse. There are terms also
+// selector returns terms that admit all nodes of a pool, and no GPU that is known to be worse. There are terms also
 // if all nodes are equal now, since other nodes can be added later.
-func (s survey) selector(m *model.Model, l Layout, wish Wish) (terms []gpulabels.Term) {
-	first := l.Pool.kinds[0]
-	least := first.gpu.MiB
-	if least == 0 {
-		least = s.leastStated(m, l, wish)
-	}
-	for _, k := range l.Pool.kinds {
-		ofKind := []gpulabels.Term{k.like}
-		if k.gpu.MiB == 0 {
-			ofKind = gpulabels.NoLessThan(least, k.resource, s.nodes)
+func (s survey) selector(p Pool) (terms []gpulabels.Term) {
+	for _, k := range p.kinds {
+		ofKind := []gpulabels.Term{nil}
+		switch {
+		case k.example != nil:
+			ofKind[0] = gpulabels.Like(k.resource, k.example, p.LeastMiB)
+		case k.gpu.MiB == 0:
+			ofKind = gpulabels.NoLessThan(p.LeastMiB, k.resource, s.nodes)
 		}
 		for _, term := range ofKind {
 			terms = append(terms, s.withoutWorse(term, k, func(gpu gpulabels.GPU) bool {
 				// Only the user can vouch for a node that states nothing.
-				isSmaller := gpu.MiB < least && (gpu.MiB > 0 || k.gpu.MiB > 0)
-				return isSmaller || !s.canStandIn(gpu, first)
+				isSmaller := gpu.MiB < p.LeastMiB && (gpu.MiB > 0 || k.gpu.MiB > 0)
+				return isSmaller || !s.canStandIn(gpu, p.kinds[0])
 			}))
 		}
 	}
 	return terms
 }
 
-// leastStated returns the MiB that a GPU must state to pass for one with GPUMemory: a little less, if the model still starts.
-func (s survey) leastStated(m *model.Model, l Layout, wish Wish) int {
-	nominal, memory := int(s.GPUMemory/mib), l.Pool.Memory
-	from := int(statedShare * float64(nominal))
-	if !l.Holds(m, cmp.Or(wish.Context, leastContext)) {
+// leastMiB returns the memory that a GPU must report for the engine to start with the layout's flags.
+func (s survey) leastMiB(m *model.Model, l Layout, wish Wish) int {
+	stated, memory := cmp.Or(l.Pool.GPU.MiB, int(s.GPUMemory/mib)), l.Pool.Memory
+	tokens, sequences := cmp.Or(wish.Context, leastContext), 0
+	if l.Settings.Sequences == 0 {
+		sequences = l.Sequences(m)
+	}
+	from := int(gpulabels.LeastShare * float64(stated))
+	if !l.Holds(m, tokens) {
 		return from // The user insists, and a note says so.
 	}
-	return from + sort.Search(nominal-from, func(more int) bool {
-		l.Pool.Memory = memory * float64(from+more) / float64(nominal)
-		return l.Holds(m, cmp.Or(wish.Context, leastContext))
+	// A claim also names the product, so it only has to rule out GPUs that are too small. That needs a reliable estimate, and flags
+	// that do not depend on the memory.
+	if l.Pool.UsesDRA() && !l.Pool.IsAssumed && l.Pool.GPU.MiB > 0 && m.Shape.IsKnown() && !m.Shape.IsGuess && sequences == 0 {
+		from = min(from, int(gpulabels.LeastShare*s.GPUMemory/mib))
+	}
+	full := s.memoryOf(l.Pool.kinds[0])
+	l.Settings.BatchTokens = l.BatchTokens() // The search needs an estimate that does not fall with the memory.
+	return from + sort.Search(stated-from, func(more int) bool {
+		l.Pool.Memory = min(memory, full*float64(from+more)/float64(stated))
+		return l.Holds(m, tokens) && l.startsWith(m, sequences)
 	})
 }
 
@@ -59,9 +68,11 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 		switch {
 		case !offers || !s.selects(node) || !term.Admits(node):
 		case isWorse(gpulabels.OfNode(k.resource, node)):
-			term = k.excluding(node, term, gpulabels.Traits(k.resource))
+			term = k.excluding(node, term, k.traitsOf(node))
+		case IsInMIGMode(k.resource, node) && !s.Earlier.IsOldRelease:
+			term = k.excluding(node, term, []string{gpulabels.MIGConfig})
 		case s.avoids(k.resource, node):
-			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, platform.PoolLabels, gpulabels.Traits(k.resource)))
+			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, platform.PoolLabels, k.traitsOf(node)))
 		}
 	}
 	if len(k.nodes) == 0 || s.Devices.ClassFor(k.resource) == nil {
@@ -69,11 +80,22 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 	}
 	// Kubernetes can also satisfy a request for the resource with a DRA device.
 	for _, o := range s.deviceOffers(s.nodes) {
-		if o.class == devices.ClassGPU && isWorse(o.gpu) && term.Admits(o.real) {
-			term = k.excluding(o.real, term, slices.Concat(platform.PoolLabels, gpulabels.Traits(k.resource)))
+		if o.class == devices.ClassGPU && (isWorse(o.gpu) || o.isShared || o.isInMIGMode) && term.Admits(o.real) {
+			term = k.excluding(o.real, term, slices.Concat(platform.PoolLabels, k.traitsOf(o.real)))
 		}
 	}
 	return term
+}
+
+// traitsOf returns the labels by which a term can exclude another node. An amount of memory does not qualify if the kind's own
+// GPUs could report it later.
+func (k *kind) traitsOf(other *corev1.Node) []string {
+	traits := gpulabels.Traits(k.resource)
+	if k.gpu.MiB == 0 || !gpulabels.IsSimilar(gpulabels.OfNode(k.resource, other).MiB, k.gpu.MiB) {
+		return traits
+	}
+	amounts := gpulabels.MemoryLabels(k.resource)
+	return slices.DeleteFunc(traits, func(key string) bool { return slices.Contains(amounts, key) })
 }
 
 // excluding adds a requirement that all nodes of the kind meet, and another node does not. It uses the first of the keys

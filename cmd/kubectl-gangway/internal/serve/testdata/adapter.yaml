@@ -4,6 +4,8 @@ kind: ModelServing
 metadata:
   name: sql
   namespace: team
+  annotations:
+    gangway.dev/sized-for-gpu-memory: 81559Mi # Lets serve recognize the model if the GPUs report another amount.
 spec:
   # Volcano is installed in the cluster.
   schedulerName: volcano
@@ -39,8 +41,15 @@ spec:
         spec:
           # The memory estimate applies to these nodes.
           nodeSelector:
-            nvidia.com/gpu.memory: "81559"
             pool: "80"
+          # These terms keep the Pods off GPUs that the memory estimate does not apply to.
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                - matchExpressions:
+                  - {key: nvidia.com/gpu.memory, operator: Gt, values: ["75849"]}
+                  - {key: nvidia.com/gpu.memory, operator: Lt, values: ["87698"]}
           containers:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0

@@ -1,0 +1,159 @@
+package manifest
+
+import (
+	"fmt"
+	"iter"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+)
+
+// The GPU count, the selectors and some engine flags depend on the memory that the GPUs report. After that amount has changed, the same
+// command can therefore give another manifest. To recognize such a command, serve repeats the sizing with the earlier amount, and
+// keeps the selectors of the existing model.
+
+// AnnotationSizedFor records the memory that each GPU reported when serve sized a model.
+const AnnotationSizedFor = "gangway.dev/sized-for-gpu-memory"
+
+// SizedFor returns the value of AnnotationSizedFor, or "" if the GPUs do not report their memory.
+func (c *Choices) SizedFor() string {
+	if c.Layout.Pool.GPU.MiB == 0 {
+		return ""
+	}
+	return fmt.Sprint(c.Layout.Pool.GPU.MiB, "Mi")
+}
+
+// Existing is a model that may have come from the same command.
+type Existing struct {
+	*workloadv1alpha1.ModelServing
+	// Selector is the CEL expression in the model's ResourceClaimTemplate. It is empty if the template cannot be read.
+	Selector string
+}
+
+// FindExisting returns the model that a manifest would replace, if it has GPUs and the single role that serve writes.
+func FindExisting(m *model.Model, cluster Cluster, wish Wish) (_ Existing, found bool) {
+	ms := cluster.modelServing((&Choices{Wish: wish, Model: m}).resourceName())
+	return Existing{ModelServing: ms}, ms != nil && !wish.CPU && len(ms.Spec.Template.Roles) == 1
+}
+
+func (e Existing) pod() *corev1.PodSpec { return &e.Spec.Template.Roles[0].EntryTemplate.Spec }
+
+// TemplateName returns the name of the model's ResourceClaimTemplate, or "".
+func (e Existing) TemplateName() string {
+	if claims := e.pod().ResourceClaims; len(claims) == 1 {
+		return ptr.Deref(claims[0].ResourceClaimTemplateName, "")
+	}
+	return ""
+}
+
+var claimedMiB = regexp.MustCompile(`quantity\("(\d+)Mi"\)`)
+
+// sizedFor returns the MiB that the model was sized for, or 0. Before the annotation existed, the selectors had the exact amount.
+func (e Existing) sizedFor() int {
+	text := strings.TrimSuffix(e.Annotations[AnnotationSizedFor], "Mi")
+	if match := claimedMiB.FindStringSubmatch(e.Selector); text == "" && match != nil {
+		text = match[1]
+	}
+	if mib, err := strconv.ParseUint(text, 10, 24); err == nil {
+		return int(mib)
+	}
+	required := map[string]string{}
+	if terms := affinityOf(e.pod()); len(terms) > 0 { // The first term selects the smallest GPUs.
+		for _, r := range terms[0] {
+			if isEquality(r) {
+				required[r.Key] = r.Values[0]
+			}
+		}
+	}
+	maps.Copy(required, e.pod().NodeSelector)
+	for _, container := range e.pod().Containers {
+		for name := range container.Resources.Limits {
+			if sizing.VendorOf(name) != "" {
+				return gpulabels.Read(name, required).MiB
+			}
+		}
+	}
+	return 0
+}
+
+func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
+	if a := pod.Affinity; a != nil && a.NodeAffinity != nil && a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution != nil {
+		for _, term := range a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms {
+			terms = append(terms, term.MatchExpressions)
+		}
+	}
+	return terms
+}
+
+// Repeat returns the choices that the command could have made when it wrote an existing model. The caller must compare them with the model.
+func Repeat(m *model.Model, cluster Cluster, wish Wish, e Existing) iter.Seq[*Choices] {
+	hardware, mib := wish.Hardware, e.sizedFor()
+	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
+	isOldRelease := e.Annotations[AnnotationSizedFor] == ""
+	var attempts []sizing.Earlier
+	if isOldRelease { // A selector with a cloud's labels does not show the exact amount, which may still be the same.
+		attempts = append(attempts, sizing.Earlier{IsOldRelease: true})
+	}
+	for _, gpuType := range hardware.TypesWith(mib, cluster.Nodes) {
+		attempts = append(attempts, sizing.Earlier{MiB: mib, Type: gpuType, IsOldRelease: isOldRelease})
+	}
+	return func(yield func(*Choices) bool) {
+		for _, earlier := range attempts {
+			wish.Hardware.Earlier = earlier
+			c, err := chooseHardware(m, cluster, wish)
+			if err != nil {
+				continue
+			}
+			if p := c.Layout.Pool; mib > 0 && !p.IsAssumed && gpulabels.IsSimilar(p.GPU.MiB, mib) {
+				c.keepSelectors(e)
+			}
+			c.noteEarlier(cluster)
+			if c.complete(cluster) == nil && !yield(c) {
+				return
+			}
+		}
+	}
+}
+
+// keepSelectors replaces the selectors with those of an existing model, unless the command asks for other nodes or another product.
+func (c *Choices) keepSelectors(e Existing) {
+	p := &c.Layout.Pool
+	chosen := gpulabels.LikeLabels(p.Resource)
+	ofUser := maps.Clone(e.pod().NodeSelector)
+	maps.DeleteFunc(ofUser, func(key, _ string) bool {
+		_, isFlag := c.Hardware.NodeSelector[key]
+		return !isFlag && slices.Contains(chosen, key)
+	})
+	if maps.Equal(ofUser, c.Hardware.NodeSelector) {
+		c.kept = e.pod()
+	}
+	// The template's name is a hash, so the comparison of the models also compares the class and the number of GPUs.
+	if p.UsesDRA() && p.IsNamedIn(e.Selector) {
+		p.Claim.Selector = e.Selector
+	}
+}
+
+// noteEarlier says what the model misses by keeping its earlier choices.
+func (c *Choices) noteEarlier(cluster Cluster) {
+	const fix = "run this command with --overwrite, which replaces the Pods"
+	switch {
+	case !c.Layout.Pool.IsAssumed && len(c.targets(cluster)) == 0:
+		c.note("new Pods of the model stay Pending, because its selectors no longer match any GPU, for example after a change in the " +
+			"reported GPU memory; to size the model for the current GPUs, " + fix)
+	case c.Hardware.Earlier.IsOldRelease:
+		c.note("the model keeps the sizing and the GPU selectors that an earlier version of serve chose, which may not tolerate a change " +
+			"in the reported GPU memory; to choose them again, " + fix)
+	default:
+		c.note("the model keeps its earlier sizing and GPU selectors, which serve would now choose differently; to choose them again, " + fix)
+	}
+}
