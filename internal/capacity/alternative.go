@@ -30,9 +30,9 @@ func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.
 	return nil
 }
 
-// NodesFor returns the nodes that could run a Pod if they were empty, and those among them that have capacity for it now. It
+// PossibleNodes returns the nodes that could run a Pod if they were empty, and those among them that have capacity for it now. It
 // ignores their limit on the number of Pods, and returns none if it cannot tell which nodes have the devices of the Pod's claims.
-func NodesFor(c *Cluster, pod *corev1.Pod) (large, free []*corev1.Node) {
+func PossibleNodes(c *Cluster, pod *corev1.Pod) (large, free []*corev1.Node) {
 	c, q := c.ask([]*corev1.Pod{pod})
 	if needs := q.shapes[0].devices; len(pod.Spec.ResourceClaims) > 0 && len(needs.counted) == 0 && needs.pinnedTo == "" {
 		return nil, nil

@@ -100,7 +100,7 @@ func TestFailedGPUsCountTheSameUnderBothMechanisms(t *testing.T) {
 			for i := range c.nodes {
 				all = append(all, &c.nodes[i])
 			}
-			large, free := capacity.NodesFor(view.Cluster, wanted[0])
+			large, free := capacity.PossibleNodes(view.Cluster, wanted[0])
 			other := capacity.OtherNode(view.DRA, &c.pods[0], slices.Values(all))
 			account := strings.ReplaceAll(inWords(view.Explain(wanted)), "deviceclass/gpu.nvidia.com", gpu)
 			seen[fmt.Sprint("other node ", other != nil)]++
