@@ -104,3 +104,19 @@ func TestAModelWithoutRequestsDoesNotCountAsHelped(t *testing.T) {
 		t.Errorf("the turn (-want +got):\n%s", diff)
 	}
 }
+
+func TestModelsForDifferentGPUsAreNotInterchangeable(t *testing.T) {
+	needing := func(mib string) *member {
+		memory := corev1.NodeSelectorRequirement{Key: "nvidia.com/gpu.memory", Operator: corev1.NodeSelectorOpGt, Values: []string{mib}}
+		required := &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{memory}}}}
+		pod := &corev1.Pod{Spec: corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: required}}}}
+		m := &member{}
+		m.Model = &Model{}
+		m.FirstReplica = []*corev1.Pod{pod}
+		return m
+	}
+	p := &pass{cluster: &Cluster{Cluster: capacity.New(nil, nil)}}
+	if p.areInterchangeable(needing("20000"), needing("40000")) || !p.areInterchangeable(needing("20000"), needing("20000")) {
+		t.Error("the node affinity does not decide whether two models can take each other's places")
+	}
+}

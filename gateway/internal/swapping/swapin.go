@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
@@ -71,6 +73,17 @@ func (p *pass) areInterchangeable(a, b *member) bool {
 	pods, dra := slices.Concat(a.FirstReplica, b.FirstReplica), p.cluster.DRA
 	return a.excluded == b.excluded && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		return dra.Requests(pod).GPUs() != dra.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector) ||
-			!slices.Equal(dra.Products(pod), dra.Products(pods[0]))
+			!slices.Equal(dra.Products(pod), dra.Products(pods[0])) || !equality.Semantic.DeepEqual(requiredLabels(pod), requiredLabels(pods[0]))
 	})
+}
+
+// requiredLabels returns what a Pod's node affinity requires of a node's labels, such as a range of GPU memory.
+func requiredLabels(pod *corev1.Pod) (terms [][]corev1.NodeSelectorRequirement) {
+	affinity := ptr.Deref(ptr.Deref(pod.Spec.Affinity, corev1.Affinity{}).NodeAffinity, corev1.NodeAffinity{})
+	for _, term := range ptr.Deref(affinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms {
+		if len(term.MatchExpressions) > 0 {
+			terms = append(terms, term.MatchExpressions)
+		}
+	}
+	return terms
 }
