@@ -3,7 +3,7 @@
 //
 // objects.go has the objects, and inputs.go reads what they depend on. Errors are in the status and Events of the Gateway,
 // and do not change what runs. store.go gives Gateways their users in the built-in store. kueue.go moves a Deployment to another
-// Kueue queue.
+// Kueue queue. service.go chooses the Service's name.
 package infra
 
 import (
@@ -271,7 +271,11 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	}
 	var errs []error
 	for _, object := range d.objects() {
-		errs = append(errs, r.apply(ctx, gateway, object))
+		if service, isService := object.(*corev1.Service); isService {
+			errs = append(errs, r.applyService(ctx, gateway, service))
+		} else {
+			errs = append(errs, r.apply(ctx, gateway, object))
+		}
 	}
 	if err := errors.Join(errs...); err != nil {
 		return time.Time{}, err
@@ -342,7 +346,7 @@ func (r *reconciler) deleteExcept(ctx context.Context, gateway *gatewayv1.Gatewa
 		}
 		err := meta.EachListItem(list, func(item runtime.Object) error {
 			object := item.(client.Object)
-			if object.GetName() == name || !metav1.IsControlledBy(object, gateway) {
+			if object.GetName() == name || object.GetName() == prefixedServiceName(name) || !metav1.IsControlledBy(object, gateway) {
 				return nil
 			}
 			uid := object.GetUID()
