@@ -75,6 +75,8 @@ type Engine struct {
 	// ranks returns those of a call that takes requests. reducedRanks returns the least flags from which it reads them.
 	ranks        func(call) Ranks
 	reducedRanks func(Ranks) []string
+	// rankFault is behind Replica.RankFault.
+	rankFault func(Replica) *RankFault
 	// These are behind the methods of Server with the same names.
 	transport, unusedRDMA func(*Server) string
 	ranksContradiction    func(*Server) *Contradiction

@@ -51,6 +51,7 @@ var SGLang = &Engine{
 	ranks:              sglangRanks,
 	reducedRanks:       func(r Ranks) []string { return []string{sglangAttentionSize[0], strconv.Itoa(r.Count)} },
 	ranksContradiction: sglangRanksContradiction,
+	rankFault:          sglangRankFault,
 }
 
 // The flags that divide a model among devices.
@@ -105,6 +106,22 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 	}
 	return nil
 }
+
+// sglangRankFault has no rule for the data-parallel ranks of a Pod, because SGLang derives them from the node's rank.
+func sglangRankFault(r Replica) *RankFault {
+	entry := r.Servers[0]
+	nodes, _ := entry.call.integer(1, entry.Engine.NodesFlag...)
+	if fault := r.nodeFault(); fault != nil || nodes <= 1 {
+		return fault
+	}
+	if copies := entry.Layout().LocalCopies; copies > 1 {
+		return &RankFault{Problem: fmt.Sprint(sglangDataSize[0], "=", copies), Fix: SGLangCopiesFix}
+	}
+	return cmp.Or(r.differingSize(sglangDataSize, sglangAttentionSize), r.sizeFault(nodes))
+}
+
+// SGLangCopiesFix is the advice for Layout.LocalCopies in a replica of several Pods.
+const SGLangCopiesFix = "SGLang does not support this flag across nodes: raise the role's replicas instead, or use --attn-dp-size"
 
 // sglangSize counts all data-parallel ranks. With data-parallel attention, they divide --max-running-requests among them.
 func sglangSize(c commandline.Command) demand.Size {

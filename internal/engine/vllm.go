@@ -59,6 +59,7 @@ var VLLM = &Engine{
 	ranks:              vllmRanks,
 	reducedRanks:       vllmReducedRanks,
 	ranksContradiction: vllmRanksContradiction,
+	rankFault:          vllmRankFault,
 }
 
 // Variables of vLLM.
@@ -85,8 +86,9 @@ const (
 	// VLLMContextSizeFlag is the latest of the parallel sizes.
 	VLLMContextSizeFlag = "--prefill-context-parallel-size"
 
-	vllmJoinFlag    = "--master-addr"
-	vllmAdapterFlag = "--lora-modules"
+	vllmJoinFlag     = "--master-addr"
+	vllmAdapterFlag  = "--lora-modules"
+	vllmExecutorFlag = "--distributed-executor-backend"
 )
 
 var (
@@ -143,12 +145,18 @@ func vllmLayout(c call) (l Layout, sizeFlags [][]string) {
 	}
 	// Where each Pod has the same command, the address of the ranks is no sign that the user starts the workers.
 	isSameInAllPods := l.PortsFlag != "" && c.form == direct
-	joinsRanksItself := c.has("--data-parallel-address", "-dpa") && !isSameInAllPods
-	executor, hasExecutor := c.value("--distributed-executor-backend")
-	dataParallel, hasDataParallel := c.value("--data-parallel-backend", "-dpb")
-	l.HasOwnCluster = executor == "ray" || executor == "external_launcher" || dataParallel == "ray" || joinsRanksItself
-	l.MaySpread = hasExecutor && executor != "mp" || hasDataParallel || c.has(vllmLocalSize...) || c.has(vllmOwnRank...)
+	joinsRanksItself := c.has(vllmDataAddress...) && !isSameInAllPods
+	executor, hasExecutor := c.value(vllmExecutorFlag)
+	l.HasOwnCluster = vllmUsesLauncher(c) || joinsRanksItself
+	l.MaySpread = hasExecutor && executor != "mp" || c.has(vllmDataBackend...) || c.has(vllmLocalSize...) || c.has(vllmOwnRank...)
 	return l, [][]string{vllmTensorSize, vllmPipelineSize, vllmContextSize, vllmDataSize}
+}
+
+// vllmUsesLauncher reports whether Ray or another program places the ranks.
+func vllmUsesLauncher(c call) bool {
+	executor, _ := c.value(vllmExecutorFlag)
+	dataParallel, _ := c.value(vllmDataBackend...)
+	return executor == "ray" || executor == "external_launcher" || dataParallel == "ray"
 }
 
 // vllmSize counts the data-parallel ranks behind one port. Each of them runs --max-num-seqs.

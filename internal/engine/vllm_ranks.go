@@ -23,11 +23,15 @@ const (
 
 	headlessFlag       = "--headless"
 	vllmSupervisorFlag = "--data-parallel-supervisor-port"
+	vllmElasticFlag    = "--enable-elastic-ep"
 )
 
 var (
 	vllmDataSize  = []string{VLLMDataSizeFlag, "-dp"}
 	vllmLocalSize = []string{VLLMLocalSizeFlag, "-dpl"}
+
+	vllmDataAddress = []string{"--data-parallel-address", "-dpa"}
+	vllmDataBackend = []string{"--data-parallel-backend", "-dpb"}
 
 	vllmHybrid    = []string{VLLMHybridFlag, "-dph"}
 	vllmMultiPort = []string{VLLMMultiPortFlag, "-dpm"}
@@ -88,7 +92,7 @@ func vllmWrittenRanks(c call) Ranks {
 
 func vllmRanks(c call) Ranks {
 	r := vllmWrittenRanks(c)
-	if !r.AreOnWorkers() && c.turnsOn("--enable-elastic-ep") {
+	if !r.AreOnWorkers() && c.turnsOn(vllmElasticFlag) {
 		return Ranks{} // Their number changes while the engine runs.
 	}
 	switch isChosen := c.turnsOn(vllmMultiPort...) || c.turnsOn(vllmHybrid...) || c.turnsOn(vllmExternal...); {
@@ -149,6 +153,8 @@ func vllmRanksContradiction(s *Server) *Contradiction {
 		return &Contradiction{flags[0], fmt.Sprintf("it needs several ranks: set %s, or remove the flag", VLLMDataSizeFlag)}
 	case r.Ports != PortForEachRank:
 		return nil
+	case r.Count == 1 && s.Pods > 1 && size/s.Pods > 1:
+		return &Contradiction{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: pass %s=%d in every Pod", VLLMLocalSizeFlag, size/s.Pods)}
 	case r.Count == 1:
 		return &Contradiction{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: replace it with %s", VLLMHybridFlag)}
 	}

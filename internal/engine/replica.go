@@ -1,0 +1,168 @@
+package engine
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// ComparedPods is how many Pods of a role replica show whether its ranks are complete. The entry Pod and two workers suffice,
+// because all workers have the same template.
+const ComparedPods = 3
+
+// Replica is the Pods that are meant to form one server.
+type Replica struct {
+	// Pods is their number.
+	Pods int
+	// Servers are read from the first ComparedPods of them, starting with the entry Pod.
+	Servers []*Server
+	// MayHavePeers is true if another role or model could start the ranks that a single Pod lacks.
+	MayHavePeers bool
+}
+
+// RankFault is a reason why the Pods of a Replica do not start each rank exactly once.
+type RankFault struct {
+	// Pod is the index of the first Pod whose flags must change.
+	Pod int
+	// Problem names the flags, and Fix says how to change them.
+	Problem, Fix string
+	// Nodes is the number of nodes that the flags expect, if the problem is that it differs from the number of Pods.
+	Nodes int
+}
+
+// condition matches a script that might run another program in some Pods.
+var condition = regexp.MustCompile(`\b(if|case)\b`)
+
+// RankFault returns the first missing, duplicate or out-of-range rank. It returns nil if there is none, or if that is unknown.
+func (r Replica) RankFault() *RankFault {
+	entry := r.Servers[0]
+	for _, s := range r.Servers {
+		hasCondition := s.IsInScript() && r.Pods > 1 && slices.ContainsFunc(slices.Concat(s.Container().Command, s.Container().Args), condition.MatchString)
+		if s.call.form == hidden || s.call.hasBranches() || hasCondition || s.Engine != entry.Engine || s.Engine.rankFault == nil || s.sharesPodWithEngine() {
+			return nil
+		}
+	}
+	return entry.Engine.rankFault(r)
+}
+
+func (s *Server) sharesPodWithEngine() bool {
+	for i := range s.template.Spec.Containers {
+		if i != s.Index && engineOf(&s.template.Spec.Containers[i]) == s.Engine {
+			return true
+		}
+	}
+	return false
+}
+
+// integer returns the value of a flag, or byDefault if the flag is certain to be absent. It also reads -r1, which Python accepts
+// for a flag of one letter.
+func (c call) integer(byDefault int, names ...string) (n int, isKnown bool) {
+	flag, found := c.lastInteger(names...)
+	if !found {
+		return byDefault, c.showsAllFlags()
+	}
+	value, isInteger := commandline.Integer(flag.Value)
+	return int(value), isInteger
+}
+
+func (c call) lastInteger(names ...string) (_ commandline.Flag, found bool) {
+	const letterFlag = len("-r")
+	isJoined := func(word string) bool {
+		return len(word) > letterFlag && slices.Contains(names, word[:letterFlag]) && strings.Trim(word[letterFlag:], "0123456789") == ""
+	}
+	flag, found := c.arguments.Last(func(written string) bool { return standsFor(written, names) || isJoined(written) })
+	if found && isJoined(flag.Name) {
+		flag.Value = flag.Name[letterFlag:]
+	}
+	return flag, found
+}
+
+// has reports whether any Pod has a flag.
+func (r Replica) has(names ...string) bool {
+	return slices.ContainsFunc(r.Servers, func(s *Server) bool {
+		_, found := s.call.lastInteger(names...)
+		return found
+	})
+}
+
+// isComplete reports whether the Pods must start all ranks. Engines meet at localhost unless one of addressFlags says otherwise.
+func (r Replica) isComplete(addressFlags ...string) bool {
+	return r.Pods > 1 || !r.MayHavePeers || !r.has(addressFlags...)
+}
+
+// passOrRemove returns the advice for a flag that must have a variable's value. The default is right for a single Pod.
+func (r Replica) passOrRemove(flag, variable string) string {
+	if r.Pods == 1 {
+		return "remove " + flag
+	}
+	return fmt.Sprintf("pass %s=%s in every Pod", flag, Reference(variable))
+}
+
+func podName(index int) string {
+	if index == 0 {
+		return "the entry Pod"
+	}
+	return fmt.Sprint("worker ", index)
+}
+
+func wrongRank(flag string, got, want, pod int) string {
+	return fmt.Sprintf("%s is %d instead of %d in %s", flag, got, want, podName(pod))
+}
+
+// nodeFault checks the flags that number the nodes. Requests and the other nodes reach the entry Pod, so it must be node 0.
+func (r Replica) nodeFault() *RankFault {
+	e := r.Servers[0].Engine
+	meansToJoin := r.Pods > 1 && (r.has(e.joinFlag...) || r.has(headlessFlag))
+	if !meansToJoin && !r.has(e.NodesFlag...) && !r.has(e.RankFlag...) {
+		return nil // Each Pod can be a server of its own.
+	}
+	for i, s := range r.Servers {
+		nodes, hasNodes := s.call.integer(1, e.NodesFlag...)
+		rank, hasRank := s.call.integer(0, e.RankFlag...)
+		switch isComplete := r.isComplete(e.joinFlag...) || hasNodes && nodes <= 1; {
+		case isComplete && hasNodes && nodes != r.Pods:
+			return &RankFault{
+				Pod: i, Nodes: nodes, Problem: fmt.Sprintf("%s is %d, but the replica has %s", e.NodesFlag[0], nodes, words.Count(r.Pods, "Pod")),
+				Fix: r.passOrRemove(e.NodesFlag[0], naming.EnvGroupSize),
+			}
+		case isComplete && hasRank && rank != i:
+			return &RankFault{Pod: i, Problem: wrongRank(e.RankFlag[0], rank, i, i), Fix: r.passOrRemove(e.RankFlag[0], naming.EnvWorkerIndex)}
+		case hasNodes && hasRank && (rank < 0 || rank >= nodes):
+			return &RankFault{Problem: fmt.Sprintf("%s is %d", e.RankFlag[0], rank), Fix: fmt.Sprintf("use a number from 0 to %d", nodes-1)}
+		}
+	}
+	return nil
+}
+
+// sizeFault checks that all Pods have the same parallel sizes, and that the nodes can divide the ranks evenly.
+func (r Replica) sizeFault(nodes int) *RankFault {
+	entry := r.Servers[0]
+	_, sizeFlags := entry.Engine.layout(entry.call)
+	if fault := r.differingSize(sizeFlags...); fault != nil {
+		return fault
+	}
+	if ranks, isExact := entry.Layout().Sizes.Product(); isExact && entry.ShowsAllFlags() && nodes > 1 && ranks%nodes != 0 {
+		return &RankFault{
+			Problem: fmt.Sprintf("the product of the parallel sizes is %d for %d nodes", ranks, nodes),
+			Fix:     fmt.Sprintf("make it a multiple of %d", nodes),
+		}
+	}
+	return nil
+}
+
+func (r Replica) differingSize(sizeFlags ...[]string) *RankFault {
+	for i, s := range r.Servers {
+		for _, names := range sizeFlags {
+			ofEntry, isEntryKnown := r.Servers[0].call.integer(1, names...)
+			if size, isKnown := s.call.integer(1, names...); isKnown && isEntryKnown && size != ofEntry {
+				return &RankFault{Pod: i, Problem: fmt.Sprintf("%s is %d here but %d in the entry Pod", names[0], size, ofEntry), Fix: "use the same sizes"}
+			}
+		}
+	}
+	return nil
+}
