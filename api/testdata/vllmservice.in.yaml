@@ -10,6 +10,6 @@ spec:
   extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: llm.example.local, paths: [/v1, /health]}
   resources:
-    requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
-    limits: {cpu: "4", memory: 16Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
+    requests: {cpu: "2", memory: 8Gi, nvidia.com/gpu: "1"}
+    limits: {cpu: "4", memory: 16Gi, nvidia.com/gpu: "1"}
   storage: {pvcName: qwen-model-pvc, mountPath: /data/models, readOnly: true}

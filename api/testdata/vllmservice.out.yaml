@@ -26,15 +26,11 @@ spec:
     limits:
       cpu: "4"
       memory: 16Gi
-      volcano.sh/vgpu-cores: "50"
-      volcano.sh/vgpu-memory: "6144"
-      volcano.sh/vgpu-number: "1"
+      nvidia.com/gpu: "1"
     requests:
       cpu: "2"
       memory: 8Gi
-      volcano.sh/vgpu-cores: "50"
-      volcano.sh/vgpu-memory: "6144"
-      volcano.sh/vgpu-number: "1"
+      nvidia.com/gpu: "1"
   storage:
     mountPath: /data/models
     pvcName: qwen-model-pvc

@@ -11,6 +11,6 @@ spec:
   engineArgs: {omit: [maxModelLen, maxNumSeqs]}
   extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   resources:
-    requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
-    limits: {cpu: "4", memory: 16Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
+    requests: {cpu: "2", memory: 8Gi, nvidia.com/gpu: "1"}
+    limits: {cpu: "4", memory: 16Gi, nvidia.com/gpu: "1"}
   storage: {pvcName: qwen-model-pvc, mountPath: /data/models, readOnly: true}

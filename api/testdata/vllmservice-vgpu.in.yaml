@@ -1,0 +1,15 @@
+apiVersion: aiinfra.example.com/v1alpha1
+kind: VLLMService
+metadata: {name: qwen-demo, namespace: ai-demo}
+spec:
+  image: vllm/vllm-openai:v0.36.0
+  modelPath: /data/models/Qwen2.5-1.5B-Instruct
+  modelName: qwen2.5-1.5b-instruct
+  port: 8000
+  engineArgs: {omit: [maxModelLen, maxNumSeqs]}
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
+  gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: llm.example.local, paths: [/v1, /health]}
+  resources:
+    requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
+    limits: {cpu: "4", memory: 16Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
+  storage: {pvcName: qwen-model-pvc, mountPath: /data/models, readOnly: true}
