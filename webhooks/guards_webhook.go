@@ -43,6 +43,9 @@ func (h *guardsHandler) Handle(ctx context.Context, req admission.Request) admis
 		ctrl.LoggerFrom(ctx).Error(err, "Guards of shared aliases not checked")
 	}
 	warnings := append(aliases.Warnings(applied), ofGateways...)
+	if route, isRoute := applied.(*gatewayv1.HTTPRoute); isRoute {
+		warnings = append(warnings, guards.CORSWarnings(route)...)
+	}
 	return allowed.WithWarnings(warningTexts(warnings)...)
 }
 

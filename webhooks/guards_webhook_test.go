@@ -21,6 +21,7 @@ const (
 	openModelWarning = "one listener's API keys do not protect"
 	noStoreWarning   = "each proxy Pod grants the full budget"
 	aliasWarning     = "models that share an alias should have the same access policies"
+	corsWarning      = "credentials are allowed for all origins"
 
 	twoListeners = `{name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}},
 		{name: https, port: 443, protocol: HTTPS, hostname: llm.example.com, tls: {certificateRefs: [{name: tls}]}}`
@@ -43,7 +44,7 @@ func expectGuardWarning(t *testing.T, c *testCluster, username string, object cl
 		err := user.Create(ctx, object.DeepCopyObject().(client.Object), client.DryRunAll)
 		got := slices.DeleteFunc(recorder.take(), func(w string) bool {
 			return !strings.Contains(w, challengeWarning) && !strings.Contains(w, openModelWarning) && !strings.Contains(w, noStoreWarning) &&
-				!strings.Contains(w, aliasWarning)
+				!strings.Contains(w, aliasWarning) && !strings.Contains(w, corsWarning)
 		})
 		isMissing := func(part string) bool { return !strings.Contains(got[0], part) }
 		if err == nil && (len(got) != min(len(parts), 1) || slices.ContainsFunc(parts, isMissing)) {
@@ -180,5 +181,14 @@ func TestABudgetWithoutAStoreGetsAWarning(t *testing.T) {
 			}
 		}
 		expectGuardWarning(t, c, "", manifestOf(t, ns, budget), tc.want...)
+	}
+}
+
+func TestARouteThatAllowsCredentialsForAllOriginsGetsAWarning(t *testing.T) {
+	cluster := sharedCluster(t)
+	route := manifests("gateway.networking.k8s.io/v1", "HTTPRoute", "parentRefs: [{name: llm}], rules: [{backendRefs: [{group: gangway.dev, kind: AIService, name: a}], "+
+		"filters: [{type: CORS, cors: {allowCredentials: true, allowOrigins: ['%s']}}]}]")
+	for origin, parts := range map[string][]string{"*": {"spec.rules[0].filters[0].cors.allowCredentials"}, "https://*.example.com": nil} {
+		expectGuardWarning(t, cluster, "", manifestOf(t, cluster.Namespace(t, nil), route("web", origin)), parts...)
 	}
 }

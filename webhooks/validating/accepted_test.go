@@ -118,6 +118,7 @@ func TestValidVLLMService(t *testing.T) {
 		}},
 		{"flag whose field is not set", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.ExtraArgs = []string{"--quantization", "awq"} }},
 		{"vGPU resources", func(v *aiinfrav1alpha1.VLLMService) {
+			v.Spec.SchedulerName = "volcano"
 			for _, list := range []corev1.ResourceList{v.Spec.Resources.Limits, v.Spec.Resources.Requests} {
 				list["volcano.sh/vgpu-number"] = list["nvidia.com/gpu"]
 			}

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	"net"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -12,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/gateway/origins"
 )
 
 var (
@@ -26,6 +29,12 @@ var (
 		Requirement: `each entry must be a unique method or header name, and "*" cannot be combined with others`,
 		Example:     "allowMethods: [post]",
 		Fix:         "correct the entry, or remove the field to allow all methods or headers",
+	})
+	warnCORSCredentials = newRule(Rule{
+		ID: "cors-credentials", Effect: Warns, Field: "spec.gatewayRef.cors.allowCredentials, " + serverArgsFields,
+		Requirement: "credentials are allowed for all origins, so any website can call the model with a visitor's cookies and read the responses",
+		Example:     `allowOrigins: ["*"] with allowCredentials: true`,
+		Fix:         "list the origins, or remove allowCredentials, which API keys do not need",
 	})
 )
 
@@ -73,6 +82,28 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 	return append(errs, notNegative(int64(c.MaxAge), path.Child("maxAge"))...)
 }
 
+// corsWarnings is needed because browsers cannot catch this mistake: the Gateway responds with the page's origin instead of "*".
+func corsWarnings(c *workloadv1alpha1.GatewayCORS) []Warning {
+	if c == nil || !c.AllowCredentials || !slices.ContainsFunc(c.AllowOrigins, origins.MatchesEveryHost) {
+		return nil
+	}
+	return []Warning{warnCORSCredentials.warn(field.NewPath("spec", "gatewayRef", "cors", "allowCredentials"), "%s", warnCORSCredentials.Fix)}
+}
+
+// engineCORSWarnings is corsWarnings for the flags of vLLM, which allows all origins by default.
+func engineCORSWarnings(s server) []Warning {
+	flag, allowsCredentials := s.Last("--allow-credentials")
+	if s.Engine != engine.VLLM || !allowsCredentials || s.IsHeadless {
+		return nil
+	}
+	allowed, hasList := s.Value("--allowed-origins")
+	if hasList && !slices.Contains(strings.FieldsFunc(allowed, func(r rune) bool { return strings.ContainsRune(`[]", `, r) }), "*") ||
+		!hasList && !s.ShowsAllFlags() {
+		return nil
+	}
+	return []Warning{warnCORSCredentials.warn(s.pathOf(flag), "list the origins in --allowed-origins, or remove --allow-credentials, which API keys do not need")}
+}
+
 // originFix returns how to correct an origin, or "" for a valid one.
 func originFix(entry string) string {
 	if isOrigin(entry) {
@@ -80,7 +111,7 @@ func originFix(entry string) string {
 	}
 	entry = strings.TrimSpace(entry)
 	if !strings.Contains(entry, "://") {
-		entry = "https://" + entry
+		entry = likelyScheme(entry) + "://" + entry
 	}
 	if u, err := url.Parse(entry); err == nil && isOrigin(u.Scheme+"://"+u.Host) {
 		return "use " + strconv.Quote(clip(u.Scheme+"://"+u.Host))
@@ -90,6 +121,19 @@ func originFix(entry string) string {
 			"or remove cors and allow the origin in the engine"
 	}
 	return "use a form such as \"https://*.example.com\" or \"http://localhost:3000\""
+}
+
+// likelyScheme returns the scheme of a page whose address was written without one. Development servers on localhost or on an IP
+// address rarely have a certificate.
+func likelyScheme(address string) string {
+	u, err := url.Parse("//" + strings.ToLower(address))
+	if err != nil || u.Port() == "443" {
+		return "https"
+	}
+	if host := u.Hostname(); u.Port() == "80" || strings.HasSuffix("."+host, ".localhost") || net.ParseIP(host) != nil {
+		return "http"
+	}
+	return "https"
 }
 
 func isOrigin(text string) bool {

@@ -77,7 +77,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 		exposed.servers = role.EntryTemplate.Spec.Containers
 	}
 	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), exposed.warnings(s), prefillDecodeWarnings(ms, s),
-		unreachedRanksWarnings(s, modelServingServers(ms)...))
+		corsWarnings(ref.CORS), unreachedRanksWarnings(s, modelServingServers(ms)...))
 }
 
 func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {
@@ -92,7 +92,7 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 		servers: []corev1.Container{{Command: v.Spec.Command, Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
 	}
 	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), exposed.warnings(s),
-		unreachedRanksWarnings(s, vllmServer(&v.Spec)))
+		corsWarnings(modelinfo.Of(v).GatewayRef.CORS), unreachedRanksWarnings(s, vllmServer(&v.Spec)))
 }
 
 // validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields

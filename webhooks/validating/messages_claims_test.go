@@ -138,3 +138,46 @@ func TestClaimedGPUsAreCounted(t *testing.T) {
 		})
 	}
 }
+
+func TestOtherDevicesGetTheSameVerdictFromBothMechanisms(t *testing.T) {
+	const oneWorker = "--tensor-parallel-size=1"
+	for _, tt := range []struct {
+		resource     corev1.ResourceName
+		class, flags string
+		count        int64
+		want         []string
+	}{
+		{"nvidia.com/gpu", devices.ClassGPU, oneWorker, 2, []string{"engine-idle-gpus"}},
+		{"amd.com/gpu", "gpu.amd.com", oneWorker, 2, []string{"engine-idle-gpus"}},
+		{"nvidia.com/mig-1g.10gb", "mig.nvidia.com", oneWorker, 2, nil},
+		{"nvidia.com/mig-1g.10gb", "mig.nvidia.com", fourWorkers, 2, []string{"device-count"}},
+		{"google.com/tpu", "tpu.google.com", oneWorker, 4, nil},
+		{"habana.ai/gaudi", "gaudi", fourWorkers, 2, []string{"device-count"}},
+		{"habana.ai/gaudi", "gaudi", fourWorkers, 4, nil},
+		{"cpu", "compute-domain-default-channel.nvidia.com", fourWorkers, 1, []string{"gpu-missing"}},
+	} {
+		state := withClaimTemplates()
+		state.ResourceClaimTemplates["devices"] = new(nvidia.ClaimSpec(tt.class, tt.count))
+		check := func(mechanism string) func(field.ErrorList, []validating.Warning) {
+			return func(errs field.ErrorList, warnings []validating.Warning) {
+				var got []string
+				for _, w := range warnings {
+					if slices.Contains(layoutRules, w.Rule) {
+						got = append(got, w.Rule)
+					}
+				}
+				if len(errs) > 0 || !slices.Equal(got, tt.want) {
+					t.Errorf("%+v with %s: got %v and %v", tt, mechanism, errs, warnings)
+				}
+			}
+		}
+		ms, v := claiming(tt.flags, nil, "devices")
+		check("a ModelServing's claim")(validating.ModelServing(ms, state))
+		check("a VLLMService's claim")(validating.VLLMService(v, state))
+		ms, v = claiming(tt.flags, func(r *corev1.ResourceRequirements) {
+			r.Limits = corev1.ResourceList{tt.resource: *resource.NewQuantity(tt.count, resource.DecimalSI)}
+		})
+		check("a ModelServing's limit")(validating.ModelServing(ms, state))
+		check("a VLLMService's limit")(validating.VLLMService(v, state))
+	}
+}

@@ -28,6 +28,18 @@ func corsMessages() []messageCase {
 			AllowOrigins: []string{"*"}, AllowMethods: []string{"post"}, AllowHeaders: []string{"A, B", "X-Stainless-*"},
 			AllowCredentials: true, ExposeHeaders: []string{"*"}, MaxAge: -1,
 		}), own),
+		createdIn("origins without a scheme", withCORS(workloadv1alpha1.GatewayCORS{AllowOrigins: []string{
+			"localhost:3000", "LocalHost", "app.localhost:5173/chat", "127.0.0.1:8080", "192.168.1.5:3000", "[::1]:3000", "localhost:443",
+			"localhost.example.com", "example.com:80", "example.com:8443",
+		}}), own),
+		createdIn("credentials for every host", withCORS(workloadv1alpha1.GatewayCORS{
+			AllowOrigins: []string{"https://a.example.com", "https://*:8443"}, AllowCredentials: true,
+		}), own),
+		{"a VLLMService with credentials for all origins", func() (field.ErrorList, []validating.Warning) {
+			return validating.VLLMService(serviceOf(`gatewayRef: {name: llm, sectionName: http, host: llm.example.com, cors: {allowOrigins: ["*"], allowCredentials: true}}`), own)
+		}},
+		vllmCase("vLLM with credentials for its default origins", 0, "args: [m, --allow-credentials]"),
+		vllmCase("vLLM with credentials for all origins", 0, `args: [m, --allow_credentials, --allowed-origins, '["*"]']`),
 		{"a VLLMService with cors and no origin", func() (field.ErrorList, []validating.Warning) {
 			v := qwen()
 			v.Spec.GatewayRef = &aiinfrav1alpha1.GatewayReference{Name: "llm", SectionName: "http", Host: "llm.example.com", CORS: &aiinfrav1alpha1.GatewayCORS{}}
@@ -43,4 +55,13 @@ func TestOriginsAreAccepted(t *testing.T) {
 			t.Errorf("%s: %v", origin, errs)
 		}
 	}
+}
+
+func TestCredentialsForListedOriginsGetNoWarning(t *testing.T) {
+	own := controlledBy(names.GatewayController)
+	expectNoFindings(t,
+		createdIn("subdomains", withCORS(workloadv1alpha1.GatewayCORS{AllowOrigins: []string{"https://*.example.com"}, AllowCredentials: true}), own),
+		createdIn("no credentials", withCORS(workloadv1alpha1.GatewayCORS{AllowOrigins: []string{"*"}}), own),
+		vllmCase("the engine's own list", 0, `args: [m, --allow-credentials, '--allowed-origins=["https://a.example.com"]']`),
+	)
 }

@@ -111,7 +111,7 @@ func engineMessages() []messageCase {
 func TestEnginePluginsAccept(t *testing.T) {
 	const large = "args: [m, --tensor-parallel-size=16]" + eightGPUs
 	pair := engineRole("prefill", 1, large) + engineRole("decode", 1, large)
-	for _, c := range []messageCase{
+	expectNoFindings(t,
 		engineCase("vLLM on two nodes for each role", "vllm", pair, "gatewayRef: {prefillDecode: {protocol: vLLM}}"),
 		engineCase("SGLang on two nodes for each role", "sglang", pair, splitSGLang),
 		engineCase("an engine for each role, and a router", "vllm, scope: {roles: [prefill]}}, {name: sglang, scope: {roles: [decode]}", pair+routerRole, ""),
@@ -142,9 +142,5 @@ func TestEnginePluginsAccept(t *testing.T) {
 		vllmCase("a size from a ConfigMap", 1, "args: [m, -tp=$(TP)], envFrom: [{configMapRef: {name: c}}]"+eightGPUs),
 		ownWorkerCase("a rank for each of two Pods", "args: [m, -tp=2, --node-rank=0]", "args: [m, -tp=2, --node-rank=1]"),
 		ownWorkerCase("Ray", "args: [m, -tp=16, --distributed-executor-backend=ray]"+eightGPUs, "command: [ray, start]"),
-	} {
-		if errs, warnings := c.validate(); len(errs)+len(warnings) > 0 {
-			t.Errorf("%s: %v %v", c.name, errs, warnings)
-		}
-	}
+	)
 }

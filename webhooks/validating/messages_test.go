@@ -18,6 +18,15 @@ type messageCase struct {
 	validate func() (field.ErrorList, []validating.Warning)
 }
 
+func expectNoFindings(t *testing.T, cases ...messageCase) {
+	t.Helper()
+	for _, c := range cases {
+		if errs, warnings := c.validate(); len(errs)+len(warnings) > 0 {
+			t.Errorf("%s: %v %v", c.name, errs, warnings)
+		}
+	}
+}
+
 // TestMessages compares all messages with a golden file, in which they can be reviewed together.
 func TestMessages(t *testing.T) {
 	cases := []messageCase{memoryMessage}
@@ -32,6 +41,8 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, prefillMessages()...)
 	cases = append(cases, editMessages()...)
 	cases = append(cases, engineMessages()...)
+	cases = append(cases, rankMessages()...)
+	cases = append(cases, vgpuMessages()...)
 	cases = append(cases, serverMessages()...)
 	cases = append(cases, claimMessages()...)
 	cases = append(cases, vllmServiceMessages()...)

@@ -95,6 +95,7 @@ var (
 // engineRole is a role in the scope of the plugin vllm or sglang, as the user wrote it.
 type engineRole struct {
 	*workloadv1alpha1.Role
+	index  int
 	path   *field.Path
 	plugin string
 	// entry and worker are nil if the plugin has not found the engine. worker is also nil without workers.
@@ -110,7 +111,7 @@ func engineRoles(ms *workloadv1alpha1.ModelServing) (roles []engineRole) {
 		role := &source.Roles[i]
 		if plugin := source.PluginOf(role.Name); plugin != "" {
 			entry, worker := source.Servers(role)
-			roles = append(roles, engineRole{role, field.NewPath("spec", "template", "roles").Index(i), plugin, entry, worker})
+			roles = append(roles, engineRole{role, i, field.NewPath("spec", "template", "roles").Index(i), plugin, entry, worker})
 		}
 	}
 	return roles
@@ -160,10 +161,10 @@ func withoutPluginRepeats(ms *workloadv1alpha1.ModelServing, warnings []Warning)
 	})
 }
 
-func validateEngines(ms *workloadv1alpha1.ModelServing) (errs field.ErrorList) {
+func validateEngines(ms *workloadv1alpha1.ModelServing, state ClusterState) (errs field.ErrorList) {
 	roles := engineRoles(ms)
 	for i := range limited(len(roles), &errs) {
-		for _, err := range validateEngineRole(ms, roles[i]) {
+		for _, err := range validateEngineRole(ms, roles[i], state) {
 			// Several roles can have the same objection to a field outside of them.
 			if !slices.ContainsFunc(errs, func(e *field.Error) bool { return e.Field == err.Field && e.Origin == err.Origin }) {
 				errs = append(errs, err)
@@ -173,7 +174,7 @@ func validateEngines(ms *workloadv1alpha1.ModelServing) (errs field.ErrorList) {
 	return errs
 }
 
-func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole) (errs field.ErrorList) {
+func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole, state ClusterState) (errs field.ErrorList) {
 	for i, p := range ms.Spec.Plugins {
 		if plugins.IsEngine(p) && p.Name != r.plugin && plugins.Applies(p, r.Name, true) {
 			return field.ErrorList{ruleOneEngine.invalid(field.NewPath("spec", "plugins").Index(i).Child("name"), p.Name,
@@ -192,7 +193,7 @@ func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole) (errs f
 			errs = append(errs, ruleEngineModel.required(r.containerPath(s).Child("args"), "%s", ruleEngineModel.Fix))
 		}
 	}
-	return append(errs, validateLayout(r)...)
+	return append(errs, validateLayout(r, roleLayout{ms: ms, index: r.index, state: state})...)
 }
 
 // validateEngineRoute checks what the plugin of a role takes from the gatewayRef.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 var (
@@ -40,13 +41,35 @@ var (
 
 // validateLayout compares the flags that divide a model with the Pods of a role replica. It returns at most one error for a
 // template, because each check takes the earlier ones for granted.
-func validateLayout(r engineRole) (errs field.ErrorList) {
+func validateLayout(r engineRole, l roleLayout) (errs field.ErrorList) {
 	for _, s := range r.writtenServers() {
-		if err := cmp.Or(separateServersError(r, s), nodesError(r, s), ranksError(r, s), gpuCountError(r, s)); err != nil {
+		err := cmp.Or(nodeCountError(r, s, l), otherSizesError(r, s))
+		if err == nil && len(errs) == 0 { // The advice for workers is to match the entry Pod, so that must be correct first.
+			err = separateServersError(r, s)
+		}
+		if err = cmp.Or(err, nodesError(r, s), ranksError(r, s, l), gpuCountError(r, s, l)); err != nil {
 			errs = append(errs, err)
 		}
 	}
 	return errs
+}
+
+func nodeCountError(r engineRole, s *engineplugin.Server, l roleLayout) *field.Error {
+	nodes := s.Layout().Nodes
+	if !s.IsDirect() || nodes == 0 || nodes == s.Pods {
+		return nil
+	}
+	return ruleEngineNodes.invalid(r.containerPath(s).Child("args"), fmt.Sprint("--nnodes=", nodes),
+		"a role replica has %s (1 + workerReplicas): remove the flag%s", words.Count(s.Pods, "Pod"), l.orSetWorkers(", or ", nodes))
+}
+
+func otherSizesError(r engineRole, s *engineplugin.Server) *field.Error {
+	layout, ofEntry := s.Layout(), r.entry.Layout().WorldSize
+	if layout.WorldSize == 0 || ofEntry == 0 || layout.WorldSize == ofEntry {
+		return nil
+	}
+	return ruleEngineRanks.invalid(r.containerPath(s).Child("args"), layout.Sizes.String(),
+		"it is %d here but %d in the entry Pod: use the same sizes", layout.WorldSize, ofEntry)
 }
 
 // joinsServers reports whether the flags of a Pod make it one of several servers in its role replica, which the plugin joins. A script
@@ -106,10 +129,7 @@ func nodesError(r engineRole, s *engineplugin.Server) *field.Error {
 	layout, args := s.Layout(), r.containerPath(s).Child("args")
 	switch {
 	case layout.LocalCopies > 1 && s.Pods > 1:
-		return ruleEngineNodes.invalid(args, fmt.Sprint("--dp-size=", layout.LocalCopies),
-			"SGLang does not support this flag across nodes: raise the role's replicas instead, or use --attn-dp-size")
-	case layout.Nodes > 0 && layout.Nodes != s.Pods:
-		return ruleEngineNodes.invalid(args, fmt.Sprint("--nnodes=", layout.Nodes), "remove the flag, or set workerReplicas from %d to %d", r.WorkerReplicas, layout.Nodes-1)
+		return ruleEngineNodes.invalid(args, fmt.Sprint("--dp-size=", layout.LocalCopies), "%s", engine.SGLangCopiesFix)
 	case layout.FixedRank != "" && isRepeated(r, s, layout.FixedRank == "0"):
 		return ruleEngineNodes.invalid(args, "--node-rank="+layout.FixedRank, "remove the flag, so that the plugin gives each Pod its own rank")
 	case s.HasOwnCluster && r.derivesWorkers():
@@ -126,35 +146,27 @@ func nodesError(r engineRole, s *engineplugin.Server) *field.Error {
 	}
 }
 
-func ranksError(r engineRole, s *engineplugin.Server) *field.Error {
-	layout, ofEntry, args := s.Layout(), r.entry.Layout(), r.containerPath(s).Child("args")
-	_, gpus := s.GPUs()
+func ranksError(r engineRole, s *engineplugin.Server, l roleLayout) *field.Error {
+	layout, args := s.Layout(), r.containerPath(s).Child("args")
 	switch sizes := layout.Sizes.String(); {
-	case layout.WorldSize == 0:
-		return nil
-	case ofEntry.WorldSize > 0 && layout.WorldSize != ofEntry.WorldSize:
-		return ruleEngineRanks.invalid(args, sizes, "it is %d here but %d in the entry Pod: use the same sizes", layout.WorldSize, ofEntry.WorldSize)
 	case layout.WorldSize%s.Pods == 0:
 		return nil
 	case sizes == "":
-		flag, each := s.Engine.TensorFlag[0], max(gpus, 1)
-		return ruleEngineRanks.required(args, "add a flag such as %s=%d for %d Pods, "+
-			"or remove workerReplicas and use %s=%d", flag, each*s.Pods, s.Pods, flag, each)
+		flag, each := s.Engine.TensorFlag[0], max(wholeGPUs(s.Server, l.state), 1)
+		return ruleEngineRanks.required(args, "it is 1 for %[3]d Pods: add a flag such as %[1]s=%[2]d for %[3]d Pods, "+
+			"or remove workerReplicas and use %[1]s=%[4]d", flag, each*s.Pods, s.Pods, each)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.WorldSize, s.Pods, ruleEngineRanks.Fix)
 	}
 }
 
-func gpuCountError(r engineRole, s *engineplugin.Server) *field.Error {
+func gpuCountError(r engineRole, s *engineplugin.Server, l roleLayout) *field.Error {
 	resource, gpus := s.GPUs()
 	layout := s.Layout()
 	if gpus == 0 || gpus >= layout.WorldSize/s.Pods {
 		return nil
 	}
-	fix := fmt.Sprintf("request %d in each Pod", layout.WorldSize/s.Pods)
-	if layout.WorldSize%gpus == 0 && layout.LocalCopies <= 1 {
-		fix += fmt.Sprintf(", set workerReplicas from %d to %d", r.WorkerReplicas, layout.WorldSize/gpus-1)
-	}
 	return ruleEngineGPUs.invalid(r.containerPath(s).Child("resources", "limits").Key(string(resource)), gpus,
-		"%s needs %d: %s, or lower the sizes", clip(layout.Sizes.String()), layout.WorldSize, fix)
+		"%s needs %d: request %d in each Pod%s%s", clip(layout.Sizes.String()), layout.WorldSize,
+		layout.WorldSize/s.Pods, l.orSetWorkers(", ", layout.WorldSize/gpus), orLowerSizes(s.Server, gpus, "sizes"))
 }

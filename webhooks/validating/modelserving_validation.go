@@ -17,7 +17,7 @@ import (
 func ModelServing(ms *workloadv1alpha1.ModelServing, s ClusterState) (field.ErrorList, []Warning) {
 	queued := queuedModelServing(ms)
 	errs, _ := validateKueue(queued, nil, s)
-	errs = append(errs, modelServingSpec(ms, s.PodTemplates)...)
+	errs = append(errs, modelServingSpec(ms, s.PodTemplates, s)...)
 	refErrs, refWarnings := modelServingGateway(engineplugin.Expand(ms), s)
 	warnings := slices.Concat(kueueWarnings(queued, nil, s), modelServingWarnings(ms, s), podTemplateWarnings(s.PodTemplates, inPodTemplate, errs))
 	return append(errs, refErrs...), withoutPluginRepeats(ms, append(warnings, refWarnings...))
@@ -31,7 +31,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 		return nil, nil
 	}
 	errs, warnings := ratchet(
-		modelServingSpec(ms, s.PodTemplates), modelServingSpec(old, s.OldPodTemplates),
+		modelServingSpec(ms, s.PodTemplates, s), modelServingSpec(old, s.OldPodTemplates, s),
 		modelServingPath(ms), modelServingPath(old),
 	)
 	isSameSpec := reflect.DeepEqual(ms.Spec, old.Spec)
@@ -56,7 +56,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 }
 
 // modelServingSpec validates the object and its Pod templates, as the plugins complete them.
-func modelServingSpec(written *workloadv1alpha1.ModelServing, templates []PodTemplateResult) field.ErrorList {
+func modelServingSpec(written *workloadv1alpha1.ModelServing, templates []PodTemplateResult, state ClusterState) field.ErrorList {
 	ms := engineplugin.Expand(written)
 	spec := field.NewPath("spec")
 	var errs field.ErrorList
@@ -84,7 +84,7 @@ func modelServingSpec(written *workloadv1alpha1.ModelServing, templates []PodTem
 	errs = append(errs, podTemplateErrors(templates, inPodTemplate, errs)...)
 	isDerived := inDerivedTemplate(written)
 	errs = slices.DeleteFunc(errs, func(err *field.Error) bool { return isDerived(err.Field) })
-	return append(errs, validateEngines(written)...)
+	return append(errs, validateEngines(written, state)...)
 }
 
 // roleNames returns the names of the roles, in the order of the spec.

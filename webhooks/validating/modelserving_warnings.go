@@ -70,7 +70,8 @@ func modelServingWarnings(written *workloadv1alpha1.ModelServing, s ClusterState
 	warnings = append(warnings, engineWarnings(written)...)
 	warnings = append(warnings, idleRoleWarnings(ms, written, s)...)
 	servers := modelServingServers(written)
-	warnings = slices.Concat(warnings, serverWarnings(servers...), claimedGPUWarnings(s, servers...))
+	warnings = slices.Concat(warnings, serverWarnings(servers...), layoutWarnings(s, servers...), claimUseWarnings(s, servers...))
+	warnings = append(warnings, vgpuWarnings(ms, s, servers...)...)
 	warnings = append(warnings, rolloutWarnings(ms, spec)...)
 	for i := range ms.Spec.Template.Roles {
 		role, at := &ms.Spec.Template.Roles[i], spec.Child("template", "roles").Index(i)

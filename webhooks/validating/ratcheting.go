@@ -55,9 +55,16 @@ func errorKey(err *field.Error, normalize pathNormalizer) string {
 	if err.Origin == ruleCoordinationRole.ID {
 		return fmt.Sprint(err.Origin, err.BadValue) // As above.
 	}
+	detail := err.Detail
+	if err.Origin == ruleEngineNodes.ID || err.Origin == ruleEngineRanks.ID || err.Origin == ruleEngineGPUs.ID {
+		detail = layoutAdvice.ReplaceAllString(detail, "")
+	}
 	return fmt.Sprintf("%s\x00%s\x00%v\x00%s\x00%s",
-		err.Origin, normalize(err.Field), err.BadValue, err.Type, roleIndex.ReplaceAllString(err.Detail, "roles[]"))
+		err.Origin, normalize(err.Field), err.BadValue, err.Type, roleIndex.ReplaceAllString(detail, "roles[]"))
 }
+
+// layoutAdvice matches the end of a message that depends on other fields than those that break the rule.
+var layoutAdvice = regexp.MustCompile(`(, (or )?set workerReplicas|, or lower the sizes|: add a flag such as).*`)
 
 var (
 	roleIndex      = regexp.MustCompile(`roles\[\d+\]`)

@@ -4,8 +4,11 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -62,4 +65,31 @@ func schedulerNameWarnings(name string, spec *field.Path) []Warning {
 		return nil
 	}
 	return []Warning{warnSchedulerSpelling.warn(spec.Child("schedulerName"), "replace %q with %q", clip(name), meant)}
+}
+
+var warnVGPUScheduler = newRule(Rule{
+	ID: "vgpu-scheduler", Effect: Warns, Field: "spec.schedulerName",
+	Requirement: "a Pod that requests volcano.sh/vgpu-* resources cannot start unless Volcano schedules it",
+	Example:     "volcano.sh/vgpu-number: 1 in a VLLMService without a schedulerName",
+	Fix:         "set schedulerName to volcano, or request whole GPUs",
+})
+
+// vgpuWarnings reports vGPUs that no scheduler assigns. Volcano's device plugin only prepares the GPU that Volcano's scheduler
+// has recorded in the Pod's annotations.
+func vgpuWarnings(model metav1.Object, state ClusterState, servers ...server) []Warning {
+	for _, s := range servers {
+		// Volcano can run under a similar name, and schedulerNameWarnings reports misspellings.
+		if !volcano.RequestsVGPUs(s.pod) || strings.Contains(strings.ToLower(s.pod.SchedulerName), names.SchedulerVolcano) {
+			continue
+		}
+		fix := warnVGPUScheduler.Fix
+		switch {
+		case kueue.QueueOf(model) != "" && (state.Kueue == nil || state.Kueue.Enabled):
+			fix = "remove the label " + kueue.LabelQueue + " and " + fix // A model in a Kueue queue cannot use Volcano.
+		case state.Volcano == Absent:
+			fix = "install Volcano and " + fix
+		}
+		return []Warning{warnVGPUScheduler.warn(field.NewPath("spec", "schedulerName"), "%s", fix)}
+	}
+	return nil
 }

@@ -29,21 +29,24 @@ var warnClaimUnused = newRule(Rule{
 	Fix:         "add its name to resources.claims",
 })
 
-// claimUseWarnings reports the first claim of a Pod that no container lists. Such a Pod holds devices that it cannot use.
-func claimUseWarnings(s server, state ClusterState) []Warning {
-	used := map[string]bool{}
-	for _, container := range slices.Concat(s.pod.InitContainers, s.pod.Containers) {
-		for _, claim := range container.Resources.Claims {
-			used[claim.Name] = true
+// claimUseWarnings reports the first claim of each Pod that no container lists. Such a Pod holds devices that it cannot use.
+func claimUseWarnings(state ClusterState, servers ...server) (warnings []Warning) {
+	for _, s := range servers {
+		used := map[string]bool{}
+		for _, container := range slices.Concat(s.pod.InitContainers, s.pod.Containers) {
+			for _, claim := range container.Resources.Claims {
+				used[claim.Name] = true
+			}
+		}
+		for i, claim := range s.pod.ResourceClaims {
+			// The Pods of a ModelServing can also claim network interfaces, which work without a container's reference.
+			if !used[claim.Name] && (s.service != nil || hasGPUs(claimSpec(s.pod, claim.Name, state))) {
+				warnings = append(warnings, warnClaimUnused.warn(s.podPath.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name)))
+				break
+			}
 		}
 	}
-	for i, claim := range s.pod.ResourceClaims {
-		// The Pods of a ModelServing can also claim network interfaces, which work without a container's reference.
-		if !used[claim.Name] && (s.service != nil || hasGPUs(claimSpec(s.pod, claim.Name, state))) {
-			return []Warning{warnClaimUnused.warn(s.podPath.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
-		}
-	}
-	return nil
+	return warnings
 }
 
 // hasGPUs reports whether a claim is known to request GPUs.
@@ -59,8 +62,8 @@ func hasGPUs(spec *resourcev1.ResourceClaimSpec) bool {
 const computeDomainClassPrefix = "compute-domain-"
 
 // claimedGPUs returns the number of GPUs that a server with resource claims gets, including those from a device
-// plugin. isKnown is false for a server without claims, which deviceWarnings checks.
-func claimedGPUs(s server, state ClusterState) (gpus int, isKnown bool) {
+// plugin. isKnown is false for a server without claims, and for one that might have other accelerators.
+func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) {
 	container := s.Container()
 	if len(container.Resources.Claims) == 0 || s.ReachesOtherDevices() {
 		return 0, false
@@ -74,8 +77,8 @@ func claimedGPUs(s server, state ClusterState) (gpus int, isKnown bool) {
 		}
 	}
 	for _, use := range container.Resources.Claims {
-		spec := claimSpec(s.pod, use.Name, state)
-		if spec == nil || slices.ContainsFunc(spec.Devices.Requests, hasUnknownClass) {
+		spec := claimSpec(&s.Template().Spec, use.Name, state)
+		if spec == nil || slices.ContainsFunc(spec.Devices.Requests, hasOtherClass) {
 			return 0, false
 		}
 		count, isKnown := devices.GPUCount(spec, use.Request)
@@ -104,59 +107,82 @@ func claimSpec(pod *corev1.PodSpec, name string, state ClusterState) *resourcev1
 	return nil
 }
 
-// hasUnknownClass reports whether a request might be for GPUs although its class does not say so. Administrators can
-// define classes with any name.
-func hasUnknownClass(request resourcev1.DeviceRequest) bool {
+// hasOtherClass reports whether a request might be for accelerators other than whole GPUs, such as MIG instances or TPUs.
+// Administrators can also define classes with any name.
+func hasOtherClass(request resourcev1.DeviceRequest) bool {
 	for _, alternative := range devices.Alternatives(&request) {
-		if class := alternative.DeviceClassName; !devices.IsGPUClass(class) && !strings.HasPrefix(class, computeDomainClassPrefix) {
+		class := alternative.DeviceClassName
+		if isWholeGPU := devices.IsGPUClass(class) && strings.HasPrefix(class, "gpu."); !isWholeGPU && !strings.HasPrefix(class, computeDomainClassPrefix) {
 			return true
 		}
 	}
 	return false
 }
 
-// claimFaults compares the parallel sizes with the claimed GPUs. Earlier releases accepted any claim, so a shortage is
-// a warning like every startFault, and only an edit that introduces it is rejected.
-func claimFaults(state ClusterState, servers ...server) (faults []startFault) {
-	for _, s := range servers {
-		gpus, isKnown := claimedGPUs(s, state)
-		if !isKnown {
-			continue
+// claimedDevices returns the most devices of any class that a server's claims can give it for its workers.
+func claimedDevices(s *engine.Server, state ClusterState) (total int, isKnown bool) {
+	for _, use := range s.Container().Resources.Claims {
+		spec := claimSpec(&s.Template().Spec, use.Name, state)
+		if spec == nil {
+			return 0, false
 		}
-		layout := s.Layout()
-		needed := neededGPUs(s, layout)
-		if gpus >= needed {
-			continue
+		for i := range spec.Devices.Requests {
+			request, most := &spec.Devices.Requests[i], int64(0)
+			for _, alternative := range devices.Alternatives(request) {
+				switch {
+				case use.Request != "" && use.Request != request.Name, strings.HasPrefix(alternative.DeviceClassName, computeDomainClassPrefix):
+				case alternative.AllocationMode == resourcev1.DeviceAllocationModeAll:
+					return 0, false
+				default:
+					most = max(most, alternative.Count)
+				}
+			}
+			total += int(most)
 		}
-		faults = append(faults, startFault{
-			Warning: warnClaimedGPUs.warn(s.containerPath.Child("resources", "claims"),
-				"%s needs %d in each Pod, but it claims %d: claim %[2]d GPUs, or lower the parallel sizes", clip(layout.Sizes.String()), needed, gpus),
-			value:     fmt.Sprintf("%d of %d", gpus, needed),
-			isCertain: s.IsCertain() && layout.WorldSize > 0,
-		})
 	}
-	return faults
+	return total, true
 }
 
-// claimedGPUWarnings reports servers that claim too few GPUs, or GPUs that they do not use.
-func claimedGPUWarnings(state ClusterState, servers ...server) (warnings []Warning) {
-	for _, s := range servers {
-		warnings = append(warnings, claimUseWarnings(s, state)...)
-		for _, fault := range claimFaults(state, s) {
-			warnings = append(warnings, fault.Warning)
-		}
-		if gpus, isKnown := claimedGPUs(s, state); isKnown {
-			warnings = append(warnings, idleGPUWarnings(s, gpus, s.containerPath.Child("resources", "claims"))...)
-		}
+// claimsGPUs is false for a server whose GPUs come from a device plugin, even if it claims other devices.
+func claimsGPUs(s server, state ClusterState) bool {
+	return slices.ContainsFunc(s.Container().Resources.Claims, func(use corev1.ResourceClaim) bool { return hasGPUs(claimSpec(s.pod, use.Name, state)) })
+}
+
+// claimFaults compares the parallel sizes with the claimed GPUs. Earlier releases accepted any claim, so a shortage is
+// a warning like every startFault, and only an edit that introduces it is rejected.
+func claimFaults(s server, l roleLayout) []startFault {
+	gpus, isKnown := claimedGPUs(s.Server, l.state)
+	if !isKnown {
+		return nil
 	}
-	return warnings
+	layout := s.Layout()
+	needed := neededGPUs(s, layout)
+	if gpus >= needed {
+		return nil
+	}
+	verb := "request"
+	if claimsGPUs(s, l.state) {
+		verb = "claim"
+	}
+	return []startFault{{
+		Warning: warnClaimedGPUs.warn(gpuPath(s, l.state), "%s needs %d in each Pod, but it %ss %d: %[3]s %[2]d GPUs%[5]s%[6]s",
+			clip(layout.Sizes.String()), needed, verb, gpus, l.orSetWorkers(", ", layout.WorldSize/gpus), orLowerSizes(s.Server, gpus, "parallel sizes")),
+		value:     fmt.Sprintf("%d of %d", gpus, needed),
+		isCertain: s.IsCertain() && layout.WorldSize > 0 && (s.Pods > 1 || !layout.MaySpread),
+	}}
 }
 
 // addedClaimFaults returns the certain shortages that an edit introduces. A model that already has a shortage can
 // still be changed in other ways.
-func addedClaimFaults(state ClusterState, servers, old []server) []startFault {
-	before := claimFaults(state, old...)
-	return slices.DeleteFunc(claimFaults(state, servers...), func(fault startFault) bool {
-		return !fault.isCertain || slices.ContainsFunc(before, func(old startFault) bool { return old.value == fault.value })
-	})
+func addedClaimFaults(state ClusterState, servers, old []server) (added []startFault) {
+	isOld := map[string]bool{}
+	for _, s := range old {
+		for _, fault := range claimFaults(s, roleLayout{state: state}) {
+			isOld[fault.value] = true
+		}
+	}
+	for _, s := range servers {
+		added = append(added, claimFaults(s, s.layoutIn(state))...)
+	}
+	return slices.DeleteFunc(added, func(fault startFault) bool { return !fault.isCertain || isOld[fault.value] })
 }

@@ -1,6 +1,9 @@
 package validating
 
 import (
+	"fmt"
+	"slices"
+
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -32,7 +35,7 @@ var (
 // podsOfRanks returns the number of Pods among which the ranks of a server are divided, or 0 if that is unknown.
 func podsOfRanks(s server, layout engine.Layout) int {
 	switch {
-	case s.Pods > 1 && !layout.HasOwnCluster && (s.hasPlugin || layout.Nodes == s.Pods):
+	case s.hasPlugin && layout.WorldSize > 0, s.Pods > 1 && !layout.HasOwnCluster && (s.hasPlugin || layout.Nodes == s.Pods):
 		return s.Pods
 	case s.Pods <= 1 && !layout.MaySpread:
 		return 1
@@ -50,39 +53,78 @@ func neededGPUs(s server, layout engine.Layout) int {
 	return 1
 }
 
-// idleGPUWarnings reports, at the field that requests them, the GPUs of a Pod that the engine does not use.
-func idleGPUWarnings(s server, gpus int, path *field.Path) []Warning {
-	layout := s.Layout()
-	pods, needed := podsOfRanks(s, layout), neededGPUs(s, layout)
-	if needed >= gpus || pods == 0 || layout.WorldSize != needed*pods {
-		return nil
+// orLowerSizes returns the advice to fit the parallel sizes to a Pod's GPUs, or "" if its flags require more ranks than that.
+func orLowerSizes(s *engine.Server, gpus int, sizes string) string {
+	if s.Ranks().Ports == engine.PortForEachRank && gpus == 1 {
+		return ""
 	}
-	return []Warning{warnIdleGPUs.warn(path, "raise the product from %d to %d, or request %d in each Pod", layout.WorldSize, gpus*pods, needed)}
+	return ", or lower the " + sizes
 }
 
-// deviceWarnings compares the parallel sizes with the devices of a Pod.
-func deviceWarnings(s server) []Warning {
-	if s.HasUncountedDevices() {
+// wholeGPUs returns how many GPUs a server gets from a device plugin and from claims, or 0 if they cannot be counted.
+func wholeGPUs(s *engine.Server, state ClusterState) int {
+	_, requested := s.GPUs()
+	claimed, _ := claimedGPUs(s, state)
+	return max(requested, claimed)
+}
+
+// gpuPath returns the field in which a user changes the number of wholeGPUs.
+func gpuPath(s server, state ClusterState) *field.Path {
+	resources := s.containerPath.Child("resources")
+	switch resource, _ := s.GPUs(); {
+	case resource != "":
+		return resources.Child("limits").Key(string(resource))
+	case claimsGPUs(s, state):
+		return resources.Child("claims")
+	default:
+		return resources.Child("limits")
+	}
+}
+
+// idleGPUWarnings reports the GPUs that the servers of one role do not use.
+func idleGPUWarnings(servers []server, state ClusterState) (warnings []Warning) {
+	for _, s := range servers {
+		layout, gpus := s.Layout(), wholeGPUs(s.Server, state)
+		pods, needed := podsOfRanks(s, layout), neededGPUs(s, layout)
+		if needed >= gpus || pods == 0 || layout.WorldSize != needed*pods {
+			continue
+		}
+		fix := fmt.Sprintf("request %d in each Pod", needed)
+		// All Pods run the same number of ranks, so larger sizes would not fit a Pod that has fewer GPUs.
+		if !slices.ContainsFunc(servers, func(other server) bool { return wholeGPUs(other.Server, state) < gpus }) {
+			fix = fmt.Sprintf("raise the product from %d to %d, or %s", layout.WorldSize, gpus*pods, fix)
+		}
+		warnings = append(warnings, warnIdleGPUs.warn(gpuPath(s, state), "%s", fix))
+	}
+	return warnings
+}
+
+// shortageWarnings reports a Pod that gets fewer devices than it runs parallel workers.
+func shortageWarnings(s server, l roleLayout) []Warning {
+	if faults := claimFaults(s, l); len(faults) > 0 {
+		return []Warning{faults[0].Warning}
+	}
+	claimed, isKnown := claimedDevices(s.Server, l.state)
+	if !isKnown || s.ReachesOtherDevices() {
 		return nil
 	}
 	layout, limits := s.Layout(), s.containerPath.Child("resources", "limits")
-	resource, gpus := s.GPUs()
-	if idle := idleGPUWarnings(s, gpus, limits.Key(string(resource))); idle != nil {
-		return idle
-	}
-	needed, devices := neededGPUs(s, layout), gpus
-	if gpus == 0 {
+	needed, devices := neededGPUs(s, layout), wholeGPUs(s.Server, l.state)
+	if devices == 0 {
 		for _, name := range engine.Devices(s.Container()) {
 			limit := s.Container().Resources.Limits[name]
 			devices = max(devices, int(limit.Value()))
 		}
+		devices += claimed
 	}
-	isRefused := gpus > 0 && (s.hasPlugin && layout.WorldSize > 0 || s.service != nil && len(validateGPUs(s.service, s.podPath)) > 0)
+	isRefused := s.service != nil && len(validateGPUs(s.service, s.podPath)) > 0
 	switch {
 	case needed <= max(devices, 1), isRefused:
 		return nil
 	case devices == 0:
 		return []Warning{warnNoGPU.warn(limits, "add a limit such as nvidia.com/gpu: %d, unless the workers run on CPUs", needed)}
+	case claimed > 0:
+		return []Warning{warnFewDevices.warn(s.containerPath.Child("resources", "claims"), "claim %d instead of %d, unless one device counts as several", needed, devices)}
 	default:
 		return []Warning{warnFewDevices.warn(limits, "request %d instead of %d, unless one device counts as several", needed, devices)}
 	}

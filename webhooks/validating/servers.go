@@ -33,6 +33,9 @@ type server struct {
 	podPath, containerPath, argsPath *field.Path
 	// service is nil for a ModelServing.
 	service *aiinfrav1alpha1.VLLMServiceSpec
+	// model is the ModelServing as the user wrote it, or nil for a VLLMService. roleIndex is the index of the server's role in it.
+	model     *workloadv1alpha1.ModelServing
+	roleIndex int
 }
 
 // modelServingServers returns those of the templates that the user has written, as the plugins complete them.
@@ -46,7 +49,7 @@ func modelServingServers(written *workloadv1alpha1.ModelServing) (servers []serv
 			containerPath := podPath.Child("containers").Index(read.Index)
 			s := server{
 				Server: read, pod: &firstpod.OfRole(ms, role, podIndex).Spec, hasPlugin: source != nil && source.PluginOf(role.Name) != "",
-				podPath: podPath, containerPath: containerPath, argsPath: containerPath.Child("args"),
+				podPath: podPath, containerPath: containerPath, argsPath: containerPath.Child("args"), model: written, roleIndex: i,
 			}
 			if ms.Spec.GatewayRef != nil && !read.IsWorker && (read.TakesRequests || read.Phase != "") {
 				s.requestPort, s.models = read.RequestPort(routePort, nil), model.Route.Models
@@ -110,7 +113,7 @@ func serverWarnings(servers ...server) (warnings []Warning) {
 		for _, fault := range startFaults(s) {
 			warnings = append(warnings, fault.Warning)
 		}
-		warnings = slices.Concat(warnings, joinedConfigWarnings(s), deviceWarnings(s), listenWarnings(s))
+		warnings = slices.Concat(warnings, joinedConfigWarnings(s), listenWarnings(s), engineCORSWarnings(s))
 	}
 	return append(warnings, servedModelWarnings(servers)...)
 }

@@ -104,7 +104,7 @@ func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService, state ClusterState) []W
 	spec, s, engine := field.NewPath("spec"), &v.Spec, vllmServer(&v.Spec)
 	return slices.Concat(
 		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec),
-		serverWarnings(engine), claimedGPUWarnings(state, engine),
+		serverWarnings(engine), layoutWarnings(state, engine), claimUseWarnings(state, engine), vgpuWarnings(v, state, engine),
 		vllmServiceWeightsWarnings(s, state, spec), vllmDowntimeWarnings(v, spec),
 		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
 }

@@ -148,7 +148,7 @@ func (r *review) pod(field string, spec *corev1.PodSpec) {
 	}
 	const vgpu = "deviceshare.VGPUEnable"
 	// Whoever has installed the device plugin has probably set this, so an unknown configuration gets no warning.
-	if on, _ := c.flag("deviceshare", vgpu); c != nil && !on && requests(spec, "volcano.sh/vgpu-") {
+	if on, _ := c.flag("deviceshare", vgpu); c != nil && !on && RequestsVGPUs(spec) {
 		r.add(field+firstResources, true, "Volcano does not assign vGPUs"+c.without(vgpu+": true for the deviceshare plugin"))
 	}
 	if spec.Resources != nil && len(spec.Resources.Requests)+len(spec.Resources.Limits) > 0 {
@@ -170,6 +170,9 @@ func DRAResourceFinding(field, class string) gang.Finding {
 	return gang.Finding{Field: field, Message: fmt.Sprintf("no node lists this resource, and Volcano 1.14 and earlier cannot allocate it "+
 		"from DeviceClass %.253q; request the devices with a ResourceClaimTemplate, or set schedulerName: default-scheduler", class)}
 }
+
+// RequestsVGPUs reports whether any container of a Pod requests Volcano's vGPU resources.
+func RequestsVGPUs(spec *corev1.PodSpec) bool { return requests(spec, "volcano.sh/vgpu-") }
 
 // requests reports whether a container requests a resource whose name has a prefix. A limit without a request is also
 // the request.

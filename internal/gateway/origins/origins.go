@@ -12,6 +12,13 @@ func Canonical(origin string) string {
 	return strings.TrimSuffix(origin, ":80")
 }
 
+// MatchesEveryHost reports whether an entry lets in any site, as "*" and "https://*" do.
+func MatchesEveryHost(origin string) bool {
+	_, address, _ := strings.Cut(origin, "://")
+	host, _, _ := strings.Cut(address, ":")
+	return origin == "*" || host == "*"
+}
+
 // Covers reports whether one entry allows all origins that another allows.
 func Covers(wide, narrow string) bool {
 	wide, narrow = Canonical(wide), Canonical(narrow)

@@ -107,6 +107,7 @@ func (w *world) admit() (all complaints) {
 		}
 	}
 	if r := get[*gatewayv1.HTTPRoute](w, "route"); r != nil {
+		all.add(nil, guards.CORSWarnings(r))
 		all = slices.DeleteFunc(all, func(c complaint) bool {
 			return userroutes.IsUnknownFallback(validating.Warning{Rule: c.rule}) && userroutes.HasFallback(r, w.routeInput(w.object("model")))
 		})

@@ -92,6 +92,11 @@ var nodesRefuse = inEachPod(func(w *world, pod *corev1.Pod) error {
 	if name != "" && name != corev1.DefaultSchedulerName && (name != names.SchedulerVolcano || w.settings().NoVolcano) {
 		return fmt.Errorf("no scheduler %q runs", name)
 	}
+	for _, c := range pod.Spec.Containers {
+		if _, hasVGPU := c.Resources.Limits["volcano.sh/vgpu-number"]; hasVGPU && name != names.SchedulerVolcano {
+			return errors.New("the device plugin finds no vGPU that is assigned to the Pod")
+		}
+	}
 	for _, spread := range pod.Spec.TopologySpreadConstraints {
 		node := &corev1.Node{}
 		node.Name, node.Labels = "node", map[string]string{spread.TopologyKey: "a"}

@@ -24,6 +24,9 @@ const (
 // nameOf returns the edit for a name of so many characters. With 50, the first ten groups have Pods with names of 63.
 func nameOf(length int) string { return "metadata.name: " + strings.Repeat("a", length) }
 
+// withVGPUs configures Volcano to assign vGPUs.
+const withVGPUs = `cluster.volcanoPlugins.+: "deviceshare, arguments: {deviceshare.VGPUEnable: true}"`
+
 var modelServingEntries = []entry{
 	{
 		rule: "name", given: given(modelServing, `metadata.name: 3.1-llama`), harm: doesNotRun, because: `Service "3.1-llama" is invalid: metadata.name`,
@@ -124,6 +127,14 @@ var modelServingEntries = []entry{
 	{
 		rule: "scheduler-spelling", given: given(modelServing, `spec.schedulerName: volcano-scheduler`), harm: doesNotRun, because: "no scheduler",
 		advice: ways{`replace "volcano-scheduler" with "volcano"`: `spec.schedulerName: volcano`},
+	},
+	{
+		rule: "vgpu-scheduler", given: given(vllmService, withVGPUs, `spec.resources.limits: {volcano.sh/vgpu-number: 1}`), harm: doesNotRun, because: "no vGPU",
+		advice: ways{`set schedulerName to volcano`: `spec.schedulerName: volcano`, `request whole GPUs`: `spec.resources.limits: {nvidia.com/gpu: 1}`},
+	},
+	{
+		rule: "vgpu-scheduler", given: given(modelServing, withVGPUs, queued, `container.resources.limits: {volcano.sh/vgpu-number: 1}`), harm: doesNotRun, because: "no vGPU",
+		advice: ways{`remove the label kueue.x-k8s.io/queue-name and set schedulerName to volcano`: noQueue + `, spec.schedulerName: volcano`, `request whole GPUs`: gpus(1)},
 	},
 	{
 		rule: "volcano-not-installed", given: given(modelServing, `cluster.noVolcano: true`), harm: doesNotRun, because: `no scheduler "volcano"`,

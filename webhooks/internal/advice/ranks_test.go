@@ -52,6 +52,24 @@ var rankEntries = []entry{
 		advice: ways{`give them that flag`: `role.workerTemplate.spec.containers.0.args.+: ` + hybrid, `remove it from the entry`: `container.args.3: null`},
 	},
 	{
+		rule: "engine-replica-ranks", given: given(inTwoPods(2, `--data-parallel-size=4, --data-parallel-size-local=1`)...), harm: doesNotRun, because: "no Pod starts",
+		advice: ways{`pass --data-parallel-size-local=2 in every Pod`: `container.args.3: --data-parallel-size-local=2`},
+	},
+	{
+		rule: "engine-replica-ranks", harm: doesNotRun, because: "node rank 1 is taken",
+		given: given(inTwoPods(1, `--tensor-parallel-size=2, --node-rank=1`,
+			`role.workerTemplate: {spec: {containers: [{name: vllm, image: `+vllmImage+`, args: [Qwen/Qwen3-8B, -tp=2], resources: {limits: {nvidia.com/gpu: 1}}}]}}`)...),
+		advice: ways{`pass --node-rank=$(WORKER_INDEX) in every Pod`: `container.args.3: --node-rank=$(WORKER_INDEX)`},
+	},
+	{
+		rule: "engine-replica-ranks", given: given(vllmService, `spec.extraArgs: [--nnodes=2]`), harm: doesNotRun, because: "it expects 2 nodes",
+		advice: ways{`remove --nnodes`: `spec.extraArgs: []`},
+	},
+	{
+		rule: "engine-gpu-count", given: given(inTwoPods(2, `--tensor-parallel-size=8, --nnodes=2`)...), harm: doesNotRun, because: "need more than the 2 devices",
+		advice: ways{`set workerReplicas from 1 to 3 and --nnodes to 4`: `role.workerReplicas: 3, container.args.3: --nnodes=4`},
+	},
+	{
 		rule: "engine-rank-flags", given: given(vllmService, `spec.extraArgs: [--data-parallel-size=2, `+multiPort+`], spec.resources.limits: {nvidia.com/gpu: 2}`),
 		harm: doesNotRun, because: "local >= 2",
 		advice: ways{`add --data-parallel-size-local`: `spec.extraArgs.+: --data-parallel-size-local=2`},
@@ -91,6 +109,8 @@ func (p *process) localRanks() int {
 func (p *process) checkRanks(entry *process, node int) error {
 	size, nodes, local := p.number("--data-parallel-size", 1), p.number("--nnodes", 1), p.localRanks()
 	switch first := p.number("--data-parallel-start-rank", node*local); {
+	case entry.balancing() == "" && p.number("--data-parallel-size-local", size)*nodes < size:
+		return errors.New("it waits for ranks that no Pod starts")
 	case entry.balancing() == "":
 		return nil
 	case p.has("--headless"):

@@ -1,0 +1,150 @@
+package validating
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
+)
+
+var warnReplicaRanks = newRule(Rule{
+	ID: "engine-replica-ranks", Effect: Warns, Field: serverArgsFields,
+	Requirement: "the engine cannot start unless a replica's Pods start each node rank and data-parallel rank exactly once",
+	Example:     "--data-parallel-size=16 --data-parallel-size-local=4 with workerReplicas: 1",
+	Fix:         "follow the advice in the message",
+})
+
+// roleLayout is a role as the user wrote it, with what the checks of its ranks and GPUs need to know. The checks also run on
+// trial copies with another number of workers, so that the advice of one check cannot undo the advice of another.
+type roleLayout struct {
+	// ms is nil for a VLLMService, which has no workers.
+	ms    *workloadv1alpha1.ModelServing
+	index int
+	state ClusterState
+	// isTrial keeps a trial copy from trying further numbers.
+	isTrial bool
+}
+
+func (s server) layoutIn(state ClusterState) roleLayout {
+	return roleLayout{ms: s.model, index: s.roleIndex, state: state}
+}
+
+func (l roleLayout) role() *workloadv1alpha1.Role { return &l.ms.Spec.Template.Roles[l.index] }
+
+// alone returns the layout in a copy of the model that has no other roles, which keeps the cost of each check independent of them.
+func (l roleLayout) alone() roleLayout {
+	ms := *l.ms
+	ms.Spec.Template.Roles = []workloadv1alpha1.Role{*l.role()}
+	l.ms, l.index = &ms, 0
+	return l
+}
+
+// isBroken reports whether validateLayout or rankFaults objects to the servers of the role.
+func (l roleLayout) isBroken(servers []server) bool {
+	isRejected := func(r engineRole) bool { return r.entry != nil && len(validateLayout(r, roleLayout{})) > 0 }
+	return servers[0].hasPlugin && slices.ContainsFunc(engineRoles(l.alone().ms), isRejected) ||
+		slices.ContainsFunc(servers, func(s server) bool { return len(rankFaults(s)) > 0 })
+}
+
+// orSetWorkers returns the advice to run a number of Pods, with a leading separator. It returns "" if the role would then get
+// another finding about its ranks or GPUs.
+func (l roleLayout) orSetWorkers(separator string, pods int) string {
+	if l.ms == nil || l.isTrial || pods < 1 || pods > math.MaxInt16 {
+		return ""
+	}
+	advice := fmt.Sprintf("%sset workerReplicas from %d to %d", separator, l.role().WorkerReplicas, pods-1)
+	trial := l.alone()
+	trial.isTrial, trial.role().WorkerReplicas = true, int32(pods-1)
+	if trial.works() {
+		return advice
+	}
+	*trial.role() = *trial.role().DeepCopy()
+	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&trial.role().EntryTemplate, trial.role().WorkerTemplate} {
+		if template == nil {
+			continue
+		}
+		if s := engine.Read(&template.Spec); s.Has("--nnodes", "-n") {
+			s.Container().Args = append(s.Container().Args, fmt.Sprint("--nnodes=", pods)) // The last flag counts.
+		}
+	}
+	if trial.works() {
+		return fmt.Sprintf("%s and --nnodes to %d", advice, pods)
+	}
+	return ""
+}
+
+func (l roleLayout) works() bool {
+	servers := modelServingServers(l.ms)
+	if role := l.role(); role.WorkerReplicas > 0 && role.WorkerTemplate == nil && !servers[0].hasPlugin {
+		return false // Only a plugin derives a template for the workers.
+	}
+	return !l.isBroken(servers) && !slices.ContainsFunc(l.warnings(servers), func(w Warning) bool { return w.Rule != warnNoGPU.ID })
+}
+
+// layoutWarnings checks the ranks and GPUs of each role.
+func layoutWarnings(state ClusterState, servers ...server) (warnings []Warning) {
+	for len(servers) > 0 && len(warnings) < maxErrors {
+		templates := 1
+		if len(servers) > 1 && servers[1].IsWorker {
+			templates = 2
+		}
+		warnings = append(warnings, servers[0].layoutIn(state).warnings(servers[:templates])...)
+		servers = servers[templates:]
+	}
+	return warnings
+}
+
+// warnings checks the servers of the role's written templates. It compares the ranks with the number of GPUs only if the ranks are
+// consistent, and reports idle GPUs only if no Pod has too few, because each fix changes what the next check sees.
+func (l roleLayout) warnings(servers []server) (warnings []Warning) {
+	var shortages []Warning
+	for _, s := range servers {
+		shortages = append(shortages, shortageWarnings(s, l)...)
+	}
+	isBroken := l.isBroken(servers)
+	if !isBroken {
+		warnings = l.rankWarnings(servers)
+	}
+	switch {
+	case isBroken || len(warnings) > 0:
+		return append(warnings, slices.DeleteFunc(shortages, func(w Warning) bool { return w.Rule != warnNoGPU.ID })...)
+	case len(shortages) > 0:
+		return shortages
+	default:
+		return idleGPUWarnings(servers, l.state)
+	}
+}
+
+func (l roleLayout) rankWarnings(servers []server) []Warning {
+	fault := l.replica(servers[0]).RankFault()
+	if fault == nil {
+		return nil
+	}
+	at := servers[0]
+	if worker := servers[len(servers)-1]; fault.Pod > 0 && worker.IsWorker {
+		written := l.role().WorkerTemplate.Spec.Containers[worker.Index]
+		if len(written.Command)+len(written.Args) > 0 {
+			at = worker
+		}
+	}
+	return []Warning{warnReplicaRanks.warn(at.argsPath, "%s: %s%s", fault.Problem, fault.Fix, l.orSetWorkers(", or ", fault.Nodes))}
+}
+
+// replica reads the Pods that Gangway would create, because only they have all flags and variables.
+func (l roleLayout) replica(entry server) engine.Replica {
+	replica := engine.Replica{
+		Pods: max(1, entry.Pods), Servers: []*engine.Server{engine.Read(entry.pod)}, MayHavePeers: l.ms == nil || len(l.ms.Spec.Template.Roles) > 1,
+	}
+	if replica.Pods == 1 {
+		return replica
+	}
+	ms := engineplugin.Expand(l.alone().ms)
+	for i := 1; i < min(replica.Pods, engine.ComparedPods); i++ {
+		replica.Servers = append(replica.Servers, engine.Read(&firstpod.OfRole(ms, &ms.Spec.Template.Roles[0], i).Spec))
+	}
+	return replica
+}
