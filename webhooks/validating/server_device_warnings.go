@@ -19,7 +19,7 @@ var (
 		Fix:         "request a GPU for each worker, unless they run on CPUs",
 	})
 	warnFewDevices = newRule(Rule{
-		ID: "device-count", Effect: Warns, Field: limitsFields,
+		ID: "device-count", Effect: Warns, Field: limitsFields + ", " + claimsFields,
 		Requirement: "the container requests fewer devices than the engine has parallel workers",
 		Example:     "tensorParallelSize: 4 with habana.ai/gaudi: 1",
 		Fix:         "request a device for each worker, unless one device counts as several",
@@ -124,7 +124,8 @@ func shortageWarnings(s server, l roleLayout) []Warning {
 	case devices == 0:
 		return []Warning{warnNoGPU.warn(limits, "add a limit such as nvidia.com/gpu: %d, unless the workers run on CPUs", needed)}
 	case claimed > 0:
-		return []Warning{warnFewDevices.warn(s.containerPath.Child("resources", "claims"), "claim %d instead of %d, unless one device counts as several", needed, devices)}
+		claims := s.containerPath.Child("resources", "claims")
+		return []Warning{warnFewDevices.warn(claims, "claim %d instead of %d, unless one device counts as several", needed, devices)}
 	default:
 		return []Warning{warnFewDevices.warn(limits, "request %d instead of %d, unless one device counts as several", needed, devices)}
 	}

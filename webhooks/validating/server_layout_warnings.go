@@ -62,12 +62,13 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	if trial.works() {
 		return advice
 	}
+	// A written --nnodes must change together with the workers.
 	*trial.role() = *trial.role().DeepCopy()
 	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&trial.role().EntryTemplate, trial.role().WorkerTemplate} {
 		if template == nil {
 			continue
 		}
-		if s := engine.Read(&template.Spec); s.Has("--nnodes", "-n") {
+		if s := engine.Read(&template.Spec); s.Engine != nil && s.Has(s.Engine.NodesFlag...) {
 			s.Container().Args = append(s.Container().Args, fmt.Sprint("--nnodes=", pods)) // The last flag counts.
 		}
 	}
@@ -77,6 +78,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	return ""
 }
 
+// works reports whether a trial copy gets no finding that its number of workers could fix.
 func (l roleLayout) works() bool {
 	servers := modelServingServers(l.ms)
 	if role := l.role(); role.WorkerReplicas > 0 && role.WorkerTemplate == nil && !servers[0].hasPlugin {
