@@ -15,16 +15,13 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // annotationSourceHash identifies the spec that a revision was last used for, if that spec has the plugin vllm or sglang.
 // The revision has the templates as the plugin completed them, and another version of Gangway may complete them differently.
 // The spec keeps its revision as long as this hash fits, so an upgrade changes no Pod.
 const annotationSourceHash = "gangway.dev/source-hash"
-
-// annotationSourceContext has the engineplugin.Source of that spec without its roles, unless the data of the revision has the same.
-// They differ after an edit of the gatewayRef that changed no Pod, and if the release that made the revision ignored the plugins.
-const annotationSourceContext = "gangway.dev/source-context"
 
 // source is a spec before those plugins have completed it. It is zero for a spec without them.
 type source struct {
@@ -116,10 +113,10 @@ func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevis
 	if context == contextOf(stored) {
 		context = ""
 	}
-	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), annotationSourceContext, context)
+	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), naming.AnnotationSourceContext, context)
 }
 
-// contextOf returns the value of annotationSourceContext, or "" for nil.
+// contextOf returns the value of naming.AnnotationSourceContext, or "" for nil.
 func contextOf(s *engineplugin.Source) string {
 	if s == nil {
 		return ""
@@ -158,7 +155,7 @@ func storedSource(rev *appsv1.ControllerRevision) *engineplugin.Source {
 func lastSource(rev *appsv1.ControllerRevision, stored Template) *engineplugin.Source {
 	last := cmp.Or(storedSource(rev), &engineplugin.Source{Roles: stored.Roles})
 	var context engineplugin.Source
-	if err := json.Unmarshal([]byte(rev.Annotations[annotationSourceContext]), &context); err != nil {
+	if err := json.Unmarshal([]byte(rev.Annotations[naming.AnnotationSourceContext]), &context); err != nil {
 		return last
 	}
 	context.Roles = last.Roles

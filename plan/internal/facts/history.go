@@ -44,6 +44,12 @@ func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerR
 // IsStored reports whether no revision has anything left to inherit.
 func (h *History) IsStored() bool { return slices.Equal(h.Stored, h.Objects) }
 
+// WasUpdate reports whether the update revision was already the newest revision in the previous reconciliation.
+func (h *History) WasUpdate() bool {
+	old := h.named(h.Update.Name)
+	return old != nil && old.Revision == h.Update.Revision
+}
+
 // named returns a revision as the previous reconciliation left it; nil if it is new.
 func (h *History) named(name string) *appsv1.ControllerRevision {
 	if i := slices.IndexFunc(h.Objects, func(o *appsv1.ControllerRevision) bool { return o.Name == name }); i >= 0 {

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/spec/settings"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -40,7 +41,8 @@ func Revisions(o *arbiter.Outcome) History {
 	return h
 }
 
-// ReasonProgress is the reason of a write that only repeats the status on the update revision, for backups.
+// ReasonProgress is the reason of a write that only copies information to the update revision: the status for backups, and the
+// rest of the spec for rollbacks.
 const ReasonProgress = "Progress"
 
 func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
@@ -52,8 +54,13 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 		}
 	}
 	update := facts.RecordProgress(o.History.Update, progress)
-	// An upgrade by itself writes nothing, so a rollout of an earlier release gets its record with the next edit.
-	keepsRecord := facts.HasProgress(o.History.Update) || o.Status.ObservedGeneration != o.Generation
+	// An upgrade by itself writes nothing, so a revision of an earlier release gets its records with the next edit.
+	isEdited := o.Status.ObservedGeneration != o.Generation
+	hasSettings := o.History.Update.Annotations[settings.Annotation] != ""
+	if isEdited || hasSettings || o.History.IsNew {
+		update = settings.Write(update, &o.Spec, o.History.WasUpdate())
+	}
+	keepsRecord := facts.HasProgress(o.History.Update) || hasSettings || isEdited
 	switch {
 	case o.History.IsNew:
 		// With Pods of this revision, the object was deleted by another client. The Pods do not depend on it.

@@ -1,0 +1,82 @@
+// Package settings records the rest of a ModelServing's spec on the ControllerRevision of its template.
+//
+// Fields such as gatewayRef.role and gangPolicy are not part of a revision, because changing them must not replace Pods. They
+// refer to the template nevertheless, so a rollback needs the values that were last used with the earlier template. The record
+// is an annotation, which does not affect hashes. Only kubectl gangway undo acts on it.
+package settings
+
+import (
+	"encoding/json"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// Annotation contains a Record as JSON. Revisions that were last used by an earlier release do not have it.
+const Annotation = "gangway.dev/settings"
+
+// maxBytes is half of what the API server allows for an object's annotations. A larger record is omitted, because a rejected
+// ControllerRevision would block the rollout.
+const maxBytes = 128 << 10
+
+// Record describes the spec that a revision was last used for.
+type Record struct {
+	// Spec lacks the Pod templates, plugins and replica counts.
+	Spec workloadv1alpha1.ModelServingSpec `json:"spec"`
+	// GatewayRefAddedLater is true unless the gatewayRef is known to date from the edit that selected this revision, or from
+	// an earlier edit.
+	GatewayRefAddedLater bool `json:"gatewayRefAddedLater,omitempty"`
+}
+
+// Read returns a revision's record, or nil if the record is missing or malformed.
+func Read(rev *appsv1.ControllerRevision) *Record {
+	var r Record
+	if err := json.Unmarshal([]byte(rev.Annotations[Annotation]), &r); err != nil || len(r.Spec.Template.Roles) == 0 {
+		return nil
+	}
+	return &r
+}
+
+// Write returns rev with the record of spec. It returns a copy if the record changes. wasInUse is true if rev was already the
+// revision of the previous spec.
+func Write(rev *appsv1.ControllerRevision, spec *workloadv1alpha1.ModelServingSpec, wasInUse bool) *appsv1.ControllerRevision {
+	r := Record{Spec: withoutTemplates(*spec)}
+	value := r.encode()
+	if value != rev.Annotations[Annotation] && wasInUse && spec.GatewayRef != nil {
+		last := Read(rev)
+		r.GatewayRefAddedLater = last == nil || last.Spec.GatewayRef == nil || last.GatewayRefAddedLater
+		value = r.encode()
+	}
+	if value == rev.Annotations[Annotation] {
+		return rev
+	}
+	rev = rev.DeepCopy()
+	delete(rev.Annotations, Annotation)
+	if value != "" {
+		metav1.SetMetaDataAnnotation(&rev.ObjectMeta, Annotation, value)
+	}
+	return rev
+}
+
+// withoutTemplates removes fields instead of selecting them, so that new API fields are recorded without a change here. It also
+// removes the replica counts, which autoscalers change too often.
+func withoutTemplates(spec workloadv1alpha1.ModelServingSpec) workloadv1alpha1.ModelServingSpec {
+	roles := make([]workloadv1alpha1.Role, len(spec.Template.Roles))
+	for i, role := range spec.Template.Roles {
+		role.Replicas, role.EntryTemplate, role.WorkerTemplate = nil, workloadv1alpha1.PodTemplateSpec{}, nil
+		roles[i] = role
+	}
+	spec.Replicas, spec.Plugins, spec.Template.Roles = nil, nil, roles
+	return spec
+}
+
+// encode returns "" for a record that cannot be stored.
+func (r *Record) encode() string {
+	raw, err := json.Marshal(r)
+	if err != nil || len(raw) > maxBytes {
+		return ""
+	}
+	return string(raw)
+}
