@@ -133,8 +133,13 @@ func (r *Redactor) findInMetadata(item any) {
 		return
 	}
 	for key, v := range entries {
-		if value, ok := v.(string); ok && isSecret(key, value) {
+		value, _ := v.(string)
+		var embedded map[string]any
+		if isSecret(key, value) {
 			entries[key] = r.remove("the value of "+key, value)
+		} else if json.Unmarshal([]byte(value), &embedded) == nil {
+			// A ControllerRevision has an earlier spec in an annotation, with variables that might occur nowhere else.
+			r.find(embedded)
 		}
 	}
 }
