@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,9 +41,9 @@ func (w *writer) withRollout(ctx context.Context, c client.Client, change editMo
 		if err != nil || reflect.DeepEqual(before.Object, obj.Object) {
 			return result, err
 		}
-		changed := &workloadv1alpha1.ModelServing{}
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, changed); err != nil {
-			return outcome{}, fmt.Errorf("read its changed fields: %w", err)
+		changed, err := decodeModelServing(obj)
+		if err != nil {
+			return outcome{}, err
 		}
 		var groups *outdatedGroups
 		// Whoever may change a model can do so without the permission to read its Pods.

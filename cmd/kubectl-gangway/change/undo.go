@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
@@ -13,22 +14,24 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/internal/spec/adapters"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 const undoLong = `Roll back a ModelServing to the template and weights of an earlier revision.
 
-Replica counts, the gang policy, and the rollout settings do not change. A rollback follows the same limits as any other
-rolling update. If a rollout is held, the command returns to the last version that worked.
+A rollback follows the same limits as any other rolling update. If a rollout is held, the command returns to the last
+version that worked.
 
-The command changes gatewayRef only if a model name would otherwise be lost, if working Pods would otherwise be replaced,
-or if the revisions differ in nothing else. In those cases, it restores the earlier models and port, and keeps the newer
-model name as an alias.`
+The command also restores the fields that refer to the earlier template, and prints a warning for each. These include the
+role, prefillDecode, and port in gatewayRef, a removed gatewayRef, and settings that name roles. If the revision needs its
+earlier model name, the newer name becomes an alias. Other settings, such as replica counts and the host, do not change.`
 
 const undoExample = `  # Roll back to the previous revision
   kubectl gangway undo ms/sample
@@ -73,13 +76,45 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	case len(h.revisions) == 0:
 		return h.errNoRevisions()
 	case target == nil:
-		return fmt.Errorf("ModelServing %q has no earlier revision", h.ms.Name)
+		return fmt.Errorf("ModelServing %q has no earlier revision; to revert an edit that did not change its Pods, apply the earlier manifest", h.ms.Name)
 	}
+	// The warnings describe changes, so they are printed only for the attempt that succeeds.
+	var warnings strings.Builder
 	toTarget := func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
-		r := rollback{ms: ms, revisions: h.revisions, target: target, observe: w.observer(ctx, c), warnings: w.ErrOut}
-		return r.apply(obj)
+		warnings.Reset()
+		r := rollback{ms: ms, revisions: h.revisions, target: target, observe: w.observer(ctx, c), warnings: &warnings}
+		result, err := r.apply(obj)
+		if err != nil {
+			return outcome{}, err
+		}
+		return result, r.warnAboutAdapters(ctx, c, obj)
 	}
-	return w.change(ctx, c, h.ms, w.withRollout(ctx, c, toTarget, describeRollout))
+	if err := w.change(ctx, c, h.ms, w.withRollout(ctx, c, toTarget, describeRollout)); err != nil {
+		return err
+	}
+	fmt.Fprint(w.ErrOut, warnings.String())
+	return nil
+}
+
+// warnAboutAdapters names the RoleScalingAdapters whose role the rollback removes. Their autoscalers stop having an effect.
+func (r rollback) warnAboutAdapters(ctx context.Context, c client.Client, obj *unstructured.Unstructured) error {
+	restored, err := decodeModelServing(obj)
+	if err != nil {
+		return err
+	}
+	removed := roleSet(r.ms).Difference(roleSet(restored))
+	if removed.Len() == 0 {
+		return nil
+	}
+	// A rollback must not fail because the user cannot read adapters. Each adapter also reports the missing role in its status.
+	all, _ := adapters.Of(ctx, c, client.ObjectKeyFromObject(r.ms))
+	for i := range all {
+		if role := all[i].Spec.Role; removed.Has(role) {
+			fmt.Fprintf(r.warnings, "Warning: revision %d has no role %s, so RoleScalingAdapter %q has no effect; delete it, or create one for a restored role\n",
+				r.target.Revision, role, all[i].Name)
+		}
+	}
+	return nil
 }
 
 // rollBack applies the template of a revision to obj. ms is the same object.
@@ -142,14 +177,19 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 	if err := restoreWeights(ms, obj, decoded.Weights); err != nil {
 		return outcome{}, err
 	}
-	if gang := ms.Spec.Template.GangPolicy; gang != nil {
-		for role := range gang.MinRoleReplicas {
-			if _, ok := decoded.Role(role); !ok { // The webhook accepts only roles that exist.
-				unstructured.RemoveNestedField(obj.Object, "spec", "template", "gangPolicy", "minRoleReplicas", role)
-			}
-		}
-	}
+	removeFromGang(obj, decoded)
 	return outcome{done: fmt.Sprintf("rolled back to revision %d", target.Revision), reapplied: overwritten}, nil
+}
+
+// removeFromGang removes the roles that a template lacks from minRoleReplicas, because admission rejects them. It does not leave
+// an empty map, which would mean that the gang requires no Pods.
+func removeFromGang(obj *unstructured.Unstructured, t revision.Template) {
+	required, _ := valueAt(obj.Object, "spec.template.gangPolicy.minRoleReplicas").(map[string]any)
+	hadRoles := len(required) > 0
+	maps.DeleteFunc(required, func(role string, _ any) bool { return !slices.Contains(roleNames(t.Roles), role) })
+	if hadRoles && len(required) == 0 {
+		unstructured.RemoveNestedField(obj.Object, "spec", "template", "gangPolicy", "minRoleReplicas")
+	}
 }
 
 // restorePlugins sets the plugins of a revision, if they differ. It keeps the unknown ones, which no revision stores.

@@ -18,15 +18,17 @@ import (
 
 // versions are those between which an undo decides.
 type versions struct {
-	// ms is the model before the undo, with its route and its version, newer.
-	ms    *workloadv1alpha1.ModelServing
-	route engine.Route
+	// ms has the target's template and settings, but still the newer model names. route is its route, and restored its version.
+	ms       *workloadv1alpha1.ModelServing
+	route    engine.Route
+	restored version
+	// newer is the version before the undo.
 	newer version
 	// earlier is the target. earlierRoute is what a plugin has derived its flags from, or nil.
 	earlier      version
 	earlierRoute *engine.Route
-	// restored is what the template of the target gives with today's gatewayRef.
-	restored version
+	// recorded is the gatewayRef that the target was last used with, or nil if it had none or did not record it.
+	recorded *workloadv1alpha1.GatewayReference
 }
 
 func aliasesOf(ms *workloadv1alpha1.ModelServing) []string {
@@ -42,17 +44,18 @@ func (v versions) hasOtherFlags() bool {
 		!maps.Equal(v.restored.template.RoleHashes, v.earlier.template.RoleHashes)
 }
 
-// differsOnlyInRoute reports whether the template of the target changes nothing by itself, as after a rename through a plugin.
-func (v versions) differsOnlyInRoute() bool {
-	return maps.Equal(v.restored.template.RoleHashes, v.newer.template.RoleHashes)
-}
-
 // losesName reports whether a name of today's gatewayRef would fail after the undo, or be answered by other weights.
 func (v versions) losesName() bool {
 	isLost := func(name string) bool {
 		return v.isNewAdapter(name) || v.restored.names.Lacks(name, v.newer.names) && !v.newer.names.Lacks(name)
 	}
 	return slices.ContainsFunc(v.route.Models, isLost) || v.portOf(v.restored) != v.route.Port
+}
+
+// isNewerModel reports whether a name stands for the newer model itself. A router does not list its names, so a name that the
+// earlier engine refuses also counts.
+func (v versions) isNewerModel(name string) bool {
+	return slices.Contains(v.newer.names.Base, name) || len(v.newer.names.Base) == 0 && v.earlier.names.Refuses(name) && !v.newer.names.Lacks(name)
 }
 
 func (v versions) isNewAdapter(name string) bool {
@@ -72,8 +75,8 @@ func (v versions) renamedAdapter() (from, to string) {
 
 // portOf returns the gatewayRef.port that reaches a version; 0 for none.
 func (v versions) portOf(other version) int32 {
-	if v.route.Port == 0 {
-		return 0
+	if v.route.Port == 0 || v.recorded != nil {
+		return v.route.Port // The default fits every version, and a recorded port is already restored.
 	}
 	return other.server.RequestPort(v.route.Port, v.newer.server)
 }
@@ -115,7 +118,8 @@ func (v versions) earlierFields(observed state.Snapshot) (map[string]any, error)
 // earlierNames returns the models that the target knows, and aliases that also have the newer names of the model itself.
 func (v versions) earlierNames(observed state.Snapshot) (models, aliases []string, err error) {
 	if len(v.route.Models) == 0 {
-		return nil, nil, nil
+		// If the edit removed the names, the plugin needs them again.
+		return ptr.Deref(v.earlierRoute, engine.Route{}).Models, ptr.Deref(ptr.Deref(v.recorded, workloadv1alpha1.GatewayReference{}).Aliases, nil), nil
 	}
 	routedAliases := modelinfo.RoutedAliases(observed.Route.HTTPRoute, v.ms.UID)
 	var staying, renamed, formerAliases []string
@@ -126,7 +130,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
 			return nil, nil, fmt.Errorf("that revision does not have the adapter %q; to stop serving the adapter, remove it from gatewayRef.models first", name)
 		case v.isNewAdapter(name): // It has never started, and goes with its revision.
-		case slices.Contains(v.newer.names.Base, name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
+		case v.isNewerModel(name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
 			renamed = append(renamed, name)
 		default:
 			staying = append(staying, name)
@@ -163,7 +167,7 @@ func (v versions) earlierModels(staying []string) []string {
 	switch first := v.route.Models[0]; {
 	case slices.Contains(staying, first):
 		return append([]string{first}, known...)
-	case slices.Contains(v.newer.names.Base, first) && (len(known) == 0 || !slices.Contains(base, known[0])):
+	case v.isNewerModel(first) && len(base) > 0 && (len(known) == 0 || !slices.Contains(base, known[0])):
 		return append([]string{base[0]}, known...)
 	default:
 		return known

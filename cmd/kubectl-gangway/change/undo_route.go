@@ -8,13 +8,13 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -22,15 +22,16 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/settings"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Clients depend on the gatewayRef, so undo leaves it alone if it can. It cannot if the earlier engine would refuse a name, or
-// listen on another port. Nor can it if a plugin would derive other flags from it, and so replace Pods that work, or
-// leave nothing to undo.
+// Clients depend on the model names in the gatewayRef, so undo keeps them if it can. It cannot if the earlier engine would reject
+// a name. Nor can it if a plugin would derive other flags from the names, and so replace working Pods or leave nothing to undo.
 
 // rollback is the undo of one ModelServing.
 type rollback struct {
@@ -62,40 +63,89 @@ func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1
 	}
 }
 
-// apply gives obj the template of the target, and the gatewayRef that this needs.
+// apply gives obj the template of the target and the fields that this template needs, and reports these fields as warnings.
 func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
+	before := obj.DeepCopy()
 	result, err := rollBack(r.ms, obj, r.target)
 	if err != nil || result.reapplied == "" {
 		return result, err
 	}
-	versions, err := r.readVersions(obj)
+	_, templateOnly, err := r.resolveEdited(obj)
 	if err != nil {
 		return outcome{}, err
+	}
+	warnings, err := r.restoreSettings(obj)
+	if err != nil {
+		return outcome{}, err
+	}
+	for _, warning := range slices.Concat(describeSettings(before, obj, r.target.Revision), warnings) {
+		fmt.Fprintln(r.warnings, "Warning: "+warning)
+	}
+	exception, err := r.restoreNames(obj, templateOnly)
+	if err != nil {
+		return outcome{}, err
+	}
+	result.done += exception
+	return result, nil
+}
+
+// restoreNames gives the gatewayRef of obj the model names that the target needs. For a target without a record, it also infers
+// the port. templateOnly is the version before any field outside the revision was restored. The result describes what remains
+// different from the target, or is empty.
+func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly version) (exception string, err error) {
+	versions, err := r.readVersions(obj)
+	if err != nil {
+		return "", err
+	}
+	if r.ms.Spec.GatewayRef == nil && versions.ms.Spec.GatewayRef != nil {
+		// The restored gatewayRef already has the names of the target, but another model can have taken them.
+		return "", r.refusal(r.checkNamesAreFree(versions.ms))
 	}
 	losesName, hasOtherFlags := versions.losesName(), versions.hasOtherFlags()
 	if !losesName && !hasOtherFlags {
-		return result, nil
+		return "", nil
 	}
 	observed, err := r.observe(r.ms)
 	if err != nil {
-		return outcome{}, err
+		return "", err
 	}
-	needsSameFlags := r.isInUse(versions.earlier, observed.Pods) || versions.differsOnlyInRoute()
-	if !losesName && !needsSameFlags {
+	// After a rename through a plugin, the template of the target changes nothing by itself.
+	differsOnlyInRoute := maps.Equal(templateOnly.template.RoleHashes, versions.newer.template.RoleHashes)
+	needsSameFlags := r.isInUse(versions.earlier, observed.Pods) || differsOnlyInRoute
+	if !losesName && !needsSameFlags && !isRejected(versions.ms, pathModels) {
 		// All Pods are replaced anyway, and the new Pods know today's names.
-		result.done += ", except for the flags derived from spec.gatewayRef, which was " + asJSON(versions.earlierRoute)
-		return result, nil
+		return ", except for the flags derived from spec.gatewayRef, which was " + asJSON(versions.earlierRoute), nil
 	}
-
+	if versions.ms.Spec.GatewayRef == nil {
+		return "", r.refusal(errOtherFlags)
+	}
 	fields, err := versions.earlierFields(observed)
-	if err == nil {
-		err = r.setFields(obj, fields, needsSameFlags)
-	}
 	if err != nil {
-		return outcome{}, fmt.Errorf("rolling back to revision %d would make requests fail, so nothing was changed: %w", r.target.Revision, err)
+		return "", r.refusal(err)
+	}
+	if err := r.setFields(obj, fields, needsSameFlags); err != nil || len(fields) == 0 {
+		return "", r.refusal(err)
 	}
 	fmt.Fprintf(r.warnings, "Warning: the Pods of revision %d need different values in spec.gatewayRef, so undo also sets %s\n", r.target.Revision, asJSON(fields))
-	return result, nil
+	return "", nil
+}
+
+// refusal returns the error for an obstacle, or nil if there is none.
+func (r rollback) refusal(obstacle error) error {
+	if obstacle == nil {
+		return nil
+	}
+	return fmt.Errorf("rolling back to revision %d would make requests fail, so nothing was changed: %w", r.target.Revision, obstacle)
+}
+
+const pathModels = "spec.gatewayRef.models"
+
+var errOtherFlags = errors.New("its Pods have flags derived from a gatewayRef that undo cannot restore; apply the earlier manifest instead")
+
+// isRejected reports whether admission finds an error in a field of a model.
+func isRejected(ms *workloadv1alpha1.ModelServing, path string) bool {
+	errs, _ := admission.ModelServing(ms, nil, route.Input{}, true)
+	return slices.ContainsFunc(errs, func(err *field.Error) bool { return strings.HasPrefix(err.Field, path) })
 }
 
 // version is a model with one template.
@@ -123,9 +173,9 @@ func (r rollback) resolve(ms *workloadv1alpha1.ModelServing) (version, error) {
 
 // resolveEdited is resolve for a changed object, which no manager has seen yet.
 func (r rollback) resolveEdited(obj *unstructured.Unstructured) (*workloadv1alpha1.ModelServing, version, error) {
-	ms := &workloadv1alpha1.ModelServing{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, ms); err != nil {
-		return nil, version{}, fmt.Errorf("read its restored fields: %w", err)
+	ms, err := decodeModelServing(obj)
+	if err != nil {
+		return nil, version{}, err
 	}
 	ms.Generation++
 	v, err := r.resolve(ms)
@@ -133,24 +183,38 @@ func (r rollback) resolveEdited(obj *unstructured.Unstructured) (*workloadv1alph
 }
 
 func (r rollback) readVersions(obj *unstructured.Unstructured) (v versions, err error) {
-	stored, err := readTemplate(r.target)
-	if err != nil {
-		return v, err
-	}
 	earlier, err := revision.Decode(r.target)
 	if err != nil {
 		return v, err
 	}
-	v = versions{ms: r.ms, route: engine.RouteOf(r.ms), earlier: versionOf(r.ms, earlier)}
-	if stored.Source != nil {
-		v.earlierRoute = &stored.Source.Route
-	}
-	v.newer, err = r.resolve(r.ms)
+	v.ms, v.restored, err = r.resolveEdited(obj)
 	if err != nil {
 		return v, err
 	}
-	_, v.restored, err = r.resolveEdited(obj)
+	v.route, v.earlier = engine.RouteOf(v.ms), versionOf(v.ms, earlier)
+	if record := settings.Read(r.target); record != nil {
+		v.recorded = record.Spec.GatewayRef
+	}
+	v.earlierRoute, err = r.derivedFrom()
+	if err != nil {
+		return v, err
+	}
+	v.newer, err = r.resolve(r.ms)
 	return v, err
+}
+
+// derivedFrom returns the route from which an engine plugin last derived the target's flags, or nil if the target has no such
+// plugin. The revision's data has only the first route, and an edit that changed no flags can have replaced it since.
+func (r rollback) derivedFrom() (*engine.Route, error) {
+	stored, err := readTemplate(r.target)
+	if err != nil || stored.Source == nil {
+		return nil, err
+	}
+	var last source
+	if err := json.Unmarshal([]byte(r.target.Annotations[naming.AnnotationSourceContext]), &last); err != nil {
+		last = *stored.Source
+	}
+	return &last.Route, nil
 }
 
 // isInUse reports whether the target has Pods that another revision would replace, or gets some when the model grows or wakes.
@@ -165,11 +229,7 @@ func (r rollback) isInUse(earlier version, pods []*corev1.Pod) bool {
 // setFields changes the gatewayRef of obj, unless requests would fail or working Pods be replaced nevertheless.
 func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]any, needsSameFlags bool) error {
 	for name, value := range fields {
-		unstructured.RemoveNestedField(obj.Object, "spec", "gatewayRef", name)
-		if value == nil {
-			continue
-		}
-		if err := unstructured.SetNestedField(obj.Object, value, "spec", "gatewayRef", name); err != nil {
+		if err := setSpecField(obj, "gatewayRef."+name, value); err != nil {
 			return err
 		}
 	}
@@ -178,8 +238,15 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 		return err
 	}
 	if earlier, _ := revision.Decode(r.target); needsSameFlags && !maps.Equal(version.template.RoleHashes, earlier.RoleHashes) {
-		return errors.New("its Pods have flags derived from a gatewayRef that undo cannot restore; apply the earlier manifest instead")
+		return errOtherFlags
 	}
+	if isRejected(restored, pathModels) && !isRejected(r.ms, pathModels) {
+		return errors.New("its engine cannot serve a name in spec.gatewayRef.models; apply the earlier manifest instead")
+	}
+	return r.checkNamesAreFree(restored)
+}
+
+func (r rollback) checkNamesAreFree(restored *workloadv1alpha1.ModelServing) error {
 	observed, err := r.observe(restored)
 	if err != nil || observed.Route.Ref == nil {
 		return err
@@ -189,12 +256,13 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 
 // findObstacle asks admission whether the Gateway would serve the names of a restored gatewayRef.
 func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed route.Input) error {
-	gainsAlias := slices.ContainsFunc(aliasesOf(restored), func(name string) bool { return !slices.Contains(aliasesOf(before), name) })
+	isNewAlias := func(name string) bool { return !slices.Contains(aliasesOf(before), name) }
+	gainsAlias := before.Spec.GatewayRef != nil && slices.ContainsFunc(aliasesOf(restored), isNewAlias)
 	// Only the names that the undo brings back count, since it makes no other conflict worse. One of them can be a shared alias now.
 	var regained []string
-	for i, name := range ptr.Deref(restored.Spec.GatewayRef.Models, nil) {
-		if !slices.Contains(ptr.Deref(before.Spec.GatewayRef.Models, nil), name) {
-			regained = append(regained, fmt.Sprintf("spec.gatewayRef.models[%d]", i))
+	for i, name := range engine.RouteOf(restored).Models {
+		if !slices.Contains(engine.RouteOf(before).Models, name) {
+			regained = append(regained, fmt.Sprintf("%s[%d]", pathModels, i))
 		}
 	}
 	_, warnings := admission.ModelServing(restored, before, observed, true)
@@ -207,10 +275,4 @@ func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed rout
 		}
 	}
 	return nil
-}
-
-// asJSON is for values that were decoded from JSON.
-func asJSON(value any) string {
-	text, _ := json.Marshal(value) //nolint:errchkjson // See above.
-	return string(text)
 }

@@ -36,7 +36,7 @@ func describeChanges(from, to revision.Template) []string {
 			c.add("role "+from.Roles[i].Name+" removed", "")
 		}
 	}
-	if len(c.texts) == 0 && !slices.Equal(roleNames(from), roleNames(to)) {
+	if len(c.texts) == 0 && !slices.Equal(roleNames(from.Roles), roleNames(to.Roles)) {
 		c.add("role order", "")
 	}
 	all := make([]string, 0, len(c.texts))
@@ -49,10 +49,10 @@ func describeChanges(from, to revision.Template) []string {
 	return all
 }
 
-func roleNames(t revision.Template) []string {
-	all := make([]string, 0, len(t.Roles))
-	for i := range t.Roles {
-		all = append(all, t.Roles[i].Name)
+func roleNames(roles []workloadv1alpha1.Role) []string {
+	all := make([]string, 0, len(roles))
+	for i := range roles {
+		all = append(all, roles[i].Name)
 	}
 	return all
 }

@@ -162,9 +162,9 @@ func (w *writer) changeModelServing(ctx context.Context, argument string, edit e
 }
 
 func (e editModelServing) untyped(obj *unstructured.Unstructured) (outcome, error) {
-	ms := &workloadv1alpha1.ModelServing{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, ms); err != nil {
-		return outcome{}, fmt.Errorf("read its fields: %w", err)
+	ms, err := decodeModelServing(obj)
+	if err != nil {
+		return outcome{}, err
 	}
 	return e(ms, obj)
 }

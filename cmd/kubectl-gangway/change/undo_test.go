@@ -1,0 +1,47 @@
+package change_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	. "github.com/gangway-serving/gangway/internal/testing"
+)
+
+func TestUndoRestoresTheRolesInTheGatewayRef(t *testing.T) {
+	env := newTestEnv(t)
+	ms := env.create(small().GatewayRef("llm", "http", "llm.test"))
+	// This edit creates no revision, so the manager must update the existing revision's record.
+	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.GatewayRef.PrefillDecode = &workloadv1alpha1.PrefillDecode{Protocol: workloadv1alpha1.ProtocolVLLM}
+	})
+	env.waitForRollout(ms)
+	if got := env.run("undo ms/sample"); got.Code != 1 || !strings.Contains(got.Stderr, "apply the earlier manifest") {
+		t.Errorf("undo without an earlier revision: %+v", got)
+	}
+	want := ms.DeepCopy()
+
+	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.GatewayRef.PrefillDecode, ms.Spec.Template.Roles = nil, []workloadv1alpha1.Role{MakeRole("server").Obj()}
+	})
+	env.waitForRollout(ms)
+	adapter := &gangwayv1alpha1.RoleScalingAdapter{Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server"}}
+	adapter.Namespace, adapter.Name = ms.Namespace, "auto"
+	if err := env.client.Create(t.Context(), adapter); err != nil {
+		t.Fatal(err)
+	}
+	got := env.run("undo ms/sample")
+	const warnings = `Warning: for revision 1, undo sets spec.gatewayRef.prefillDecode to {"protocol":"vLLM"}
+Warning: revision 1 has no role server, so RoleScalingAdapter "auto" has no effect; delete it, or create one for a restored role
+`
+	if got.Code != 0 || got.Stderr != warnings {
+		t.Errorf("undo: %+v", got)
+	}
+	env.waitForRollout(ms)
+	if diff := cmp.Diff(want.Spec.GatewayRef, ms.Spec.GatewayRef); diff != "" || ms.Status.UpdateRevision != want.Status.UpdateRevision {
+		t.Errorf("revision %s, want %s; gatewayRef (-want +got):\n%s", ms.Status.UpdateRevision, want.Status.UpdateRevision, diff)
+	}
+}
