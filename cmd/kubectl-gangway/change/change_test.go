@@ -12,7 +12,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -21,6 +23,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/naming"
 	. "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const sample = "modelserving.workload.serving.volcano.sh/sample "
@@ -274,6 +277,57 @@ func TestRoleOfAnAdapterIsNotScaled(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := env.run("scale role sample decode --replicas=2"); got.Code != 1 || !strings.Contains(got.Stderr, "use kubectl scale rsa/auto") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestResumeWarnsOnlyIfAManifestSetsPaused(t *testing.T) {
+	const spec = `"template": {"roles": [{"name": "a", "entryTemplate": {"spec": {"containers": [{"name": "a", "image": "a"}]}}}]}`
+	for name, tc := range map[string]struct{ metadata, strategy, want string }{
+		"server-side apply with the field":    {strategy: `"paused": true`, want: "Warning: Flux will overwrite this change with the manifest; change the manifest too\n"},
+		"server-side apply without the field": {},
+		"client-side apply with the field": {
+			metadata: `, "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"spec\": {\"rolloutStrategy\": {\"paused\": true}}}"}`,
+			want:     "Warning: Flux will overwrite this change with the manifest; change the manifest too\n",
+		},
+		"client-side apply with the word in a label": {
+			metadata: `, "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"metadata\": {\"labels\": {\"billing\": \"paused\"}}}"}`,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			env := newTestEnvWithoutManager(t)
+			ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "sample"}}
+			manifest := fmt.Appendf(nil, `{"apiVersion": %q, "kind": "ModelServing", "metadata": {"name": "sample"%s}, "spec": {"rolloutStrategy": {%s}, %s}}`,
+				workloadv1alpha1.GroupVersion, tc.metadata, tc.strategy, spec)
+			if err := env.client.Patch(t.Context(), ms, client.RawPatch(types.ApplyPatchType, manifest), client.FieldOwner("kustomize-controller")); err != nil {
+				t.Fatal(err)
+			}
+			env.expect("pause ms/sample -o name", strings.TrimSpace(sample)+"\n")
+			if got := env.run("resume ms/sample"); got.Code != 0 || got.Stderr != tc.want {
+				t.Errorf("resume: %+v", got)
+			}
+		})
+	}
+}
+
+// A scale-down can remove any ServingGroup, so the remaining ordinals can have gaps.
+func TestCompletionOffersTheServingGroupsThatExist(t *testing.T) {
+	env := newTestEnvWithoutManager(t)
+	ms := small().Obj()
+	ms.Namespace, ms.UID, ms.Generation = env.ns, "", 0
+	if err := env.client.Create(t.Context(), ms); err != nil {
+		t.Fatal(err)
+	}
+	for i, ordinal := range []int{10, 2, 2} {
+		pod := &corev1.Pod{Spec: PodTemplate("a").Spec, ObjectMeta: metav1.ObjectMeta{
+			Namespace: env.ns, Name: fmt.Sprint("pod-", i), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
+			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)},
+		}}
+		if err := env.client.Create(t.Context(), pod); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := env.runArgs("__complete", "restart", "ms/sample", "--group", ""); got.Stdout != "2\n10\n:4\n" {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -5,11 +5,12 @@ import (
 	"strconv"
 
 	"github.com/spf13/cobra"
-	"k8s.io/utils/ptr"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // completeFromModel completes a value with something of the ModelServing that the first argument names.
@@ -38,11 +39,22 @@ func completeRoles(o *cli.Options) cobra.CompletionFunc {
 	})
 }
 
+// completeGroups reads the ordinals from the Pods, because a scale-down can leave gaps and a rollout can add ServingGroups.
 func completeGroups(o *cli.Options) cobra.CompletionFunc {
-	return completeFromModel(o, func(_ context.Context, _ client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
+	return completeFromModel(o, func(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
+		pods, err := readPods(ctx, c, ms)
+		if err != nil {
+			return nil, err
+		}
+		ordinals := sets.New[int]()
+		for i := range pods {
+			if ordinal, ok := names.GroupOrdinal(ms.Name, pods[i].Labels[names.LabelGroup]); ok {
+				ordinals.Insert(ordinal)
+			}
+		}
 		var all []string
-		for i := range int(ptr.Deref(ms.Spec.Replicas, 1)) {
-			all = append(all, strconv.Itoa(i))
+		for _, ordinal := range sets.List(ordinals) {
+			all = append(all, strconv.Itoa(ordinal))
 		}
 		return all, nil
 	})

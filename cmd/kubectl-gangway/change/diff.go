@@ -34,7 +34,7 @@ The exit code is 0 if there are no differences, 1 if there are differences, and 
 const diffExample = `  # Show the changes in the current or most recent rollout
   kubectl gangway diff ms/sample
 
-  # Show what kubectl gangway undo ms/sample --to-revision=2 would change
+  # Show how kubectl gangway undo ms/sample --to-revision=2 would change the template
   kubectl gangway diff ms/sample --to-revision=2`
 
 func newDiff(o *cli.Options) *cobra.Command {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,7 +15,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/words"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const historyExample = `  # List all revisions and what changed in each
@@ -71,14 +69,14 @@ func (h *history) print(ctx context.Context, o *cli.Options, c client.Client, ou
 		}
 		return nil
 	}
-	var pods corev1.PodList
-	if err := c.List(ctx, &pods, client.InNamespace(h.ms.Namespace), client.MatchingLabels{names.LabelModelServing: h.ms.Name}); err != nil {
-		return fmt.Errorf("read the Pods of ModelServing %q: %w", h.ms.Name, err)
+	pods, err := readPods(ctx, c, h.ms)
+	if err != nil {
+		return err
 	}
 	if h.update == nil {
 		fmt.Fprintln(o.ErrOut, "note: Gangway has not stored the latest spec as a revision yet")
 	}
-	revisions := h.describe(pods.Items)
+	revisions := h.describe(pods)
 	if output == "json" || output == "yaml" {
 		return cli.Encode(o.Out, output, map[string]any{"revisions": revisions})
 	}

@@ -2,14 +2,18 @@ package change
 
 import (
 	"cmp"
+	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
@@ -76,10 +80,20 @@ func describeHold(ms *workloadv1alpha1.ModelServing) string {
 	return ""
 }
 
-// ifInManifest returns overwritten if the last manifest of kubectl apply has the field paused. Otherwise, kubectl apply
-// does not change it.
+// ifInManifest returns overwritten if the object's manifest has the field paused. Otherwise, applying the manifest does not
+// change that field. Client-side apply stores its manifest in an annotation, and other tools show up as the field's manager.
 func ifInManifest(obj *unstructured.Unstructured) string {
-	if strings.Contains(obj.GetAnnotations()[corev1.LastAppliedConfigAnnotation], `"paused"`) {
+	has := func(raw []byte, path string) bool {
+		var object map[string]any
+		return json.Unmarshal(raw, &object) == nil && valueAt(object, path) != nil
+	}
+	appliesField := func(entry metav1.ManagedFieldsEntry) bool {
+		isTool := origin.Tool(&metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry}}) != ""
+		return (isTool || entry.Operation == metav1.ManagedFieldsOperationApply) &&
+			entry.FieldsV1 != nil && has(entry.FieldsV1.GetRawBytes(), "f:spec.f:rolloutStrategy.f:paused")
+	}
+	lastApplied := []byte(obj.GetAnnotations()[corev1.LastAppliedConfigAnnotation])
+	if has(lastApplied, "spec.rolloutStrategy.paused") || slices.ContainsFunc(obj.GetManagedFields(), appliesField) {
 		return overwritten
 	}
 	return ""

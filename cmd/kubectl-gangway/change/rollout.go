@@ -60,17 +60,24 @@ func readPodsAndRevisions(ctx context.Context, c client.Client, ms *workloadv1al
 	if err != nil {
 		return state.Snapshot{}, err
 	}
-	var pods corev1.PodList
-	if err := c.List(ctx, &pods, client.InNamespace(ms.Namespace), client.MatchingLabels{names.LabelModelServing: ms.Name}); err != nil {
-		return state.Snapshot{}, fmt.Errorf("read the Pods of ModelServing %q: %w", ms.Name, err)
+	pods, err := readPods(ctx, c, ms)
+	if err != nil {
+		return state.Snapshot{}, err
 	}
 	s := state.Snapshot{ModelServing: ms, Revisions: h.revisions}
-	for i := range pods.Items {
-		if metav1.IsControlledBy(&pods.Items[i], ms) {
-			s.Pods = append(s.Pods, &pods.Items[i])
-		}
+	for i := range pods {
+		s.Pods = append(s.Pods, &pods[i])
 	}
 	return s, nil
+}
+
+// readPods returns the Pods that a ModelServing controls.
+func readPods(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]corev1.Pod, error) {
+	var pods corev1.PodList
+	if err := c.List(ctx, &pods, client.InNamespace(ms.Namespace), client.MatchingLabels{names.LabelModelServing: ms.Name}); err != nil {
+		return nil, fmt.Errorf("read the Pods of ModelServing %q: %w", ms.Name, err)
+	}
+	return slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !metav1.IsControlledBy(&pod, ms) }), nil
 }
 
 // countOutdated asks the planner.

@@ -1,6 +1,7 @@
 package change
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -8,9 +9,29 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
+
+func TestHistoryNamesEveryFieldOfTheWeights(t *testing.T) {
+	for field := range reflect.TypeFor[workloadv1alpha1.WeightsSpec]().Fields() {
+		if field.Name == "JobPod" {
+			continue // Revisions do not store it.
+		}
+		changed := &workloadv1alpha1.WeightsSpec{}
+		if value := reflect.ValueOf(changed).Elem().FieldByIndex(field.Index); value.Kind() == reflect.Slice {
+			value.Set(reflect.MakeSlice(field.Type, 2, 2))
+		} else {
+			value.SetString("new")
+		}
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		got := describeChanges(revision.Template{Weights: &workloadv1alpha1.WeightsSpec{}}, revision.Template{Weights: changed})
+		if len(got) != 1 || !strings.HasPrefix(got[0], "weights."+name+" ") {
+			t.Errorf("the changes for weights.%s are %q", name, got)
+		}
+	}
+}
 
 func TestHistoryAndRollBackOfWeights(t *testing.T) {
 	for _, tc := range []struct {

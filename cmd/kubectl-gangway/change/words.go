@@ -36,9 +36,11 @@ func describeChanges(from, to revision.Template) []string {
 			c.add("role "+from.Roles[i].Name+" removed", "")
 		}
 	}
-	if len(c.texts) == 0 && !slices.Equal(roleNames(from.Roles), roleNames(to.Roles)) {
+	// The order matters even among other changes, because the first role receives requests by default.
+	if isReordered(roleNames(from.Roles), roleNames(to.Roles)) {
 		c.add("role order", "")
 	}
+	c.comparePlugins(from.Plugins, to.Plugins)
 	all := make([]string, 0, len(c.texts))
 	for _, text := range c.texts {
 		if places := slices.DeleteFunc(c.places[text], func(p string) bool { return p == "" }); len(places) > 0 {
@@ -57,6 +59,14 @@ func roleNames(roles []workloadv1alpha1.Role) []string {
 	return all
 }
 
+// isReordered reports whether the names that two lists have in common are in a different order.
+func isReordered(from, to []string) bool {
+	common := func(list, other []string) []string {
+		return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return !slices.Contains(other, name) })
+	}
+	return !slices.Equal(common(from, to), common(to, from))
+}
+
 // changes maps each change to the places where it was made.
 type changes struct {
 	texts  []string
@@ -68,6 +78,37 @@ func (c *changes) add(text, place string) {
 		c.texts = append(c.texts, text)
 	}
 	c.places[text] = append(c.places[text], place)
+}
+
+func (c *changes) comparePlugins(from, to []workloadv1alpha1.PluginSpec) {
+	// A plugin can be listed several times, with different scopes.
+	group := func(all []workloadv1alpha1.PluginSpec) (names []string, byName map[string][]workloadv1alpha1.PluginSpec) {
+		byName = map[string][]workloadv1alpha1.PluginSpec{}
+		for _, p := range all {
+			if byName[p.Name] == nil {
+				names = append(names, p.Name)
+			}
+			byName[p.Name] = append(byName[p.Name], p)
+		}
+		return names, byName
+	}
+	oldNames, before := group(from)
+	newNames, after := group(to)
+	for _, name := range newNames {
+		if before[name] == nil {
+			c.add("plugin "+name+" added", "")
+		} else if !fields.Equal(before[name], after[name]) {
+			c.add("plugin "+name+" changed", "")
+		}
+	}
+	for _, name := range oldNames {
+		if after[name] == nil {
+			c.add("plugin "+name+" removed", "")
+		}
+	}
+	if isReordered(oldNames, newNames) {
+		c.add("plugin order", "")
+	}
 }
 
 func (c *changes) compareRole(from, to *workloadv1alpha1.Role) {

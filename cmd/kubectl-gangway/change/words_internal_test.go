@@ -25,6 +25,13 @@ func TestDescribeChanges(t *testing.T) {
 	sidecar := func(p *workloadv1alpha1.PodTemplateSpec) {
 		p.Spec.Containers = append(p.Spec.Containers, corev1.Container{Name: "proxy", Image: "proxy:1"})
 	}
+	withPlugins := func(plugins ...workloadv1alpha1.PluginSpec) *ModelServingWrapper {
+		ms := Sample()
+		ms.Spec.Plugins = plugins
+		return ms
+	}
+	labels, service := workloadv1alpha1.PluginSpec{Name: "lws-standard-labels"}, workloadv1alpha1.PluginSpec{Name: "headless-service"}
+	scoped := workloadv1alpha1.PluginSpec{Name: labels.Name, Scope: &workloadv1alpha1.PluginScope{Target: "Entry"}}
 	const newImage = "registry.example/llm:2"
 	cases := map[string]struct {
 		from, to *ModelServingWrapper
@@ -69,6 +76,15 @@ func TestDescribeChanges(t *testing.T) {
 			MakeModelServing("m").Role(MakeRole("a").Entry(env(corev1.EnvVar{Name: "A", Value: "1"})).Obj()),
 			MakeModelServing("m").Role(MakeRole("a").Entry(env(corev1.EnvVar{Name: "A", Value: "first line\nsecond line"})).Obj()),
 			[]string{"env[A].value changed (a)"},
+		},
+		"the first plugin":     {Sample(), withPlugins(labels), []string{"plugin lws-standard-labels added"}},
+		"another plugin":       {withPlugins(labels), withPlugins(service), []string{"plugin headless-service added", "plugin lws-standard-labels removed"}},
+		"a plugin's scope":     {withPlugins(labels, service), withPlugins(scoped, service), []string{"plugin lws-standard-labels changed"}},
+		"the order of plugins": {withPlugins(labels, service), withPlugins(service, labels), []string{"plugin order"}},
+		"the order of roles and an image": {
+			MakeModelServing("m").Role(MakeRole("a").Obj()).Role(MakeRole("b").Obj()),
+			MakeModelServing("m").Role(MakeRole("b").Image(newImage).Obj()).Role(MakeRole("a").Obj()),
+			[]string{"image registry.example/llm:1 -> registry.example/llm:2 (b)", "role order"},
 		},
 		"the order of roles": {
 			MakeModelServing("m").Role(MakeRole("a").Obj()).Role(MakeRole("b").Obj()),
