@@ -310,7 +310,7 @@ func TestResumeWarnsOnlyIfAManifestSetsPaused(t *testing.T) {
 	}
 }
 
-// A scale-down can remove any ServingGroup, so the remaining ordinals can have gaps.
+// A replacement ServingGroup gets a new ordinal, so the ordinals can have gaps.
 func TestCompletionOffersTheServingGroupsThatExist(t *testing.T) {
 	env := newTestEnvWithoutManager(t)
 	ms := small().Obj()

@@ -39,7 +39,7 @@ func completeRoles(o *cli.Options) cobra.CompletionFunc {
 	})
 }
 
-// completeGroups reads the ordinals from the Pods, because a scale-down can leave gaps and a rollout can add ServingGroups.
+// completeGroups reads the ordinals from the Pods, because a replacement ServingGroup gets a new ordinal.
 func completeGroups(o *cli.Options) cobra.CompletionFunc {
 	return completeFromModel(o, func(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
 		pods, err := readPods(ctx, c, ms)

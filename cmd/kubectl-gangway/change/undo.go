@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/adapters"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 const undoLong = `Roll back a ModelServing to the template and weights of an earlier revision.
@@ -94,6 +96,43 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	}
 	fmt.Fprint(w.ErrOut, warnings.String())
 	return nil
+}
+
+// rollback is the undo of one ModelServing.
+type rollback struct {
+	// ms is the model before the undo.
+	ms        *workloadv1alpha1.ModelServing
+	revisions []*appsv1.ControllerRevision
+	target    *appsv1.ControllerRevision
+	// observe reads the Pods and the route of a model. It is called only if the gatewayRef is in question.
+	observe  func(*workloadv1alpha1.ModelServing) (state.Snapshot, error)
+	warnings io.Writer
+}
+
+// apply gives obj the template of the target and the fields that this template needs, and reports these fields as warnings.
+func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
+	before := obj.DeepCopy()
+	result, err := rollBack(r.ms, obj, r.target)
+	if err != nil || result.reapplied == "" {
+		return result, err
+	}
+	_, templateOnly, err := r.resolveEdited(obj)
+	if err != nil {
+		return outcome{}, err
+	}
+	warnings, err := r.restoreSettings(obj)
+	if err != nil {
+		return outcome{}, err
+	}
+	for _, warning := range slices.Concat(describeSettings(before, obj, r.target.Revision), warnings) {
+		fmt.Fprintln(r.warnings, "Warning: "+warning)
+	}
+	exception, err := r.restoreNames(obj, templateOnly)
+	if err != nil {
+		return outcome{}, err
+	}
+	result.done += exception
+	return result, nil
 }
 
 // warnAboutAdapters names the RoleScalingAdapters whose role the rollback removes. Their autoscalers stop having an effect.

@@ -5,12 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -33,17 +31,6 @@ import (
 // Clients depend on the model names in the gatewayRef, so undo keeps them if it can. It cannot if the earlier engine would reject
 // a name. Nor can it if a plugin would derive other flags from the names, and so replace working Pods or leave nothing to undo.
 
-// rollback is the undo of one ModelServing.
-type rollback struct {
-	// ms is the model before the undo.
-	ms        *workloadv1alpha1.ModelServing
-	revisions []*appsv1.ControllerRevision
-	target    *appsv1.ControllerRevision
-	// observe reads the Pods and the route of a model. It is called only if the gatewayRef is in question.
-	observe  func(*workloadv1alpha1.ModelServing) (state.Snapshot, error)
-	warnings io.Writer
-}
-
 // observer returns rollback.observe. Whoever may change a model can undo that without the permission to read its Pods.
 func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	return func(ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
@@ -61,32 +48,6 @@ func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1
 		}
 		return s, err
 	}
-}
-
-// apply gives obj the template of the target and the fields that this template needs, and reports these fields as warnings.
-func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
-	before := obj.DeepCopy()
-	result, err := rollBack(r.ms, obj, r.target)
-	if err != nil || result.reapplied == "" {
-		return result, err
-	}
-	_, templateOnly, err := r.resolveEdited(obj)
-	if err != nil {
-		return outcome{}, err
-	}
-	warnings, err := r.restoreSettings(obj)
-	if err != nil {
-		return outcome{}, err
-	}
-	for _, warning := range slices.Concat(describeSettings(before, obj, r.target.Revision), warnings) {
-		fmt.Fprintln(r.warnings, "Warning: "+warning)
-	}
-	exception, err := r.restoreNames(obj, templateOnly)
-	if err != nil {
-		return outcome{}, err
-	}
-	result.done += exception
-	return result, nil
 }
 
 // restoreNames gives the gatewayRef of obj the model names that the target needs. For a target without a record, it also infers

@@ -2,6 +2,7 @@ package change
 
 import (
 	"fmt"
+	"io"
 	"reflect"
 	"slices"
 	"strings"
@@ -9,8 +10,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 func TestUndoDecidesOnEveryField(t *testing.T) {
@@ -213,6 +217,25 @@ func TestUndoRestoresDependentFields(t *testing.T) {
 				t.Errorf("spec (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestUndoDoesNotRestoreAGatewayRefWhoseNameIsTaken(t *testing.T) {
+	const template = "template: {roles: [{name: server, entryTemplate: {spec: {containers: [{name: main, image: 'llm:%d'}]}}}]}"
+	m := &simulatedModel{t: t, lastSpecs: map[string]*workloadv1alpha1.ModelServing{}}
+	m.update(parseModel(t, "gatewayRef: {name: llm, sectionName: http, host: llm.test, models: [chat]}, "+fmt.Sprintf(template, 1)))
+	m.update(parseModel(t, fmt.Sprintf(template, 2)))
+	withRival := func(ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
+		in := route.ForModelServing(ms)
+		in.Gateway = &gatewayv1.Gateway{Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType}}}}
+		in.Gateway.Name, in.Gateway.Namespace = "llm", "team"
+		in.Claims = []route.Claim{{Owner: route.Owner{Namespace: "team", Name: "other", UID: "other"}, Ref: *in.Ref, Models: []string{"chat"}}}
+		return state.Snapshot{Route: in}, nil
+	}
+	revisions := m.history().revisions
+	_, err := rollback{m.ms, revisions, revisions[0], withRival, io.Discard}.apply(toUnstructured(t, m.ms))
+	if !strings.Contains(fmt.Sprint(err), "another model uses a name that this revision needs") {
+		t.Errorf("the error is %v", err)
 	}
 }
 
