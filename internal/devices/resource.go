@@ -23,6 +23,12 @@ func IsGPUResource(name corev1.ResourceName) bool {
 	return strings.Contains(string(name), "/") && gpuResource.MatchString(string(name))
 }
 
+// WholeGPUResources are the device plugin resources of which one unit is known to be enough for one rank of an engine.
+var WholeGPUResources = []corev1.ResourceName{"nvidia.com/gpu", "amd.com/gpu"}
+
+// IsWholeGPUClass reports whether a name identifies a vendor's DeviceClass for whole GPUs, as opposed to MIG devices or TPUs.
+func IsWholeGPUClass(name string) bool { return IsGPUClass(name) && strings.HasPrefix(name, "gpu.") }
+
 // DriverFor returns the name of the DRA driver that offers the same GPUs as a device plugin's resource, or "" for other resources.
 // Vendors derive both names from their domain, as in nvidia.com/gpu and gpu.nvidia.com.
 func DriverFor(name corev1.ResourceName) string {

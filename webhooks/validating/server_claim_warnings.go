@@ -70,10 +70,10 @@ func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) 
 	}
 	for _, name := range engine.Devices(container) {
 		switch limit := container.Resources.Limits[name]; {
-		case strings.HasSuffix(string(name), "/gpu"):
+		case slices.Contains(devices.WholeGPUResources, name):
 			gpus += int(limit.Value())
-		case strings.Contains(string(name), "gpu"), strings.Contains(string(name), "/mig-"):
-			return 0, false // The limit is for parts of GPUs or for their memory.
+		case devices.IsGPUResource(name), strings.Contains(string(name), "gpu"):
+			return 0, false // The limit is for other accelerators, for parts of GPUs, or for their memory.
 		}
 	}
 	for _, use := range container.Resources.Claims {
@@ -112,7 +112,7 @@ func claimSpec(pod *corev1.PodSpec, name string, state ClusterState) *resourcev1
 func hasOtherClass(request resourcev1.DeviceRequest) bool {
 	for _, alternative := range devices.Alternatives(&request) {
 		class := alternative.DeviceClassName
-		if isWholeGPU := devices.IsGPUClass(class) && strings.HasPrefix(class, "gpu."); !isWholeGPU && !strings.HasPrefix(class, computeDomainClassPrefix) {
+		if !devices.IsWholeGPUClass(class) && !strings.HasPrefix(class, computeDomainClassPrefix) {
 			return true
 		}
 	}
