@@ -303,7 +303,10 @@ func TestDRAOverwriteAndUndo(t *testing.T) {
 
 	// The partition keeps one replica on the revision with two GPUs, which must still recover after the rollback.
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { rollingUpdate(ms).Partition = new(intstr.FromInt32(1)) })
+	replaced := uids(mustPods(t, ms, nil))
 	t.Log(pluginOutput(t, "undo", "ms/model", "--namespace="+p.namespace))
+	// Without this wait, the surge replica could pass for the replaced one.
+	waitReplaced(t, ms, replaced, inGroup("model-1"))
 	p.awaitDevices(ms, one, two)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.RevisionHistoryLimit = new(int32(0)) })
 	before := mustPods(t, ms, nil)
