@@ -1,8 +1,10 @@
 package webhooks
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,5 +47,9 @@ func (c *clusterReader) claims(ctx context.Context, in route.Input) ([]route.Cla
 			claims = append(claims, other.Claim())
 		}
 	}
+	// A warning names the first rival, and a cache lists in random order.
+	slices.SortFunc(claims, func(a, b route.Claim) int {
+		return cmp.Or(cmp.Compare(a.Owner.Namespace, b.Owner.Namespace), cmp.Compare(a.Owner.Name, b.Owner.Name), cmp.Compare(a.Owner.Kind, b.Owner.Kind))
+	})
 	return claims, err
 }
