@@ -6,6 +6,7 @@ package admission
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -118,9 +119,16 @@ func (s Schemas) Validate(ctx context.Context, obj, old *unstructured.Unstructur
 			errs = append(errs, listtype.ValidateListSetsAndMaps(nil, k.structural, obj.Object)...)
 		}
 	}
-	if len(errs) > 0 || k.rules == nil {
-		return errs // The CEL rules require an object with a valid schema.
+	if k.rules == nil || slices.ContainsFunc(errs, blocksRules) {
+		return errs
 	}
-	errs, _ = k.rules.Validate(ctx, nil, k.structural, obj.Object, oldContent, celconfig.RuntimeCELCostBudget, options...)
-	return errs
+	broken, _ := k.rules.Validate(ctx, nil, k.structural, obj.Object, oldContent, celconfig.RuntimeCELCostBudget, options...)
+	return append(errs, broken...)
+}
+
+// blocksRules reports whether the API server skips the CEL rules after an error, because they rely on the object's shape and size.
+func blocksRules(err *field.Error) bool {
+	return slices.Contains([]field.ErrorType{
+		field.ErrorTypeNotSupported, field.ErrorTypeRequired, field.ErrorTypeTooLong, field.ErrorTypeTooMany, field.ErrorTypeTypeInvalid,
+	}, err.Type)
 }
