@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -40,5 +43,31 @@ func TestUnreadableGatewayIsAssumedToExist(t *testing.T) {
 	}
 	if r := route.Resolve(*s.Route.Ref, s.Route.Gateway, s.ModelServing.Namespace, nil); r.Reason != route.Resolved || len(o.Missing()) != 1 {
 		t.Errorf("resolution %+v, missing %q", r, o.Missing())
+	}
+}
+
+func TestOtherModelsOnTheHostAreFoundWithoutTheGateway(t *testing.T) {
+	ms := gangwaytesting.Sample().GatewayRef("llm", "http", "llm.example.com").Obj()
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(ms)
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := &unstructured.Unstructured{Object: content}
+	other.SetGroupVersionKind(workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.ModelServingKind))
+	other.SetName("other")
+	other.SetUID("other")
+	files, err := observe.Files([]*unstructured.Unstructured{other})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, source := range map[string]observe.Source{"not among the files": files, "forbidden": hiddenGateways{files}} {
+		o, err := observe.New(source)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := o.ModelServing(t.Context(), ms)
+		if err != nil || len(s.Route.Claims) != 1 || s.Route.Claims[0].Owner.Name != "other" {
+			t.Errorf("the Gateway is %s: got the claims %+v and the error %v", name, s.Route.Claims, err)
+		}
 	}
 }

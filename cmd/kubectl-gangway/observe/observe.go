@@ -8,12 +8,12 @@ import (
 	"reflect"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
@@ -21,7 +21,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
-	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -48,17 +47,17 @@ type Observer struct {
 // New returns an Observer that reads from source.
 func New(source Source) (*Observer, error) {
 	missing := &missing{gateways: map[client.ObjectKey]bool{}}
-	cache := &reader{source: source, selector: gather.Selector, indexes: map[string]client.IndexerFunc{}, missing: missing}
+	cache := &reader{source: source, selector: gather.Selector, indexes: objectstore.Indexes{}, missing: missing}
 	live := &reader{source: source, selector: everything, missing: missing}
-	if err := gather.Index(context.Background(), cache); err != nil {
+	if err := gather.Index(context.Background(), cache.indexes); err != nil {
 		return nil, err
 	}
 	for _, api := range schedulers.APIs {
-		if err := ownerindex.Add(context.Background(), cache, api.NewGang()); err != nil {
+		if err := ownerindex.Add(context.Background(), cache.indexes, api.NewGang()); err != nil {
 			return nil, err
 		}
 	}
-	if err := gather.IndexRoutes(context.Background(), cache); err != nil {
+	if err := gather.IndexRoutes(context.Background(), cache.indexes); err != nil {
 		return nil, err
 	}
 	serves := func(kinds ...schema.GroupVersionKind) func(context.Context) (bool, error) {
@@ -77,9 +76,8 @@ func New(source Source) (*Observer, error) {
 		Watched:   func(string) bool { return true },
 		Installed: serves(gatewayAPI.WithKind("Gateway"), gatewayAPI.WithKind("HTTPRoute")),
 	}
-	_, isFiles := source.(*files)
 	return &Observer{
-		source: source, missing: missing, isFiles: isFiles,
+		source: source, missing: missing, isFiles: objectstore.IsOffline(source),
 		modelServings: &gather.ModelServings{
 			Cache: cache, Live: live, Route: routes.ForModelServing,
 		},
@@ -111,7 +109,7 @@ func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelS
 	if err != nil {
 		return s, fmt.Errorf("read the objects of ModelServing %q: %w", ms.Name, err)
 	}
-	o.assumeGateway(&s.Route)
+	o.assumeGateway(ctx, ms, &s.Route)
 	o.assumeQueue(&s)
 	o.assumeKueue(&s)
 	o.noteDownload(&s.Weights)
@@ -132,14 +130,14 @@ func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMServi
 			s.Pods[i] = volcano.RecallPod(pod, v.Status.Conditions)
 		}
 	}
-	o.assumeGateway(&s.Route)
+	o.assumeGateway(ctx, v, &s.Route)
 	o.noteDownload(&s.Weights)
 	return s, nil
 }
 
 // Missing returns what could not be read because of missing permissions, in the words of the API server. The planner
-// was given what is most likely instead: Nodes that are Ready, a Gateway that accepts the route, and no other object with
-// the same host.
+// was given what is most likely instead: Nodes that are Ready, a Gateway that accepts the route, and no model with
+// the same host in another namespace.
 func (o *Observer) Missing() []string { return o.missing.messages }
 
 // noteDownload lets the planner rely on the status of the model where the user may not read its download.
@@ -164,16 +162,4 @@ func (o *Observer) assumeQueue(s *state.Snapshot) {
 	if o.isFiles || v.Queue.State == volcano.QueueUnknown {
 		v.Recall(s.ModelServing.Status.Conditions)
 	}
-}
-
-// assumeGateway adds a Gateway that accepts the route if it could not be read. It is often in a namespace that the users
-// of a model may not read.
-func (o *Observer) assumeGateway(in *route.Input) {
-	if in.Ref == nil || in.Gateway != nil || !o.isFiles && !o.missing.gateways[client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}] {
-		return
-	}
-	in.Gateway = &gatewayv1.Gateway{Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{
-		Name: gatewayv1.SectionName(in.Ref.SectionName), Port: 80, Protocol: gatewayv1.HTTPProtocolType,
-		AllowedRoutes: &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{From: ptr.To(gatewayv1.NamespacesFromAll)}},
-	}}}}
 }

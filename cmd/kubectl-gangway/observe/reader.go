@@ -2,21 +2,19 @@ package observe
 
 import (
 	"context"
-	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
@@ -27,7 +25,7 @@ type reader struct {
 	source client.Reader
 	// selector returns which objects of a kind exist for this reader.
 	selector func(runtime.Object) labels.Selector
-	indexes  map[string]client.IndexerFunc
+	indexes  objectstore.Indexes
 	missing  *missing
 }
 
@@ -39,17 +37,6 @@ type missing struct {
 
 // everything is the selector of a reader that reads like the API server.
 func everything(runtime.Object) labels.Selector { return labels.Everything() }
-
-// IndexField registers an index. List then accepts it as a field selector.
-func (r *reader) IndexField(_ context.Context, obj client.Object, field string, extract client.IndexerFunc) error {
-	r.indexes[indexKey(obj, field)] = extract
-	return nil
-}
-
-func indexKey(obj runtime.Object, field string) string {
-	t := reflect.TypeOf(obj).Elem() // Both kinds of gangs are a v1beta1.PodGroup.
-	return t.PkgPath() + "." + t.Name() + "/" + field
-}
 
 func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	err := r.source.Get(ctx, key, obj, opts...)
@@ -90,7 +77,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	if indexed != nil && !indexed.Empty() && len(r.indexes) == 0 {
 		return nil // Nothing would match, and without its fields the list could be that of all Pods of the cluster.
 	}
-	if requirements, selectable := r.selector(newItem(list)).Requirements(); selectable && len(requirements) > 0 {
+	if requirements, selectable := r.selector(objectstore.NewItem(list)).Requirements(); selectable && len(requirements) > 0 {
 		if options.LabelSelector == nil {
 			options.LabelSelector = labels.Everything()
 		}
@@ -100,41 +87,19 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	if _, isOfNodes := list.(*corev1.NodeList); isOfNodes && indexed != nil && apierrors.IsForbidden(err) {
 		return nil // Every plan looks for Nodes that go away. Get reports the missing permission once the status names such a Node.
 	}
-	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(newItem(list))) {
+	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(objectstore.NewItem(list))) {
 		r.addMissing(err)
 		return nil
 	}
-	if err != nil || indexed == nil {
-		return err
-	}
-	items, err := meta.ExtractList(list)
 	if err != nil {
 		return err
 	}
-	return meta.SetList(list, slices.DeleteFunc(items, func(item runtime.Object) bool { return !r.matches(item, indexed) }))
+	return r.indexes.Filter(list, indexed)
 }
 
 // Inventory implements inventory.Sharer. It bypasses List, which would hide the Pods of other workloads and missing permissions.
 func (r *reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
 	return inventory.Read(ctx, r.source, namespace)
-}
-
-// matches reports whether the indexes of an object have the selected values.
-func (r *reader) matches(item runtime.Object, indexed fields.Selector) bool {
-	return !slices.ContainsFunc(indexed.Requirements(), func(requirement fields.Requirement) bool {
-		extract := r.indexes[indexKey(item, requirement.Field)]
-		return extract == nil || !slices.Contains(extract(item.(client.Object)), requirement.Value)
-	})
-}
-
-// newItem returns an empty object of the kind that a list contains.
-func newItem(list client.ObjectList) runtime.Object {
-	items, err := meta.GetItemsPtr(list)
-	if err != nil {
-		panic(err) // All lists have items.
-	}
-	item, _ := reflect.New(reflect.TypeOf(items).Elem().Elem()).Interface().(runtime.Object)
-	return item
 }
 
 func (r *reader) addMissing(err error) {
