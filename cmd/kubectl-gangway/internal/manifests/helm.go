@@ -1,0 +1,48 @@
+package manifests
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+const chartFile = "Chart.yaml"
+
+// checkNotHelm returns an error for the metadata and the templates of a Helm chart. Some templates are valid YAML, and would be
+// read with their placeholders.
+func checkNotHelm(file string) error {
+	chart, isPart := filepath.Dir(file), filepath.Base(file) == chartFile
+	if !isPart {
+		chart = chartOfTemplate(file)
+		isPart = chart != "" && isTemplate(file)
+	}
+	if !isPart {
+		return nil
+	}
+	return fmt.Errorf("%s is a Helm chart, which must be rendered first: run helm template RELEASE %[1]s --output-dir DIRECTORY "+
+		"with your values, and use that directory instead", chart)
+}
+
+// chartOfTemplate returns the chart that has a file among its templates, or "".
+func chartOfTemplate(file string) string {
+	absolute, _ := filepath.Abs(file) // After an error, the path is empty and has no parents.
+	for dir := filepath.Dir(absolute); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if filepath.Base(dir) != "templates" {
+			continue
+		}
+		if _, err := os.Stat(filepath.Join(filepath.Dir(dir), chartFile)); err == nil {
+			return filepath.Dir(dir)
+		}
+	}
+	return ""
+}
+
+// isTemplate reports whether a file contains actions of a Go template. It does not read a pipe, which can be read only once.
+func isTemplate(file string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	data, _ := os.ReadFile(file) // The decoder reports an unreadable file.
+	return bytes.Contains(data, []byte("{{"))
+}
