@@ -1,8 +1,10 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -11,19 +13,18 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/internal/spec/adapters"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// followAdapters does with an accepted ModelServing what the webhook and the controller do for the existing
-// RoleScalingAdapters: the first keeps the replicas of their roles, the second then sets the numbers that they ask for.
-func (p *planner) followAdapters(ctx context.Context, result *applied, scalers autoscalers.Set) error {
+// followAdapters sets the numbers that the RoleScalingAdapters of an accepted ModelServing ask for, as the controller does.
+func (p *planner) followAdapters(ctx context.Context, result *applied, scalers scalers) error {
 	if result.after == nil || result.after.GroupVersionKind() != modelServingKind {
 		return nil
 	}
-	all, err := adapters.Of(ctx, p.applier.reader, client.ObjectKeyFromObject(result.after))
+	all, err := adapters.Of(ctx, p.after.store, client.ObjectKeyFromObject(result.after))
 	if apierrors.IsForbidden(err) {
 		if result.unchecked && result.before != nil && len(changedFields(result.before, result.after, "spec")) > 0 {
 			result.warnings = append(result.warnings, "you do not have permission to list RoleScalingAdapters, so the plan assumes that there are none")
@@ -33,50 +34,36 @@ func (p *planner) followAdapters(ctx context.Context, result *applied, scalers a
 	if err != nil || len(all) == 0 {
 		return err
 	}
-	if result.before != nil && result.before.GetUID() == manifestUID {
-		if err := p.scaleEarlierManifest(ctx, result.before, all); err != nil {
-			return err
-		}
-	}
-	ms, old, err := typed[workloadv1alpha1.ModelServing](*result)
+	ms, _, err := typed[workloadv1alpha1.ModelServing](*result)
 	if err != nil {
 		return err
-	}
-	serving := int32(0)
-	if old != nil {
-		if old.UID == manifestUID {
-			old.Status.ServingReplicas = ptr.Deref(old.Spec.Replicas, 1)
-		}
-		serving = old.Status.ServingReplicas
-	}
-	if old != nil && result.unchecked {
-		kept, warnings := rolescaling.Keep(ms, old, all)
-		result.warnings = append(result.warnings, warnings...)
-		if err := setReplicas(result.after, kept); err != nil {
-			return err
-		}
 	}
 	for i := range all {
 		result.warnings = append(result.warnings, autoscaleAdapter(scalers, &all[i], ms, p.now)...)
 	}
-	later, err := scaleRoles(result.after, serving, all)
+	later, err := scaleRoles(result.after, ms.Status.ServingReplicas, all)
 	result.warnings = append(result.warnings, later...)
 	return err
 }
 
-// scaleEarlierManifest gives the roles of a manifest, and its adapters, the numbers that they must have got since it was
-// applied.
-func (p *planner) scaleEarlierManifest(ctx context.Context, manifest *unstructured.Unstructured, all []gangwayv1alpha1.RoleScalingAdapter) error {
+// scaleManifestRoles gives the roles of a manifest, and its adapters, the numbers that they must have got since it was applied.
+func scaleManifestRoles(ctx context.Context, store *objectstore.Store, manifest *unstructured.Unstructured, scalers scalers, now time.Time) error {
+	all, err := adapters.Of(ctx, store, client.ObjectKeyFromObject(manifest))
+	if err != nil || len(all) == 0 {
+		return err
+	}
 	ms, _, err := typed[workloadv1alpha1.ModelServing](applied{after: manifest})
 	if err != nil {
 		return err
 	}
-	scalers, err := autoscalers.Read(ctx, p.applier.reader, ms.Namespace)
-	if err != nil {
-		return err
-	}
 	for i := range all {
-		autoscaleAdapter(scalers, &all[i], ms, p.now)
+		autoscaleAdapter(scalers, &all[i], ms, now)
+	}
+	for _, d := range rolescaling.Compute(ms, all) {
+		d.Adapter.Spec.Replicas = cmp.Or(d.Adapter.Spec.Replicas, d.Initial)
+		if err := store.Put(d.Adapter); err != nil {
+			return err
+		}
 	}
 	_, err = scaleRoles(manifest, 0, all)
 	return err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -19,16 +20,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/localwebhooks"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 )
 
 // applier does what kubectl apply does with an object, but stores nothing.
 type applier struct {
 	// reader reads the stored objects.
-	reader client.Reader
-	// cluster sends dry runs. Without it, the object is checked with the rules of this program.
+	reader objectstore.Source
+	// cluster sends dry runs. Without it, this program runs the schemas and the webhooks itself.
 	cluster  client.Client
 	warnings *warnings
 	schemas  admission.Schemas
+	now      time.Time
 
 	serverSide, forceConflicts bool
 	fieldManager               string
@@ -41,6 +45,8 @@ type applier struct {
 
 // applied is what kubectl apply does with an object.
 type applied struct {
+	// local is the manifest.
+	local *unstructured.Unstructured
 	// before is the stored object; nil if there is none.
 	before *unstructured.Unstructured
 	// after is the object that would be stored; nil if it is rejected.
@@ -49,62 +55,105 @@ type applied struct {
 	errors, warnings []string
 	// unchecked: the API server was not asked, because there is none, or the user may not apply the object.
 	unchecked bool
+	// isNotSent is true if the patch is empty, so kubectl apply sends no request.
+	isNotSent bool
 }
 
 func (a applied) isBeingDeleted() bool {
 	return a.before != nil && a.before.GetDeletionTimestamp() != nil
 }
 
-func (a *applier) apply(ctx context.Context, local *unstructured.Unstructured) (applied, error) {
-	result := applied{before: &unstructured.Unstructured{}}
-	result.before.SetGroupVersionKind(local.GroupVersionKind())
-	err := a.reader.Get(ctx, client.ObjectKeyFromObject(local), result.before)
-	if apierrors.IsNotFound(err) {
-		result.before = nil
-	} else if err != nil {
-		return result, fmt.Errorf("get %s %q: %w", local.GetKind(), local.GetName(), err)
+// stored returns the object that a manifest would change, or nil if there is none.
+func (a *applier) stored(ctx context.Context, local *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	stored := &unstructured.Unstructured{}
+	stored.SetGroupVersionKind(local.GroupVersionKind())
+	switch err := a.reader.Get(ctx, client.ObjectKeyFromObject(local), stored); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("get %s %q: %w", local.GetKind(), local.GetName(), err)
 	}
-	if a.cluster == nil {
-		err = a.withoutCluster(ctx, local, &result)
+	return stored, nil
+}
+
+func (a *applier) apply(ctx context.Context, local *unstructured.Unstructured) (result applied, err error) {
+	result.local = local
+	if result.before, err = a.stored(ctx, local); err != nil {
 		return result, err
 	}
+	if result.before != nil && !a.serverSide {
+		patch, err := clientSidePatch(local, result.before)
+		if err != nil {
+			return result, err
+		}
+		if string(patch) == "{}" {
+			result.after, result.isNotSent = result.before.DeepCopy(), true
+			return result, nil
+		}
+	}
+	if a.cluster == nil {
+		err = a.withoutCluster(ctx, &result)
+		return result, err
+	}
+	return a.askCluster(ctx, result)
+}
+
+// askCluster completes a result with the response to a dry run.
+func (a *applier) askCluster(ctx context.Context, result applied) (_ applied, err error) {
+	local := result.local
 	a.warnings.take()
 	result.after, err = a.dryRun(ctx, local, result.before)
 	result.warnings = a.warnings.take()
 	var status apierrors.APIStatus
 	switch {
 	case err == nil:
+		if result.before == nil {
+			result.after.SetCreationTimestamp(a.creationTime(local))
+		}
 		return result, nil
 	case !errors.As(err, &status) || status.Status().Code >= 500 || apierrors.IsUnauthorized(err):
 		return result, fmt.Errorf("apply %s %q in a dry run: %w", local.GetKind(), local.GetName(), err)
 	case apierrors.IsForbidden(err) && !a.isAllowed(ctx, local, result.before == nil):
-		a.notAsked = append(a.notAsked, fmt.Sprintf("you do not have permission to apply %s %q", local.GetKind(), local.GetName()))
-		err = a.withoutCluster(ctx, local, &result)
+		a.noteNotAsked(&result, "you do not have permission to apply %s %q")
+		err = a.withoutCluster(ctx, &result)
 		return result, err
 	case apierrors.IsNotFound(err) && a.createsNamespace(local.GetNamespace()):
-		a.notAsked = append(a.notAsked, fmt.Sprintf("the namespace of %s %q does not exist yet", local.GetKind(), local.GetName()))
-		err = a.withoutCluster(ctx, local, &result)
+		a.noteNotAsked(&result, "the namespace of %s %q does not exist yet")
+		err = a.withoutCluster(ctx, &result)
 		return result, err
 	}
 	result.after, result.errors = nil, reasons(status.Status())
 	return result, nil
 }
 
+// creationTime makes a new object younger than those before it in the input, because the older one wins a conflict.
+func (a *applier) creationTime(local *unstructured.Unstructured) metav1.Time {
+	return metav1.NewTime(a.now.Add(time.Duration(slices.Index(a.input, local)) * time.Second))
+}
+
+// noteNotAsked records why a cluster could not check an object. The format takes the object's kind and name.
+func (a *applier) noteNotAsked(result *applied, format string) {
+	if a.cluster != nil && !result.unchecked {
+		a.notAsked = append(a.notAsked, fmt.Sprintf(format, result.local.GetKind(), result.local.GetName()))
+	}
+}
+
 // reasons returns the errors of a rejected request, one for each field.
 func reasons(status metav1.Status) []string {
 	var all []string
-	if status.Details == nil || len(status.Details.Causes) == 0 {
-		_, unknown, found := strings.Cut(status.Message, "strict decoding error: ")
-		if !found {
-			return []string{status.Message}
-		}
-		for text := range strings.SplitSeq(unknown, ", ") {
+	// For an update, the message also has the complete object, and the only cause repeats it.
+	const strictPrefix = "strict decoding error: "
+	if i := strings.LastIndex(status.Message, strictPrefix); i >= 0 {
+		for text := range strings.SplitSeq(status.Message[i+len(strictPrefix):], ", ") {
 			if field, ok := strings.CutPrefix(text, "unknown field "); ok {
 				text = unknownField(strings.Trim(field, `"`))
 			}
 			all = append(all, text)
 		}
 		return all
+	}
+	if status.Details == nil || len(status.Details.Causes) == 0 {
+		return []string{status.Message}
 	}
 	reported := map[string]bool{}
 	for _, cause := range status.Details.Causes {
@@ -113,6 +162,7 @@ func reasons(status metav1.Status) []string {
 		reported[field] = true
 		switch {
 		case repeated:
+		case strings.Contains(cause.Message, "some validation rules were not checked"): // It only points to the other causes.
 		case cause.Type == metav1.CauseTypeFieldManagerConflict:
 			all = append(all, fmt.Sprintf("%s: %s; remove the field from the manifest, or add --force-conflicts", field, cause.Message))
 		case cause.Field == "" || cause.Field == "<nil>":
@@ -131,7 +181,7 @@ func unknownField(path string) string {
 // createsNamespace reports whether the input contains a namespace.
 func (a *applier) createsNamespace(name string) bool {
 	return slices.ContainsFunc(a.input, func(obj *unstructured.Unstructured) bool {
-		return obj.GroupVersionKind() == corev1.SchemeGroupVersion.WithKind("Namespace") && obj.GetName() == name
+		return obj.GroupVersionKind() == namespaceKind && obj.GetName() == name
 	})
 }
 
@@ -206,43 +256,77 @@ func clientSidePatch(local, live *unstructured.Unstructured) ([]byte, error) {
 	return patch, nil
 }
 
-// newUID is the UID of an object that is not stored yet.
-const newUID types.UID = "new"
+// newUID starts the UID of an object that is not stored yet.
+const newUID = "new"
 
-// withoutCluster does what the API server does, except for Gangway's webhook.
-func (a *applier) withoutCluster(ctx context.Context, local *unstructured.Unstructured, result *applied) error {
-	result.unchecked, result.errors, result.after = true, nil, local.DeepCopy()
+// withoutCluster does what the API server and Gangway's webhooks do.
+func (a *applier) withoutCluster(ctx context.Context, result *applied) error {
+	result.unchecked = true
+	if err := a.beforeValidation(ctx, result); err != nil || result.after == nil {
+		return err
+	}
+	errs, warnings, err := validate(ctx, *result, a.reader)
+	result.errors, result.warnings = errs, append(result.warnings, warnings...)
+	if len(errs) > 0 {
+		result.after = nil
+	}
+	return err
+}
+
+// beforeValidation does what the API server does before it calls the validating webhooks. It replaces the result's object, errors
+// and warnings.
+func (a *applier) beforeValidation(ctx context.Context, result *applied) error {
+	result.after, result.errors, result.warnings = nil, nil, nil
 	// The patch hides which fields of the manifest are unknown.
-	unknown, err := a.schemas.Default(local.DeepCopy())
+	unknown, err := a.schemas.Default(result.local.DeepCopy())
 	if err != nil {
-		result.errors, result.after = []string{err.Error()}, nil
-		return nil
+		result.errors = []string{err.Error()}
 	}
 	for _, field := range unknown {
 		result.errors = append(result.errors, unknownField(field))
 	}
-	if result.before == nil {
-		delete(result.after.Object, "status")
-		result.after.SetUID(newUID)
-		result.after.SetGeneration(1)
-	} else if err := merge(result.after, local, result.before); err != nil {
+	if len(result.errors) > 0 {
+		return nil
+	}
+	after, err := a.merged(result.local, result.before)
+	if err != nil {
 		return err
 	}
-	if _, err := a.schemas.Default(result.after); err != nil {
+	response, err := localwebhooks.Mutate(ctx, localwebhooks.Request{Object: after, Old: result.before, Source: a.reader})
+	if err != nil {
 		return err
 	}
-	if result.before != nil && len(changedFields(result.before, result.after, "spec")) > 0 {
-		result.after.SetGeneration(result.before.GetGeneration() + 1)
+	result.warnings = response.Warnings
+	if result.before != nil && len(changedFields(result.before, after, "spec")) > 0 {
+		after.SetGeneration(result.before.GetGeneration() + 1)
+	}
+	for _, err := range a.schemas.Validate(ctx, after, result.before) {
+		result.errors = append(result.errors, err.Error())
 	}
 	if len(result.errors) == 0 {
-		for _, err := range a.schemas.Validate(ctx, result.after, result.before) {
-			result.errors = append(result.errors, err.Error())
-		}
-	}
-	if len(result.errors) > 0 {
-		result.after = nil
+		result.after = after
 	}
 	return nil
+}
+
+// merged returns the object that the API server makes of a manifest before admission. stored is nil for a new object.
+func (a *applier) merged(local, stored *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	after := local.DeepCopy()
+	if stored == nil {
+		delete(after.Object, "status")
+		after.SetUID(uidOf(newUID, after, routesOf([]*unstructured.Unstructured{after})))
+		after.SetGeneration(1)
+		after.SetCreationTimestamp(a.creationTime(local))
+	} else if err := merge(after, local, stored); err != nil {
+		return nil, err
+	}
+	if err := addDefaults(after, a.schemas); err != nil {
+		return nil, err
+	}
+	if stored != nil && stored.Object["status"] == nil {
+		delete(after.Object, "status") // An autoscaler's default status would say that it has stopped working.
+	}
+	return after, nil
 }
 
 // merge stores in into what the patch of kubectl apply makes of the live object.

@@ -209,3 +209,18 @@ func TestNamespaceInTheInput(t *testing.T) {
 		t.Errorf("without the Namespace:\n%v", got)
 	}
 }
+
+func TestReviewerOfOneNamespaceSeesItsConflicts(t *testing.T) {
+	c := sharedCluster(t)
+	namespace := c.namespace(t)
+	c.kubectl(t, namespace, "apply", "-f", writeFile(t, routed("ModelServing", namespace, "one", "chat", "")))
+	c.kubectl(t, namespace, "create", "-f", writeFile(t, `---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: team}, rules: [{apiGroups: ["*"], resources: ["*"], verbs: [get, list]}]}
+`))
+	c.kubectl(t, namespace, "create", "rolebinding", "team", "--role=team", "--user=team")
+	c.AwaitPermission(t, "team", namespace, "pods")
+	got := c.plan(t, namespace, "--as=team", "-f", writeFile(t, routed("ModelServing", namespace, "two", "chat", "")))
+	if !strings.Contains(got.stdout, `already listed by ModelServing "one"`) || !strings.Contains(got.stdout, "HostConflict") || strings.Contains(got.stdout, "could not read") {
+		t.Error(got)
+	}
+}

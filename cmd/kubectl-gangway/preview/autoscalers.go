@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/spec/schedule"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
@@ -23,21 +25,13 @@ import (
 // target move into the range from minReplicas to maxReplicas. A window counts if it holds at the time of the plan.
 
 // planAutoscalers returns what kubectl apply does with the ModelAutoscalers of the input, and remembers the accepted ones.
-func (p *planner) planAutoscalers(ctx context.Context, input []*unstructured.Unstructured) ([]Object, error) {
+func (p *planner) planAutoscalers(results []applied) ([]Object, error) {
 	var objects []Object
-	for _, local := range input {
-		if local.GroupVersionKind() != autoscalerKind {
+	for _, result := range results {
+		if isModel(result.local) {
 			continue
 		}
-		result, err := p.applier.apply(ctx, local)
-		if apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
-			p.skipped = append(p.skipped, fmt.Sprintf("%v, so the plan ignores it", err))
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		objects = append(objects, describeApplied(local, result))
+		objects = append(objects, describeApplied(result))
 		if result.after == nil || result.isBeingDeleted() {
 			continue
 		}
@@ -66,7 +60,7 @@ func (p *planner) appendScaledModels(ctx context.Context, planned []Object) ([]O
 		if slices.ContainsFunc(planned, isStored) {
 			continue
 		}
-		model, err := p.planModel(ctx, stored, applied{before: stored, after: stored.DeepCopy(), unchecked: p.applier.cluster == nil})
+		model, err := p.planModel(ctx, applied{local: stored, before: stored, after: stored.DeepCopy()})
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +81,7 @@ func (p *planner) storedModelOf(ctx context.Context, a *gangwayv1alpha1.ModelAut
 		model.SetGroupVersionKind(vllmServiceKind)
 	case gangwayv1alpha1.RoleScalingAdapterKind:
 		adapter := &gangwayv1alpha1.RoleScalingAdapter{}
-		if err := p.applier.reader.Get(ctx, key, adapter); err != nil {
+		if err := p.after.store.Get(ctx, key, adapter); err != nil {
 			return nil, err
 		}
 		key.Name = adapter.Spec.ModelServing
@@ -95,59 +89,93 @@ func (p *planner) storedModelOf(ctx context.Context, a *gangwayv1alpha1.ModelAut
 	return model, p.applier.reader.Get(ctx, key, model)
 }
 
-// followAutoscalers does with an accepted model what the webhook and the autoscaler do: the first keeps its replicas, and
-// the second then applies its limits. It returns the ModelAutoscalers that exist once the input is applied.
-func (p *planner) followAutoscalers(ctx context.Context, result *applied) (autoscalers.Set, error) {
+// scalers are the ModelAutoscalers of a namespace.
+type scalers struct {
+	autoscalers.Set
+	// inForce are those that control their targets.
+	inForce []gangwayv1alpha1.ModelAutoscaler
+}
+
+// readScalers uses only the autoscalers of the input if the user may not list the stored ones. The forecast then shows a change
+// of replicas that may not happen, which is the safer error.
+func readScalers(ctx context.Context, from client.Reader, namespace string, input []gangwayv1alpha1.ModelAutoscaler) (s scalers, err error) {
+	s.Set, err = autoscalers.Read(ctx, from, namespace)
+	if apierrors.IsForbidden(err) {
+		s.Items = slices.DeleteFunc(slices.Clone(input), func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.Namespace != namespace })
+	} else if err != nil {
+		return s, err
+	}
+	isComplete := err == nil
+	for _, a := range s.Items {
+		rival, err := s.Rival(ctx, from, &a)
+		knowsRivals := isComplete && err == nil
+		if apierrors.IsForbidden(err) { // The user may not list HorizontalPodAutoscalers.
+			rival, err = s.Rival(ctx, objectstore.New(nil), &a)
+		}
+		if err != nil {
+			return s, err
+		}
+		if rival == "" && (knowsRivals || !givesWay(&a)) {
+			s.inForce = append(s.inForce, a)
+		}
+	}
+	return s, nil
+}
+
+// followAutoscalers applies the limits of an accepted model's autoscaler. It returns the ModelAutoscalers that exist once the
+// input is applied.
+func (p *planner) followAutoscalers(ctx context.Context, result *applied) (scalers, error) {
 	if result.after == nil {
-		return autoscalers.Set{}, nil
+		return scalers{}, nil
 	}
-	// Without the permission, the forecast shows a change of replicas that may not happen, which is the safer error.
-	all, err := autoscalers.Read(ctx, p.applier.reader, result.after.GetNamespace())
-	if err != nil && !apierrors.IsForbidden(err) {
+	all, err := readScalers(ctx, p.after.store, result.after.GetNamespace(), p.autoscalers)
+	if err != nil {
 		return all, err
-	}
-	if result.unchecked && result.before != nil {
-		if kept, warning := all.Keep(result.after, result.before); kept > 0 {
-			result.warnings = append(result.warnings, warning)
-			if err := unstructured.SetNestedField(result.after.Object, kept, "spec", "replicas"); err != nil {
-				return all, err
-			}
-		}
-	}
-	for _, changed := range p.autoscalers {
-		i := slices.IndexFunc(all.Items, func(a gangwayv1alpha1.ModelAutoscaler) bool {
-			return a.Namespace == changed.Namespace && a.Name == changed.Name
-		})
-		if i >= 0 {
-			all.Items[i] = changed
-		} else {
-			all.Items = append(all.Items, changed)
-		}
 	}
 	warnings, err := autoscale(all, result.after, p.now)
 	result.warnings = append(result.warnings, warnings...)
 	return all, err
 }
 
-// autoscaleManifests gives earlier manifests the replicas that their autoscalers must have set since they were applied.
-func autoscaleManifests(ctx context.Context, source client.Reader, objects []*unstructured.Unstructured, now time.Time) error {
-	all, err := autoscalers.Read(ctx, source, "")
-	if err != nil {
-		return err
-	}
-	for _, obj := range objects {
-		if obj.GetUID() != manifestUID {
-			continue
+// scaleManifests gives earlier manifests the replicas that their autoscalers and adapters must have set since they were applied.
+func scaleManifests(ctx context.Context, store *objectstore.Store, manifests []*unstructured.Unstructured, now time.Time) error {
+	byNamespace := map[string]scalers{}
+	for _, obj := range manifests {
+		all, isRead := byNamespace[obj.GetNamespace()]
+		if !isRead {
+			var err error
+			if all, err = readScalers(ctx, store, obj.GetNamespace(), nil); err != nil {
+				return err
+			}
+			byNamespace[obj.GetNamespace()] = all
 		}
-		if _, err := autoscale(all, obj, now); err != nil {
+		if err := scaleManifest(ctx, store, obj, all, now); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+func scaleManifest(ctx context.Context, store *objectstore.Store, obj *unstructured.Unstructured, all scalers, now time.Time) (err error) {
+	isSame := func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.Name == obj.GetName() }
+	switch {
+	case isModel(obj):
+		_, err = autoscale(all, obj, now)
+		if err == nil && obj.GroupVersionKind() == modelServingKind {
+			err = scaleManifestRoles(ctx, store, obj, all, now)
+		}
+	case obj.GroupVersionKind() == autoscalerKind && !slices.ContainsFunc(all.inForce, isSame):
+		// Without this status, the webhook would keep the target's replicas for an autoscaler that does not set them.
+		condition := map[string]any{"type": gangwayv1alpha1.ConditionReady, "status": "False", "reason": gangwayv1alpha1.ReasonOtherAutoscaler}
+		obj.Object["status"] = map[string]any{"conditions": []any{condition}}
+	default:
+		return nil
+	}
+	return cmp.Or(err, store.Put(obj))
+}
+
 // autoscale moves spec.replicas of an object into the limits of its autoscaler, and describes the change.
-func autoscale(all autoscalers.Set, obj *unstructured.Unstructured, now time.Time) (warnings []string, err error) {
+func autoscale(all scalers, obj *unstructured.Unstructured, now time.Time) (warnings []string, err error) {
 	replicas, _, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas")
 	limited, warnings := limitReplicas(all, obj.GetKind(), obj, int32(replicas), now)
 	if len(warnings) == 0 {
@@ -157,7 +185,7 @@ func autoscale(all autoscalers.Set, obj *unstructured.Unstructured, now time.Tim
 }
 
 // autoscaleAdapter is autoscale for an adapter of ms. An adapter without replicas starts with the number that its role has.
-func autoscaleAdapter(all autoscalers.Set, adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha1.ModelServing, now time.Time) []string {
+func autoscaleAdapter(all scalers, adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha1.ModelServing, now time.Time) []string {
 	replicas := ptr.Deref(adapter.Spec.Replicas, 0)
 	for _, d := range rolescaling.Compute(ms, []gangwayv1alpha1.RoleScalingAdapter{*adapter}) {
 		replicas = ptr.Deref(d.Initial, replicas)
@@ -170,16 +198,14 @@ func autoscaleAdapter(all autoscalers.Set, adapter *gangwayv1alpha1.RoleScalingA
 }
 
 // limitReplicas returns the replicas that a target gets from its autoscaler, and a warning if they differ.
-func limitReplicas(all autoscalers.Set, kind string, target client.Object, replicas int32, now time.Time) (int32, []string) {
-	i := slices.IndexFunc(all.Items, func(a gangwayv1alpha1.ModelAutoscaler) bool {
-		ref := a.Spec.ScaleTargetRef
-		isTarget := a.Namespace == target.GetNamespace() && ref.Kind == kind && ref.Name == target.GetName()
-		return isTarget && isInForce(all, &a)
+func limitReplicas(all scalers, kind string, target client.Object, replicas int32, now time.Time) (int32, []string) {
+	i := slices.IndexFunc(all.inForce, func(a gangwayv1alpha1.ModelAutoscaler) bool {
+		return a.Spec.ScaleTargetRef.Kind == kind && a.Spec.ScaleTargetRef.Name == target.GetName()
 	})
 	if i < 0 || replicas == 0 { // 0 replicas turn autoscaling off.
 		return replicas, nil
 	}
-	a := &all.Items[i]
+	a := &all.inForce[i]
 	windows, _ := schedule.At(&a.Spec, now) // The autoscaler also ignores a window that it cannot read.
 	least, most := max(ptr.Deref(a.Spec.MinReplicas, 1), windows.MinReplicas), a.Spec.MaxReplicas
 	limited := min(max(replicas, least), most)
@@ -192,18 +218,6 @@ func limitReplicas(all autoscalers.Set, kind string, target client.Object, repli
 		warning += "; " + windows.Message
 	}
 	return limited, []string{warning}
-}
-
-// isInForce reports whether an autoscaler controls its target. It does not if an earlier one scales the same model or an overlapping
-// role. The stored autoscalers come first in the Set, so a new one yields to them even before its status reports that.
-func isInForce(all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) bool {
-	first := slices.IndexFunc(all.Items, func(other gangwayv1alpha1.ModelAutoscaler) bool {
-		return all.SubjectOf(&other).Overlaps(all.SubjectOf(a)) && !givesWay(&other)
-	})
-	if first < 0 {
-		return !givesWay(a) // The Set is empty for a user who may not list autoscalers.
-	}
-	return all.Items[first].Name == a.Name
 }
 
 // givesWay reports whether an autoscaler leaves its target to another autoscaler.

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	resourcev1 "k8s.io/api/resource/v1"
@@ -16,10 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation/field"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 var (
@@ -35,11 +32,7 @@ const immutableSpec = "spec: field is immutable; give the changed object a new n
 type inputClaims struct {
 	templates []resourcev1.ResourceClaimTemplate
 	claims    []resourcev1.ResourceClaim
-	// specs has the spec of each object that the input spells out, which excludes the templates of ComputeDomains.
-	specs map[claimKey]*resourcev1.ResourceClaimSpec
 }
-
-type claimKey struct{ kind, namespace, name string }
 
 func isClaim(obj *unstructured.Unstructured) bool {
 	kind := obj.GroupVersionKind().GroupKind()
@@ -48,10 +41,8 @@ func isClaim(obj *unstructured.Unstructured) bool {
 
 // planClaims collects the DRA objects in the input, and returns those that kubectl apply would fail on.
 func (p *planner) planClaims(ctx context.Context) (rejected []Object, _ error) {
-	p.claims.specs = map[claimKey]*resourcev1.ResourceClaimSpec{}
+	p.rejectedClaims = map[objectID]bool{}
 	for _, obj := range p.applier.input {
-		obj = obj.DeepCopy()
-		obj.SetNamespace(cmp.Or(obj.GetNamespace(), p.namespace))
 		if obj.GroupVersionKind().GroupKind() == computeDomainKind {
 			// NVIDIA's controller creates this template, which requests no GPUs.
 			name, _, _ := unstructured.NestedString(obj.Object, "spec", "channel", "resourceClaimTemplate", "name")
@@ -65,7 +56,8 @@ func (p *planner) planClaims(ctx context.Context) (rejected []Object, _ error) {
 			return nil, err
 		}
 		if len(errs) > 0 {
-			rejected = append(rejected, describeApplied(obj, applied{errors: errs}))
+			rejected = append(rejected, describeApplied(applied{local: obj, errors: errs}))
+			p.rejectedClaims[idOf(obj)] = true
 		} else {
 			p.claims.add(obj)
 		}
@@ -75,7 +67,6 @@ func (p *planner) planClaims(ctx context.Context) (rejected []Object, _ error) {
 
 func (c *inputClaims) add(obj *unstructured.Unstructured) {
 	spec, _ := decodeClaim(obj) // The object was accepted, so any unknown fields belong to a newer Kubernetes release.
-	c.specs[claimKey{obj.GetKind(), obj.GetNamespace(), obj.GetName()}] = spec
 	name := metav1.ObjectMeta{Namespace: obj.GetNamespace(), Name: obj.GetName()}
 	if obj.GetKind() == claimKind.Kind {
 		c.claims = append(c.claims, resourcev1.ResourceClaim{ObjectMeta: name, Spec: *spec})
@@ -90,22 +81,16 @@ func (a *applier) checkClaim(ctx context.Context, local *unstructured.Unstructur
 	if local.GetName() == "" {
 		return []string{"metadata.name: Required value"}, nil
 	}
-	stored := &unstructured.Unstructured{}
-	stored.SetGroupVersionKind(local.GroupVersionKind())
-	readErr := a.reader.Get(ctx, client.ObjectKeyFromObject(local), stored)
+	stored, readErr := a.stored(ctx, local)
 	switch {
 	case meta.IsNoMatchError(readErr):
 		return []string{"apiVersion: the cluster does not serve " + local.GetAPIVersion()}, nil
-	case apierrors.IsNotFound(readErr), apierrors.IsForbidden(readErr):
-		stored = nil
-	case readErr != nil:
-		return nil, fmt.Errorf("get %s %q: %w", local.GetKind(), local.GetName(), readErr)
+	case readErr != nil && !apierrors.IsForbidden(readErr):
+		return nil, readErr
 	}
-	spec, errs := decodeClaim(local)
-	if stored != nil && len(errs) == 0 {
-		if before, invalid := decodeClaim(stored); len(invalid) == 0 && !equality.Semantic.DeepEqual(before, spec) {
-			errs = []string{immutableSpec}
-		}
+	_, errs = decodeClaim(local)
+	if len(errs) == 0 && changesSpec(stored, local) {
+		errs = []string{immutableSpec}
 	}
 	if a.cluster == nil || apierrors.IsForbidden(readErr) {
 		return errs, nil
@@ -124,20 +109,35 @@ func (a *applier) checkClaim(ctx context.Context, local *unstructured.Unstructur
 	return reasons(status.Status()), nil
 }
 
+// changesSpec reports whether a manifest changes the spec of a stored object, which can be nil. A template's spec includes the labels
+// and annotations of its claims.
+func changesSpec(stored, local *unstructured.Unstructured) bool {
+	if stored == nil {
+		return false
+	}
+	before, invalid := decodeClaim(stored)
+	after, _ := decodeClaim(local)
+	if len(invalid) == 0 && !equality.Semantic.DeepEqual(before, after) {
+		return true
+	}
+	return slices.ContainsFunc([]string{"labels", "annotations"}, func(field string) bool {
+		from, _, _ := unstructured.NestedStringMap(stored.Object, "spec", "metadata", field)
+		to, _, _ := unstructured.NestedStringMap(local.Object, "spec", "metadata", field)
+		return !maps.Equal(from, to)
+	})
+}
+
 // decodeClaim returns the requests of a ResourceClaimTemplate or a ResourceClaim as the API server would store them in version v1.
 // It also returns an error for each field that it cannot read.
 func decodeClaim(obj *unstructured.Unstructured) (spec *resourcev1.ResourceClaimSpec, errs []string) {
 	template, claim := &resourcev1.ResourceClaimTemplate{}, &resourcev1.ResourceClaim{}
 	var into any = template
-	spec, path := &template.Spec.Spec, []string{"spec", "spec"}
+	spec = &template.Spec.Spec
 	if obj.GetKind() == claimKind.Kind {
-		into, spec, path = claim, &claim.Spec, path[1:]
+		into, spec = claim, &claim.Spec
 	}
 	obj = obj.DeepCopy()
-	if obj.GroupVersionKind().Version == "v1beta1" {
-		requests, _, _ := unstructured.NestedFieldNoCopy(obj.Object, append(path, "devices", "requests")...)
-		nestExactRequests(requests)
-	}
+	convertClaim(obj)
 	// Unlike the converter for unstructured objects, the JSON decoder names the field whose value has the wrong type.
 	data, err := obj.MarshalJSON()
 	if err == nil {
@@ -155,8 +155,17 @@ func decodeClaim(obj *unstructured.Unstructured) (spec *resourcev1.ResourceClaim
 	return spec, errs
 }
 
-// nestExactRequests converts the requests of v1beta1, which does not have the field "exactly" yet.
-func nestExactRequests(requests any) {
+// convertClaim converts the requests of v1beta1, which does not have the field "exactly" yet, to v1.
+func convertClaim(obj *unstructured.Unstructured) {
+	if obj.GroupVersionKind().Version != "v1beta1" {
+		return
+	}
+	obj.SetAPIVersion(resourcev1.SchemeGroupVersion.String())
+	path := []string{"spec", "spec", "devices", "requests"}
+	if obj.GetKind() == claimKind.Kind {
+		path = path[1:]
+	}
+	requests, _, _ := unstructured.NestedFieldNoCopy(obj.Object, path...)
 	list, _ := requests.([]any)
 	for i := range list {
 		if request, isObject := list[i].(map[string]any); isObject && request["firstAvailable"] == nil {
@@ -184,60 +193,5 @@ func setClaimDefaults(spec *resourcev1.ResourceClaimSpec) {
 			r := &request.FirstAvailable[i]
 			set(&r.AllocationMode, &r.Count, r.Tolerations)
 		}
-	}
-}
-
-// checkWithClaims adds what the webhook will report once the DRA objects of the input exist, and reports whether that includes
-// errors. A dry run cannot show this, because it does not store these objects.
-func (p *planner) checkWithClaims(ctx context.Context, o *Object, validate validator) bool {
-	if len(p.claims.specs) == 0 {
-		return false
-	}
-	state := validating.ClusterState{GatewayAPI: validating.Present, GatewayHidden: true}
-	otherErrs, otherWarnings := validate(state)
-	state.ResourceClaimTemplates, state.ResourceClaims = p.claimSpecs(ctx, claimTemplateKind, o.Namespace), p.claimSpecs(ctx, claimKind, o.Namespace)
-	errs, warnings := validate(state)
-	errs = slices.DeleteFunc(errs, func(err *field.Error) bool {
-		return slices.ContainsFunc(otherErrs, func(other *field.Error) bool { return other.Error() == err.Error() })
-	})
-	warnings = slices.DeleteFunc(warnings, func(w validating.Warning) bool {
-		isSame := func(other validating.Warning) bool { return other.String() == w.String() }
-		return slices.ContainsFunc(otherWarnings, isSame) || slices.Contains(o.Warnings, w.String())
-	})
-	return o.check(errs, warnings)
-}
-
-// claimSpecs returns the specs of one kind by name, as they are after the input is applied. The stored ones show whether a model
-// already had too few GPUs before the change.
-func (p *planner) claimSpecs(ctx context.Context, kind schema.GroupKind, namespace string) map[string]*resourcev1.ResourceClaimSpec {
-	specs := map[string]*resourcev1.ResourceClaimSpec{}
-	stored := &unstructured.UnstructuredList{}
-	stored.SetGroupVersionKind(resourcev1.SchemeGroupVersion.WithKind(kind.Kind + "List"))
-	_ = p.applier.reader.List(ctx, stored, client.InNamespace(namespace)) // Like the webhook, the plan skips what it cannot read.
-	for i := range stored.Items {
-		specs[stored.Items[i].GetName()], _ = decodeClaim(&stored.Items[i])
-	}
-	for key, spec := range p.claims.specs {
-		if key.kind == kind.Kind && key.namespace == namespace {
-			specs[key.name] = spec
-		}
-	}
-	return specs
-}
-
-// validator runs the webhook's rules for one change of a model.
-type validator func(validating.ClusterState) (field.ErrorList, []validating.Warning)
-
-// validatorOf picks the rules for a new model or, if old is not nil, for an update.
-func validatorOf[T any](
-	model, old *T,
-	create func(*T, validating.ClusterState) (field.ErrorList, []validating.Warning),
-	update func(_, _ *T, _ validating.ClusterState) (field.ErrorList, []validating.Warning),
-) validator {
-	return func(state validating.ClusterState) (field.ErrorList, []validating.Warning) {
-		if old == nil {
-			return create(model, state)
-		}
-		return update(model, old, state)
 	}
 }

@@ -56,6 +56,7 @@ var claimEdits = map[string]claimEdit{
 	"a default is omitted":        {[]string{", count: 1", ""}, 0, "ms/model would be unchanged"},
 	"more GPUs with a new name":   {[]string{"one-gpu", "new", "count: 1", "count: 2", "size=1", "size=2"}, 2, "ms/model is accepted"},
 	"more GPUs with the old name": {[]string{"count: 1", "count: 2"}, 1, "resourceclaimtemplate/one-gpu would be rejected\n  Error:       spec: field is immutable; give"},
+	"a label for the claims":      {[]string{"spec:\n  spec:", "spec:\n  metadata: {labels: {team: a}}\n  spec:"}, 1, "spec: field is immutable; give"},
 	"an unknown field":            {[]string{"one-gpu", "new", "exactly", "exact"}, 1, "spec.spec.devices.requests[0].exact: unknown field"},
 	"a quoted number":             {[]string{"one-gpu", "new", "count: 1", `count: "1"`}, 1, "exactly.count: must be of type int64, not string"},
 	"too few GPUs in a new template": {

@@ -4,6 +4,7 @@ package preview
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 )
 
@@ -30,6 +32,7 @@ reports whether the cluster currently has capacity for them. To print every step
 
 With --from-dir, the command reads the existing objects from a directory instead of a cluster. The directory can contain
 the output of kubectl get -o yaml or the manifests that you applied earlier. An empty directory means that nothing exists yet.
+Kustomizations under --from-dir and -f are built, unless they need remote files or plugins. Render Helm charts first.
 
 With --from-kthena, the command shows what Gangway would do to each ModelServing after replacing Kthena. You do not need
 manifests or a Gangway installation. The plan covers all namespaces unless you set --namespace. In this mode, exit code 2
@@ -54,6 +57,8 @@ type options struct {
 	serverSide     bool
 	forceConflicts bool
 	fieldManager   string
+	// isKustomized is true if the input comes from a kustomization.
+	isKustomized bool
 }
 
 // NewCommand returns the command plan.
@@ -107,7 +112,7 @@ func (o *options) run(ctx context.Context) error {
 	if o.fromKthena {
 		return o.planMove(ctx)
 	}
-	input, err := readInput(o.files.ToOptions(), o.In)
+	input, err := o.readInput()
 	if err != nil {
 		return err
 	}
@@ -126,6 +131,9 @@ func (o *options) run(ctx context.Context) error {
 		if err := setNamespace(obj, namespace, enforced); err != nil {
 			return err
 		}
+	}
+	for _, obj := range input {
+		obj.SetNamespace(cmp.Or(obj.GetNamespace(), namespace))
 	}
 	planner, err := o.planner(ctx, namespace, input)
 	if err != nil {
@@ -152,7 +160,7 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 	}
 	plan.Objects = append(plan.Objects, rejectedClaims...)
 	if p.applier.cluster != nil {
-		if err := o.addRoom(ctx, p.applier.cluster, p.claims, plan.Objects); err != nil {
+		if err := o.addRoom(ctx, p.after.store, p.claims, plan.Objects); err != nil {
 			return plan, err
 		}
 	}
@@ -162,7 +170,7 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 	for _, reason := range p.applier.notAsked {
 		o.note(reason + ", so the webhooks and policies of the cluster did not check it")
 	}
-	o.NoteMissing(p.observer.Missing(), "the forecast may differ from what happens")
+	o.NoteMissing(p.after.observer.Missing(), "the forecast may differ from what happens")
 	return plan, nil
 }
 
@@ -175,25 +183,25 @@ func (o *options) planner(ctx context.Context, namespace string, input []*unstru
 	if err != nil {
 		return nil, err
 	}
-	a := &applier{input: input, schemas: schemas, warnings: &warnings{}, serverSide: o.serverSide, forceConflicts: o.forceConflicts, fieldManager: o.manager()}
-	var source observe.Source
+	a := &applier{
+		input: input, schemas: schemas, now: o.Clock.Now(), warnings: &warnings{},
+		serverSide: o.serverSide, forceConflicts: o.forceConflicts, fieldManager: o.manager(),
+	}
+	var stored *simulator
 	if o.fromDir != "" {
-		source, err = o.directory(ctx, namespace, schemas, input)
+		stored, err = o.directory(ctx, namespace, schemas, input)
 	} else {
-		source, err = o.cluster(a)
+		stored, err = o.cluster(a)
 	}
 	if err != nil {
 		return nil, err
 	}
-	a.reader = source
-	observer, err := observe.New(source)
-	if err != nil {
-		return nil, err
-	}
-	return &planner{applier: a, observer: observer, namespace: namespace, now: o.Clock.Now()}, nil
+	a.reader = stored.store
+	after, err := stored.fork()
+	return &planner{applier: a, after: after, now: a.now}, err
 }
 
-func (o *options) cluster(a *applier) (observe.Source, error) {
+func (o *options) cluster(a *applier) (*simulator, error) {
 	wrap := o.Config.WrapConfigFn
 	o.Config.WrapConfigFn = func(cfg *rest.Config) *rest.Config {
 		cfg = wrap(cfg)
@@ -209,7 +217,7 @@ func (o *options) cluster(a *applier) (observe.Source, error) {
 		return nil, fmt.Errorf("read the APIs of the cluster: %w", err)
 	}
 	a.cluster = c
-	return observe.Cluster(c, discovery), nil
+	return newSimulator(objectstore.New(objectstore.Memoize(observe.Cluster(c, discovery))))
 }
 
 // manager returns the field manager of kubectl apply.

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,13 +14,13 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/vllm"
-	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // Deployment is what happens to the objects of a VLLMService. Kubernetes creates and deletes the Pods of its Deployment.
@@ -55,28 +54,13 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if err != nil {
 		return err
 	}
-	snapshot, err := p.observer.VLLMService(ctx, v)
+	snapshot, err := p.after.vllmService(ctx, v)
 	if err != nil {
 		return err
 	}
-	p.assumeWeights(snapshot.Route.Claims)
-	observed := snapshot.Route // Admission must not warn about an assumed controller.
-	p.assumeController(&snapshot.Route)
-	if old != nil && old.UID == manifestUID {
-		if err := p.addDeployment(ctx, old, &snapshot); err != nil {
-			return err
-		}
-	}
-	if result.unchecked && o.check(admission.VLLMService(v, old, observed)) {
-		return nil
-	}
-	if p.checkWithClaims(ctx, o, validatorOf(v, old, validating.VLLMService, validating.VLLMServiceUpdate)) {
-		return nil
-	}
-	if result.unchecked && snapshot.PVC == nil { // Files rarely contain the claim.
-		snapshot.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
-	}
-	o.failsRequests = old != nil && failsRequests(admission.VLLMService(v, old, observed))
+	p.useFinalClaims(&snapshot.Route)
+	o.failsRequests = old != nil && failsRequests(admission.VLLMService(v, old, snapshot.Route))
+	p.after.assumeController(&snapshot.Route) // Admission must not warn about an assumed controller.
 	if err := p.followWindows(ctx, &snapshot.Route, v.Spec.Replicas, o); err != nil {
 		return err
 	}
@@ -115,25 +99,29 @@ func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *apps
 	return paused
 }
 
+// workloadActions returns the actions of a plan in order, without those for the download Job, which comes before the plan.
+func workloadActions(p vllm.Plan) (actions []action.Action) {
+	for _, sequence := range p.Sequences {
+		if sequence.Name != "weights" {
+			actions = append(actions, slices.Concat(sequence.Stages...)...)
+		}
+	}
+	return actions
+}
+
 func deployment(s vllm.Snapshot, now time.Time) *Deployment {
 	d, p := &Deployment{Writes: []forecast.Write{}}, planAfterSurvey(s, now)
 	after := s.Deployment
-	for _, sequence := range p.Sequences {
-		if sequence.Name == "weights" {
-			continue // The Job comes before this plan, and Download describes it.
-		}
-		for _, stage := range sequence.Stages {
-			for _, a := range stage {
-				d.Writes = append(d.Writes, forecast.NewWrite(a))
-				if written, ok := a.Object.(*appsv1.Deployment); ok && a.Verb != action.Delete {
-					after = written
-				}
-			}
+	for _, a := range workloadActions(p) {
+		d.Writes = append(d.Writes, forecast.NewWrite(a))
+		if written, ok := a.Object.(*appsv1.Deployment); ok && a.Verb != action.Delete {
+			after = written
 		}
 	}
 	d.Desired = int(ptr.Deref(s.VLLMService.Spec.Replicas, 1))
 	for _, c := range p.Status.Conditions {
-		if c.Reason == aiinfrav1alpha1.ReasonNameConflict || c.Reason == aiinfrav1alpha1.ReasonPVCNotFound {
+		lacksRoute := c.Type == aiinfrav1alpha1.ConditionRouteReady && c.Status == metav1.ConditionFalse && c.Reason != workloadv1alpha1.ReasonWaitingForGatewayController
+		if lacksRoute && d.Problem == "" || c.Reason == aiinfrav1alpha1.ReasonNameConflict || c.Reason == aiinfrav1alpha1.ReasonPVCNotFound {
 			d.Problem = c.Message
 		}
 	}

@@ -1,181 +1,169 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/plan/state"
-	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// manifestUID is the UID of a model or a ModelAutoscaler that was not read from a cluster: it is the manifest that was
-// applied before. Its Pods are not in the directory either, so they are assumed to be complete and Ready.
-const manifestUID types.UID = "manifest"
+// manifestUID starts the UID of an object that was not read from a cluster, but is the manifest that was applied earlier.
+const manifestUID = "manifest"
 
 // manifestAge is the time since an earlier manifest was applied. All deadlines have passed since then.
 const manifestAge = 24 * time.Hour
 
-// clusterScoped are the kinds without a namespace that the planners read.
-var clusterScoped = []string{"Namespace", "Node", "GatewayClass"}
+func isManifest(obj metav1.Object) bool { return strings.HasPrefix(string(obj.GetUID()), manifestUID) }
 
-// directory returns the objects below --from-dir. The Gateways and GatewayClasses of the input replace those of the
-// directory, because they are applied together with the models.
-func (o *options) directory(ctx context.Context, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (observe.Source, error) {
-	existing, err := readDir(o.fromDir)
+// directory returns the cluster that results from applying the manifests below --from-dir. Objects that were read from a
+// cluster stay as they are.
+func (o *options) directory(ctx context.Context, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (*simulator, error) {
+	all, err := o.readStored(ctx, namespace, schemas)
 	if err != nil {
 		return nil, err
 	}
-	var all []*unstructured.Unstructured
-	for _, obj := range slices.Concat(gatewaysIn(input), existing) { // Of two objects with one name, the first is read.
-		if obj.GetNamespace() == "" && !slices.Contains(clusterScoped, obj.GetKind()) {
-			obj.SetNamespace(namespace)
-		}
-		invalid, err := store(ctx, obj, schemas)
-		if err != nil {
-			return nil, fmt.Errorf("read %s %q under %s: %w", obj.GetKind(), obj.GetName(), o.fromDir, err)
-		}
-		// An invalid manifest is no error, because the input may be what corrects it. Kthena's CRD has other rules.
-		if len(invalid) > 0 && !o.fromKthena {
-			o.note(fmt.Sprintf("%s %q under %s cannot have been applied, so the plan ignores it: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
-			continue
-		}
-		all = append(all, obj)
+	routes := routesOf(slices.Concat(all, input))
+	applied := o.Clock.Now().Add(-manifestAge)
+	manifests := slices.DeleteFunc(slices.Clone(all), func(obj *unstructured.Unstructured) bool { return !isManifest(obj) })
+	sortByLikelyAge(manifests)
+	for i, obj := range manifests {
+		obj.SetCreationTimestamp(metav1.NewTime(applied.Add(time.Duration(i-len(manifests)) * time.Second)))
+		obj.SetUID(uidOf(manifestUID, obj, routes))
 	}
-	source, err := observe.Files(all)
-	if err != nil {
-		return nil, err
-	}
-	return source, autoscaleManifests(ctx, source, all, o.Clock.Now())
-}
-
-// store changes a model or a ModelAutoscaler to what a cluster would have stored. For a manifest, it also returns why the
-// CRD would have rejected it.
-func store(ctx context.Context, obj *unstructured.Unstructured, schemas admission.Schemas) (field.ErrorList, error) {
-	if !isPlanned(obj) {
-		return nil, nil
-	}
-	isManifest := obj.GetUID() == ""
-	if isManifest {
-		if err := markManifest(obj); err != nil {
+	store := objectstore.New(nil)
+	for _, obj := range all {
+		if err := store.Put(obj); err != nil {
 			return nil, err
 		}
 	}
-	if _, err := schemas.Default(obj); err != nil || !isManifest {
+	if err := assumePlatform(ctx, store, slices.Concat(all, input)); err != nil {
 		return nil, err
 	}
-	if obj.GroupVersionKind() == autoscalerKind {
-		delete(obj.Object, "status") // The default status would say that the autoscaler does not work yet.
+	if err := scaleManifests(ctx, store, manifests, o.Clock.Now()); err != nil {
+		return nil, err
+	}
+	cluster, err := newSimulator(store)
+	if err != nil {
+		return nil, err
+	}
+	return cluster, cluster.settle(ctx, slices.DeleteFunc(manifests, func(obj *unstructured.Unstructured) bool { return !isModel(obj) }), applied)
+}
+
+// readStored returns the objects below --from-dir as the API server would have stored them.
+func (o *options) readStored(ctx context.Context, namespace string, schemas admission.Schemas) (all []*unstructured.Unstructured, _ error) {
+	existing, err := o.readDir()
+	if err != nil {
+		return nil, err
+	}
+	seen := map[objectID]*unstructured.Unstructured{}
+	for _, obj := range slices.Backward(existing) {
+		obj.SetNamespace(cmp.Or(obj.GetNamespace(), namespace))
+		invalid, err := markStored(ctx, obj, schemas)
+		if err != nil {
+			return nil, fmt.Errorf("read %s %q under %s: %w", obj.GetKind(), obj.GetName(), o.fromDir, err)
+		}
+		switch later := seen[idOf(obj)]; {
+		case len(invalid) > 0 && !o.fromKthena:
+			// An invalid manifest is no error, because the input may be what corrects it. Kthena's CRD has other rules.
+			o.note(fmt.Sprintf("%s %q under %s cannot have been applied, so the plan ignores it: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
+		case later == nil:
+			all, seen[idOf(obj)] = append(all, obj), obj
+		case len(changes(obj, later)) > 0:
+			o.note(fmt.Sprintf("%s %q has different definitions under %s, and the plan uses the last one, as kubectl apply does", obj.GetKind(), obj.GetName(), o.fromDir))
+		}
+	}
+	slices.Reverse(all)
+	return all, nil
+}
+
+// markStored changes an object to what a cluster would have stored. For a manifest, it also returns why the CRD would have
+// rejected it.
+func markStored(ctx context.Context, obj *unstructured.Unstructured, schemas admission.Schemas) (field.ErrorList, error) {
+	if obj.GetUID() != "" {
+		return nil, addDefaults(obj, schemas)
+	}
+	manifest, err := obj.MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	obj.SetAnnotations(withEntry(obj.GetAnnotations(), corev1.LastAppliedConfigAnnotation, string(manifest)))
+	obj.SetUID(manifestUID)
+	obj.SetGeneration(1)
+	if err := addDefaults(obj, schemas); err != nil {
+		return nil, err
+	}
+	if isPlanned(obj) {
+		delete(obj.Object, "status") // An autoscaler's default status would say that it does not work yet.
 	}
 	return schemas.Validate(ctx, obj, nil), nil
 }
 
-func gatewaysIn(all []*unstructured.Unstructured) []*unstructured.Unstructured {
-	var gateways []*unstructured.Unstructured
-	for _, obj := range all {
-		kind := obj.GroupVersionKind()
-		if kind.Group == gatewayv1.GroupName && (kind.Kind == "Gateway" || kind.Kind == "GatewayClass") {
-			gateways = append(gateways, obj)
+// addDefaults adds what a cluster adds to an object right away, as far as Gangway reads it.
+func addDefaults(obj *unstructured.Unstructured, schemas admission.Schemas) error {
+	switch kind := obj.GroupVersionKind(); {
+	case kind == namespaceKind:
+		obj.SetLabels(withEntry(obj.GetLabels(), corev1.LabelMetadataName, obj.GetName()))
+	case kind.Group == volcano.API.GangKind().Group && kind.Kind == "Queue" && obj.Object["status"] == nil:
+		obj.Object["status"] = map[string]any{"state": "Open"}
+	case isClaim(obj):
+		convertClaim(obj)
+	}
+	_, err := schemas.Default(obj)
+	return err
+}
+
+func withEntry(m map[string]string, key, value string) map[string]string {
+	if m == nil {
+		m = map[string]string{}
+	}
+	m[key] = value
+	return m
+}
+
+// uidOf returns a UID for an object that no API server has stored. Models on a Gateway are told apart by their UIDs. The other
+// objects share the prefix as their UID, which keeps the names of their download Jobs the same in every plan.
+func uidOf(prefix string, obj *unstructured.Unstructured, routes []route.Input) types.UID {
+	if !slices.ContainsFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) }) {
+		return types.UID(prefix)
+	}
+	return types.UID(strings.Join([]string{prefix, obj.GetKind(), obj.GetNamespace(), obj.GetName()}, "."))
+}
+
+func isOwner(owner route.Owner, obj *unstructured.Unstructured) bool {
+	return owner.Kind == obj.GetKind() && owner.Namespace == obj.GetNamespace() && owner.Name == obj.GetName()
+}
+
+// sortByLikelyAge keeps the order in which kubectl applies the files, except that it moves the owner of a shared host before its
+// guests. A host belongs to its oldest model, and the files presumably describe a cluster that works.
+func sortByLikelyAge(manifests []*unstructured.Unstructured) {
+	routes := routesOf(manifests)
+	refused := map[*unstructured.Unstructured]int{}
+	for _, obj := range manifests {
+		i := slices.IndexFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) })
+		if i < 0 {
+			continue
 		}
-	}
-	return gateways
-}
-
-// markManifest makes an object look like one that was stored by kubectl apply.
-func markManifest(obj *unstructured.Unstructured) error {
-	manifest, err := obj.MarshalJSON()
-	if err != nil {
-		return err
-	}
-	annotations := obj.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[corev1.LastAppliedConfigAnnotation] = string(manifest)
-	obj.SetAnnotations(annotations)
-	obj.SetUID(manifestUID)
-	obj.SetGeneration(1)
-	delete(obj.Object, "status")
-	return nil
-}
-
-// assumeController adds the name of the Gateway controller that accepts the route in a forecast, if the GatewayClass could
-// not be read.
-func (p *planner) assumeController(in *route.Input) {
-	readable := !slices.ContainsFunc(p.observer.Missing(), func(message string) bool { return strings.HasPrefix(message, "gateway") })
-	if p.applier.cluster == nil || !readable {
-		room.AssumeController(in)
-	}
-}
-
-// addPods adds the objects to a snapshot that the controllers created for the earlier manifest.
-func (p *planner) addPods(ctx context.Context, old *workloadv1alpha1.ModelServing, s *state.Snapshot) error {
-	before, err := p.observer.ModelServing(ctx, old)
-	if err != nil {
-		return err
-	}
-	p.assumeController(&before.Route)
-	room.AssumeClaim(&before.Weights)
-	f, err := forecast.Run(forecast.Input{Snapshot: before, Now: p.now.Add(-manifestAge)})
-	if err != nil {
-		return fmt.Errorf("forecast the Pods of the earlier ModelServing %q: %w", old.Name, err)
-	}
-	ms := *s.ModelServing
-	ms.Status = f.End.ModelServing.Status
-	s.ModelServing = &ms
-	s.Weights.Job = f.End.Weights.Job
-	s.Revisions, s.Pods, s.Services = f.End.Revisions, f.End.Pods, f.End.Services
-	s.PodGroups, s.Gang.Scheduler = schedulers.Store(schedulers.Gangs(f.End.PodGroups, f.End.Gang.Scheduler), s.Gang.Scheduler)
-	s.Route.Service, s.Route.HTTPRoute = f.End.Route.Service, f.End.Route.HTTPRoute
-	return nil
-}
-
-// addDeployment adds the objects to a snapshot that the controllers created for the earlier manifest.
-func (p *planner) addDeployment(ctx context.Context, old *aiinfrav1alpha1.VLLMService, s *vllm.Snapshot) error {
-	before, err := p.observer.VLLMService(ctx, old)
-	if err != nil {
-		return err
-	}
-	p.assumeController(&before.Route)
-	before, _ = afterDownload(before, p.now.Add(-manifestAge))
-	for _, sequence := range vllm.Compute(before, p.now.Add(-manifestAge)).Sequences {
-		for _, stage := range sequence.Stages {
-			for _, a := range stage {
-				addObject(s, a.Object)
+		claim, namespaces := routes[i].Claim(), sets.New[string]()
+		for _, other := range routes {
+			if shareAHost(routes[i], other) && !claim.Allows(other.Owner.Namespace) {
+				namespaces.Insert(other.Owner.Namespace)
 			}
 		}
+		refused[obj] = len(namespaces)
 	}
-	return nil
-}
-
-func addObject(s *vllm.Snapshot, obj action.Object) {
-	switch o := obj.(type) {
-	case *appsv1.Deployment:
-		s.Deployment = o
-		o.Status.AvailableReplicas = *o.Spec.Replicas
-	case *corev1.Service:
-		s.Route.Service = o
-	case *gatewayv1.HTTPRoute:
-		s.Route.HTTPRoute = o
-	case *unstructured.Unstructured:
-		s.ServiceMonitor = o
-	}
+	slices.SortStableFunc(manifests, func(a, b *unstructured.Unstructured) int { return cmp.Compare(refused[a], refused[b]) })
 }

@@ -3,105 +3,73 @@ package preview
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/cli-runtime/pkg/resource"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/manifests"
 )
 
 var (
 	modelServingKind = workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.ModelServingKind)
 	vllmServiceKind  = aiinfrav1alpha1.GroupVersion.WithKind(aiinfrav1alpha1.VLLMServiceKind)
 	autoscalerKind   = gangwayv1alpha1.GroupVersion.WithKind("ModelAutoscaler")
+	namespaceKind    = corev1.SchemeGroupVersion.WithKind("Namespace")
 )
 
-// readInput reads the objects that the flags select in the same way as kubectl apply. The objects are not sent to a
-// cluster, so it need not know their kinds.
-func readInput(options resource.FilenameOptions, stdin io.Reader) ([]*unstructured.Unstructured, error) {
-	builder := resource.NewLocalBuilder().Unstructured()
-	if slices.Contains(options.Filenames, "-") {
-		options.Filenames = slices.DeleteFunc(slices.Clone(options.Filenames), func(name string) bool { return name == "-" })
-		builder.Stream(stdin, "standard input")
-	}
-	if len(options.Filenames) > 0 || options.Kustomize != "" {
-		builder.FilenameParam(false, &options)
-	}
-	return objects(builder)
-}
-
-// readDir reads all manifests below a directory. There may be none.
-func readDir(dir string) ([]*unstructured.Unstructured, error) {
-	info, err := os.Stat(dir)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("--from-dir=%s: there is no such directory; if nothing is deployed yet, use an empty directory", dir)
-	case err != nil:
-		return nil, fmt.Errorf("--from-dir: %w", err)
-	case !info.IsDir():
-		return nil, fmt.Errorf("--from-dir=%s: this is not a directory", dir)
-	}
-	found := false
-	err = filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
-		found = found || slices.Contains(resource.FileExtensions, filepath.Ext(path))
-		return err
-	})
-	if err != nil || !found {
-		return nil, err // The builder requires a file.
-	}
-	all, err := objects(resource.NewLocalBuilder().Unstructured().Path(true, dir))
+// readInput reads the objects that -f and -k select. The objects are not sent to a cluster, so it need not know their kinds.
+func (o *options) readInput() ([]*unstructured.Unstructured, error) {
+	files := o.files.ToOptions()
+	all, kustomizations, err := manifests.ReadInput(files, o.In)
 	if err != nil {
-		return nil, fmt.Errorf("--from-dir=%s: %w", dir, err)
+		return nil, err
 	}
-	return all, nil
-}
-
-func objects(builder *resource.Builder) ([]*unstructured.Unstructured, error) {
-	infos, err := builder.Flatten().Do().Infos()
-	if err != nil {
-		// The decoder repeats the complete document, or describes its own types.
-		message, _, _ := strings.Cut(err.Error(), " in '{")
-		message, _, _ = strings.Cut(message, " into Go value")
-		if file, found := strings.CutPrefix(message, "unable to decode "); found {
-			message = strings.Replace(file, ": ", " is not a manifest: ", 1)
+	o.isKustomized = files.Kustomize != "" || len(kustomizations) > 0
+	for _, dir := range kustomizations {
+		o.note(fmt.Sprintf("%s is a kustomization, so the plan is for kubectl apply -k %[1]s", dir))
+	}
+	for _, file := range files.Filenames {
+		if dir := manifests.KustomizationBeside(file); dir != "" && slices.ContainsFunc(all, isPlanned) {
+			o.note(fmt.Sprintf("%s is read without the kustomization beside it; to include that, use -k %s", file, dir))
 		}
-		return nil, errors.New(message + syntaxAdvice(message))
-	}
-	all := make([]*unstructured.Unstructured, 0, len(infos))
-	for _, info := range infos {
-		all = append(all, info.Object.(*unstructured.Unstructured))
 	}
 	return all, checkKinds(all)
 }
 
-// syntaxAdvice names the usual causes of the parser's errors.
-func syntaxAdvice(message string) string {
+// readDir reads all manifests below --from-dir. There may be none.
+func (o *options) readDir() ([]*unstructured.Unstructured, error) {
+	info, err := os.Stat(o.fromDir)
 	switch {
-	case strings.Contains(message, "cannot start any token"):
-		return "; indent with spaces instead of tabs, remove Markdown ``` lines, and quote values that start with @ or `"
-	case strings.Contains(message, "mapping values are not allowed"), strings.Contains(message, "could not find expected ':'"):
-		return "; check the indentation of that line and the previous one, and that each key ends with a colon and a regular space, not a no-break space"
-	case strings.Contains(message, "'Kind' is missing"):
-		return "; each object, including those in a List, needs a kind and an apiVersion with at most one /"
-	case strings.Contains(message, "no Items field"):
-		return "; a List cannot contain a List"
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, fmt.Errorf("--from-dir=%s: there is no such directory; if nothing is deployed yet, use an empty directory", o.fromDir)
+	case err != nil:
+		return nil, fmt.Errorf("--from-dir: %w", err)
+	case !info.IsDir():
+		return nil, fmt.Errorf("--from-dir=%s: this is not a directory", o.fromDir)
 	}
-	return ""
+	all, kustomizations, err := manifests.ReadDir(o.fromDir, true)
+	if err == nil {
+		err = checkKinds(all)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("--from-dir=%s: %w", o.fromDir, err)
+	}
+	if len(kustomizations) > 0 && !o.isKustomized && !o.fromKthena {
+		o.note(fmt.Sprintf("the kustomization %s was built, but the input is compared as it is; if it belongs to a kustomization too, use -k", kustomizations[0]))
+	}
+	return all, nil
 }
 
 // isPlanned reports whether the command shows what happens to an object.
 func isPlanned(obj *unstructured.Unstructured) bool {
-	kind := obj.GroupVersionKind()
-	return kind == modelServingKind || kind == vllmServiceKind || kind == autoscalerKind
+	return isModel(obj) || obj.GroupVersionKind() == autoscalerKind
 }
 
 // selectPlanned splits the objects into the planned ones, and a description of each other object.

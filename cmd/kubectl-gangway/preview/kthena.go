@@ -53,7 +53,7 @@ func (o *options) planMove(ctx context.Context) error {
 	if err := o.print(plan, namespace); err != nil {
 		return err
 	}
-	o.NoteMissing(p.observer.Missing(), "the forecast may differ from what happens")
+	o.NoteMissing(p.after.observer.Missing(), "the forecast may differ from what happens")
 	o.note(fmt.Sprintf("Gangway would change the Pods of %d of %d ModelServings", changed, len(plan.Objects)))
 	if changed == 0 {
 		return nil
@@ -77,14 +77,16 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	if stored.GetDeletionTimestamp() != nil {
 		return o, nil
 	}
-	result := applied{before: stored, after: stored}
+	result := applied{local: stored, before: stored, after: stored}
 	if err := p.modelServing(ctx, result, &o); err != nil {
 		return o, err
 	}
 	// A stored object is not rejected, but its manifest would be as a new one.
 	end := o.Forecast.End
 	errs, warnings := admission.ModelServing(end.ModelServing, nil, end.Route, end.Gang.PodGroups)
-	o.check(nil, warnings)
+	for _, w := range warnings {
+		o.Warnings = append(o.Warnings, w.String())
+	}
 	o.Warnings = slices.Concat(o.Warnings, ownerWarnings(stored), lostRevisionWarnings(&end))
 	for _, err := range errs {
 		o.Warnings = append(o.Warnings, err.Error()+" (the stored object is kept, but could not be created again)")

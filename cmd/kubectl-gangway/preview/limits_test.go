@@ -61,4 +61,9 @@ func TestFullQuotaAndQueue(t *testing.T) {
 			t.Errorf("%q is missing:\n%v", want, got)
 		}
 	}
+	raised := object("v1", "ResourceQuota", namespace, "gpus", "hard: {requests.nvidia.com/gpu: 3}") +
+		"---\n{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: " + namespace + "}, spec: {capability: {nvidia.com/gpu: 3}}}\n"
+	if got := c.plan(t, namespace, "-f", writeFile(t, modelWithAGPU+raised)); got.code != 2 || strings.Contains(got.stdout, "left") {
+		t.Errorf("with higher limits in the same input:\n%v", got)
+	}
 }

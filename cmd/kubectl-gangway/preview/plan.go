@@ -3,27 +3,22 @@ package preview
 import (
 	"context"
 	"fmt"
-	"reflect"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // Plan is what happens if the input is applied.
@@ -97,16 +92,17 @@ func newObject(obj *unstructured.Unstructured) Object {
 
 // planner computes Objects.
 type planner struct {
-	applier  *applier
-	observer *observe.Observer
-	now      time.Time
-	// namespace applies to the objects of the input that have none.
-	namespace string
-	claims    inputClaims
+	applier *applier
+	// after is the cluster once the input is applied, but before the controllers react.
+	after *simulator
+	now   time.Time
+	// claims are the accepted DRA objects of the input, and rejectedClaims the others.
+	claims         inputClaims
+	rejectedClaims map[objectID]bool
 	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
 	autoscalers []gangwayv1alpha1.ModelAutoscaler
-	// weighted are the routes of the stored models that have a weight after the input is applied.
-	weighted []route.Input
+	// finalClaims has the claims of the other models, for each changed model that shares its host with another changed model.
+	finalClaims map[modelinfo.ID][]route.Claim
 	// skipped says which objects of the input could not be planned, and why.
 	skipped []string
 }
@@ -114,24 +110,20 @@ type planner struct {
 // planAll plans the ModelAutoscalers first, because their limits apply to the models.
 func (p *planner) planAll(ctx context.Context, input []*unstructured.Unstructured) (Plan, error) {
 	plan := Plan{Objects: make([]Object, 0, len(input))}
-	autoscalers, err := p.planAutoscalers(ctx, input)
+	results, err := p.applyAll(ctx, input)
 	if err != nil {
 		return plan, err
 	}
-	models := slices.DeleteFunc(slices.Clone(input), func(obj *unstructured.Unstructured) bool { return obj.GroupVersionKind() == autoscalerKind })
-	results := make([]applied, len(models))
-	for i, local := range models {
-		results[i], err = p.applier.apply(ctx, local)
-		if err != nil {
-			return plan, err
-		}
-	}
-	p.weighted, err = weightedRoutes(results)
+	autoscalers, err := p.planAutoscalers(results)
 	if err != nil {
 		return plan, err
 	}
-	for i, local := range models {
-		model, err := p.planModel(ctx, local, results[i])
+	results = slices.DeleteFunc(results, func(r applied) bool { return !isModel(r.local) })
+	if err := p.divideHosts(ctx, results); err != nil {
+		return plan, err
+	}
+	for _, result := range results {
+		model, err := p.planModel(ctx, result)
 		if err != nil {
 			return plan, err
 		}
@@ -142,7 +134,7 @@ func (p *planner) planAll(ctx context.Context, input []*unstructured.Unstructure
 	return plan, err
 }
 
-func (p *planner) planModel(ctx context.Context, local *unstructured.Unstructured, result applied) (Object, error) {
+func (p *planner) planModel(ctx context.Context, result applied) (Object, error) {
 	scalers, err := p.followAutoscalers(ctx, &result)
 	if err != nil {
 		return Object{}, err
@@ -150,10 +142,10 @@ func (p *planner) planModel(ctx context.Context, local *unstructured.Unstructure
 	if err := p.followAdapters(ctx, &result, scalers); err != nil {
 		return Object{}, err
 	}
-	o := describeApplied(local, result)
+	o := describeApplied(result)
 	switch {
 	case o.Result == Rejected, result.isBeingDeleted():
-	case local.GroupVersionKind() == vllmServiceKind:
+	case result.local.GroupVersionKind() == vllmServiceKind:
 		err = p.vllmService(ctx, result, &o)
 	default:
 		err = p.modelServing(ctx, result, &o)
@@ -162,8 +154,8 @@ func (p *planner) planModel(ctx context.Context, local *unstructured.Unstructure
 }
 
 // describeApplied returns what kubectl apply does with the object itself, without what the controllers do next.
-func describeApplied(local *unstructured.Unstructured, result applied) Object {
-	o := newObject(local)
+func describeApplied(result applied) Object {
+	o := newObject(result.local)
 	o.Errors, o.Warnings = append(o.Errors, result.errors...), append(o.Warnings, result.warnings...)
 	if result.after == nil {
 		o.Result = Rejected
@@ -188,32 +180,16 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	if err != nil {
 		return err
 	}
-	snapshot, err := p.observer.ModelServing(ctx, ms)
+	snapshot, err := p.after.modelServing(ctx, ms)
 	if err != nil {
 		return err
 	}
-	p.assumeWeights(snapshot.Route.Claims)
-	observed := snapshot.Route // Admission must not warn about an assumed controller.
-	p.assumeController(&snapshot.Route)
-	if old != nil && old.UID == manifestUID {
-		if err := p.addPods(ctx, old, &snapshot); err != nil {
-			return err
-		}
-	}
-	if result.unchecked && o.check(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups)) {
-		return nil
-	}
-	if p.checkWithClaims(ctx, o, validatorOf(ms, old, validating.ModelServing, validating.ModelServingUpdate)) {
-		return nil
-	}
-	if result.unchecked {
-		o.warnOfIgnoredFields(ms, old, gang.Support(snapshot.Gang))
-	}
-	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups))
+	p.useFinalClaims(&snapshot.Route)
+	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, snapshot.Route, snapshot.Gang.PodGroups))
+	p.after.assumeController(&snapshot.Route) // Admission must not warn about an assumed controller.
 	if err := p.followWindows(ctx, &snapshot.Route, ms.Spec.Replicas, o); err != nil {
 		return err
 	}
-	room.AssumeClaim(&snapshot.Weights)
 	in := forecast.Input{Snapshot: snapshot, Now: p.now}
 	f, err := forecast.Run(in)
 	if err != nil {
@@ -225,31 +201,6 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err
-}
-
-// warnOfIgnoredFields adds the webhook's warnings about the fields of a new spec that the scheduler ignores.
-func (o *Object) warnOfIgnoredFields(ms, old *workloadv1alpha1.ModelServing, support gang.Support) {
-	if old != nil && reflect.DeepEqual(ms.Spec, old.Spec) {
-		return
-	}
-	for _, finding := range schedulers.Of(support).ForSpec(ms).Ignored(ms) {
-		o.Warnings = append(o.Warnings, finding.String())
-	}
-}
-
-// check stores the errors and warnings of Gangway's webhook, and reports whether there are errors.
-func (o *Object) check(errs field.ErrorList, warnings []validating.Warning) bool {
-	for _, err := range errs {
-		o.Errors = append(o.Errors, err.Error())
-	}
-	for _, w := range warnings {
-		o.Warnings = append(o.Warnings, w.String())
-	}
-	if len(errs) == 0 {
-		return false
-	}
-	o.Result, o.Changes = Rejected, []fields.Change{}
-	return true
 }
 
 // typed returns the object after and before the change; old is nil if it is new.

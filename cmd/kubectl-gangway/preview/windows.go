@@ -5,14 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/spec/schedule"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -25,17 +23,18 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	if asleep == nil || asleep.Status != metav1.ConditionTrue || ptr.Deref(replicas, 1) == 0 {
 		return nil
 	}
-	all, err := autoscalers.Read(ctx, p.applier.reader, o.Namespace, p.autoscalers...)
-	if err != nil && !apierrors.IsForbidden(err) {
+	all, err := readScalers(ctx, p.after.store, o.Namespace, p.autoscalers)
+	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(p.autoscalers, func(a gangwayv1alpha1.ModelAutoscaler) bool {
-		return all.SubjectOf(&a).Model == modelinfo.NewID(o.Kind, o.Namespace, o.Name) && isInForce(all, &a) && p.openedWindow(&a) != ""
+	i := slices.IndexFunc(all.inForce, func(a gangwayv1alpha1.ModelAutoscaler) bool {
+		isInInput := slices.ContainsFunc(p.autoscalers, func(b gangwayv1alpha1.ModelAutoscaler) bool { return b.Namespace == a.Namespace && b.Name == a.Name })
+		return isInInput && all.SubjectOf(&a).Model == modelinfo.NewID(o.Kind, o.Namespace, o.Name) && p.openedWindow(&a) != ""
 	})
 	if i < 0 {
 		return nil
 	}
-	a := &p.autoscalers[i]
+	a := &all.inForce[i]
 	o.wakes = true
 	warning := fmt.Sprintf("the model is scaled to zero, and the schedule %q of ModelAutoscaler %q scales it up", p.openedWindow(a), a.Name)
 	if modelinfo.TakesTurns(in.ScaleToZero) {

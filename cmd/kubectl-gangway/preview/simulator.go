@@ -1,0 +1,216 @@
+package preview
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// simulator runs Gangway's planners for the models of a Store, and stores what the controllers would write.
+type simulator struct {
+	store    *objectstore.Store
+	observer *observe.Observer
+	// ends has the Pods, revisions and gangs of each simulated ModelServing. No other model reads them, so they are not in the Store.
+	ends map[client.ObjectKey]state.Snapshot
+}
+
+func newSimulator(store *objectstore.Store) (*simulator, error) {
+	observer, err := observe.New(store)
+	return &simulator{store, observer, map[client.ObjectKey]state.Snapshot{}}, err
+}
+
+// fork returns a simulator that starts in the same state, and whose changes do not affect this one.
+func (c *simulator) fork() (*simulator, error) {
+	forked, err := newSimulator(objectstore.New(c.store))
+	maps.Copy(forked.ends, c.ends)
+	return forked, err
+}
+
+func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
+	s, err := c.observer.ModelServing(ctx, ms)
+	room.AssumeClaim(&s.Weights)
+	if end, isSimulated := c.ends[client.ObjectKeyFromObject(ms)]; isSimulated {
+		s.Weights.Job = end.Weights.Job
+		s.Revisions, s.Pods, s.Services = end.Revisions, end.Pods, end.Services
+		s.PodGroups, s.Gang.Scheduler = schedulers.Store(schedulers.Gangs(end.PodGroups, end.Gang.Scheduler), s.Gang.Scheduler)
+	}
+	return s, err
+}
+
+func (c *simulator) vllmService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error) {
+	s, err := c.observer.VLLMService(ctx, v)
+	if s.PVC == nil && objectstore.IsOffline(c.store) { // Files rarely contain the claim.
+		s.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
+	}
+	return s, err
+}
+
+// route returns the input for a model's route.
+func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (route.Input, error) {
+	model, err := decodeModel(obj)
+	if err != nil {
+		return route.Input{}, err
+	}
+	if v, isVLLMService := model.(*aiinfrav1alpha1.VLLMService); isVLLMService {
+		s, err := c.vllmService(ctx, v)
+		return s.Route, err
+	}
+	s, err := c.modelServing(ctx, model.(*workloadv1alpha1.ModelServing))
+	return s.Route, err
+}
+
+// assumeController adds the name of the Gateway controller that accepts the route in a forecast, if the GatewayClass could
+// not be read.
+func (c *simulator) assumeController(in *route.Input) {
+	isHidden := slices.ContainsFunc(c.observer.Missing(), func(message string) bool { return strings.HasPrefix(message, "gateway") })
+	if isHidden || objectstore.IsOffline(c.store) {
+		room.AssumeController(in)
+	}
+}
+
+const (
+	// maxRounds limits how often settle runs each model. A name moves from one model to another in three rounds.
+	maxRounds = 6
+	// roundTime is longer than a typical forecast, so that a round does not find times in the future.
+	roundTime = time.Hour
+)
+
+// settle runs the controllers for some models, oldest first, until they have divided their hosts among themselves.
+func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructured, start time.Time) error {
+	for round := range maxRounds {
+		var rivals []*unstructured.Unstructured
+		isStable := true
+		for _, before := range models {
+			after, hasRivals, err := c.reconcile(ctx, before, start.Add(time.Duration(round)*roundTime))
+			if err != nil {
+				return fmt.Errorf("simulate the controller for %s %q: %w", before.GetKind(), before.GetName(), err)
+			}
+			if hasRivals {
+				rivals = append(rivals, after)
+				isStable = isStable && round > 0 && len(changedFields(before, after, "status", "host")) == 0
+			}
+		}
+		if isStable {
+			break
+		}
+		models = rivals
+	}
+	return nil
+}
+
+// reconcile stores a model with its new status, and the objects that it controls. It also reports whether other models use its host.
+func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructured, now time.Time) (_ *unstructured.Unstructured, hasRivals bool, _ error) {
+	model, err := decodeModel(obj)
+	if err != nil {
+		return nil, false, err
+	}
+	var in route.Input
+	var status any
+	switch m := model.(type) {
+	case *workloadv1alpha1.ModelServing:
+		in, err = c.reconcileModelServing(ctx, m, now)
+		status = &m.Status
+	case *aiinfrav1alpha1.VLLMService:
+		in, err = c.reconcileVLLMService(ctx, m, now)
+		status = &m.Status
+	}
+	if err != nil {
+		return nil, false, err
+	}
+	// Encoding the whole model would change how its spec is spelled, and the plan would list that as a change.
+	obj = obj.DeepCopy()
+	if obj.Object["status"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(status); err != nil {
+		return nil, false, err
+	}
+	return obj, len(in.Claims) > 0, c.store.Put(obj)
+}
+
+func (c *simulator) reconcileModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing, now time.Time) (route.Input, error) {
+	if names.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)) > names.MaxPods {
+		return route.Input{}, nil // Admission rejects such a model, and its Pods would not fit into memory.
+	}
+	s, err := c.modelServing(ctx, ms)
+	if err != nil {
+		return s.Route, err
+	}
+	c.assumeController(&s.Route)
+	f, err := forecast.Run(forecast.Input{Snapshot: s, Now: now})
+	if err != nil {
+		return s.Route, err
+	}
+	ms.Status = f.End.ModelServing.Status
+	c.ends[client.ObjectKeyFromObject(ms)] = f.End
+	if service := f.End.Route.Service; service != nil {
+		err = c.store.Put(service)
+	}
+	if r := f.End.Route.HTTPRoute; r != nil && err == nil {
+		return s.Route, c.store.Put(r)
+	}
+	if s.Route.HTTPRoute != nil {
+		c.store.Delete(schema.GroupKind{Group: gatewayv1.GroupName, Kind: "HTTPRoute"}, client.ObjectKeyFromObject(s.Route.HTTPRoute))
+	}
+	return s.Route, err
+}
+
+func (c *simulator) reconcileVLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMService, now time.Time) (in route.Input, _ error) {
+	for range 2 { // The second plan reports the result of the first.
+		s, err := c.vllmService(ctx, v)
+		if err != nil {
+			return in, err
+		}
+		c.assumeController(&s.Route)
+		s, _ = afterDownload(s, now)
+		p := planAfterSurvey(s, now)
+		for _, a := range workloadActions(p) {
+			if err := c.write(a); err != nil {
+				return in, err
+			}
+		}
+		in, v.Status = s.Route, p.Status
+	}
+	return in, nil
+}
+
+// write carries out an action for a VLLMService. A Deployment is assumed to become available.
+func (c *simulator) write(a action.Action) error {
+	obj, isObject := a.Object.(client.Object)
+	switch {
+	case !isObject:
+		return nil
+	case a.Verb == action.Delete:
+		kind, err := apiutil.GVKForObject(obj, objectstore.Scheme())
+		c.store.Delete(kind.GroupKind(), client.ObjectKeyFromObject(obj))
+		return err
+	}
+	if d, isDeployment := obj.(*appsv1.Deployment); isDeployment {
+		n := ptr.Deref(d.Spec.Replicas, 1)
+		d.Status = appsv1.DeploymentStatus{ObservedGeneration: d.Generation, Replicas: n, UpdatedReplicas: n, ReadyReplicas: n, AvailableReplicas: n}
+	}
+	return c.store.Put(obj)
+}

@@ -1,0 +1,196 @@
+package preview
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// A dry run stores nothing, so the API server checks each object beside the stored objects only. But the objects of one input
+// affect each other: two models can ask for the same name, and a model can come with its Gateway, its claims or its canary.
+
+// applyAll returns what kubectl apply does with each planned object, given that the whole input is applied. Afterwards, p.after
+// has the accepted objects.
+func (p *planner) applyAll(ctx context.Context, planned []*unstructured.Unstructured) (results []applied, err error) {
+	for _, local := range planned {
+		result, err := p.applier.apply(ctx, local)
+		if isUnavailable := apierrors.IsForbidden(err) || meta.IsNoMatchError(err); isUnavailable && !isModel(local) {
+			p.skipped = append(p.skipped, err.Error()+", so the plan ignores it")
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, result)
+	}
+	if len(p.applier.input) > 1 {
+		together := objectstore.New(p.applier.reader)
+		if err := p.putInput(ctx, together, results); err != nil {
+			return nil, err
+		}
+		for i := range results {
+			if err := p.reconsider(ctx, &results[i], together); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return results, p.putInput(ctx, p.after.store, results)
+}
+
+// putInput adds the objects of the input to a Store, except for the rejected ones.
+func (p *planner) putInput(ctx context.Context, store *objectstore.Store, results []applied) error {
+	for _, obj := range p.applier.input {
+		if id := idOf(obj); !isPlanned(obj) && !p.rejectedClaims[id] {
+			// Most of these objects are of no interest to Gangway, and the user's Secrets should not be read without need.
+			store.PutLazily(id.kind, id.key, func() (*unstructured.Unstructured, error) { return p.mergeUnplanned(ctx, obj) })
+		}
+	}
+	for _, result := range results {
+		if result.after == nil {
+			continue
+		}
+		if err := store.Put(result.after); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mergeUnplanned returns an object of another kind as it would be stored. It returns the stored object, or nil, if the CRD
+// rejects the manifest.
+func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	stored, err := p.applier.stored(ctx, local)
+	if err != nil && !apierrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
+		return nil, err
+	}
+	if stored != nil && isClaim(local) {
+		convertClaim(stored)
+		return stored, nil // Its spec is immutable.
+	}
+	if stored != nil {
+		stored.SetAPIVersion(local.GetAPIVersion()) // Unlike an API server, files return the version that they were written in.
+	}
+	after, err := p.applier.merged(local, stored)
+	if err != nil || len(p.applier.schemas.Validate(ctx, after, stored)) > 0 {
+		return stored, err
+	}
+	return after, nil
+}
+
+// reconsider corrects a result by what the rest of the input changes in the response of Gangway's webhooks. It keeps what only the
+// API server can know, such as the errors of Pod templates and of other webhooks.
+func (p *planner) reconsider(ctx context.Context, result *applied, together *objectstore.Store) error {
+	candidate := *result
+	if result.after == nil {
+		if err := p.applier.beforeValidation(ctx, &candidate); err != nil {
+			return err
+		}
+	}
+	if candidate.after == nil || result.isNotSent {
+		return nil
+	}
+	errsAlone, warningsAlone, err := validate(ctx, candidate, p.applier.reader)
+	if err != nil {
+		return err
+	}
+	errs, warnings, err := validate(ctx, candidate, together)
+	if err != nil {
+		return err
+	}
+	result.errors, result.warnings = replace(result.errors, errsAlone, errs), replace(result.warnings, warningsAlone, warnings)
+	switch {
+	case len(result.errors) > 0:
+		result.after = nil
+	case result.after == nil:
+		result.after = candidate.after
+		p.applier.noteNotAsked(result, "%s %q is valid only together with the other objects of the input")
+	}
+	return nil
+}
+
+// replace removes the texts that are only in from, and adds those that are only in to.
+func replace(texts, from, to []string) []string {
+	texts = slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return slices.Contains(from, text) && !slices.Contains(to, text) })
+	for _, text := range to {
+		if !slices.Contains(from, text) && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// divideHosts simulates the changed models that share a host, so that each forecast knows which names the others end up with.
+func (p *planner) divideHosts(ctx context.Context, results []applied) error {
+	var changed []*unstructured.Unstructured
+	for _, r := range results {
+		if r.after != nil && !r.isBeingDeleted() && (r.before == nil || len(changedFields(r.before, r.after, "spec")) > 0) {
+			changed = append(changed, r.after)
+		}
+	}
+	routes := routesOf(changed)
+	rivals := slices.DeleteFunc(changed, func(obj *unstructured.Unstructured) bool {
+		i := slices.IndexFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) })
+		return i < 0 || !slices.ContainsFunc(routes, func(other route.Input) bool { return shareAHost(routes[i], other) })
+	})
+	if len(rivals) == 0 {
+		return nil
+	}
+	end, err := p.after.fork()
+	if err != nil {
+		return err
+	}
+	if err := end.settle(ctx, rivals, p.now); err != nil {
+		return err
+	}
+	p.finalClaims = map[modelinfo.ID][]route.Claim{}
+	for _, obj := range rivals {
+		in, err := end.route(ctx, obj)
+		if err != nil {
+			return err
+		}
+		p.finalClaims[modelinfo.NewID(obj.GetKind(), obj.GetNamespace(), obj.GetName())] = in.Claims
+		final := obj.DeepCopy()
+		if err := end.store.Get(ctx, client.ObjectKeyFromObject(obj), final); err != nil {
+			return err
+		}
+		if err := copyHostStatus(obj, final); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copyHostStatus gives a model its final share of the host from the start. Otherwise it would look like a newcomer beside the final
+// state of the other models.
+func copyHostStatus(into, final *unstructured.Unstructured) error {
+	host, hasHost, _ := unstructured.NestedMap(final.Object, "status", "host")
+	if !hasHost {
+		return nil
+	}
+	isClaimed := func(condition any) bool { return condition.(map[string]any)["type"] == route.ConditionHostClaimed }
+	conditions, _, _ := unstructured.NestedSlice(into.Object, "status", "conditions")
+	finalConditions, _, _ := unstructured.NestedSlice(final.Object, "status", "conditions")
+	if i := slices.IndexFunc(finalConditions, isClaimed); i >= 0 {
+		conditions = append(slices.DeleteFunc(conditions, isClaimed), finalConditions[i])
+	}
+	return errors.Join(
+		unstructured.SetNestedMap(into.Object, host, "status", "host"),
+		unstructured.SetNestedSlice(into.Object, conditions, "status", "conditions"),
+	)
+}
+
+// useFinalClaims replaces the claims of the other models with those that divideHosts has computed, if any.
+func (p *planner) useFinalClaims(in *route.Input) {
+	if claims, isDivided := p.finalClaims[modelinfo.NewID(in.Owner.Kind, in.Owner.Namespace, in.Owner.Name)]; isDivided {
+		in.Claims = claims
+	}
+}

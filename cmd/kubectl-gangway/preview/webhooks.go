@@ -1,0 +1,46 @@
+package preview
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/localwebhooks"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/webhooks"
+)
+
+// validate returns what Gangway's validating webhooks respond for an object in a cluster that has the objects of source.
+func validate(ctx context.Context, a applied, source objectstore.Source) (errs, warnings []string, _ error) {
+	view := objectstore.New(source)
+	if err := assumePlatform(ctx, view, []*unstructured.Unstructured{a.after}); err != nil {
+		return nil, nil, err
+	}
+	usesKueue, err := isKueueEnabled(a, source)
+	if err != nil {
+		return nil, nil, err
+	}
+	response, err := localwebhooks.Validate(ctx, localwebhooks.Request{Object: a.after, Old: a.before, Source: view, Options: webhooks.Options{Kueue: usesKueue}})
+	if response.Rejection != nil {
+		errs = reasons(*response.Rejection)
+	}
+	return errs, response.Warnings, err
+}
+
+// isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored model shows
+// otherwise, a cluster with Kueue is assumed to use it.
+func isKueueEnabled(a applied, source objectstore.Source) (bool, error) {
+	if a.before != nil && isModel(a.before) && kueue.QueueOf(a.before) != "" {
+		old, err := decodeModel(a.before)
+		if err != nil {
+			return false, err
+		}
+		if setting := kueue.InferSetting(old); setting != kueue.SettingUnknown {
+			return setting == kueue.SettingOn, nil
+		}
+	} else if kueue.QueueOf(a.after) == "" {
+		return false, nil // The setting does not matter.
+	}
+	return source.HasKind(kueue.API.GangKind())
+}
