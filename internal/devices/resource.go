@@ -62,5 +62,5 @@ func Replaces(c *Catalog, node string, name corev1.ResourceName) bool {
 		return false
 	}
 	driver := DriverFor(name)
-	return slices.ContainsFunc(onNode, func(d *Device) bool { return d.Driver == driver })
+	return slices.ContainsFunc(onNode, func(d *Device) bool { return d.Driver == driver && d.IsGPU() })
 }

@@ -72,8 +72,12 @@ var h100Profiles = []struct {
 	size         int
 	starts       []int
 }{
-	{"1g.10gb", "9984Mi", 1, []int{0, 1, 2, 3, 4, 5, 6}}, {"1g.20gb", "20096Mi", 2, []int{0, 2, 4, 6}}, {"2g.20gb", "20096Mi", 2, []int{0, 2, 4}},
-	{"3g.40gb", "40448Mi", 4, []int{0, 4}}, {"4g.40gb", "40448Mi", 4, []int{0}}, {"7g.80gb", "81152Mi", 8, []int{0}},
+	{"1g.10gb", "9984Mi", 1, []int{0, 1, 2, 3, 4, 5, 6}},
+	{"1g.20gb", "20096Mi", 2, []int{0, 2, 4, 6}},
+	{"2g.20gb", "20096Mi", 2, []int{0, 2, 4}},
+	{"3g.40gb", "40448Mi", 4, []int{0, 4}},
+	{"4g.40gb", "40448Mi", 4, []int{0}},
+	{"7g.80gb", "81152Mi", 8, []int{0}},
 }
 
 // DynamicMIGSlice returns a node's slice for one H100 with dynamic MIG. It lists the whole GPU, with the memory of its largest profile,

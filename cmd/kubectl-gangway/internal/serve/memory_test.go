@@ -24,8 +24,7 @@ import (
 )
 
 const (
-	h100MiB = 81559
-	// lessMiB is what NVIDIA's DRA driver reports for the same H100 once dynamic MIG is enabled.
+	// lessMiB is what NVIDIA's DRA driver reports for an H100 with 81559 MiB once dynamic MIG is enabled.
 	lessMiB  = 81152
 	stranded = "new Pods of the model stay Pending"
 )

@@ -148,7 +148,10 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err != nil {
 		return nil, err
 	}
-	return c, c.complete(cluster)
+	if err := c.complete(cluster); err != nil {
+		return nil, err
+	}
+	return c, nil
 }
 
 // chooseHardware makes the choices up to the model's size and nodes.

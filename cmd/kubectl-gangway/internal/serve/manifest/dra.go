@@ -84,19 +84,13 @@ func (c *Choices) pluginProblem(cluster Cluster) string {
 		for _, name := range slices.Sorted(maps.Keys(node.Status.Capacity)) {
 			all, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]
 			vendor := sizing.VendorOf(name)
-			if vendor != "" && vendor == cmp.Or(c.Hardware.Resource, vendor) && healthy.Cmp(all) < 0 && !cluster.offersThroughDRA(name, node) {
+			if vendor != "" && vendor == cmp.Or(c.Hardware.Resource, vendor) && healthy.Cmp(all) < 0 && !devices.Replaces(cluster.Devices, node.Name, name) {
 				return fmt.Sprintf("only %s of the %s %s on %s are healthy: check the device plugin's Pod on that node, and repair or replace the GPUs",
 					&healthy, &all, name, node.Name)
 			}
 		}
 	}
 	return ""
-}
-
-// offersThroughDRA reports whether a DRA driver offers the GPUs that a device plugin would offer as a resource.
-func (c Cluster) offersThroughDRA(resource corev1.ResourceName, node *corev1.Node) bool {
-	driver := devices.DriverFor(resource)
-	return slices.ContainsFunc(c.Devices.OnNode(node.Name), func(d *devices.Device) bool { return d.Driver == driver && d.IsGPU() })
 }
 
 // deviceProblem returns why GPUs in ResourceSlices cannot be used and how to fix that, or "". isFatal says that Pods with a

@@ -68,7 +68,7 @@ func (c *Choices) offeredTwice(t target, cluster Cluster) string {
 	if p.UsesDRA() {
 		resource, unused = devices.PluginResource(t.node, devices.Driver), "the device plugin"
 	}
-	if resource == "" || !cluster.offersThroughDRA(resource, t.node) {
+	if resource == "" || !devices.Replaces(cluster.Devices, t.node.Name, resource) {
 		return ""
 	}
 	return fmt.Sprintf("node %s offers its GPUs through both the device plugin (%s) and DRA, and neither knows what the other has allocated, "+
