@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/podstate"
 )
 
-// deviceEventsLifetime is shorter than the planners' interval, so that each of their checks sees new Events.
+// deviceEventsLifetime is how long Events are cached. It is shorter than the planners' polling interval, so that each poll sees new
+// Events.
 const deviceEventsLifetime = podstate.DeviceCheckInterval / 2
 
 // liveReader reads from the API server, and limits how often it lists the Events of a namespace. The API server reads all of them
@@ -44,7 +45,7 @@ func (r liveReader) listDeviceEvents(ctx context.Context, namespace string) (eve
 	if len(failures.Items) == 0 {
 		return nil, nil
 	}
-	// Only a Pod's other Events show whether the kubelet has succeeded since.
+	// Also read the other Events of these Pods, because only they show whether the kubelet has succeeded since the failure.
 	const pageSize = 500
 	failing := podstate.EventsByPod(failures.Items)
 	for next := ""; ; {

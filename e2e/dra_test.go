@@ -305,7 +305,7 @@ func TestDRAOverwriteAndUndo(t *testing.T) {
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { rollingUpdate(ms).Partition = new(intstr.FromInt32(1)) })
 	replaced := uids(mustPods(t, ms, nil))
 	t.Log(pluginOutput(t, "undo", "ms/model", "--namespace="+p.namespace))
-	// Without this wait, the surge replica could pass for the replaced one.
+	// Without this wait, the test could mistake the surge replica for the replacement.
 	waitReplaced(t, ms, replaced, inGroup("model-1"))
 	p.awaitDevices(ms, one, two)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.RevisionHistoryLimit = new(int32(0)) })

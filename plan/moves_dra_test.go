@@ -15,7 +15,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// failToPrepare gives a Pod the status and the Event that the kubelet leaves after some attempts, and then any later Events.
+// failToPrepare gives a Pod the status and the Event that result from failed attempts to prepare its devices, and adds any later
+// Events.
 func (f movingFixture) failToPrepare(name string, attempts int32, laterReasons ...string) {
 	pod := f.pod(name).Obj()
 	pod.Spec.ResourceClaims, pod.Status = []corev1.PodResourceClaim{{Name: "gpu"}}, corev1.PodStatus{Phase: corev1.PodPending}

@@ -47,7 +47,7 @@ func (c *clusterReader) claims(ctx context.Context, in route.Input) ([]route.Cla
 			claims = append(claims, other.Claim())
 		}
 	}
-	// A warning names the first rival, and a cache lists in random order.
+	// Sort the claims to keep warnings stable: a warning names the first conflicting model, and the cache lists in random order.
 	slices.SortFunc(claims, func(a, b route.Claim) int {
 		return cmp.Or(cmp.Compare(a.Owner.Namespace, b.Owner.Namespace), cmp.Compare(a.Owner.Name, b.Owner.Name), cmp.Compare(a.Owner.Kind, b.Owner.Kind))
 	})

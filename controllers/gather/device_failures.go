@@ -16,8 +16,8 @@ type deviceEventReader interface {
 	DeviceEvents(ctx context.Context, namespace string) ([]corev1.Event, error)
 }
 
-// addDeviceFailures replaces each Pod whose DRA devices the kubelet cannot prepare with a copy that says so. An error is only
-// logged, because the model must still scale and recover.
+// addDeviceFailures replaces each Pod whose DRA devices the kubelet cannot prepare with a copy that records the failure. An error is
+// only logged, because the model must still scale and recover.
 func addDeviceFailures(ctx context.Context, live client.Reader, pods []*corev1.Pod) {
 	if !slices.ContainsFunc(pods, podstate.MayAwaitDevices) {
 		return

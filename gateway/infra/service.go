@@ -16,9 +16,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// applyService gives a Gateway's Service the name of its other objects if the API server accepts that name. Kubernetes 1.34
-// rejects a leading digit by default, so the Service then gets a prefix. It keeps the prefix after an upgrade of Kubernetes,
-// because a new Service would have a new address. Other code must therefore find the Service by its labels.
+// applyService applies a Gateway's Service under the same name as the Gateway's other objects, if the API server accepts that name.
+// Kubernetes 1.34 rejects a leading digit by default, so the name then gets a prefix. The Service keeps the prefix after a Kubernetes
+// upgrade, because a new Service would have a new address. Other code must therefore find the Service by its labels.
 func (r *reconciler) applyService(ctx context.Context, gateway *gatewayv1.Gateway, service *corev1.Service) error {
 	prefixed := service.DeepCopy()
 	prefixed.Name = prefixedServiceName(service.Name)

@@ -70,7 +70,7 @@ func (w *world) restartEngine(p *corev1.Pod) {
 	})
 }
 
-// noteFailedStart tells the checks about a failure. isRecent is false for an engine that started before crashesSince.
+// noteFailedStart records a failed startup for the checks. isRecent is false for an engine that started before crashesSince.
 func (w *world) noteFailedStart(p *corev1.Pod, isRecent bool) {
 	if isRecent {
 		w.crashes[p.Name]++

@@ -11,11 +11,12 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// This file simulates how a broken GPU shows under DRA. The kubelet cannot prepare it for a new Pod, starts no container, and reports
-// that only in an Event. The GPUs are still counted on the nodes, because package capacity compares both mechanisms itself.
+// This file simulates a broken GPU under DRA. The kubelet cannot prepare the GPU for a new Pod, does not start any container, and
+// reports the failure only in an Event. The simulated nodes still list their GPUs as device plugin resources, because the capacity
+// package has its own tests for DRA.
 
 const (
-	// withDRA is a line that can be anywhere in a script, and applies to all of it.
+	// withDRA is a script line that enables DRA for the whole script, wherever the line appears.
 	withDRA = "with-dra"
 	// prepareInterval is the kubelet's syncFrequency.
 	prepareInterval = time.Minute

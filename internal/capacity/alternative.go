@@ -30,8 +30,8 @@ func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.
 	return nil
 }
 
-// PossibleNodes returns the nodes that could run a Pod if they were empty, and those among them that have capacity for it now. It
-// ignores their limit on the number of Pods, and returns none if it cannot tell which nodes have the devices of the Pod's claims.
+// PossibleNodes returns the nodes that could run a Pod if they were empty, and the subset that has capacity for the Pod now. It
+// ignores each node's maximum number of Pods. It returns no nodes if it cannot tell which nodes have the devices that the Pod claims.
 func PossibleNodes(c *Cluster, pod *corev1.Pod) (large, free []*corev1.Node) {
 	c, q := c.ask([]*corev1.Pod{pod})
 	if needs := q.shapes[0].devices; len(pod.Spec.ResourceClaims) > 0 && len(needs.counted) == 0 && needs.pinnedTo == "" {

@@ -23,12 +23,14 @@ type claimProblem struct {
 	// lack completes the phrase "waiting for".
 	lack, why string
 	ways      []string
-	// lacksGPUDriver means that the first way is to install a DRA driver for GPUs. driver is its name, if that is known.
+	// lacksGPUDriver is true if the first suggested fix is to install a DRA driver for GPUs. driver is the driver's name, if it is
+	// known.
 	lacksGPUDriver bool
 	driver         string
 }
 
-// withoutDriver marks a problem whose first way is to install the driver of a class.
+// withoutDriver records that the problem's first fix is to install the DRA driver for a class. It ignores classes that are not for
+// GPUs.
 func (p *claimProblem) withoutDriver(class string) *claimProblem {
 	if devices.IsGPUClass(class) {
 		_, vendor, _ := strings.Cut(class, ".")

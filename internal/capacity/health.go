@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/devices"
 )
 
-// UnhealthyDevices returns a sentence for each sign that a device of a running Pod, or another such device on its node, has failed.
-// The kubelet, a device plugin and a DRA driver each report that in their own way. dra can be nil.
+// UnhealthyDevices returns a sentence for each sign of a failure in a running Pod's devices, or in devices of the same type on its
+// node. The kubelet, device plugins and DRA drivers each report failures differently. dra can be nil.
 func UnhealthyDevices(dra *DRA, node *corev1.Node, pod *corev1.Pod) (sentences []string) {
 	for i := range pod.Status.ContainerStatuses {
 		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
@@ -37,13 +37,15 @@ func UnhealthyDevices(dra *DRA, node *corev1.Node, pod *corev1.Pod) (sentences [
 	return sentences
 }
 
-// unhealthyUnits returns how much of a resource a device plugin has taken out of service. That is all of it while the plugin is down.
+// unhealthyUnits returns how many units of a resource a device plugin has taken out of service. While the plugin is down, all units
+// count as unhealthy.
 func unhealthyUnits(node *corev1.Node, name corev1.ResourceName) int64 {
 	installed, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]
 	return max(0, installed.Value()-healthy.Value())
 }
 
-// allocationsOf returns the DRA devices that a Pod has. It returns none if the reader cannot compare them with the ResourceSlices.
+// allocationsOf returns the DRA devices that are allocated to a Pod. It returns nil if the ResourceSlices could not be read, because
+// every device would then appear to be withdrawn.
 func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequestAllocationResult) {
 	if d == nil || d.Catalog.IsDenied {
 		return nil
@@ -60,7 +62,8 @@ func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequest
 	return results
 }
 
-// faultsOfAllocation covers both ways in which a DRA driver reports a failed device: it taints the device, or withdraws it.
+// faultsOfAllocation describes the failures of an allocated device and of the driver's other devices on the node. A DRA driver reports
+// a failed device by tainting it, or by withdrawing it from the ResourceSlice.
 func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
 	if d.Catalog.Device(devices.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
 		sentences = append(sentences, fmt.Sprintf("the DRA driver %s no longer offers device %s of Pod %s", result.Driver, result.Device, pod))
@@ -97,7 +100,7 @@ func ContestedResource(dra *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.R
 	return ""
 }
 
-// ContestedWhy and ContestedAdvice describe a node that has a ContestedResource.
+// ContestedWhy and ContestedAdvice are the explanation and the fix that users see for a node with a ContestedResource.
 const (
 	ContestedWhy    = "the device plugin and the DRA driver do not know each other's allocations, so two Pods can get the same GPU"
 	ContestedAdvice = "run only one of them on each node, and recreate the Pods that got their GPUs from the other"

@@ -11,16 +11,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// A node offers its GPUs through a device plugin or through DRA, and a Pod can get them only through the mechanism that it uses.
-// This file keeps the advice for a shortage from starting the second mechanism on a node, which would offer each GPU twice.
+// A node offers its GPUs through a device plugin or through DRA, and a Pod must request them through the same mechanism. This file
+// ensures that the advice for a GPU shortage never suggests running both on one node, which would offer each GPU twice.
 
-// gpuNodes names the nodes whose GPUs do not count toward a shortage, although a user would expect them to.
+// gpuNodes lists the nodes with GPUs that the waiting Pods cannot use, although a user would expect them to be available.
 type gpuNodes struct {
-	// withDRA offer their GPUs through DRA, while the Pods request them from a device plugin.
+	// withDRA lists the nodes that offer their GPUs through DRA, while the Pods request them from a device plugin.
 	withDRA []string
-	// unhealthy have GPUs that their device plugin or DRA driver has taken out of service.
+	// unhealthy lists the nodes with GPUs that their device plugin or DRA driver has taken out of service.
 	unhealthy []string
-	// mayUseDRA is true if the reader cannot tell which nodes use DRA.
+	// mayUseDRA is true if missing permissions hide which nodes use DRA.
 	mayUseDRA bool
 }
 
@@ -61,7 +61,7 @@ func (g gpuNodes) why(resource corev1.ResourceName) (sentences []string) {
 	return sentences
 }
 
-// waysToGet returns how Pods can get a device that no node offers. request describes one of the Pods.
+// waysToGet returns the suggested fixes for a device that no node offers. request describes what one Pod requests.
 func (g gpuNodes) waysToGet(resource corev1.ResourceName, request string) []string {
 	const startPlugin = "start the device plugin on "
 	useClaim := fmt.Sprintf("replace the limit on %s with a resource claim (for a model from kubectl gangway serve, add --dra --overwrite)", resource)
@@ -97,7 +97,7 @@ func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProbl
 	return p
 }
 
-// NodeList names some nodes, as in "nodes a and b".
+// NodeList formats node names for a message, as in "nodes a and b".
 func NodeList(names []string) string {
 	return words.Plural(len(names), "node ", "nodes ") + listed(names)
 }

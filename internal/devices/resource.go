@@ -23,7 +23,7 @@ func IsGPUResource(name corev1.ResourceName) bool {
 	return strings.Contains(string(name), "/") && gpuResource.MatchString(string(name))
 }
 
-// WholeGPUResources are the device plugin resources of which one unit is known to be enough for one rank of an engine.
+// WholeGPUResources are the device plugin resources that count whole GPUs, so that an engine needs one unit for each rank.
 var WholeGPUResources = []corev1.ResourceName{"nvidia.com/gpu", "amd.com/gpu"}
 
 // IsWholeGPUClass reports whether a name identifies a vendor's DeviceClass for whole GPUs, as opposed to MIG devices or TPUs.

@@ -75,7 +75,7 @@ type Engine struct {
 	// ranks returns those of a call that takes requests. reducedRanks returns the least flags from which it reads them.
 	ranks        func(call) Ranks
 	reducedRanks func(Ranks) []string
-	// rankFault is behind Replica.RankFault.
+	// rankFault implements Replica.RankFault for this engine.
 	rankFault func(Replica) *RankFault
 	// These are behind the methods of Server with the same names.
 	transport, unusedRDMA func(*Server) string

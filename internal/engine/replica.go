@@ -11,15 +11,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// ComparedPods is how many Pods of a role replica show whether its ranks are complete. The entry Pod and two workers suffice,
-// because all workers have the same template.
+// ComparedPods is how many of a role replica's Pods are inspected to check its ranks. The entry Pod and two workers suffice, because
+// all workers have the same template.
 const ComparedPods = 3
 
-// Replica is the Pods that are meant to form one server.
+// Replica describes the Pods that together form one server.
 type Replica struct {
-	// Pods is their number.
+	// Pods is the number of Pods.
 	Pods int
-	// Servers are read from the first ComparedPods of them, starting with the entry Pod.
+	// Servers describes the first ComparedPods Pods, starting with the entry Pod.
 	Servers []*Server
 	// MayHavePeers is true if another role or model could start the ranks that a single Pod lacks.
 	MayHavePeers bool
@@ -35,7 +35,7 @@ type RankFault struct {
 	Nodes int
 }
 
-// condition matches a script that might run another program in some Pods.
+// condition matches a shell conditional, with which a script might run different commands in different Pods.
 var condition = regexp.MustCompile(`\b(if|case)\b`)
 
 // RankFault returns the first missing, duplicate or out-of-range rank. It returns nil if there is none, or if that is unknown.
@@ -59,8 +59,8 @@ func (s *Server) sharesPodWithEngine() bool {
 	return false
 }
 
-// integer returns the value of a flag, or byDefault if the flag is certain to be absent. It also reads -r1, which Python accepts
-// for a flag of one letter.
+// integer returns the value of an integer flag, or byDefault if the flag is certain to be absent. It also parses the form -r1, which
+// Python accepts for single-letter flags.
 func (c call) integer(byDefault int, names ...string) (n int, isKnown bool) {
 	flag, found := c.lastInteger(names...)
 	if !found {
@@ -90,12 +90,14 @@ func (r Replica) has(names ...string) bool {
 	})
 }
 
-// isComplete reports whether the Pods must start all ranks. Engines meet at localhost unless one of addressFlags says otherwise.
+// isComplete reports whether this replica's own Pods must start all ranks. A single Pod can have peers elsewhere only if it sets one
+// of addressFlags, because engines connect to localhost by default.
 func (r Replica) isComplete(addressFlags ...string) bool {
 	return r.Pods > 1 || !r.MayHavePeers || !r.has(addressFlags...)
 }
 
-// passOrRemove returns the advice for a flag that must have a variable's value. The default is right for a single Pod.
+// passOrRemove returns the advice to set a flag to an environment variable. For a single Pod, it advises removing the flag, because
+// the default is correct.
 func (r Replica) passOrRemove(flag, variable string) string {
 	if r.Pods == 1 {
 		return "remove " + flag

@@ -107,7 +107,8 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 	return nil
 }
 
-// sglangRankFault has no rule for the data-parallel ranks of a Pod, because SGLang derives them from the node's rank.
+// sglangRankFault checks the node ranks and parallel sizes. It does not check a Pod's data-parallel ranks, because SGLang derives them
+// from the node rank.
 func sglangRankFault(r Replica) *RankFault {
 	entry := r.Servers[0]
 	nodes, _ := entry.call.integer(1, entry.Engine.NodesFlag...)

@@ -9,9 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// vLLM numbers the data-parallel ranks of several Pods in one of two ways. With --nnodes, it divides them evenly by node rank.
-// Without that flag, each Pod states how many ranks it starts and which is its first. The entry Pod waits forever for a missing
-// rank, and exits if it gets a duplicate or an unknown one.
+// vLLM has two methods of assigning data-parallel ranks to Pods. With --nnodes, it divides the ranks evenly by node rank. Without that
+// flag, each Pod specifies its number of ranks and its first rank. The entry Pod waits forever for a missing rank, and exits if a
+// duplicate or unknown rank connects.
 
 func vllmRankFault(r Replica) *RankFault {
 	entry := r.Servers[0].call
@@ -44,7 +44,7 @@ func vllmRankFault(r Replica) *RankFault {
 	}
 }
 
-// vllmFirstRank returns the flag that numbers the data-parallel ranks of a Pod, or "" if it has none.
+// vllmFirstRank returns a Pod's first data-parallel rank and the flag that sets it. flag is "" if the Pod has no such flag.
 func vllmFirstRank(c call) (flag string, first int, isKnown bool) {
 	for _, names := range [][]string{vllmOwnRank, vllmStartRank} {
 		if first, isKnown = c.integer(0, names...); c.has(names...) {
@@ -86,7 +86,8 @@ func vllmDividedRanksFault(r Replica, size, nodes int) *RankFault {
 	return nil
 }
 
-// vllmDropFix returns the advice to do without a flag. If the flag also makes the Pod take requests, the Pod needs another one.
+// vllmDropFix returns the advice to remove a flag. If that flag is also what makes the Pod accept requests, the advice is to replace
+// it with VLLMHybridFlag.
 func vllmDropFix(s *Server, flag string) string {
 	if layout := s.Layout(); layout.PortsFlag == flag && layout.DataSize > 1 && !s.Has(headlessFlag) {
 		return "replace it with " + VLLMHybridFlag
@@ -94,7 +95,7 @@ func vllmDropFix(s *Server, flag string) string {
 	return "remove " + flag
 }
 
-// vllmStatedRanksFault checks that the ranks of the Pods follow each other, and add up to the size.
+// vllmStatedRanksFault checks that the Pods' ranks are consecutive, and that their number equals the data-parallel size.
 func vllmStatedRanksFault(r Replica, size int) *RankFault {
 	locals, total := make([]int, len(r.Servers)), 0
 	for i, s := range r.Servers {
@@ -145,7 +146,8 @@ func vllmRankCountFault(r Replica, size, total int) *RankFault {
 	return fault
 }
 
-// vllmFirstRankFix leaves the numbering to vLLM if several workers share a template, because the kubelet cannot multiply.
+// vllmFirstRankFix returns the advice for a wrong first rank. If several workers share a template, it advises letting vLLM assign the
+// ranks, because variable expansion cannot multiply the worker index by the ranks per Pod.
 func vllmFirstRankFix(r Replica, flag string, pod, first int) string {
 	if pod == 0 || r.Pods == 2 {
 		return fmt.Sprintf("pass %s=%d in %s", flag, first, podName(pod))

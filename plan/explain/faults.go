@@ -122,7 +122,7 @@ var faults = []fault{
 	},
 }
 
-// nameFaults adds the known faults and the warnings of unready Pods to the findings about these Pods and their ServingGroups.
+// nameFaults adds the known errors and the warning Events of unready Pods to the findings about these Pods and their ServingGroups.
 func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}
@@ -146,7 +146,7 @@ func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	}
 }
 
-// addFaults adds what the statuses and Events of some Pods show to the finding about them.
+// addFaults extends a finding with the errors in its Pods' statuses and Events.
 func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[string][]*corev1.Event) {
 	var messages []string
 	past := slices.Clone(f.Why)
@@ -169,7 +169,7 @@ func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[strin
 	x.quoteWarnings(f, warnings)
 }
 
-// nameFault adds the cause to a finding and replaces its advice, if some messages show a known fault.
+// nameFault adds the cause to a finding and replaces its advice if one of the messages matches a known error.
 func nameFault(f *Finding, messages []string) {
 	for _, fault := range faults {
 		i := slices.IndexFunc(messages, fault.message.MatchString)

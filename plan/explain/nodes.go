@@ -137,7 +137,8 @@ func announcedEnd(node *corev1.Node) *Finding {
 	return &Finding{State: "about to be terminated", Why: []string{"the taint " + notice.Key + " is a termination notice"}, Advice: checkRoom}
 }
 
-// unhealthyDevices only informs, because a device plugin or a DRA driver can mark all GPUs of a node by mistake.
+// unhealthyDevices reports a node's unhealthy devices. Gangway does not act on them, because a device plugin or a DRA driver can mark
+// all of a node's GPUs as unhealthy by mistake.
 func (x *explanation) unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	var why []string
 	for _, pod := range pods {
@@ -190,7 +191,7 @@ func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
 	return []Step{{WaitsFor: waitsFor}}
 }
 
-// nextStartupStep returns the earliest step that one of some unready Pods has yet to complete.
+// nextStartupStep returns the earliest startup step that any of the given unready Pods is still waiting for.
 func nextStartupStep(pods []*corev1.Pod) string {
 	ready := problems[workloadv1alpha1.ReasonPodsNotReady].waitsFor
 	switch {

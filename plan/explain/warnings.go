@@ -38,7 +38,7 @@ func startupWarnings(pods []*corev1.Pod, events map[string][]*corev1.Event) (war
 	return slices.DeleteFunc(warnings, func(e *corev1.Event) bool { return repeatsStatus.MatchString(e.Message) })
 }
 
-// quoteWarnings adds the latest warning of each kind to a finding, whether Gangway recognizes it or not.
+// quoteWarnings adds the latest warning for each Event reason to a finding, whether or not Gangway recognizes the warning.
 func (x *explanation) quoteWarnings(f *Finding, warnings []*corev1.Event) {
 	reasons := sets.New[string]()
 	for _, e := range warnings {

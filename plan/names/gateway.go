@@ -21,8 +21,9 @@ const ConditionIdle = "gangway.dev/Idle"
 // ConditionEnvoy is True on a Gateway of Gangway that runs Envoy. Admission cannot read the parameters that say so.
 const ConditionEnvoy = "gangway.dev/Envoy"
 
-// DataPlane returns the name of the objects that run the data planes of a Gateway: GATEWAY-CLASS. If that is too long or
-// contains a dot, it ends with a hash. The Service can have another name if this one starts with a digit, so find it by LabelGateway.
+// DataPlane returns the name of the objects that run a Gateway's proxy Pods: GATEWAY-CLASS. A name that is too long or contains a dot
+// is made valid and ends with a hash. If the name starts with a digit, the Service can have a different name, so find the Service by
+// LabelGateway.
 func DataPlane(gateway, class string) string {
 	name := gateway + "-" + class
 	if len(name) <= MaxLength && !strings.Contains(name, ".") {

@@ -82,7 +82,8 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 	return append(errs, notNegative(int64(c.MaxAge), path.Child("maxAge"))...)
 }
 
-// corsWarnings is needed because browsers cannot catch this mistake: the Gateway responds with the page's origin instead of "*".
+// corsWarnings warns if credentials are allowed for all origins. Browsers refuse credentials with "*", but that does not protect the
+// model, because the Gateway responds with the page's own origin.
 func corsWarnings(c *workloadv1alpha1.GatewayCORS) []Warning {
 	if c == nil || !c.AllowCredentials || !slices.ContainsFunc(c.AllowOrigins, origins.MatchesEveryHost) {
 		return nil

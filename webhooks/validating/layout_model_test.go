@@ -75,7 +75,7 @@ func (l layout) String() string {
 
 func oneOf[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
-// randomLayout makes a few mistakes in a layout that is usually correct, because most random flags would only hit the first check.
+// randomLayout adds a few mistakes to a typical layout, because fully random flags would rarely get past the first check.
 func randomLayout(r *rand.Rand) layout {
 	l := usualLayout(r)
 	for range r.IntN(4) {

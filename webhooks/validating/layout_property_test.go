@@ -29,7 +29,7 @@ type advice struct {
 	// own is the template that the finding names, and flag is the first flag that it names.
 	own  *podLayout
 	flag string
-	// words are the groups of the alternative's pattern.
+	// words are the submatches of the alternative's regular expression.
 	words []string
 	// choice varies the numbers that the advice leaves to the user.
 	choice int
@@ -52,7 +52,7 @@ func (a advice) set(flag string, value int) {
 	a.inAll(func(p *podLayout) { p.flags[flag] = strconv.Itoa(value) })
 }
 
-// setProduct gives the data-parallel size a value that the Pods can share, and the rest of the product to the tensor-parallel size.
+// setProduct splits a product of parallel sizes into a data-parallel size that divides among the Pods, and a tensor-parallel size.
 func (a advice) setProduct(product int) {
 	data := max(1, a.choice*(a.workers+1))
 	if product%data != 0 {

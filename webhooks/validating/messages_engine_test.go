@@ -75,6 +75,7 @@ func engineMessages() []messageCase {
 		vllmCase("an engine without a model", 0, "args: [--dtype, half]"),
 		vllmCase("an engine on the loopback device", 0, "args: [m, --host, localhost]"),
 		vllmCase("too few GPUs in all Pods", 1, "args: [m, -tp, '16', --pipeline_parallel_size=$(GROUP_SIZE)]"+eightGPUs),
+		vllmCase("too few GPUs for fixed sizes, as in the README", 1, "args: [m, --tensor-parallel-size=16, --pipeline-parallel-size=2]"+eightGPUs),
 		engineCase("too few GPUs for SGLang", "sglang", engineRole("a", 0, "args: [m, --tp=8, --dp=2]"+eightGPUs), ""),
 		engineCase("copies of SGLang's model on two nodes", "sglang", engineRole("a", 1, "args: [m, --tp=8, --dp=2]"+eightGPUs), ""),
 		engineCase("a sidecar on the engine's port", "vllm", `{name: a, entryTemplate: {spec: {containers: [

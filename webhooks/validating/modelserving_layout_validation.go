@@ -44,7 +44,7 @@ var (
 func validateLayout(r engineRole, l roleLayout) (errs field.ErrorList) {
 	for _, s := range r.writtenServers() {
 		err := cmp.Or(nodeCountError(r, s, l), otherSizesError(r, s))
-		if err == nil && len(errs) == 0 { // The advice for workers is to match the entry Pod, so that must be correct first.
+		if err == nil && len(errs) == 0 { // The advice for workers is to match the entry Pod, so the entry Pod must be correct first.
 			err = separateServersError(r, s)
 		}
 		if err = cmp.Or(err, nodesError(r, s), ranksError(r, s, l), gpuCountError(r, s, l)); err != nil {
@@ -153,7 +153,7 @@ func ranksError(r engineRole, s *engineplugin.Server, l roleLayout) *field.Error
 		return nil
 	case sizes == "":
 		flag, each := s.Engine.TensorFlag[0], max(wholeGPUs(s.Server, l.state), 1)
-		return ruleEngineRanks.required(args, "it is 1 for %[3]d Pods: add a flag such as %[1]s=%[2]d for %[3]d Pods, "+
+		return ruleEngineRanks.required(args, "it is 1 for %[3]d Pods: add a flag such as %[1]s=%[2]d, "+
 			"or remove workerReplicas and use %[1]s=%[4]d", flag, each*s.Pods, s.Pods, each)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.WorldSize, s.Pods, ruleEngineRanks.Fix)

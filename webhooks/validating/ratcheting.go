@@ -63,7 +63,8 @@ func errorKey(err *field.Error, normalize pathNormalizer) string {
 		err.Origin, normalize(err.Field), err.BadValue, err.Type, roleIndex.ReplaceAllString(detail, "roles[]"))
 }
 
-// layoutAdvice matches the end of a message that depends on other fields than those that break the rule.
+// layoutAdvice matches the advice at the end of a layout error. errorKey ignores the advice, because an edit to unrelated fields can
+// change it without changing the error.
 var layoutAdvice = regexp.MustCompile(`(, (or )?set workerReplicas|, or lower the sizes|: add a flag such as).*`)
 
 var (

@@ -74,8 +74,8 @@ var warnVGPUScheduler = newRule(Rule{
 	Fix:         "set schedulerName to volcano, or request whole GPUs",
 })
 
-// vgpuWarnings reports vGPUs that no scheduler assigns. Volcano's device plugin only prepares the GPU that Volcano's scheduler
-// has recorded in the Pod's annotations.
+// vgpuWarnings warns if a Pod requests vGPUs but does not use Volcano's scheduler. Volcano's device plugin only prepares the GPU that
+// the scheduler has recorded in the Pod's annotations.
 func vgpuWarnings(model metav1.Object, state ClusterState, servers ...server) []Warning {
 	for _, s := range servers {
 		// Volcano can run under a similar name, and schedulerNameWarnings reports misspellings.

@@ -119,7 +119,7 @@ func hasOtherClass(request resourcev1.DeviceRequest) bool {
 	return false
 }
 
-// claimedDevices returns the most devices of any class that a server's claims can give it for its workers.
+// claimedDevices returns the maximum number of devices, of any class except compute domains, that a server can get from its claims.
 func claimedDevices(s *engine.Server, state ClusterState) (total int, isKnown bool) {
 	for _, use := range s.Container().Resources.Claims {
 		spec := claimSpec(&s.Template().Spec, use.Name, state)
@@ -143,7 +143,7 @@ func claimedDevices(s *engine.Server, state ClusterState) (total int, isKnown bo
 	return total, true
 }
 
-// claimsGPUs is false for a server whose GPUs come from a device plugin, even if it claims other devices.
+// claimsGPUs reports whether any of a server's claims is known to request GPUs.
 func claimsGPUs(s server, state ClusterState) bool {
 	return slices.ContainsFunc(s.Container().Resources.Claims, func(use corev1.ResourceClaim) bool { return hasGPUs(claimSpec(s.pod, use.Name, state)) })
 }

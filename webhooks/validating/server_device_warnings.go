@@ -53,7 +53,8 @@ func neededGPUs(s server, layout engine.Layout) int {
 	return 1
 }
 
-// orLowerSizes returns the advice to fit the parallel sizes to a Pod's GPUs, or "" if its flags require more ranks than that.
+// orLowerSizes returns the advice to lower the parallel sizes. It returns "" if the Pod has one GPU and its flags require at least two
+// ranks in each Pod.
 func orLowerSizes(s *engine.Server, gpus int, sizes string) string {
 	if s.Ranks().Ports == engine.PortForEachRank && gpus == 1 {
 		return ""
@@ -68,7 +69,7 @@ func wholeGPUs(s *engine.Server, state ClusterState) int {
 	return max(requested, claimed)
 }
 
-// gpuPath returns the field in which a user changes the number of wholeGPUs.
+// gpuPath returns the path of the field that sets a server's number of GPUs.
 func gpuPath(s server, state ClusterState) *field.Path {
 	resources := s.containerPath.Child("resources")
 	switch resource, _ := s.GPUs(); {
@@ -99,7 +100,7 @@ func idleGPUWarnings(servers []server, state ClusterState) (warnings []Warning) 
 	return warnings
 }
 
-// shortageWarnings reports a Pod that gets fewer devices than it runs parallel workers.
+// shortageWarnings reports a Pod that has fewer devices than parallel workers.
 func shortageWarnings(s server, l roleLayout) []Warning {
 	if faults := claimFaults(s, l); len(faults) > 0 {
 		return []Warning{faults[0].Warning}

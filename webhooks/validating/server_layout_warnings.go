@@ -18,14 +18,14 @@ var warnReplicaRanks = newRule(Rule{
 	Fix:         "follow the advice in the message",
 })
 
-// roleLayout is a role as the user wrote it, with what the checks of its ranks and GPUs need to know. The checks also run on
-// trial copies with another number of workers, so that the advice of one check cannot undo the advice of another.
+// roleLayout is a role as the user wrote it, with the context that the rank and GPU checks need. Before a check suggests another
+// number of workers, all checks run on a trial copy with that number, so that their advice cannot conflict.
 type roleLayout struct {
 	// ms is nil for a VLLMService, which has no workers.
 	ms    *workloadv1alpha1.ModelServing
 	index int
 	state ClusterState
-	// isTrial keeps a trial copy from trying further numbers.
+	// isTrial marks a trial copy, and prevents it from starting trials of its own.
 	isTrial bool
 }
 
@@ -35,7 +35,8 @@ func (s server) layoutIn(state ClusterState) roleLayout {
 
 func (l roleLayout) role() *workloadv1alpha1.Role { return &l.ms.Spec.Template.Roles[l.index] }
 
-// alone returns the layout in a copy of the model that has no other roles, which keeps the cost of each check independent of them.
+// alone returns the layout in a copy of the model without its other roles, so that the cost of a check does not grow with their
+// number.
 func (l roleLayout) alone() roleLayout {
 	ms := *l.ms
 	ms.Spec.Template.Roles = []workloadv1alpha1.Role{*l.role()}
@@ -43,15 +44,15 @@ func (l roleLayout) alone() roleLayout {
 	return l
 }
 
-// isBroken reports whether validateLayout or rankFaults objects to the servers of the role.
+// isBroken reports whether validateLayout or rankFaults finds an error in the role's servers.
 func (l roleLayout) isBroken(servers []server) bool {
 	isRejected := func(r engineRole) bool { return r.entry != nil && len(validateLayout(r, roleLayout{})) > 0 }
 	return servers[0].hasPlugin && slices.ContainsFunc(engineRoles(l.alone().ms), isRejected) ||
 		slices.ContainsFunc(servers, func(s server) bool { return len(rankFaults(s)) > 0 })
 }
 
-// orSetWorkers returns the advice to run a number of Pods, with a leading separator. It returns "" if the role would then get
-// another finding about its ranks or GPUs.
+// orSetWorkers returns the advice to change workerReplicas so that a replica has the given number of Pods, prefixed with separator. It
+// returns "" if the role would still get an error or warning about its ranks or GPUs.
 func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	if l.ms == nil || l.isTrial || pods < 1 || pods > math.MaxInt16 {
 		return ""
@@ -62,7 +63,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	if trial.works() {
 		return advice
 	}
-	// A written --nnodes must change together with the workers.
+	// If the user has set --nnodes, it must change together with workerReplicas.
 	*trial.role() = *trial.role().DeepCopy()
 	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&trial.role().EntryTemplate, trial.role().WorkerTemplate} {
 		if template == nil {
@@ -78,7 +79,8 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	return ""
 }
 
-// works reports whether a trial copy gets no finding that its number of workers could fix.
+// works reports whether a trial copy passes the rank and GPU checks. It ignores warnNoGPU, because changing the number of workers does
+// not add GPUs.
 func (l roleLayout) works() bool {
 	servers := modelServingServers(l.ms)
 	if role := l.role(); role.WorkerReplicas > 0 && role.WorkerTemplate == nil && !servers[0].hasPlugin {
@@ -136,7 +138,8 @@ func (l roleLayout) rankWarnings(servers []server) []Warning {
 	return []Warning{warnReplicaRanks.warn(at.argsPath, "%s: %s%s", fault.Problem, fault.Fix, l.orSetWorkers(", or ", fault.Nodes))}
 }
 
-// replica reads the Pods that Gangway would create, because only they have all flags and variables.
+// replica builds an engine.Replica from the Pods that Gangway would create, because the templates lack the flags and variables that
+// Gangway adds.
 func (l roleLayout) replica(entry server) engine.Replica {
 	replica := engine.Replica{
 		Pods: max(1, entry.Pods), Servers: []*engine.Server{engine.Read(entry.pod)}, MayHavePeers: l.ms == nil || len(l.ms.Spec.Template.Roles) > 1,

@@ -12,7 +12,7 @@ func Canonical(origin string) string {
 	return strings.TrimSuffix(origin, ":80")
 }
 
-// MatchesEveryHost reports whether an entry lets in any site, as "*" and "https://*" do.
+// MatchesEveryHost reports whether an allowed origin matches any website, as "*" and "https://*" do.
 func MatchesEveryHost(origin string) bool {
 	_, address, _ := strings.Cut(origin, "://")
 	host, _, _ := strings.Cut(address, ":")

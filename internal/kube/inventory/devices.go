@@ -26,14 +26,14 @@ func Catalog(ctx context.Context, c client.Reader) (*devices.Catalog, error) {
 	return catalog, err
 }
 
-// ReadDevices lists the cluster's DRA devices, and the claims and templates of one namespace or, with "", of all namespaces. It reads
-// no Pods, and skips the claims if the cluster has no devices and none of the given Pods has a claim. It returns nil if the cluster
-// does not serve the API.
+// ReadDevices lists the cluster's DRA devices, and the claims and templates in a namespace, or in all namespaces if namespace is "".
+// It does not read Pods, and skips the claims if the cluster has no devices and none of the given Pods has a claim. It returns nil if
+// the cluster does not serve the DRA API.
 func ReadDevices(ctx context.Context, c client.Reader, namespace string, pods ...corev1.Pod) (*capacity.DRA, error) {
 	return readDRA(ctx, claimsOfNamespace{c, namespace}, "", pods, capacity.DRAObjects{UnreadPods: capacity.Unread{Any: true}})
 }
 
-// claimsOfNamespace spares the API server the claims of other namespaces, of which a large cluster has thousands.
+// claimsOfNamespace restricts lists of claims and templates to one namespace, because a large cluster has thousands of claims.
 type claimsOfNamespace struct {
 	client.Reader
 	namespace string

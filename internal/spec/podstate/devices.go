@@ -12,8 +12,8 @@ import (
 // tries again about once a minute, and the Pod's status does not change.
 const ReasonDevicesNotPrepared = "FailedPrepareDynamicResources"
 
-// DeviceCheckInterval is how often the manager reads the Events of a Pod for which MayAwaitDevices is true. It does not watch
-// Events, because that would load the API server of every cluster for a rare failure.
+// DeviceCheckInterval is how often the manager reads the Events of a Pod for which MayAwaitDevices is true. The manager does not watch
+// Events, because that would add load to every cluster's API server to detect a rare failure.
 const DeviceCheckInterval = 15 * time.Second
 
 // conditionDeviceFailure carries a DeviceFailure to the planners, whose snapshots contain no Events. It is never stored, because
@@ -45,7 +45,8 @@ func MayAwaitDevices(pod *corev1.Pod) bool {
 		!slices.ContainsFunc(status.InitContainerStatuses, isRunning) && !slices.ContainsFunc(status.ContainerStatuses, isRunning)
 }
 
-// WithDeviceFailure returns a copy of a Pod for DeviceFailureOf if its Events show such a failure. Otherwise it returns the Pod.
+// WithDeviceFailure checks a Pod's Events for a failure to prepare its DRA devices. If there is one, it returns a copy of the Pod from
+// which DeviceFailureOf can read the failure. Otherwise it returns the Pod itself.
 func WithDeviceFailure(pod *corev1.Pod, events []*corev1.Event) *corev1.Pod {
 	if !MayAwaitDevices(pod) {
 		return pod

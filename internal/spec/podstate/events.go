@@ -31,7 +31,7 @@ func IsAbout(e *corev1.Event, pod *corev1.Pod) bool {
 	return about.Kind == "Pod" && about.Name == pod.Name && cmp.Or(about.UID, pod.UID) == pod.UID
 }
 
-// reasonBackOff is the reason of the Events with which the kubelet announces that it waits before it tries again.
+// reasonBackOff is the reason of the kubelet's Events about waiting before a retry.
 const reasonBackOff = "BackOff"
 
 // CurrentWarnings returns the warnings that may explain why a Pod on a node does not start, beginning with the latest.

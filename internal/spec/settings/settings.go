@@ -1,4 +1,4 @@
-// Package settings records the rest of a ModelServing's spec on the ControllerRevision of its template.
+// Package settings records the ModelServing fields that are not part of a revision, in an annotation on the ControllerRevision.
 //
 // Fields such as gatewayRef.role and gangPolicy are not part of a revision, because changing them must not replace Pods. They
 // refer to the template nevertheless, so a rollback needs the values that were last used with the earlier template. The record
@@ -23,10 +23,10 @@ const maxBytes = 128 << 10
 
 // Record describes the spec that a revision was last used for.
 type Record struct {
-	// Spec lacks the Pod templates, plugins and replica counts.
+	// Spec omits the Pod templates, plugins and replica counts.
 	Spec workloadv1alpha1.ModelServingSpec `json:"spec"`
-	// GatewayRefAddedLater is true unless the gatewayRef is known to date from the edit that selected this revision, or from
-	// an earlier edit.
+	// GatewayRefAddedLater is true if the gatewayRef was added while this revision was already in use, or if it is unknown when the
+	// gatewayRef was added.
 	GatewayRefAddedLater bool `json:"gatewayRefAddedLater,omitempty"`
 }
 
@@ -39,8 +39,8 @@ func Read(rev *appsv1.ControllerRevision) *Record {
 	return &r
 }
 
-// Write returns rev with the record of spec. It returns a copy if the record changes. wasInUse is true if rev was already the
-// revision of the previous spec.
+// Write records spec in rev's annotation. It does not modify rev, and returns a copy if the record changes. wasInUse is true if the
+// previous spec already used rev.
 func Write(rev *appsv1.ControllerRevision, spec *workloadv1alpha1.ModelServingSpec, wasInUse bool) *appsv1.ControllerRevision {
 	r := Record{Spec: withoutTemplates(*spec)}
 	value := r.encode()

@@ -10,7 +10,7 @@ import (
 type PerNode struct {
 	Jobs  []Observed
 	Nodes []Node
-	// DRA has the devices of the Nodes and their holders. It can be nil.
+	// DRA describes the Nodes' DRA devices and the claims that hold them. It can be nil.
 	DRA *capacity.DRA
 }
 

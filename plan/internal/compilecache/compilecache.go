@@ -73,7 +73,7 @@ func nodeVariable() corev1.EnvVar {
 }
 
 // compiles is true for vLLM and SGLang, and for their workers. Any other image may have no Python.
-// A DRA claim is not taken as a sign of a worker, because that would change the Pods of existing models and restart them.
+// Workers are not recognized by their DRA claims, because that would change and restart the Pods of existing models.
 func compiles(server *engine.Server) bool {
 	return slices.ContainsFunc([]*engine.Engine{engine.VLLM, engine.SGLang}, func(e *engine.Engine) bool {
 		return server.Engine == e || len(engine.Devices(server.Container())) > 0 && e.IsMentionedBy(server.Container())

@@ -16,8 +16,9 @@ import (
 )
 
 // Only the failures that a plan has seen count. The kubelet's count of restarts includes crashes under requests and failures from
-// before an upgrade of Gangway, and it ends with the Pod, as when a model gives way to another. The kubelet's failed attempts to
-// prepare a Pod's devices all count, because the manager only polls for them, and no engine is running that a move could interrupt.
+// before an upgrade of Gangway, and it ends with the Pod, as when a model is swapped out. Failed attempts to prepare a Pod's
+// DRA devices are an exception. They all count, because the manager only polls for them, and a move cannot interrupt an engine that
+// has not started.
 
 const (
 	// noticeTime is how soon a running manager sees a failure. A first failure that is older may be from before an upgrade.

@@ -17,7 +17,7 @@ import (
 // deviceRefusal is the reason of a Pod to which the kubelet could not give its devices.
 const deviceRefusal = "UnexpectedAdmissionError"
 
-// EngineFailure is the last attempt to start a Pod's engine, if its replica did not serve at any time of that attempt.
+// EngineFailure is the last attempt to start a Pod's engine, if the Pod's replica never served during that attempt.
 type EngineFailure struct {
 	Pod          *state.Pod
 	Began, Ended time.Time
@@ -25,7 +25,7 @@ type EngineFailure struct {
 	Exit string
 	// RunsAgain is true if the kubelet has begun the next start.
 	RunsAgain bool
-	// Attempts is how many failed startups this failure proves, if the kubelet has counted them for this Pod. Otherwise it is 0.
+	// Attempts is how often the kubelet has failed to prepare the Pod's DRA devices. It is 0 for other failures.
 	Attempts int32
 }
 

@@ -16,7 +16,8 @@ import (
 // not keep that from a node without GPUs, so the Job of such a claim names the nodes that could run the engine. If there
 // is none, as before an autoscaler has added one, it requests the engine's GPUs until the claim is bound.
 
-// nodesForEngine returns the host names of the nodes that have capacity for the engine now, or else of those that are large enough.
+// nodesForEngine returns the host names of the nodes that have capacity for the engine now. If there are none, it returns the nodes
+// that would be large enough if they were empty.
 func nodesForEngine(in *Input) []string {
 	if len(in.Nodes()) == 0 {
 		return nil

@@ -54,7 +54,8 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 		}
 	}
 	update := facts.RecordProgress(o.History.Update, progress)
-	// An upgrade by itself writes nothing, so a revision of an earlier release gets its records with the next edit.
+	// Upgrading Gangway must not cause writes, so a revision from an earlier release gets these annotations with the model's next
+	// edit.
 	isEdited := o.Status.ObservedGeneration != o.Generation
 	hasSettings := o.History.Update.Annotations[settings.Annotation] != ""
 	if isEdited || hasSettings || o.History.IsNew {

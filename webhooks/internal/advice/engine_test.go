@@ -74,7 +74,7 @@ var engineEntries = []entry{
 	},
 	{
 		rule: "engine-ranks", given: given(modelServing, plugin, gpus(8), `role.workerReplicas: 1`), harm: doesNotRun, because: "cannot be divided",
-		advice: ways{`--tensor-parallel-size=16 for 2 Pods`: `container.args.+: --tensor-parallel-size=16`, `remove workerReplicas and use --tensor-parallel-size=8`: `role.workerReplicas: null, container.args.+: --tensor-parallel-size=8`},
+		advice: ways{`add a flag such as --tensor-parallel-size=16`: `container.args.+: --tensor-parallel-size=16`, `remove workerReplicas and use --tensor-parallel-size=8`: `role.workerReplicas: null, container.args.+: --tensor-parallel-size=8`},
 	},
 	{
 		rule: "engine-ranks", given: given(modelServing, plugin, twoNodes, `role.workerReplicas: 2`), harm: doesNotRun, because: "cannot be divided",

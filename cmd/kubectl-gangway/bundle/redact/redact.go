@@ -138,7 +138,8 @@ func (r *Redactor) findInMetadata(item any) {
 		if isSecret(key, value) {
 			entries[key] = r.remove("the value of "+key, value)
 		} else if json.Unmarshal([]byte(value), &embedded) == nil {
-			// A ControllerRevision has an earlier spec in an annotation, with variables that might occur nowhere else.
+			// A ControllerRevision stores an earlier spec in an annotation, whose environment variables might not appear anywhere
+			// else. find remembers their secrets, and Value removes them from the annotation later.
 			r.find(embedded)
 		}
 	}

@@ -93,7 +93,7 @@ func OfNode(resource corev1.ResourceName, node *corev1.Node) GPU {
 	return g
 }
 
-// MIGConfig is the label with the configuration that NVIDIA's MIG manager applies to a node.
+// MIGConfig is the label that names the configuration that NVIDIA's MIG manager applies to a node.
 const MIGConfig = "nvidia.com/mig.config"
 
 // IsInMIGMode reports whether the MIG manager has enabled MIG on all GPUs of a node. Such a node can still offer whole GPUs, which CUDA

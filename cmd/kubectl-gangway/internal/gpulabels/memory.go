@@ -15,7 +15,7 @@ type source struct {
 	key string
 	// values has the MiB for each known value. It is nil if the value is a number of MiB.
 	values map[string]int
-	// isInGiB says that the value has the form 192G.
+	// isInGiB is true if the label's value is a number of GiB, such as 192G.
 	isInGiB bool
 	// isLimit says that the GPU can have less.
 	isLimit bool
@@ -23,8 +23,8 @@ type source struct {
 	cloud string
 }
 
-// LeastShare is the smallest part of its nominal memory that a GPU reports: an L4 with 24 GB has 22.5 GiB. Drivers, firmware and the ECC
-// mode change the reported memory within this range.
+// LeastShare is the smallest fraction of its nominal memory that a GPU reports. For example, an L4 with 24 GB reports 22.5 GiB. The
+// driver, the firmware and the ECC mode change the reported memory within this range.
 const LeastShare = 0.93
 
 // IsSimilar reports whether one GPU could report both amounts of memory.

@@ -39,9 +39,9 @@ func (t Term) Admits(node *corev1.Node) bool {
 	return matches || len(t) == 0
 }
 
-// Like returns a term for the nodes that have the same GPUs as a node, also for those that are added later. The GPUs may report similar
-// memory, but no less than leastMiB. The term prefers the labels of the cloud, since an autoscaler adds no node for a label that only
-// a running node gets.
+// Like returns a term that selects the nodes with the same GPUs as the given node, including nodes that are added later. Their GPUs
+// may report a slightly different amount of memory, but no less than leastMiB. The term prefers the cloud provider's labels, because
+// an autoscaler does not add a node for a label that is set only after the node has started.
 func Like(resource corev1.ResourceName, node *corev1.Node, leastMiB int) (t Term) {
 	labels := node.Labels
 	if leastOf(cloudSources, labels) > 0 {
@@ -69,7 +69,7 @@ func exactLabels(resource corev1.ResourceName) []string {
 	return []string{nameInLabels(resource) + ".replicas", gkeSlice, gkeShares, gkeSharing, amdSlice, earlierAMDSlice, nvidiaMajor, nvidiaMinor}
 }
 
-// LikeLabels returns the labels that a result of Like can depend on.
+// LikeLabels returns all labels that Like can use in a term.
 func LikeLabels(resource corev1.ResourceName) []string {
 	keys := exactLabels(resource)
 	for _, s := range slices.Concat(vendorSources(resource), cloudSources) {
@@ -78,7 +78,8 @@ func LikeLabels(resource corev1.ResourceName) []string {
 	return keys
 }
 
-// withSimilar returns the term with requirements for each source that the labels have.
+// withSimilar extends the term for each source that is present in labels. A product name must match exactly, and an amount of memory
+// must be similar.
 func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB int) Term {
 	for _, s := range sources {
 		stated := float64(s.mib(labels[s.key]))

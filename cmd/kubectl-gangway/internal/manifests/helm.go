@@ -24,7 +24,7 @@ func checkNotHelm(file string) error {
 		"with your values, and use that directory instead", chart)
 }
 
-// chartOfTemplate returns the chart that has a file among its templates, or "".
+// chartOfTemplate returns the directory of the Helm chart whose templates directory contains the file, or "".
 func chartOfTemplate(file string) string {
 	absolute, _ := filepath.Abs(file) // After an error, the path is empty and has no parents.
 	for dir := filepath.Dir(absolute); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
@@ -38,7 +38,7 @@ func chartOfTemplate(file string) string {
 	return ""
 }
 
-// isTemplate reports whether a file contains actions of a Go template. It does not read a pipe, which can be read only once.
+// isTemplate reports whether a file contains Go template actions. It returns false for a pipe, which can be read only once.
 func isTemplate(file string) bool {
 	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
 		return false

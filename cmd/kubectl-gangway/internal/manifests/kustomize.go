@@ -22,8 +22,8 @@ import (
 
 const kustomizeGroup = "kustomize.config.k8s.io"
 
-// kustomizationKind returns Kustomization, Component, or "" for another file. Flux has its own kind Kustomization, whose files
-// often have the same name.
+// kustomizationKind returns Kustomization or Component for a kustomization file, and "" for any other file. It checks the API group
+// because Flux also has a kind named Kustomization, which is often stored in a file named kustomization.yaml.
 func kustomizationKind(file string) string {
 	if !slices.Contains(konfig.RecognizedKustomizationFileNames(), filepath.Base(file)) {
 		return ""
@@ -58,11 +58,11 @@ type build struct {
 	dir     string
 	objects []*unstructured.Unstructured
 	err     error
-	// included are the resolved directories of the other kustomizations that it has read.
+	// included lists the resolved directories of all kustomizations that the build has read, including its own.
 	included []string
 }
 
-// buildOutermost builds the kustomizations that are no base or component of another one.
+// buildOutermost builds the kustomizations that no other kustomization uses as a base or component.
 func buildOutermost(dirs []string) (outermost []build, _ error) {
 	var all []build
 	for _, dir := range dirs {
@@ -99,13 +99,13 @@ func resolve(dir string) string {
 	return resolved.String()
 }
 
-// kustomize builds like kubectl apply -k, which runs no plugins either. It also refuses to download anything, because the user has
-// asked only to read a directory.
+// kustomize builds a directory without running plugins, as kubectl apply -k does. Unlike kubectl, it refuses to download anything,
+// because the user has asked only to read a directory.
 func kustomize(dir string) build {
 	files := &localFiles{FileSystem: filesys.MakeFsOnDisk()}
 	options := krusty.MakeDefaultOptions()
 	options.Reorder = krusty.ReorderOptionLegacy
-	// A relative path such as github.com/org/repo would be taken for a remote one.
+	// Use an absolute path, because kustomize would treat a relative path such as github.com/org/repo as a remote repository.
 	resources, err := krusty.MakeKustomizer(options).Run(files, resolve(dir))
 	var data []byte
 	if err == nil {
@@ -125,7 +125,8 @@ func kustomize(dir string) build {
 	return b
 }
 
-// localFiles withholds each file that would make kustomize download something. The library has no option for that.
+// localFiles is a file system that refuses to read any file that would make kustomize download something. The kustomize library has no
+// option to disable downloads.
 type localFiles struct {
 	filesys.FileSystem
 	kustomizations []string
@@ -148,21 +149,21 @@ func (f *localFiles) ReadFile(path string) ([]byte, error) {
 	return data, nil
 }
 
-// pathFields are the fields in which kustomizations and the configurations of built-in plugins name what to load.
+// pathFields are the fields that can contain a path or URL, in a kustomization or in a built-in plugin's configuration.
 var pathFields = []string{
 	"resources", "bases", "components", "generators", "transformers", "validators", "crds", "configurations",
 	"patchesstrategicmerge", "path", "paths", "files", "env", "envs", "targetfilepath",
 }
 
-// remoteReference matches a URL, also after the "key=" of a generator's file, and the short forms of Git repositories.
+// remoteReference matches URLs and the short forms of Git repository addresses. In a generator's file list, a URL can follow "key=".
 var remoteReference = regexp.MustCompile(`(?i)^(([^=]*=)?[a-z]+://|git::|github\.com[/:]|[a-z][a-z0-9-]*@)`)
 
-// remoteInFile returns a remote reference of a kustomization or of the built-in plugins that a file configures, or "".
+// remoteInFile returns a remote reference from a kustomization file or a built-in plugin's configuration, or "" if there is none.
 func remoteInFile(data []byte, isKustomization bool) string {
 	for decoder := utilyaml.NewYAMLToJSONDecoder(bytes.NewReader(data)); ; {
 		var document any
 		if decoder.Decode(&document) != nil {
-			return "" // This is the end, or kustomize cannot read the rest either.
+			return "" // The file has ended, or has a syntax error that also stops kustomize.
 		}
 		if remote := remoteIn(document, isKustomization, false); remote != "" {
 			return remote
@@ -170,7 +171,8 @@ func remoteInFile(data []byte, isKustomization bool) string {
 	}
 }
 
-// remoteIn searches a value. isConfig is true inside a kustomization or a plugin's configuration, and isPath for one of its pathFields.
+// remoteIn returns a remote reference in a decoded YAML value, or "". isConfig is true inside a kustomization or a plugin's
+// configuration, and isPath is true inside one of the pathFields.
 func remoteIn(value any, isConfig, isPath bool) (remote string) {
 	switch value := value.(type) {
 	case string:

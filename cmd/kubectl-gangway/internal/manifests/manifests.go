@@ -17,7 +17,7 @@ import (
 	"k8s.io/cli-runtime/pkg/resource"
 )
 
-// ReadInput returns the objects that the flags -f and -k select, and the kustomizations that it has built for -f.
+// ReadInput returns the objects that the -f and -k flags select, and the directories of the kustomizations that it built for -f.
 func ReadInput(options resource.FilenameOptions, stdin io.Reader) (all []*unstructured.Unstructured, kustomizations []string, _ error) {
 	if options.Kustomize != "" {
 		all, err := decode(newBuilder().FilenameParam(false, &options))
@@ -55,7 +55,7 @@ func readArgument(name string, recursive bool, stdin io.Reader) (all []*unstruct
 	return all, nil, err
 }
 
-// ReadDir returns the objects in a directory, and the kustomizations that it has built for them.
+// ReadDir returns the objects in a directory, and the directories of the kustomizations that it built.
 func ReadDir(dir string, recursive bool) (all []*unstructured.Unstructured, kustomizations []string, _ error) {
 	files, roots, err := walk(dir, recursive)
 	if err != nil {
@@ -78,8 +78,8 @@ func ReadDir(dir string, recursive bool) (all []*unstructured.Unstructured, kust
 	return all, kustomizations, nil
 }
 
-// walk returns the directories that have a kustomization, and the manifests outside of them. If dir itself has a kustomization,
-// that alone says what belongs to it.
+// walk returns the directories that have a kustomization, and the manifests outside those directories. If dir itself has a
+// kustomization, walk returns only dir, because the kustomization decides which files to include.
 func walk(dir string, recursive bool) (files, roots []string, _ error) {
 	if directoryKind(dir) != "" {
 		return nil, []string{dir}, nil
@@ -119,7 +119,7 @@ func newBuilder() *resource.Builder { return resource.NewLocalBuilder().Unstruct
 func decode(builder *resource.Builder) ([]*unstructured.Unstructured, error) {
 	infos, err := builder.Flatten().Do().Infos()
 	if err != nil {
-		// The decoder repeats the complete document, or describes its own types.
+		// Shorten the decoder's message, which can quote the whole document or mention Go types.
 		message, _, _ := strings.Cut(err.Error(), " in '{")
 		message, _, _ = strings.Cut(message, " into Go value")
 		if file, found := strings.CutPrefix(message, "unable to decode "); found {
@@ -138,7 +138,7 @@ func decode(builder *resource.Builder) ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// syntaxAdvice names the usual causes of the parser's errors.
+// syntaxAdvice returns a suffix with the usual fix for a parser error, or "".
 func syntaxAdvice(message string) string {
 	switch {
 	case strings.Contains(message, "cannot start any token"):

@@ -11,10 +11,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Indexes evaluates the field indexes of the manager's cache, which neither an API server nor a Store has.
+// Indexes emulates the field indexes of the manager's cache, because neither an API server nor a Store supports them.
 type Indexes map[indexKey]client.IndexerFunc
 
-// indexKey has the Go type instead of the kind, because two schedulers call their gangs PodGroup.
+// indexKey uses the Go type instead of the kind, because two schedulers both define a kind named PodGroup.
 type indexKey struct {
 	goType reflect.Type
 	field  string

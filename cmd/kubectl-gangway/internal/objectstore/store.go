@@ -32,7 +32,8 @@ type Source interface {
 	HasSpecField(kind schema.GroupVersionKind, field string) (bool, error)
 }
 
-// Store is a layer of objects that hide those with the same name in the Source below it. Reads may be concurrent, but writes may not.
+// Store is an in-memory layer on top of another Source. Its objects hide objects with the same kind and name in that Source. Reads may
+// be concurrent, but writes may not.
 type Store struct {
 	below   Source
 	entries map[schema.GroupKind]map[client.ObjectKey]*entry
@@ -52,7 +53,8 @@ func New(below Source) *Store {
 	return &Store{below: below, entries: map[schema.GroupKind]map[client.ObjectKey]*entry{}}
 }
 
-// IsOffline reports whether a source has no cluster below it. An object that such a source lacks may still exist.
+// IsOffline reports whether a source is not backed by a cluster. An object that is missing from such a source may still exist in the
+// cluster.
 func IsOffline(source Source) bool {
 	s, isStore := source.(*Store)
 	return isStore && (s.below == nil || IsOffline(s.below))
@@ -65,7 +67,7 @@ var Scheme = sync.OnceValue(func() *runtime.Scheme {
 	return scheme
 })
 
-// Put adds or replaces an object. Later changes of the object do not affect the Store.
+// Put adds or replaces an object. Later changes to the object do not affect the Store.
 func (s *Store) Put(obj client.Object) error {
 	kind, err := apiutil.GVKForObject(obj, Scheme())
 	if err != nil {
@@ -114,8 +116,8 @@ func (s *Store) HasSpecField(kind schema.GroupVersionKind, field string) (bool, 
 	return s.below.HasSpecField(kind, field)
 }
 
-// Get implements client.Reader. A key without a namespace is for a cluster-scoped kind. As in the API server, the namespace in
-// the manifest of such an object is ignored, so callers can give every manifest a namespace without knowing its kind's scope.
+// Get implements client.Reader. A key without a namespace refers to a cluster-scoped object. Like the API server, Get ignores the
+// namespace in such an object's manifest, so callers can set a namespace on every manifest without knowing its scope.
 func (s *Store) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
 	kind, err := apiutil.GVKForObject(into, Scheme())
 	if err != nil {

@@ -81,7 +81,8 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	return nil
 }
 
-// tryModel writes the model in a dry run, and notes what an existing model keeps. before is nil for a new model.
+// tryModel writes the model in a dry run, and updates d with the earlier choices that an existing model keeps. before is nil for a new
+// model.
 func (r *runner) tryModel(ctx context.Context, d *decision) (before, after *workloadv1alpha1.ModelServing, _ error) {
 	dryRun, err := r.dryRunClient(*d)
 	if err != nil {

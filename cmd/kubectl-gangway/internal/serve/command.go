@@ -211,7 +211,7 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	return r.render(choices, cluster)
 }
 
-// render writes the manifests for some choices.
+// render generates the manifests for the given choices.
 func (r *runner) render(choices *manifest.Choices, cluster manifest.Cluster) (_ decision, err error) {
 	d := decision{Choices: choices, object: &workloadv1alpha1.ModelServing{}, neighbours: cluster.Models}
 	if r.dryRun && d.DownloadSecret() != "" {

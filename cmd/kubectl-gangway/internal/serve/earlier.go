@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
 
-// chooseOrRepeat decides for the cluster as it is now, unless only an existing model's earlier sizing leaves that model unchanged.
+// chooseOrRepeat sizes the model for the current cluster. If that would change an existing model but repeating the model's earlier
+// sizing would not, it returns the earlier sizing instead. With --overwrite or --dry-run, it always uses the current cluster.
 func (r *runner) chooseOrRepeat(ctx context.Context, m *model.Model, cluster manifest.Cluster) (decision, error) {
 	wish, err := r.withAccess(m)
 	if err != nil {
@@ -36,9 +37,10 @@ func (r *runner) chooseOrRepeat(ctx context.Context, m *model.Model, cluster man
 	return d, err
 }
 
-// isUnchanged reports whether a decision equals the existing model. apply reports the errors of the decision that is finally made.
+// isUnchanged reports whether applying a decision would leave the existing model unchanged. It returns false after an error, because
+// apply reports the errors for the final decision.
 func (r *runner) isUnchanged(ctx context.Context, d decision) bool {
-	choices := *d.Choices // The notes of a trial are discarded.
+	choices := *d.Choices // Use a copy, to discard the notes that tryModel adds.
 	d.Choices = &choices
 	before, after, err := r.tryModel(ctx, &d)
 	return err == nil && before != nil && len(compare(before, after)) == 0

@@ -134,7 +134,7 @@ func TestAChangeInReportedMemoryDoesNotStrandAModel(t *testing.T) {
 			w.wantGPUOn(node, true)
 			w.repeats(qwenNow).lacks(stranded)
 		}
-		// Only a claim names the product, and can therefore go down to the 19 GiB that the model needs.
+		// A DRA claim names the product, so it can accept as little as the 19 GiB that the model needs. A node affinity cannot.
 		w.reportMemory(node, 20<<10)
 		w.wantGPUOn(node, w.usesDRA)
 		w.reportMemory(node, 18<<10)
@@ -155,7 +155,7 @@ func TestPodsGetNoGPUOnWhichTheirFlagsDoNotFit(t *testing.T) {
 	})
 }
 
-// The weights of this model are so large that a few percent of the GPU hold most of the sequences in --max-num-seqs.
+// This model's weights nearly fill the GPU, so a few percent less memory leaves too little KV cache for --max-num-seqs.
 func TestPodsGetNoGPUThatIsTooSmallForTheirSequences(t *testing.T) {
 	underBothMechanisms(t, func(w gpuWorld) {
 		all := popularModels(w.T)

@@ -39,7 +39,7 @@ type Census struct {
 	IsPartial bool `json:"partial,omitempty"`
 	// Missing is what the user may not read, in the words of the API server.
 	Missing []string `json:"missing,omitempty"`
-	// Gaps say in words what follows from Missing, and what else the figures do not show.
+	// Gaps are notes for the user about the effects of Missing, and about other problems that the counts do not show.
 	Gaps []string `json:"-"`
 	// WithoutGPUs is what to say if there are no Pools.
 	WithoutGPUs string `json:"-"`

@@ -41,7 +41,7 @@ func typeOfSibling(d *devices.Device, onNode []*devices.Device) Type {
 func productName(attribute string) string { return strings.ReplaceAll(attribute, " ", "-") }
 
 // addDevices adds the GPUs that DRA offers on a node, or that claims hold there. node is nil if the user may not read it.
-// taken is the number of these GPUs that Pods have from the device plugin.
+// taken is the number of these GPUs that the device plugin has allocated to Pods.
 func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.Node, taken int64, idle map[modelinfo.ID]bool) {
 	groups, held := groupDevices(in.DRA, name, idle)
 	for _, t := range slices.SortedFunc(maps.Keys(groups), Type.compare) {
@@ -78,7 +78,7 @@ func countWithdrawn(catalog *devices.Catalog, held []*devices.Device) (count int
 	return count
 }
 
-// contestedGPUs warns about the nodes on which the device plugin and DRA both give out the same GPUs.
+// contestedGPUs warns about the nodes on which both the device plugin and DRA allocate the same GPUs.
 func contestedGPUs(in Input) []string {
 	if in.Cluster == nil {
 		return nil
@@ -92,7 +92,7 @@ func contestedGPUs(in Input) []string {
 	if len(names) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("the GPUs of %s are counted once, but both mechanisms give them out: %s; %s",
+	return []string{fmt.Sprintf("the GPUs of %s are offered twice but counted once: %s; %s",
 		capacity.NodeList(names), capacity.ContestedWhy, capacity.ContestedAdvice)}
 }
 
@@ -103,7 +103,7 @@ func groupDevices(dra *capacity.DRA, node string, idle map[modelinfo.ID]bool) (g
 	groups = map[Type]*deviceGroup{}
 	groupOf := func(d *devices.Device) *deviceGroup {
 		t := typeOfDevice(d)
-		if t.Product == "" { // Only a ResourceSlice names the product, so a withdrawn device is taken to be like the node's others.
+		if t.Product == "" { // Only a ResourceSlice names the product, so assume that a withdrawn device matches the node's other devices.
 			t = typeOfSibling(d, dra.Devices().OnNode(node))
 		}
 		if groups[t] == nil {

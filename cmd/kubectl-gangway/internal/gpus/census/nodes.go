@@ -29,7 +29,8 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 			total, free := max(installed.Value(), healthy.Value(), n.Held), max(node.Free[resource], 0)
 			switch {
 			case devices.Replaces(in.DRA.Devices(), node.Name, resource):
-				// A GPU that both mechanisms offer counts once: here while a Pod has it from the device plugin, and otherwise for DRA.
+				// If both the device plugin and DRA offer a GPU, count it once: here if the device plugin has allocated it, and
+				// otherwise in addDevices.
 				total, free, takenFromDRA = n.Held, 0, takenFromDRA+n.Held
 			case healthy.Value() < installed.Value():
 				n.Obstacle = "unhealthy"

@@ -130,7 +130,7 @@ type Choices struct {
 
 	// existing is the model that the manifest would replace, or nil.
 	existing *workloadv1alpha1.ModelServing
-	// kept is the existing model's Pod template if the manifest keeps its nodeSelector and node affinity, or nil.
+	// kept is the existing model's Pod spec if the manifest reuses its nodeSelector and node affinity. Otherwise it is nil.
 	kept *corev1.PodSpec
 	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
 	allowsHost bool
@@ -154,7 +154,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	return c, nil
 }
 
-// chooseHardware makes the choices up to the model's size and nodes.
+// chooseHardware makes the first part of the choices, which ends with the model's size and nodes.
 func chooseHardware(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)

@@ -73,8 +73,8 @@ func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Clust
 		c.Name, current, wish.Hardware.Mechanism, flag)
 }
 
-// pluginProblem returns why a device plugin offers none of a node's GPUs and how to fix that, or "". The kubelet keeps unhealthy GPUs in
-// the capacity, and for five minutes also those of a plugin that has stopped.
+// pluginProblem describes the first node whose device plugin reports unhealthy GPUs, with a fix, or returns "". The kubelet counts
+// unhealthy GPUs in the node's capacity but not as allocatable. It does the same for five minutes after the plugin has stopped.
 func (c *Choices) pluginProblem(cluster Cluster) string {
 	for i := range cluster.Nodes {
 		node := &cluster.Nodes[i]
@@ -139,7 +139,7 @@ func missingClass(name string) string {
 		"ask an administrator to install NVIDIA's DRA driver with GPU allocation enabled, which creates the class", name)
 }
 
-// explainFailure adds to an error from sizing why some GPUs cannot be used.
+// explainFailure extends a sizing error with the reason why some GPUs cannot be used.
 func (c *Choices) explainFailure(err error, cluster Cluster) error {
 	problem, _ := c.deviceProblem(cluster)
 	problem = cmp.Or(problem, c.pluginProblem(cluster))

@@ -19,7 +19,7 @@ import (
 )
 
 // The GPU count, the selectors and some engine flags depend on the memory that the GPUs report. After that amount has changed, the same
-// command can therefore give another manifest. To recognize such a command, serve repeats the sizing with the earlier amount, and
+// command can therefore generate a different manifest. To recognize such a command, serve repeats the sizing with the earlier amount, and
 // keeps the selectors of the existing model.
 
 // AnnotationSizedFor records the memory that each GPU reported when serve sized a model.
@@ -33,7 +33,7 @@ func (c *Choices) SizedFor() string {
 	return fmt.Sprint(c.Layout.Pool.GPU.MiB, "Mi")
 }
 
-// Existing is a model that may have come from the same command.
+// Existing is a model in the cluster that an earlier run of the same command may have created.
 type Existing struct {
 	*workloadv1alpha1.ModelServing
 	// Selector is the CEL expression in the model's ResourceClaimTemplate. It is empty if the template cannot be read.
@@ -58,7 +58,8 @@ func (e Existing) TemplateName() string {
 
 var claimedMiB = regexp.MustCompile(`quantity\("(\d+)Mi"\)`)
 
-// sizedFor returns the MiB that the model was sized for, or 0. Before the annotation existed, the selectors had the exact amount.
+// sizedFor returns the GPU memory in MiB that the model was sized for, or 0. Models from earlier releases lack the annotation, but
+// their selectors contain the exact amount.
 func (e Existing) sizedFor() int {
 	text := strings.TrimSuffix(e.Annotations[AnnotationSizedFor], "Mi")
 	if match := claimedMiB.FindStringSubmatch(e.Selector); text == "" && match != nil {
@@ -101,7 +102,7 @@ func Repeat(m *model.Model, cluster Cluster, wish Wish, e Existing) iter.Seq[*Ch
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
 	isOldRelease := e.Annotations[AnnotationSizedFor] == ""
 	var attempts []sizing.Earlier
-	if isOldRelease { // A selector with a cloud's labels does not show the exact amount, which may still be the same.
+	if isOldRelease { // A cloud provider's labels do not reveal the exact amount, so first try the current amount.
 		attempts = append(attempts, sizing.Earlier{IsOldRelease: true})
 	}
 	for _, gpuType := range hardware.TypesWith(mib, cluster.Nodes) {
@@ -143,7 +144,7 @@ func (c *Choices) keepSelectors(e Existing) {
 	}
 }
 
-// noteEarlier says what the model misses by keeping its earlier choices.
+// noteEarlier adds a note that explains the drawback of keeping the earlier choices, and how to replace them.
 func (c *Choices) noteEarlier(cluster Cluster) {
 	const fix = "run this command with --overwrite, which replaces the Pods"
 	switch {

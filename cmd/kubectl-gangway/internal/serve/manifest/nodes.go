@@ -79,7 +79,7 @@ func (c *Choices) explainGeneration(p sizing.Pool) {
 	}
 }
 
-// explainMemory says if the Pods get only a slice of a GPU, or if they cannot do with slightly less memory.
+// explainMemory adds a note if the Pods get only a slice of a GPU, or if the model would not fit in slightly less GPU memory.
 func (c *Choices) explainMemory(l sizing.Layout) {
 	const tightShare = 0.99
 	gpu := l.Pool.GPU
@@ -92,7 +92,7 @@ func (c *Choices) explainMemory(l sizing.Layout) {
 	}
 }
 
-// memoryShareFlag returns the engine's flag for the part of a GPU's memory that it takes.
+// memoryShareFlag returns the flag that sets the fraction of GPU memory that the engine uses.
 func (c *Choices) memoryShareFlag() string {
 	if c.isVLLM() {
 		return "--gpu-memory-utilization"

@@ -14,14 +14,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/devices"
 )
 
-// target is a node on which the Pods can get GPUs. With DRA, devices are those that their claim selects.
+// target is a node on which the Pods can get GPUs. With DRA, devices lists the node's devices that match the Pods' claim.
 type target struct {
 	node    *corev1.Node
 	devices []*devices.Device
 }
 
-// targets evaluates the selectors in the manifest, which can reach more GPUs than the model was sized for, or fewer if they are kept
-// from an existing model.
+// targets returns the nodes that match the manifest's selectors. The selectors can match more GPUs than the model was sized for, or
+// fewer if they were copied from an existing model.
 func (c *Choices) targets(cluster Cluster) (all []target) {
 	p := c.Layout.Pool
 	selector := resourcev1.DeviceSelector{CEL: &resourcev1.CELDeviceSelector{Expression: p.Claim.Selector}}
@@ -46,7 +46,7 @@ func (c *Choices) targets(cluster Cluster) (all []target) {
 	return all
 }
 
-// noteRisks has one note for each way in which a Pod might not have a usable GPU to itself.
+// noteRisks adds one note for each reason why a Pod might get a GPU that is shared or unusable.
 func (c *Choices) noteRisks(cluster Cluster) {
 	if c.CPU {
 		return

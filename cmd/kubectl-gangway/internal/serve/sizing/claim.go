@@ -60,7 +60,7 @@ func (p Pool) DevicesInUse(node string) int {
 	return len(own) + len(h.pack(all, own))
 }
 
-// claim selects the devices of a pool. The term keeps the Pods off nodes that have such devices and an obstacle.
+// claim returns a claim that selects a pool's devices, and a node affinity term that excludes unsuitable nodes with such devices.
 func (s survey) claim(p Pool) (Claim, gpulabels.Term) {
 	c := Claim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.product != p.kinds[0].product })}
 	inClass, _ := s.Devices.Select(c.Class, nil) // For nodes that do not exist yet, the class may be unknown.
@@ -105,13 +105,13 @@ func (k *kind) conditions(inClass []*devices.Device, leastMiB int) []string {
 	return all
 }
 
-// IsNamedIn reports whether a selector that serve has written names the pool's product and MIG profile.
+// IsNamedIn reports whether a CEL selector that serve generated refers to the pool's product and MIG profile.
 func (p Pool) IsNamedIn(selector string) bool {
 	conditions := (&kind{deviceType: p.kinds[0].deviceType}).conditions(nil, 0)
 	return !slices.ContainsFunc(conditions, func(text string) bool { return !strings.Contains(selector, text) })
 }
 
-// matchedOffers returns the offers that the conditions of a pool's kinds select, whether or not they belong to the pool.
+// matchedOffers returns all offers that match the pool's CEL conditions, including offers that do not belong to the pool.
 func (s survey) matchedOffers(p Pool) []offer {
 	return slices.DeleteFunc(s.deviceOffers(s.nodes), func(o offer) bool {
 		return !slices.ContainsFunc(p.kinds, func(k *kind) bool {
@@ -120,10 +120,11 @@ func (s survey) matchedOffers(p Pool) []offer {
 	})
 }
 
-// exclusions returns CEL conditions that keep a claim from matched devices that are shared or in MIG mode. A node can have such
-// devices next to suitable ones, so a node affinity is not enough.
+// exclusions returns CEL conditions that exclude the matched devices that are shared or in MIG mode. A node can have such devices next
+// to suitable ones, so a node affinity is not enough.
 func (s survey) exclusions(p Pool, matched []offer, inClass []*devices.Device) (all []string) {
-	// The API server rejects this field unless consumable capacity is enabled, which only a shared device proves.
+	// The API server rejects this field unless consumable capacity is enabled. A shared device is the only evidence that it is
+	// enabled.
 	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
 		all = append(all, "!device.allowMultipleAllocations")
 	}
@@ -168,7 +169,7 @@ func guard(inClass []*devices.Device, parent, field string, lacksField func(*dev
 	return fmt.Sprintf("%q in %s%s", field, parent, and)
 }
 
-// withoutObstacles excludes the nodes of matched offers that have an obstacle or a device plugin, or are in MIG mode. It prefers the
+// withoutObstacles excludes the matched nodes that have an Obstacle, also run a device plugin, or are in MIG mode. It prefers the
 // driver version to labels, because the selector then also covers nodes that are added later. oldDriver is the newest major version to
 // exclude, or 0.
 func (s survey) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {

@@ -54,11 +54,12 @@ type Hardware struct {
 
 // Earlier describes the conditions under which an existing model was sized.
 type Earlier struct {
-	// MiB is the memory that the GPUs reported, or 0. Of the GPUs that now report similar memory, only those of Type count.
+	// MiB is the memory that the GPUs reported at that time, or 0. GPUs that now report a similar amount are used only if their type
+	// equals Type.
 	MiB  int
 	Type string
-	// IsOldRelease selects the rules of Gangway 0.8.0, which claimed the exact memory, and ignored MIG mode, shared devices and
-	// shared counters.
+	// IsOldRelease selects the rules of Gangway 0.8.0, which selected GPUs by their exact memory, and ignored MIG mode, shared devices
+	// and shared counters.
 	IsOldRelease bool
 }
 

@@ -28,14 +28,14 @@ const (
 type kind struct {
 	resource corev1.ResourceName
 	gpu      gpulabels.GPU
-	// example has the labels of the smallest GPUs, and like selects the nodes with similar ones. Both are nil for DRA, and if the
-	// nodes do not state their memory.
+	// example is the node with the smallest GPUs, and like selects the nodes with similar GPUs. Both are nil for DRA, and for nodes
+	// whose labels do not specify the GPU memory.
 	example *corev1.Node
 	like    gpulabels.Term
 	nodes   []*corev1.Node
-	// devices has the DRA devices by the name of their node.
+	// devices maps each node's name to its DRA devices.
 	devices map[string][]*devices.Device
-	// sharesMemory says that a claim does not reserve the memory of some of the devices.
+	// sharesMemory is true if some of the devices can be claimed without reserving their memory.
 	sharesMemory bool
 	// assumedFor is set if this kind has no nodes yet. It lists the flavors for which an autoscaler would add them.
 	assumedFor []*flavors.Flavor

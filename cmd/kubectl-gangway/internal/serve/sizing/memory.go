@@ -95,7 +95,8 @@ func (l Layout) Sequences(m *model.Model) int {
 	return l.sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
 }
 
-// startsWith reports whether the cache has a block for each of some sequences. Otherwise, vLLM exits.
+// startsWith reports whether the KV cache has at least one block for each of the given number of sequences. Otherwise, vLLM exits at
+// startup.
 func (l Layout) startsWith(m *model.Model, sequences int) bool {
 	return !m.Shape.IsKnown() || float64(sequences)*l.Cache(m).BlockBytes()*l.stageShare(m) <= l.room(m)
 }

@@ -34,9 +34,9 @@ type offer struct {
 	gpu        gpulabels.GPU
 	// deviceType is zero for a device plugin.
 	deviceType
-	// devices are all that a claim could get. Some of them can overlap.
+	// devices lists every device that a claim could get. With dynamic MIG, some of them overlap.
 	devices []*devices.Device
-	// isInMIGMode says that the node offers whole GPUs that CUDA cannot use as such.
+	// isInMIGMode is true if the node offers whole GPUs that CUDA cannot use because they are in MIG mode.
 	isInMIGMode bool
 }
 
@@ -49,7 +49,7 @@ type deviceType struct {
 // gpuType tells GPUs with similar memory apart.
 func (o offer) gpuType() string { return fmt.Sprint(o.resource, o.gpu.Product, o.gpu.Slice) }
 
-// TypesWith returns the possible values of Earlier.Type for GPUs that reported some memory.
+// TypesWith returns the types of the GPUs that report about mib of memory. They are the candidates for Earlier.Type.
 func (h Hardware) TypesWith(mib int, nodes []corev1.Node) (types []string) {
 	for _, o := range h.offers(nodes) {
 		if mib > 0 && gpulabels.IsSimilar(o.gpu.MiB, mib) {
@@ -92,7 +92,7 @@ func (h Hardware) offers(nodes []corev1.Node) []offer {
 // isOfferedTwice reports whether a device plugin also offers the DRA devices. Claims avoid such a node.
 func (o offer) isOfferedTwice() bool { return devices.PluginResource(o.real, devices.Driver) != "" }
 
-// IsInMIGMode reports whether a node's device plugin offers whole GPUs as a resource, although they are in MIG mode.
+// IsInMIGMode reports whether a node's device plugin offers whole GPUs under the given resource name, although they are in MIG mode.
 func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
 	if resource != NVIDIA || !gpulabels.IsInMIGMode(node) {
 		return false
@@ -190,8 +190,8 @@ func (h Hardware) pack(candidates, held []*devices.Device) []*devices.Device {
 	return h.Devices.Pack(candidates, held)
 }
 
-// hasSameMemory hides that GPUs of one product differ slightly, depending on their firmware and driver. It is stricter than
-// gpulabels.IsSimilar, because a model is sized for the smallest GPU of a kind.
+// hasSameMemory reports whether two GPUs have nearly the same memory. GPUs of one product differ slightly, depending on their firmware
+// and driver. The check is stricter than gpulabels.IsSimilar, because a model is sized for the smallest GPU of a kind.
 func hasSameMemory(a, b gpulabels.GPU) bool {
 	const share = 0.98
 	return float64(min(a.MiB, b.MiB)) >= share*float64(max(a.MiB, b.MiB))

@@ -24,7 +24,7 @@ type Pool struct {
 	GPUsPerNode, Nodes int
 	// GPU is what the labels say of the smallest GPUs.
 	GPU gpulabels.GPU
-	// LeastMiB is the memory that a GPU must report for a Pod to get it. Only Place sets it.
+	// LeastMiB is the minimum GPU memory that the Pods' selectors accept. Only Place sets it.
 	LeastMiB int
 	// Claim selects the GPUs if they are allocated through DRA. Resource then only names their vendor.
 	Claim Claim
@@ -47,7 +47,7 @@ func (p Pool) ShareUnderMPS() float64 {
 	return math.Floor(1000*usableShare/float64(p.GPU.Shares)) / 1000
 }
 
-// SharesMemory reports whether other Pods can use the memory of a GPU that a Pod has got.
+// SharesMemory reports whether other Pods can use the memory of a GPU that is allocated to a Pod.
 func (p Pool) SharesMemory() bool {
 	return p.GPU.Sharing == gpulabels.TimeSlicing || slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.sharesMemory })
 }
@@ -259,8 +259,8 @@ func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
 	return pools
 }
 
-// take returns how many GPUs of a kind each open node has in addition to the taken devices, and adds them to these. With dynamic MIG,
-// the slices of different kinds overlap.
+// take returns how many GPUs of a kind each schedulable node can provide in addition to the devices in taken, and adds those GPUs to
+// taken. This avoids counting memory twice with dynamic MIG, where slices of different kinds overlap.
 func (s survey) take(k *kind, taken map[string][]*devices.Device) (open []int) {
 	if k.class == "" {
 		return k.gpusOfNodes(isOpen)

@@ -47,8 +47,8 @@ func (l Layout) Replicas() int {
 	return pods / l.Nodes
 }
 
-// HasRoomForSurge reports whether the nodes could run a further replica beside some. On shared GPUs, the new replica can
-// get the GPU whose memory the old replica uses.
+// HasRoomForSurge reports whether the nodes could run one more than the given number of replicas. It returns false for shared GPUs,
+// because the new replica could get the GPU whose memory the old replica still uses.
 func (l Layout) HasRoomForSurge(replicas int) bool {
 	return l.Replicas() > replicas && !l.Pool.SharesMemory()
 }

@@ -46,13 +46,13 @@ func (s survey) leastMiB(m *model.Model, l Layout, wish Wish) int {
 	if !l.Holds(m, tokens) {
 		return from // The user insists, and a note says so.
 	}
-	// A claim also names the product, so it only has to rule out GPUs that are too small. That needs a reliable estimate, and flags
-	// that do not depend on the memory.
+	// A claim also names the product, so its memory condition only has to rule out GPUs that are too small for the model. Accepting
+	// less memory is safe only if the estimate is reliable and the flags do not depend on the memory.
 	if l.Pool.UsesDRA() && !l.Pool.IsAssumed && l.Pool.GPU.MiB > 0 && m.Shape.IsKnown() && !m.Shape.IsGuess && sequences == 0 {
 		from = min(from, int(gpulabels.LeastShare*s.GPUMemory/mib))
 	}
 	full := s.memoryOf(l.Pool.kinds[0])
-	l.Settings.BatchTokens = l.BatchTokens() // The search needs an estimate that does not fall with the memory.
+	l.Settings.BatchTokens = l.BatchTokens() // Hold the batch size constant, so that the binary search is monotonic.
 	return from + sort.Search(stated-from, func(more int) bool {
 		l.Pool.Memory = min(memory, full*float64(from+more)/float64(stated))
 		return l.Holds(m, tokens) && l.startsWith(m, sequences)
@@ -87,8 +87,8 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 	return term
 }
 
-// traitsOf returns the labels by which a term can exclude another node. An amount of memory does not qualify if the kind's own
-// GPUs could report it later.
+// traitsOf returns the labels that a term can use to exclude another node. It omits the memory labels if that node's GPU memory is so
+// similar that this kind's own GPUs could report the same amount later.
 func (k *kind) traitsOf(other *corev1.Node) []string {
 	traits := gpulabels.Traits(k.resource)
 	if k.gpu.MiB == 0 || !gpulabels.IsSimilar(gpulabels.OfNode(k.resource, other).MiB, k.gpu.MiB) {
