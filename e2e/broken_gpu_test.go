@@ -193,7 +193,7 @@ func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
 		return condition(ctx, m.ms, workloadv1alpha1.ConditionStartsFailing, metav1.ConditionTrue, workloadv1alpha1.ReasonMoving)
 	})
 	m.runUntil(workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonAllGroupsAvailable)
-	p.awaitWhy(m.ms, "replica moved after failed startups", p.nodes[0].Name, message)
+	p.awaitWhy(m.ms, "replica moved after failed startups", p.nodes[0].Name, "FailedPrepareDynamicResources: DRA driver")
 }
 
 func TestAReplicaKeepsItsGPUInAFullClusterUntilANodeIsAdded(t *testing.T) {

@@ -59,7 +59,7 @@ var faults = []fault{
 	{
 		message: anyOf(`Failed to prepare dynamic resources`), // the kubelet
 		cause:   "the DRA driver on the node cannot prepare the Pod's devices",
-		advice:  "check that the DRA driver's Pod is running on the node, and read its logs; until the node is repaired, keep new Pods off it with kubectl cordon",
+		advice:  "check that the DRA driver's Pod is running on the node, and read its logs; to find the node, run kubectl get pods -o wide",
 	},
 	{
 		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd

@@ -152,7 +152,7 @@ func (x *explanation) unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *F
 	if i := slices.IndexFunc(pods, failsToStart); i >= 0 {
 		remedy = moveByHand(pods[i])
 	}
-	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: "Gangway does not stop Pods because of this report; " + remedy}
+	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: remedy + "; Gangway does not stop Pods because of this report"}
 }
 
 func (x *explanation) contestedGPUs(node *corev1.Node, pods []*corev1.Pod) *Finding {

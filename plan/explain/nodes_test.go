@@ -45,7 +45,7 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 		{withReady(corev1.ConditionFalse, "node is shutting down"), serves, "shutting down", "kubectl gangway gpus"},
 		{&corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted"}}}}, serves, "about to be terminated", "kubectl gangway gpus"},
 		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, serves, "unhealthy device", "kubectl cordon gpu-1"},
-		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, crashes, "unhealthy device", "report; if the node is the cause"},
+		{&corev1.Node{Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("7")}}, crashes, "unhealthy device", "ms-0-a-0-0; Gangway does not stop Pods"},
 		{nil, crashes, "failed startups", "kubectl cordon gpu-1"},
 	} {
 		t.Run(tc.state, func(t *testing.T) {

@@ -53,7 +53,8 @@ func (x *explanation) quoteWarnings(f *Finding, warnings []*corev1.Event) {
 		f.Why = append(slices.Clip(f.Why), fmt.Sprintf("Pod %s had the warning %s %s ago: %s",
 			e.InvolvedObject.Name, e.Reason, duration.HumanDuration(x.Now.Sub(podstate.LastSeen(e))), message))
 		if f.Advice == "" {
-			f.Advice = fmt.Sprintf("fix the problem shown in the warning; to see all Events, run kubectl gangway why pod/%s", e.InvolvedObject.Name)
+			f.Advice = fmt.Sprintf("fix the cause of the Pod's %s warning; to see all of its Events, run kubectl describe pod -n %s %s",
+				e.Reason, e.Namespace, e.InvolvedObject.Name)
 		}
 	}
 }

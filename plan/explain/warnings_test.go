@@ -36,7 +36,7 @@ func stopBeforeContainers(p *gangwaytesting.PodWrapper) {
 
 func kubeletEvent(pod *corev1.Pod, at time.Time, kind, reason, message string) corev1.Event {
 	return corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Name: fmt.Sprint(pod.Name, reason, at.Unix())},
+		ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: fmt.Sprint(pod.Name, reason, at.Unix())},
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod.Name, UID: pod.UID}, Source: corev1.EventSource{Component: "kubelet"},
 		Type: kind, Reason: reason, Message: message, LastTimestamp: metav1.NewTime(at),
 	}
@@ -69,6 +69,9 @@ func TestTheKubeletsWarningsAreQuoted(t *testing.T) {
 		},
 		"control characters":   {events: []event{{0, warning, "Failed", "red\x1b[31m"}}, want: []string{"red"}, absent: []string{"\x1b"}},
 		"before an image pull": {events: []event{unknown, {0, normal, "Pulling", "Pulling image"}}, absent: []string{"flux", loading}},
+		"before another attempt": {
+			events: []event{unknown, {0, normal, "SandboxChanged", "Pod sandbox changed"}}, want: []string{"flux", "kubectl describe pod -n default ms-0-a-0-0"},
+		},
 		"from the scheduler":   {events: []event{{0, warning, "FailedScheduling", "no nodes"}}, absent: []string{"no nodes"}},
 		"about an earlier Pod": {change: func(p *gangwaytesting.PodWrapper, _ time.Time) { p.UID = "later" }, events: []event{unknown}, absent: []string{"flux"}},
 		"while the engine runs": {

@@ -34,6 +34,10 @@ func IsAbout(e *corev1.Event, pod *corev1.Pod) bool {
 // reasonBackOff is the reason of the kubelet's Events about waiting before a retry.
 const reasonBackOff = "BackOff"
 
+// progressReasons are the reasons of the Events that the kubelet records only after it has set up a Pod. Other normal Events, such
+// as SandboxChanged, accompany each failed attempt.
+var progressReasons = []string{"Pulling", "Pulled", "Created", "Started"}
+
 // CurrentWarnings returns the warnings that may explain why a Pod on a node does not start, beginning with the latest.
 //
 // The kubelet reports a failure to prepare devices, volumes or the sandbox only in an Event, and does not report when it succeeds.
@@ -41,12 +45,11 @@ const reasonBackOff = "BackOff"
 func CurrentWarnings(pod *corev1.Pod, events []*corev1.Event) (warnings []*corev1.Event) {
 	var progress time.Time
 	for _, e := range events {
-		isFromKubelet := cmp.Or(e.Source.Component, e.ReportingController) == "kubelet"
 		switch {
 		case !HasNode(pod), !IsAbout(e, pod), e.Reason == "FailedScheduling", e.Reason == reasonBackOff:
 		case e.Type == corev1.EventTypeWarning:
 			warnings = append(warnings, e)
-		case isFromKubelet && LastSeen(e).After(progress):
+		case slices.Contains(progressReasons, e.Reason) && LastSeen(e).After(progress):
 			progress = LastSeen(e)
 		}
 	}

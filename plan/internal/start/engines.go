@@ -3,6 +3,7 @@ package start
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -66,7 +67,7 @@ func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
 			return nil
 		}
 		if f := podstate.DeviceFailureOf(p.Pod); f != nil && !p.IsTerminating() {
-			exit := withDetails(podstate.ReasonDevicesNotPrepared, f.Message)
+			exit := withDetails(podstate.ReasonDevicesNotPrepared, strings.TrimPrefix(f.Message, "Failed to prepare dynamic resources: "))
 			failures = append(failures, EngineFailure{Pod: p, Began: f.Time, Ended: f.Time, Exit: exit, Attempts: f.Attempts})
 		}
 	}
