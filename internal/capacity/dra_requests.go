@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -33,8 +32,7 @@ type claimProblem struct {
 // GPUs.
 func (p *claimProblem) withoutDriver(class string) *claimProblem {
 	if devices.IsGPUClass(class) {
-		_, vendor, _ := strings.Cut(class, ".")
-		p.lacksGPUDriver, p.driver = true, "gpu."+vendor
+		p.lacksGPUDriver, p.driver = true, driverOf(class)
 	}
 	return p
 }

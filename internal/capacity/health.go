@@ -103,5 +103,5 @@ func ContestedResource(dra *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.R
 // ContestedWhy and ContestedAdvice are the explanation and the fix that users see for a node with a ContestedResource.
 const (
 	ContestedWhy    = "the device plugin and the DRA driver do not know each other's allocations, so two Pods can get the same GPU"
-	ContestedAdvice = "run only one of them on each node, and recreate the Pods that got their GPUs from the other"
+	ContestedAdvice = "run only one of them on each node, and change the workloads that use the other mechanism"
 )

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -20,29 +21,51 @@ type gpuNodes struct {
 	withDRA []string
 	// unhealthy lists the nodes with GPUs that their device plugin or DRA driver has taken out of service.
 	unhealthy []string
+	// withPlugin lists the nodes that offer their GPUs through a device plugin, as pluginResource, while the Pods claim them through DRA.
+	withPlugin     []string
+	pluginResource corev1.ResourceName
+	// withoutDevices lists the nodes that the Pods may use, if none of them offers any device of the kind that the Pods claim.
+	withoutDevices []string
 	// mayUseDRA is true if missing permissions hide which nodes use DRA.
 	mayUseDRA bool
 }
 
-func (c *Cluster) gpuNodesOf(q question, resource corev1.ResourceName) (found gpuNodes) {
+func (c *Cluster) gpuNodesOf(q question, s *Shortage) (found gpuNodes) {
+	resource, catalog := s.Resource, c.DRA.Devices()
 	if !IsGPU(resource) {
 		return found
 	}
-	catalog := c.DRA.Devices()
 	isOnlyForPlugin := devices.DriverFor(resource) != "" && catalog.ClassFor(resource) == nil
 	found.mayUseDRA = isOnlyForPlugin && catalog != nil && catalog.IsDenied
+	class, isClaimed := strings.CutPrefix(string(resource), classPrefix)
+	class, _, _ = strings.Cut(class, ":")
 	for i := range c.Nodes {
 		node := &c.Nodes[i]
 		mayUse := func(sh shape) bool { return sh.requests[resource] > 0 && sh.barriers[i] == Barrier{} }
 		hasTaints := func(sh shape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
 		switch {
 		case isOnlyForPlugin && node.Allocatable[resource] == 0 && devices.Replaces(catalog, node.Name, resource):
-			found.withDRA = append(found.withDRA, node.Name)
-		case unhealthyUnits(node.Node, resource) > 0 && slices.ContainsFunc(q.shapes, mayUse), slices.ContainsFunc(q.shapes, hasTaints):
+			// A node can lose the labels that the Pods select along with its device plugin.
+			if s.Cause == NoResource || slices.ContainsFunc(q.shapes, mayUse) {
+				found.withDRA = append(found.withDRA, node.Name)
+			}
+		case !slices.ContainsFunc(q.shapes, mayUse):
+		case unhealthyUnits(node.Node, resource) > 0, slices.ContainsFunc(q.shapes, hasTaints):
 			found.unhealthy = append(found.unhealthy, node.Name)
+		case !isClaimed, len(catalog.OnNode(node.Name)) > 0:
+		case devices.PluginResource(node.Node, driverOf(class)) != "":
+			found.withPlugin, found.pluginResource = append(found.withPlugin, node.Name), devices.PluginResource(node.Node, driverOf(class))
+		case len(s.matching) == 0:
+			found.withoutDevices = append(found.withoutDevices, node.Name)
 		}
 	}
 	return found
+}
+
+// driverOf returns the driver that provides a vendor's DeviceClass for GPUs, as gpu.nvidia.com provides mig.nvidia.com.
+func driverOf(class string) string {
+	_, vendor, _ := strings.Cut(class, ".")
+	return "gpu." + vendor
 }
 
 func (p podDevices) lacksTolerationOn(node string) bool {
@@ -58,19 +81,42 @@ func (g gpuNodes) why(resource corev1.ResourceName) (sentences []string) {
 	if len(g.withDRA) > 0 {
 		sentences = append(sentences, fmt.Sprintf("the GPUs of %s are offered through DRA, so a request for %s cannot get them", NodeList(g.withDRA), resource))
 	}
+	if len(g.withPlugin) > 0 {
+		sentences = append(sentences, fmt.Sprintf("the GPUs of %s are offered by a device plugin, so a claim cannot get them", NodeList(g.withPlugin)))
+	}
+	if len(g.withoutDevices) > 0 {
+		sentences = append(sentences, "no DRA devices are offered on "+NodeList(g.withoutDevices))
+	}
 	return sentences
 }
 
+// fixes returns how the Pods could get the GPUs of the listed nodes.
+func (g gpuNodes) fixes(resource corev1.ResourceName) (fixes []string) {
+	if len(g.withDRA) > 0 {
+		fixes = append(fixes, fmt.Sprintf("replace the limit on %s with a resource claim (for a model from kubectl gangway serve, add --dra --overwrite)", resource))
+	}
+	if len(g.withPlugin) > 0 {
+		fixes = append(fixes, useLimit(g.pluginResource))
+	}
+	if len(g.withoutDevices) > 0 {
+		fixes = append(fixes, "check the DRA driver on the matching nodes that have GPUs")
+	}
+	return fixes
+}
+
+func useLimit(resource corev1.ResourceName) string {
+	return fmt.Sprintf("replace the claim with a limit on %s (for a model from kubectl gangway serve, add --dra=false --overwrite)", resource)
+}
+
 // waysToGet returns the suggested fixes for a device that no node offers. request describes what one Pod requests.
-func (g gpuNodes) waysToGet(resource corev1.ResourceName, request string) []string {
+func (g gpuNodes) waysToGet(request string) []string {
 	const startPlugin = "start the device plugin on "
-	useClaim := fmt.Sprintf("replace the limit on %s with a resource claim (for a model from kubectl gangway serve, add --dra --overwrite)", resource)
 	addNodes := "add nodes with " + request
 	switch {
 	case len(g.withDRA) > 0 && len(g.unhealthy) > 0:
-		return []string{useClaim, startPlugin + NodeList(g.unhealthy)}
+		return []string{startPlugin + NodeList(g.unhealthy)}
 	case len(g.withDRA) > 0:
-		return []string{useClaim, addNodes}
+		return []string{addNodes}
 	case g.mayUseDRA:
 		return []string{addNodes, startPlugin + "the nodes that have the hardware, unless they use DRA"}
 	}
@@ -87,7 +133,7 @@ func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProbl
 			if driver := devices.DriverFor(name); driver != "" && requests[name] == 0 && (p.driver == "" || p.driver == driver) {
 				corrected := *p
 				corrected.ways = slices.Concat([]string{
-					fmt.Sprintf("replace the claim with a limit on %s, which a device plugin offers", name),
+					useLimit(name),
 					p.ways[0] + ", but not on a node that runs the device plugin",
 				}, p.ways[1:])
 				return &corrected

@@ -41,6 +41,21 @@ func TestAdviceNeverStartsBothMechanismsOnANode(t *testing.T) {
 			c.Slices = nil
 			addPluginNode(c, 1)
 		}, withClaim, useLimit, useClaim},
+		"only the selected pool has moved to DRA": {func(c *draCluster) {
+			addPluginNode(c, 1)
+			inPool("own")(&c.nodes[0])
+		}, gang(1, "gpu=1", forPool("own")), useClaim, "device plugin"},
+		"only another pool uses DRA": {func(c *draCluster) {
+			addPluginNode(c, 1)
+			inPool("own")(&c.nodes[1])
+		}, gang(2, "gpu=1", forPool("own")), "1 nvidia.com/gpu in total", "DRA"},
+		"only the selected pool has moved to the plugin": {func(c *draCluster) {
+			addPluginNode(c, 1)
+			inPool("own")(&c.nodes[1])
+		}, gang(1, "", claiming("new"), forPool("own")), useLimit, "DRA driver"},
+		"the DRA driver is down in the selected pool": {func(c *draCluster) {
+			c.nodes = append(c.nodes, nodes(1, "", inPool("own"), func(n *corev1.Node) { n.Name = "down" })...)
+		}, gang(1, "", claiming("new"), forPool("own")), "no DRA devices are offered on node down", "device plugin"},
 		"the DRA driver is down": {func(c *draCluster) { c.Slices = nil }, withClaim, "restart the vendor's DRA driver", "device plugin"},
 	} {
 		t.Run(name, func(t *testing.T) {

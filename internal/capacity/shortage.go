@@ -90,7 +90,7 @@ func (c *Cluster) shortage(q question) Shortage {
 		s.Offered, s.Free, s.MostFree = s.Offered+node.Allocatable[s.Resource], s.Free+free, max(s.MostFree, free)
 		c.holdersOn(node, s.Resource, isFinished, held)
 	}
-	s.Holders, s.gpuNodes = largestFirst(held), c.gpuNodesOf(q, s.Resource)
+	s.Holders, s.gpuNodes = largestFirst(held), c.gpuNodesOf(q, &s)
 	if s.Cause == Held && s.Free >= s.Needed {
 		s.Cause = Scattered
 	}

@@ -185,6 +185,9 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 		return s.problem.ways
 	}
 	var ways []string
+	if s.Cause != Releasing {
+		ways = s.gpuNodes.fixes(s.Resource)
+	}
 	for _, b := range s.Lift {
 		if IsPassingTaint(b.Taint) {
 			ways = append(ways, "wait until the nodes no longer have the taint "+b.Taint)
@@ -205,7 +208,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	case s.isPinned && s.Cause > TooLarge:
 		ways = append(ways, "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes")
 	case s.Cause == NoResource && isDevice(s.Resource):
-		ways = append(ways, s.gpuNodes.waysToGet(s.Resource, one)...)
+		ways = append(ways, s.gpuNodes.waysToGet(one)...)
 	case s.Cause <= TooLarge:
 		ways = append(ways, "add nodes with "+one)
 	default:

@@ -43,7 +43,7 @@ func TestFailedGPUsAreReportedUnderBothMechanisms(t *testing.T) {
 		"the node has moved to DRA": {false, func(n *corev1.Node, o *nvidia.Objects) {
 			n.Status.Allocatable = gpus("0")
 			addSlice(o)
-		}, []string{twice, "recreate the Pods"}, []string{"unhealthy"}},
+		}, []string{twice, "run only one of them"}, []string{"unhealthy"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fixture.New(t, model(1, 1)).Converge()
