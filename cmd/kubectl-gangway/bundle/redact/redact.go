@@ -10,6 +10,7 @@
 package redact
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
@@ -139,8 +140,11 @@ func (r *Redactor) findInMetadata(item any) {
 			entries[key] = r.remove("the value of "+key, value)
 		} else if json.Unmarshal([]byte(value), &embedded) == nil {
 			// A ControllerRevision stores an earlier spec in an annotation, whose environment variables might not appear anywhere
-			// else. find remembers their secrets, and Value removes them from the annotation later.
-			r.find(embedded)
+			// else. The annotation keeps its formatting unless it contains a secret.
+			before, _ := json.Marshal(embedded) // It was decoded from JSON.
+			if after, _ := json.Marshal(r.find(embedded)); !bytes.Equal(before, after) {
+				entries[key] = string(after)
+			}
 		}
 	}
 }

@@ -151,10 +151,10 @@ func TestText(t *testing.T) {
 
 func TestVariablesInAJSONAnnotation(t *testing.T) {
 	obj := &unstructured.Unstructured{}
-	obj.SetAnnotations(map[string]string{"gangway.dev/settings": `{"initContainers":[{"env":[{"name":"HF_TOKEN","value":"s3cr3t-1"}]}]}`})
+	obj.SetAnnotations(map[string]string{"gangway.dev/settings": `{"initContainers":[{"env":[{"name":"HF_TOKEN","value":"s3cr3"}]}]}`})
 	r := New()
 	r.Object(obj)
-	if got := fmt.Sprint(r.Value(obj.Object)); strings.Contains(got, "s3cr3t") || !strings.Contains(got, `"name":"HF_TOKEN"`) {
+	if got := fmt.Sprint(r.Value(obj.Object)); strings.Contains(got, "s3cr3") || !strings.Contains(got, `"name":"HF_TOKEN"`) {
 		t.Errorf("the object is %s", got)
 	}
 }
