@@ -206,10 +206,13 @@ func describe(changes []fields.Change) string {
 
 // printPlan runs kubectl gangway plan.
 func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing) error {
+	metadata := map[string]any{"namespace": after.Namespace, "name": after.Name, "labels": withRemovals(labelsOf(after), labelsOf(before))}
+	if sizedFor := after.Annotations[manifest.AnnotationSizedFor]; sizedFor != "" {
+		metadata["annotations"] = map[string]any{manifest.AnnotationSizedFor: sizedFor}
+	}
 	input, err := json.Marshal(map[string]any{
-		"apiVersion": workloadv1alpha1.GroupVersion.String(), "kind": workloadv1alpha1.ModelServingKind,
-		"metadata": map[string]any{"namespace": after.Namespace, "name": after.Name, "labels": withRemovals(labelsOf(after), labelsOf(before))},
-		"spec":     withRemovals(specOf(after), specOf(before)),
+		"apiVersion": workloadv1alpha1.GroupVersion.String(), "kind": workloadv1alpha1.ModelServingKind, "metadata": metadata,
+		"spec": withRemovals(specOf(after), specOf(before)),
 	})
 	if err != nil {
 		return fmt.Errorf("encode the model: %w", err)

@@ -150,7 +150,7 @@ func TestPodsGetNoGPUOnWhichTheirFlagsDoNotFit(t *testing.T) {
 		w.reportMemory(node, 22500)
 		w.wantGPUOn(node, false)
 		w.repeats(command).succeeds(stranded, "--overwrite")
-		w.onOwnNodes(command+"--overwrite").succeeds("2 GPUs", "configured").lacks("headroom", stranded)
+		w.onOwnNodes(command+"--overwrite").succeeds("2 GPUs", "configured").lacks("headroom", stranded, "Mi -> (not set)")
 		w.wantGPUOn(node, true)
 	})
 }

@@ -172,6 +172,10 @@ func TestWithdrawnGPUsAreNotCounted(t *testing.T) {
 		w.failGPUs(node, 2, true)
 		w.repeats(qwenNow)
 		w.onOwnNodes(quickStart + "--gpus=4").fails("1 node with 2 GPUs each")
+		if w.usesDRA {
+			w.changeDevices(node, func([]resourcev1.Device) []resourcev1.Device { return nil })
+			w.onOwnNodes(qwenNow).fails("check their DRA driver")
+		}
 	})
 }
 

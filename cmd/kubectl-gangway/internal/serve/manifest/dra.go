@@ -146,6 +146,8 @@ func (c *Choices) explainFailure(err error, cluster Cluster) error {
 	switch hasNoGPUs := errors.Is(err, sizing.ErrNoGPUs); {
 	case hasNoGPUs && cluster.hidesDevices():
 		return fmt.Errorf("%w; you do not have permission to list ResourceSlices, so if the cluster uses DRA, add --dra and the memory per GPU, as in --gpu-memory=80Gi", err)
+	case problem == "" && hasNoGPUs && c.existingMechanism() == sizing.DRA:
+		return fmt.Errorf("%w; if the model's nodes still exist, check their DRA driver", err)
 	case problem == "":
 		return err
 	case hasNoGPUs:
