@@ -8,7 +8,7 @@ import (
 var (
 	// ofNode matches errors of GPUs, drivers and disks. They take precedence, because such an error can name a file from a bucket.
 	ofNode = regexp.MustCompile(`(?i)CUDA (error|driver|out of memory|init)|\b(nccl|nvml|cublas|cudnn|HIP error|Xid|ECC)|NVIDIA driver|` +
-		`No space left|Input/output error|Read-only file system|Stale file handle|UnexpectedAdmissionError|FailedPrepareDynamicResources`)
+		`No space left|Input/output error|Read-only file system|Stale file handle|UnexpectedAdmissionError`)
 
 	// ofOtherCause matches the errors that an engine would get on any node.
 	ofOtherCause = regexp.MustCompile(`(?i)` + strings.Join([]string{
@@ -18,6 +18,8 @@ var (
 		`\b[45]\d\d (Client|Server) Error|HTTP (Error |status )?[45]\d\d\b|Service ?Unavailable|Too Many Requests|Bad Gateway|Gateway Time-?out`,
 		// Credentials are missing or wrong.
 		`credentials|\bUnauthorized\b|gated repo|HF_TOKEN|invalid (user )?token|CreateContainerConfigError|\b(secret|configmap) \S+ not found`,
+		// The scheduler has not allocated a DRA claim.
+		`is not allowed to use ResourceClaim`,
 		// The command line or the image is wrong.
 		`unrecognized arguments|error: argument|arguments are required|invalid choice|while handling argument|(invalid|unknown) argument: -`,
 		`ValidationError|greater than the derived max_model_len|ModuleNotFoundError|trust_remote_code`,

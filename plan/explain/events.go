@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -58,7 +59,13 @@ func entries(events []*corev1.Event) []Entry {
 
 // probeFailure returns the message of the last failed probe of a Pod that is not Ready; "" for none.
 func probeFailure(events []corev1.Event, pod *corev1.Pod) string {
-	failed := selectEvents(events, func(e *corev1.Event) bool { return e.Reason == "Unhealthy" && podstate.IsAbout(e, pod) })
+	failed := selectEvents(events, func(e *corev1.Event) bool {
+		hasRecovered := func(c corev1.ContainerStatus) bool {
+			return c.Ready && strings.HasSuffix(e.InvolvedObject.FieldPath, "{"+c.Name+"}")
+		}
+		return e.Reason == "Unhealthy" && podstate.IsAbout(e, pod) &&
+			!slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), hasRecovered)
+	})
 	if len(failed) == 0 {
 		return ""
 	}

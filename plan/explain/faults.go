@@ -57,6 +57,12 @@ var faults = []fault{
 		advice:  "check that nvidia-smi works on the node; then restart the NVIDIA device plugin, DRA driver or container toolkit on that node",
 	},
 	{
+		message: anyOf(`is not allowed to use ResourceClaim`), // the kubelet
+		cause:   "the Pod got a node although its ResourceClaim is not reserved for it, which happens if its scheduler ignores claims",
+		advice: "for Volcano before version 1.15, set predicate.DynamicResourceAllocationEnable: true in its predicates plugin and delete the Pod; " +
+			"or set schedulerName: default-scheduler",
+	},
+	{
 		message: anyOf(`Failed to prepare dynamic resources`), // the kubelet
 		cause:   "the DRA driver on the node cannot prepare the Pod's devices",
 		advice:  "check that the DRA driver's Pod is running on the node, and read its logs; to find the node, run kubectl get pods -o wide",
@@ -160,7 +166,9 @@ func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[strin
 	}
 	warnings := startupWarnings(pods, events)
 	for _, e := range warnings {
-		messages = append(messages, e.Message)
+		if !e.IsOutdated {
+			messages = append(messages, e.Message)
+		}
 	}
 	if len(messages) == 0 { // A new Pod has not failed yet, so the end of the Pod before it is all that is known.
 		messages = past

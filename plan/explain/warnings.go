@@ -27,19 +27,19 @@ func runsEngine(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == name && c.State.Running != nil })
 }
 
-// startupWarnings returns the current warnings about those Pods whose engine is not running, beginning with the latest.
-func startupWarnings(pods []*corev1.Pod, events map[string][]*corev1.Event) (warnings []*corev1.Event) {
+// startupWarnings returns the warnings about those Pods whose engine is not running, beginning with the latest.
+func startupWarnings(pods []*corev1.Pod, events map[string][]*corev1.Event) (warnings []podstate.Warning) {
 	for _, pod := range pods {
 		if len(events[pod.Name]) > 0 && pod.DeletionTimestamp == nil && !runsEngine(pod) {
-			warnings = append(warnings, podstate.CurrentWarnings(pod, events[pod.Name])...)
+			warnings = append(warnings, podstate.Warnings(pod, events[pod.Name])...)
 		}
 	}
-	slices.SortStableFunc(warnings, func(a, b *corev1.Event) int { return podstate.LastSeen(b).Compare(podstate.LastSeen(a)) })
-	return slices.DeleteFunc(warnings, func(e *corev1.Event) bool { return repeatsStatus.MatchString(e.Message) })
+	slices.SortStableFunc(warnings, func(a, b podstate.Warning) int { return podstate.LastSeen(b.Event).Compare(podstate.LastSeen(a.Event)) })
+	return slices.DeleteFunc(warnings, func(e podstate.Warning) bool { return repeatsStatus.MatchString(e.Message) })
 }
 
 // quoteWarnings adds the latest warning for each Event reason to a finding, whether or not Gangway recognizes the warning.
-func (x *explanation) quoteWarnings(f *Finding, warnings []*corev1.Event) {
+func (x *explanation) quoteWarnings(f *Finding, warnings []podstate.Warning) {
 	reasons := sets.New[string]()
 	for _, e := range warnings {
 		if reasons.Has(e.Reason) || reasons.Len() == maxWarnings {
@@ -50,9 +50,12 @@ func (x *explanation) quoteWarnings(f *Finding, warnings []*corev1.Event) {
 		if slices.ContainsFunc(f.Why, func(why string) bool { return strings.Contains(words.Printable(why), message) }) {
 			continue
 		}
-		f.Why = append(slices.Clip(f.Why), fmt.Sprintf("Pod %s had the warning %s %s ago: %s",
-			e.InvolvedObject.Name, e.Reason, duration.HumanDuration(x.Now.Sub(podstate.LastSeen(e))), message))
-		if f.Advice == "" {
+		when := duration.HumanDuration(x.Now.Sub(podstate.LastSeen(e.Event))) + " ago"
+		if e.IsOutdated {
+			when += ", and has made progress since"
+		}
+		f.Why = append(slices.Clip(f.Why), fmt.Sprintf("Pod %s had the warning %s %s: %s", e.InvolvedObject.Name, e.Reason, when, message))
+		if f.Advice == "" && !e.IsOutdated {
 			f.Advice = fmt.Sprintf("fix the cause of the Pod's %s warning; to see all of its Events, run kubectl describe pod -n %s %s",
 				e.Reason, e.Namespace, e.InvolvedObject.Name)
 		}

@@ -68,9 +68,13 @@ func TestTheKubeletsWarningsAreQuoted(t *testing.T) {
 			events: []event{unknown, {0, warning, "FailedMount", "mkdir /mnt/x: read-only file system"}}, want: []string{"flux", "hostPath under /var"},
 		},
 		"control characters":   {events: []event{{0, warning, "Failed", "red\x1b[31m"}}, want: []string{"red"}, absent: []string{"\x1b"}},
-		"before an image pull": {events: []event{unknown, {0, normal, "Pulling", "Pulling image"}}, absent: []string{"flux", loading}},
+		"before an image pull": {events: []event{unknown, {0, normal, "Pulling", "Pulling image"}}, want: []string{"has made progress since: the flux"}, absent: []string{"advice: fix", loading}},
 		"before another attempt": {
 			events: []event{unknown, {0, normal, "SandboxChanged", "Pod sandbox changed"}}, want: []string{"flux", "kubectl describe pod -n default ms-0-a-0-0"},
+		},
+		"an unallocated claim": {
+			events: []event{{0, warning, "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: pod a (1) is not allowed to use ResourceClaim b (2)"}},
+			want:   []string{"DynamicResourceAllocationEnable"}, absent: []string{"DRA driver"},
 		},
 		"from the scheduler":   {events: []event{{0, warning, "FailedScheduling", "no nodes"}}, absent: []string{"no nodes"}},
 		"about an earlier Pod": {change: func(p *gangwaytesting.PodWrapper, _ time.Time) { p.UID = "later" }, events: []event{unknown}, absent: []string{"flux"}},
@@ -132,5 +136,19 @@ func TestAWarningAboutAnyPodOfAModelIsQuoted(t *testing.T) {
 		stopBeforeContainers(f.Pod(pod))
 		f.Events = append(f.Events, kubeletEvent(f.Pod(pod).Obj(), f.Now, corev1.EventTypeWarning, "FailedMount", "timed out"))
 		expectText(t, format(explain.ModelServing(f.Snapshot, f.Observed)), []string{"Pod " + pod + " had the warning FailedMount"}, nil)
+	}
+}
+
+func TestTheFailedProbeOfASidecarThatIsReadyAgainIsNotQuoted(t *testing.T) {
+	f := fixture.New(t, model(1, 1)).Converge()
+	p := f.Pod("ms-0-a-0-0").Starting(f.Now)
+	probe := kubeletEvent(p.Obj(), f.Now, corev1.EventTypeWarning, "Unhealthy", "Startup probe failed")
+	probe.InvolvedObject.FieldPath = "spec.initContainers{mesh}"
+	f.Events = append(f.Events, probe)
+	for _, isReady := range []bool{false, true} {
+		p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: "mesh", Ready: isReady}}
+		if got := format(explain.ModelServing(f.Snapshot, f.Observed)); strings.Contains(got, probe.Message) == isReady {
+			t.Errorf("the sidecar is Ready: %t\n%s", isReady, got)
+		}
 	}
 }

@@ -53,9 +53,9 @@ func WithDeviceFailure(pod *corev1.Pod, events []*corev1.Event) *corev1.Pod {
 	}
 	var failure DeviceFailure
 	// Each distinct message has an Event of its own.
-	for _, e := range slices.Backward(CurrentWarnings(pod, events)) {
-		if e.Reason == ReasonDevicesNotPrepared {
-			failure = DeviceFailure{Message: e.Message, Time: LastSeen(e), Attempts: failure.Attempts + Occurrences(e)}
+	for _, e := range slices.Backward(Warnings(pod, events)) {
+		if e.Reason == ReasonDevicesNotPrepared && !e.IsOutdated {
+			failure = DeviceFailure{Message: e.Message, Time: LastSeen(e.Event), Attempts: failure.Attempts + Occurrences(e.Event)}
 		}
 	}
 	if failure.Attempts == 0 {

@@ -38,27 +38,34 @@ const reasonBackOff = "BackOff"
 // as SandboxChanged, accompany each failed attempt.
 var progressReasons = []string{"Pulling", "Pulled", "Created", "Started"}
 
-// CurrentWarnings returns the warnings that may explain why a Pod on a node does not start, beginning with the latest.
-//
-// The kubelet reports a failure to prepare devices, volumes or the sandbox only in an Event, and does not report when it succeeds.
-// A warning is therefore current until the kubelet makes progress, for example by pulling an image or starting a container.
-func CurrentWarnings(pod *corev1.Pod, events []*corev1.Event) (warnings []*corev1.Event) {
+// Warning is a warning that may explain why a Pod on a node does not start.
+type Warning struct {
+	*corev1.Event
+	// IsOutdated is true if the kubelet has made progress since, for example by pulling an image. The kubelet reports a failure to
+	// prepare devices, volumes or the sandbox only in an Event, and does not report when it succeeds.
+	IsOutdated bool
+}
+
+// Warnings returns the warnings about a Pod since one of its containers last started or exited, beginning with the latest.
+func Warnings(pod *corev1.Pod, events []*corev1.Event) (warnings []Warning) {
 	var progress time.Time
+	lastRun := lastContainerRun(pod)
 	for _, e := range events {
 		switch {
-		case !HasNode(pod), !IsAbout(e, pod), e.Reason == "FailedScheduling", e.Reason == reasonBackOff:
+		case !HasNode(pod), !IsAbout(e, pod), e.Reason == "FailedScheduling", e.Reason == reasonBackOff, !LastSeen(e).After(lastRun):
 		case e.Type == corev1.EventTypeWarning:
-			warnings = append(warnings, e)
+			warnings = append(warnings, Warning{Event: e})
 		case slices.Contains(progressReasons, e.Reason) && LastSeen(e).After(progress):
 			progress = LastSeen(e)
 		}
 	}
-	slices.SortStableFunc(warnings, func(a, b *corev1.Event) int {
-		return cmp.Or(LastSeen(b).Compare(LastSeen(a)), cmp.Compare(b.Name, a.Name))
+	for i := range warnings {
+		warnings[i].IsOutdated = LastSeen(warnings[i].Event).Before(progress)
+	}
+	slices.SortStableFunc(warnings, func(a, b Warning) int {
+		return cmp.Or(LastSeen(b.Event).Compare(LastSeen(a.Event)), cmp.Compare(b.Name, a.Name))
 	})
-	// Times have a resolution of one second. A warning about a pull secret comes just before the pull, and still applies to it.
-	lastRun := lastContainerRun(pod)
-	return slices.DeleteFunc(warnings, func(e *corev1.Event) bool { return LastSeen(e).Before(progress) || !LastSeen(e).After(lastRun) })
+	return warnings
 }
 
 // lastContainerRun returns when a container of a Pod last started or exited.
