@@ -24,7 +24,7 @@ type gpuNodes struct {
 	// withPlugin lists the nodes that offer their GPUs through a device plugin, as pluginResource, while the Pods claim them through DRA.
 	withPlugin     []string
 	pluginResource corev1.ResourceName
-	// withoutDevices lists the nodes that the Pods may use, if none of them offers any device of the kind that the Pods claim.
+	// withoutDevices lists the nodes that the Pods may use, if none of them offers enough of the devices that the Pods claim.
 	withoutDevices []string
 	// mayUseDRA is true if missing permissions hide which nodes use DRA.
 	mayUseDRA bool
@@ -52,10 +52,10 @@ func (c *Cluster) gpuNodesOf(q question, s *Shortage) (found gpuNodes) {
 		case !slices.ContainsFunc(q.shapes, mayUse):
 		case unhealthyUnits(node.Node, resource) > 0, slices.ContainsFunc(q.shapes, hasTaints):
 			found.unhealthy = append(found.unhealthy, node.Name)
-		case !isClaimed, len(catalog.OnNode(node.Name)) > 0:
-		case devices.PluginResource(node.Node, driverOf(class)) != "":
+		case !isClaimed:
+		case len(catalog.OnNode(node.Name)) == 0 && devices.PluginResource(node.Node, driverOf(class)) != "":
 			found.withPlugin, found.pluginResource = append(found.withPlugin, node.Name), devices.PluginResource(node.Node, driverOf(class))
-		case len(s.matching) == 0:
+		case s.Cause == Excluded && len(s.matching) == 0:
 			found.withoutDevices = append(found.withoutDevices, node.Name)
 		}
 	}
@@ -85,7 +85,7 @@ func (g gpuNodes) why(resource corev1.ResourceName) (sentences []string) {
 		sentences = append(sentences, fmt.Sprintf("the GPUs of %s are offered by a device plugin, so a claim cannot get them", NodeList(g.withPlugin)))
 	}
 	if len(g.withoutDevices) > 0 {
-		sentences = append(sentences, "no DRA devices are offered on "+NodeList(g.withoutDevices))
+		sentences = append(sentences, "too few matching DRA devices are offered on "+NodeList(g.withoutDevices))
 	}
 	return sentences
 }
@@ -99,7 +99,7 @@ func (g gpuNodes) fixes(resource corev1.ResourceName) (fixes []string) {
 		fixes = append(fixes, useLimit(g.pluginResource))
 	}
 	if len(g.withoutDevices) > 0 {
-		fixes = append(fixes, "check the DRA driver on the matching nodes that have GPUs")
+		fixes = append(fixes, "check the GPUs and the DRA driver on "+NodeList(g.withoutDevices))
 	}
 	return fixes
 }

@@ -55,7 +55,16 @@ func TestAdviceNeverStartsBothMechanismsOnANode(t *testing.T) {
 		}, gang(1, "", claiming("new"), forPool("own")), useLimit, "DRA driver"},
 		"the DRA driver is down in the selected pool": {func(c *draCluster) {
 			c.nodes = append(c.nodes, nodes(1, "", inPool("own"), func(n *corev1.Node) { n.Name = "down" })...)
-		}, gang(1, "", claiming("new"), forPool("own")), "no DRA devices are offered on node down", "device plugin"},
+		}, gang(1, "", claiming("new"), forPool("own")), "too few matching DRA devices are offered on node down", "device plugin"},
+		"a GPU of the selected pool is withdrawn": {func(c *draCluster) {
+			c.template("two", nvidia.ClaimSpec(devices.ClassGPU, 2))
+			c.Slices = append(c.Slices, *nvidia.Slice("own", nvidia.L4, 1))
+			c.nodes = append(c.nodes, nodes(1, "", inPool("own"), func(n *corev1.Node) { n.Name = "own" })...)
+		}, gang(1, "", claiming("two"), forPool("own")), "check the GPUs and the DRA driver on node own", "device plugin"},
+		"the DRA node is only full": {func(c *draCluster) {
+			addPluginNode(c, 1)
+			c.hold("busy", "dra", "gpu-0 gpu-1", "other")
+		}, withClaim, "scale down ms/other", useLimit},
 		"the DRA driver is down": {func(c *draCluster) { c.Slices = nil }, withClaim, "restart the vendor's DRA driver", "device plugin"},
 	} {
 		t.Run(name, func(t *testing.T) {

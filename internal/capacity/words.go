@@ -185,7 +185,8 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 		return s.problem.ways
 	}
 	var ways []string
-	if s.Cause != Releasing {
+	// If the nodes are only full, another mechanism is a poor fix. It also strands a model whose volume is on such a node.
+	if s.Cause <= TooFewNodes {
 		ways = s.gpuNodes.fixes(s.Resource)
 	}
 	for _, b := range s.Lift {
