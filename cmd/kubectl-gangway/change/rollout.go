@@ -100,8 +100,19 @@ func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
 // describer says what the changed template of ms does to its Pods. groups is nil if they could not be read.
 type describer func(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string
 
-// describeRollout is the describer that names the number of ServingGroups, and the limits of the rollout.
+// describeRollout is the describer for a rollback.
 func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
+	if strategy := ms.Spec.RolloutStrategy; strategy != nil && strategy.UpdateMethod == workloadv1alpha1.UpdateInPlace {
+		// The planner decides this for each replica when its turn comes, because it also depends on the state of the Pods.
+		return describeSteps(ms, groups, func(what string) string { return "Gangway updates " + what + " in place if possible" })
+	}
+	return describeSteps(ms, groups, replaces)
+}
+
+func replaces(what string) string { return "Gangway replaces " + what }
+
+// describeSteps names the number of ServingGroups, and the limits of the rollout. updates says what happens to its argument.
+func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, updates func(what string) string) string {
 	replicas := int(ptr.Deref(ms.Spec.Replicas, 1))
 	limits, err := rollout.GroupLimits(&ms.Spec, replicas)
 	switch {
@@ -112,19 +123,19 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 	case replicas == 0, meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep):
 		return "there are no Pods to replace"
 	case groups == nil:
-		return "Gangway replaces the Pods whose template differs, within the rollout limits"
+		return updates("the Pods whose template differs") + ", within the rollout limits"
 	case *groups == outdatedGroups{}:
 		return "there are no Pods to replace"
 	case groups.replaced+groups.protected == 0:
 		return "Gangway deletes " + words.Count(groups.surplus, "surplus ServingGroup") + " and keeps the others"
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
-		return "Gangway replaces the changed roles, within each role's rollout limits"
+		return updates("the changed roles") + ", within each role's rollout limits"
 	case groups.protected == replicas:
 		return fmt.Sprintf("the partition protects all %s from the rollout", words.Count(replicas, "ServingGroup"))
 	case groups.replaced == 0:
 		return fmt.Sprintf("Gangway does not replace any ServingGroups, and the partition protects %d", groups.protected)
 	}
-	text := "Gangway replaces " + words.Count(groups.replaced, "ServingGroup")
+	text := updates(words.Count(groups.replaced, "ServingGroup"))
 	if groups.protected > 0 {
 		text += fmt.Sprintf(", and the partition protects %d", groups.protected)
 	}
@@ -143,5 +154,5 @@ func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
 		return "Pods are not restarted until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
 	}
-	return describeRollout(ms, groups)
+	return describeSteps(ms, groups, replaces) // Only images can be updated in place, and a restart changes an annotation.
 }

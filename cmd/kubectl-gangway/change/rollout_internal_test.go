@@ -17,6 +17,8 @@ import (
 func TestDescribeRollout(t *testing.T) {
 	asleep := Sample()
 	asleep.Status.Conditions = []metav1.Condition{{Type: "Asleep", Status: metav1.ConditionTrue}}
+	inPlace := Sample().Replicas(2).MaxUnavailable("1")
+	inPlace.Spec.RolloutStrategy.UpdateMethod = workloadv1alpha1.UpdateInPlace
 	cases := map[string]struct {
 		ms   *ModelServingWrapper
 		want string
@@ -28,6 +30,7 @@ func TestDescribeRollout(t *testing.T) {
 		"a partition":            {Sample().Replicas(4).Partition("1"), "Gangway replaces 3 ServingGroups, and the partition protects 1; at most 1 unavailable at a time"},
 		"a share as partition":   {Sample().Replicas(4).Partition("50%"), "Gangway replaces 2 ServingGroups, and the partition protects 2; at most 1 unavailable at a time"},
 		"a partition of all":     {Sample().Replicas(4).Partition("100%"), "the partition protects all 4 ServingGroups from the rollout"},
+		"an in-place update":     {inPlace, "Gangway updates 2 ServingGroups in place if possible; at most 1 unavailable at a time"},
 		"no ServingGroups":       {Sample().Replicas(0), "there are no Pods to replace"},
 		"asleep":                 {asleep, "there are no Pods to replace"},
 		"a paused rollout":       {Sample().Paused(true), "the rollout is paused until you run kubectl gangway resume ms/sample"},
@@ -109,6 +112,15 @@ func TestRollbackDeletesAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 	const want = "Gangway deletes 1 surplus ServingGroup and keeps the others"
 	if got := describeRollout(f.ModelServing, new(countOutdated(f.Snapshot, f.Now))); got != want {
 		t.Errorf("describeRollout = %q, want %q", got, want)
+	}
+}
+
+func TestRestartIsNeverInPlace(t *testing.T) {
+	ms := Sample().Replicas(2).MaxUnavailable("1").Obj()
+	ms.Spec.RolloutStrategy.UpdateMethod = workloadv1alpha1.UpdateInPlace
+	const want = "Gangway replaces 2 ServingGroups; at most 1 unavailable at a time"
+	if got := describeRestart(ms, &outdatedGroups{replaced: 2}); got != want {
+		t.Errorf("describeRestart = %q, want %q", got, want)
 	}
 }
 

@@ -32,8 +32,9 @@ A rollback follows the same limits as any other rolling update. If a rollout is 
 version that worked.
 
 The command also restores the fields that refer to the earlier template, and prints a warning for each. These include the
-role, prefillDecode, and port in gatewayRef, a removed gatewayRef, and settings that name roles. If the revision needs its
-earlier model name, the newer name becomes an alias. Other settings, such as replica counts and the host, do not change.`
+role, prefillDecode, and port in gatewayRef, a removed gatewayRef, settings that name roles, and the earlier scheduler's
+queue. If the revision needs its earlier model name, the newer name becomes an alias. Other settings, such as replica counts
+and the host, do not change.`
 
 const undoExample = `  # Roll back to the previous revision
   kubectl gangway undo ms/sample
@@ -98,22 +99,23 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	return nil
 }
 
-// rollback is the undo of one ModelServing.
+// rollback returns one ModelServing to the revision target.
 type rollback struct {
 	// ms is the model before the undo.
 	ms        *workloadv1alpha1.ModelServing
 	revisions []*appsv1.ControllerRevision
 	target    *appsv1.ControllerRevision
-	// observe reads the Pods and the route of a model. It is called only if the gatewayRef is in question.
+	// observe reads the Pods and the route of a model. It is called only if the model names or the port might have to change.
 	observe  func(*workloadv1alpha1.ModelServing) (state.Snapshot, error)
 	warnings io.Writer
 }
 
-// apply gives obj the template of the target and the fields that this template needs, and reports these fields as warnings.
+// apply restores the target's template in obj, and then the other fields that this template needs. It writes a warning for each of
+// those fields.
 func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	before := obj.DeepCopy()
 	result, err := rollBack(r.ms, obj, r.target)
-	if err != nil || result.reapplied == "" {
+	if isUnchanged := result.reapplied == ""; err != nil || isUnchanged {
 		return result, err
 	}
 	_, templateOnly, err := r.resolveEdited(obj)
@@ -124,7 +126,10 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	if err != nil {
 		return outcome{}, err
 	}
-	for _, warning := range slices.Concat(describeSettings(before, obj, r.target.Revision), warnings) {
+	if err := r.restoreQueue(obj); err != nil {
+		return outcome{}, err
+	}
+	for _, warning := range slices.Concat(describeSettings(before, obj, r.target.Revision), describeQueue(before, obj, r.target.Revision), warnings) {
 		fmt.Fprintln(r.warnings, "Warning: "+warning)
 	}
 	exception, err := r.restoreNames(obj, templateOnly)
@@ -205,10 +210,9 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 	if err := unstructured.SetNestedSlice(obj.Object, roles, "spec", "template", "roles"); err != nil {
 		return outcome{}, err
 	}
-	if stored.SchedulerName != "" {
-		if err := unstructured.SetNestedField(obj.Object, stored.SchedulerName, "spec", "schedulerName"); err != nil {
-			return outcome{}, err
-		}
+	// An empty name selects the default scheduler, whereas the API server would replace a missing one with volcano.
+	if err := setSpecField(obj, "schedulerName", stored.SchedulerName); err != nil {
+		return outcome{}, err
 	}
 	if err := restorePlugins(ms, obj, slices.Concat(written.Plugins, decoded.Plugins)); err != nil {
 		return outcome{}, err

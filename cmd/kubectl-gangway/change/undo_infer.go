@@ -13,12 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// inferSettings is restoreSettings for a revision without a record. An upgrade does not write to existing revisions, so this
-// includes the revision that was running during the upgrade. restored is obj with its Go type.
+// inferSettings guesses the dependent fields for a revision without a settings.Record, such as one that an earlier release created.
+// An upgrade does not add records, not even to the revision that is running. restored is obj with its Go type.
 func (r rollback) inferSettings(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing) (warnings []string, err error) {
 	removed := roleSet(r.ms).Difference(roleSet(restored))
 	for _, path := range []string{"rolloutStrategy.roleCoordination", "rolloutStrategy.evictionStrategy"} {
-		// Only the entries of removed roles go, because the other roles still need their protection from evictions.
+		// Only the entries of removed roles are deleted, because the other roles still need their protection from evictions.
 		minimums, _ := valueAt(obj.Object, "spec."+path+".roleMinAvailable").(map[string]any)
 		isStale := namesAny(valueAt(obj.Object, "spec."+path), removed)
 		maps.DeleteFunc(minimums, func(role string, _ any) bool { return removed.Has(role) })

@@ -11,11 +11,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/spec/settings"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // simulatedModel is a ModelServing without Pods, whose revisions and status come from the planner.
@@ -38,7 +39,7 @@ func parseModel(t *testing.T, spec string) *workloadv1alpha1.ModelServing {
 
 // admissionErrors validates ms as a new object, because an update can keep errors in fields that it does not change.
 func admissionErrors(ms *workloadv1alpha1.ModelServing) field.ErrorList {
-	errs, _ := admission.ModelServing(ms, nil, route.Input{}, true)
+	errs, _ := validating.ModelServing(ms, validating.ClusterState{Kueue: &kueue.ForAdmission{Enabled: true}})
 	return errs
 }
 

@@ -15,6 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -58,7 +60,7 @@ func (g *generator) spec() string {
 			container = "image: lmsysorg/sglang:v0.5." + g.pick("image", "0", "1", "2") + ", args: [--model-path=Org/m]"
 		}
 		roles = append(roles, fmt.Sprintf("{name: %s, replicas: %s, %s entryTemplate: {spec: {containers: [{name: main, %s, ports: [%s]}]}}}",
-			name, g.pick(name+" replicas", "1", "2", "3"), g.pick(name+" limits", "", "maxSurge: 1, maxUnavailable: 0,", "maxUnavailable: 0,"), container,
+			name, g.pick(name+" replicas", "1", "2", "3", "1", "2", "3", "0"), g.pick(name+" limits", "", "maxSurge: 1, maxUnavailable: 0,", "maxUnavailable: 0,"), container,
 			g.pick("ports", "{containerPort: 8000}", "{containerPort: 8001}", "{containerPort: 9090, name: metrics}, {containerPort: 8000}")))
 	}
 	protocol := map[string]string{"": "vLLM", "vllm": "vLLM", "sglang": "SGLang"}[plugin]
@@ -74,17 +76,32 @@ func (g *generator) spec() string {
 		plugin = "{name: " + plugin + "}"
 	}
 	return fmt.Sprintf("%s plugins: [%s], schedulerName: %s, rolloutStrategy: {%s %s %s}, template: {%s roles: [%s]}",
-		g.pick("gatewayRef", ref, ref, ref, ""), plugin, g.pick("scheduler", "volcano", "volcano", "default-scheduler"),
+		g.pick("gatewayRef", ref, ref, ref, ""), plugin, g.pick("scheduler", "volcano", "volcano", "default-scheduler", "default-scheduler", "''"),
 		g.pick("rollout", "", "type: RoleRollingUpdate,"),
 		g.pick("eviction", "", "evictionStrategy: {minAvailable: 1},", "evictionStrategy: {protectionLevel: Role, roleMinAvailable: {"+last+": 1}},"),
 		g.pick("coordination", "", "roleCoordination: {maxSkew: 50%, dependencies: [{role: "+first+", dependsOn: ["+last+"]}]}"),
 		g.pick("gang", "", "gangPolicy: {},", "gangPolicy: {minRoleReplicas: {"+last+": 2}},"), strings.Join(roles, ", "))
 }
 
+// addQueue sets the metadata that selects a queue. Some tools repeat a model's labels in its Pod templates.
+func (g *generator) addQueue(ms *workloadv1alpha1.ModelServing) {
+	switch queue := g.pick("queue", "", "a", "b"); {
+	case queue == "":
+	case ms.Spec.SchedulerName == naming.SchedulerVolcano:
+		ms.Annotations = map[string]string{naming.AnnotationQueue: queue}
+	default:
+		ms.Labels = map[string]string{kueue.LabelQueue: queue}
+		if g.pick("Pod labels", "", "", "repeated") != "" {
+			ms.Spec.Template.Roles[0].EntryTemplate.Metadata = &workloadv1alpha1.PodMetadata{Labels: ms.Labels}
+		}
+	}
+}
+
 // edit applies the next manifest that admission accepts.
 func (g *generator) edit(m *simulatedModel) {
 	for {
 		ms := parseModel(m.t, g.spec())
+		g.addQueue(ms)
 		if len(admissionErrors(ms)) == 0 {
 			m.update(ms)
 			return
@@ -164,6 +181,10 @@ func checkUndo(t *testing.T, g *generator, m *simulatedModel) (kind string) {
 	if errs := admissionErrors(after); len(errs) > 0 {
 		t.Fatalf("admission rejects the model: %v", errs)
 	}
+	if after.Spec.SchedulerName != earlier.Spec.SchedulerName {
+		t.Errorf("the scheduler is %q, want %q", after.Spec.SchedulerName, earlier.Spec.SchedulerName)
+	}
+	checkQueue(t, earlier, newer, after, warnings, hasRecord)
 	checkAccess(t, earlier, newer, after, warnings, hasRecord)
 	got, want := destinationOf(after), destinationOf(earlier)
 	switch {
@@ -192,6 +213,25 @@ func checkUndo(t *testing.T, g *generator, m *simulatedModel) (kind string) {
 		}
 	}
 	return "other roles"
+}
+
+// checkQueue verifies that a model returns to the queue of its earlier scheduler, and that undo reports a change of the queue.
+func checkQueue(t *testing.T, earlier, newer, after *workloadv1alpha1.ModelServing, warnings string, hasRecord bool) {
+	t.Helper()
+	queue := func(ms *workloadv1alpha1.ModelServing) string {
+		return fmt.Sprintf("%q in Kueue and %q in Volcano", kueue.QueueOf(ms), ms.Annotations[naming.AnnotationQueue])
+	}
+	movesBack := (earlier.Spec.SchedulerName == naming.SchedulerVolcano) != (newer.Spec.SchedulerName == naming.SchedulerVolcano)
+	if hasRecord && movesBack && queue(after) != queue(earlier) {
+		t.Errorf("the queue is %s, want %s", queue(after), queue(earlier))
+	}
+	repeatsLabels := earlier.Spec.Template.Roles[0].EntryTemplate.Metadata != nil
+	if !movesBack && !repeatsLabels && queue(after) != queue(newer) {
+		t.Errorf("the queue is %s, want the user's latest choice, %s", queue(after), queue(newer))
+	}
+	if isReported := strings.Contains(warnings, "/queue-name]"); isReported != (queue(after) != queue(newer)) {
+		t.Errorf("the queue was %s and is %s, but the warnings are %q", queue(newer), queue(after), warnings)
+	}
 }
 
 // checkAccess verifies that undo exposes the model only as an earlier spec did, and that it reports each change.

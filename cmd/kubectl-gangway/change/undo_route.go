@@ -31,7 +31,8 @@ import (
 // Clients depend on the model names in the gatewayRef, so undo keeps them if it can. It cannot if the earlier engine would reject
 // a name. Nor can it if a plugin would derive other flags from the names, and so replace working Pods or leave nothing to undo.
 
-// observer returns rollback.observe. Whoever may change a model can undo that without the permission to read its Pods.
+// observer returns the function for rollback.observe. That function returns an empty snapshot if the user may not read the model's
+// objects, because the permission to change a model must be enough to undo the change.
 func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	return func(ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 		discovery, err := w.Config.ToDiscoveryClient()
@@ -50,9 +51,9 @@ func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1
 	}
 }
 
-// restoreNames gives the gatewayRef of obj the model names that the target needs. For a target without a record, it also infers
-// the port. templateOnly is the version before any field outside the revision was restored. The result describes what remains
-// different from the target, or is empty.
+// restoreNames sets the model names that the target needs in the gatewayRef of obj. For a target without a settings.Record, it also
+// infers the port. templateOnly is the model with the target's template, but without any other restored field. The result continues
+// the message "rolled back to revision N" with what still differs from the target, or is empty.
 func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly version) (exception string, err error) {
 	versions, err := r.readVersions(obj)
 	if err != nil {
@@ -91,7 +92,7 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 	return "", nil
 }
 
-// refusal returns the error for an obstacle, or nil if there is none.
+// refusal wraps the reason why the rollback is refused. It returns nil for nil.
 func (r rollback) refusal(obstacle error) error {
 	if obstacle == nil {
 		return nil

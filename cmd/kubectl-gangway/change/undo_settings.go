@@ -41,27 +41,28 @@ var dependentFields = []struct {
 	}},
 	{"rolloutStrategy.roleCoordination", (*comparison).namesChangedRole},
 	{"rolloutStrategy.evictionStrategy", (*comparison).namesChangedRole},
-	{"weights.secretName", (*comparison).wentWithWeights},
-	{"weights.image", (*comparison).wentWithWeights},
-	{"weights.jobPod", func(c *comparison, path string) bool { return c.wentWithWeights(path) || c.jobLosesVolume() }},
+	{"weights.secretName", (*comparison).wasRemovedWithWeights},
+	{"weights.image", (*comparison).wasRemovedWithWeights},
+	{"weights.jobPod", func(c *comparison, path string) bool { return c.wasRemovedWithWeights(path) || c.jobLosesVolume() }},
 }
 
-// roleLimits are the fields that a role gets back if the rollback adds the role again.
+// roleLimits are the fields that a role gets back if the rollback adds the role again or scales it up from zero.
 var roleLimits = []string{"maxUnavailable", "maxSurge", "partition"}
 
 // accessFields are the fields of the gatewayRef that decide who can reach the model. Clients and access policies depend on them,
 // so a rollback does not change them. It reports that the earlier Pods now run with other values.
 var accessFields = []string{"name", "namespace", "sectionName", "host", "allowedNamespaces", "paths", "transferParams", "cors"}
 
-// comparison contains both sides of a rollback.
+// comparison contains the model before a rollback, and the settings that the target revision recorded.
 type comparison struct {
 	// now is the model before the rollback, and restored has the template of the target.
 	now, restored *workloadv1alpha1.ModelServing
 	// earlier has the target's settings. nowValues and earlierValues are the two specs as JSON values.
 	earlier                  *workloadv1alpha1.ModelServing
 	nowValues, earlierValues map[string]any
-	// changedRoles exist on only one side.
-	changedRoles            sets.Set[string]
+	// changedRoles are the roles that the rollback adds or removes.
+	changedRoles sets.Set[string]
+	// lastEditAddedGatewayRef is true if the edit that is undone also added the gatewayRef, so the rollback removes it.
 	lastEditAddedGatewayRef bool
 }
 
@@ -135,7 +136,8 @@ func (r rollback) undoesEditWithGatewayRef() bool {
 
 func (c *comparison) hadGatewayRef() bool { return c.earlier.Spec.GatewayRef != nil }
 
-// hasOtherRequestRoles ignores minPromptBytes, which tunes the same pair of roles.
+// hasOtherRequestRoles reports whether the target's requests went to other roles, or used another protocol between prefill and
+// decode. It ignores minPromptBytes, which only tunes the same pair of roles.
 func (c *comparison) hasOtherRequestRoles(string) bool {
 	now, earlier := engine.RouteOf(c.now), engine.RouteOf(c.earlier)
 	now.Models, now.Port = earlier.Models, earlier.Port
@@ -164,9 +166,9 @@ func namesAny(value any, names sets.Set[string]) bool {
 	return slices.ContainsFunc(names.UnsortedList(), func(name string) bool { return strings.Contains(text, asJSON(name)) })
 }
 
-// wentWithWeights reports whether an edit that replaced the weights also removed a download setting. A setting that has a newer
-// value stays, because the earlier Secret or image might no longer exist.
-func (c *comparison) wentWithWeights(path string) bool {
+// wasRemovedWithWeights reports whether an edit that replaced the weights also removed a download setting. A setting that has a
+// newer value stays, because the earlier Secret or image might no longer exist.
+func (c *comparison) wasRemovedWithWeights(path string) bool {
 	now, restored := revision.TemplateOf(c.now).Weights, revision.TemplateOf(c.restored).Weights
 	return restored != nil && !equality.Semantic.DeepEqual(now, restored) && valueAt(c.nowValues, path) == nil
 }
@@ -198,15 +200,18 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 		name := c.restored.Spec.Template.Roles[i].Name
 		count := ptr.Deref(c.restored.Spec.Template.Roles[i].Replicas, 1)
 		// An edit can replace a role by scaling it to zero. The earlier revision cannot serve without that role.
-		if isReorganized && count == 0 {
+		isScaledUp := isReorganized && count == 0 && replicas[name] > 0
+		if isScaledUp {
 			count = replicas[name]
 			role["replicas"] = int64(count)
 		}
-		// Without RoleRollingUpdate, the limits had no effect, and admission did not check them.
+		// Admission does not check the limits of a role without replicas, or any limits without RoleRollingUpdate. Such limits
+		// can be invalid after the rollback, so they are not kept.
 		j := slices.IndexFunc(earlierRoles, func(earlier map[string]any) bool { return earlier["name"] == name })
-		if c.changedRoles.Has(name) && j >= 0 && rollout.IsRoleRollingUpdate(&c.earlier.Spec) {
+		if (c.changedRoles.Has(name) || isScaledUp) && j >= 0 {
 			for _, field := range roleLimits {
-				if value := earlierRoles[j][field]; value != nil {
+				delete(role, field)
+				if value := earlierRoles[j][field]; value != nil && rollout.IsRoleRollingUpdate(&c.earlier.Spec) {
 					role[field] = value
 				}
 			}
@@ -236,20 +241,17 @@ func (c *comparison) describeAccess(number int64) []string {
 
 // describeSettings returns a warning for each field outside the revision that a rollback has changed.
 func describeSettings(before, after *unstructured.Unstructured, number int64) (warnings []string) {
-	isDescribed := ""
+	lastDescribed := "" // The warning about a field also covers the fields below it.
 	for _, field := range dependentFields {
 		path := "spec." + field.path
 		was, is := valueAt(before.Object, path), valueAt(after.Object, path)
 		switch {
-		case fields.Equal(was, is), strings.HasPrefix(path, isDescribed+"."):
+		case fields.Equal(was, is), strings.HasPrefix(path, lastDescribed+"."):
 		case path == "spec.gatewayRef" && was != nil && is != nil: // Its fields have their own entries.
 		case strings.HasPrefix(path, "spec.weights.") && valueAt(after.Object, "spec.weights") == nil:
-		case is == nil:
-			isDescribed = path
-			warnings = append(warnings, fmt.Sprintf("for revision %d, undo removes %s, which was %s", number, path, asJSON(was)))
 		default:
-			isDescribed = path
-			warnings = append(warnings, fmt.Sprintf("for revision %d, undo sets %s to %s", number, path, asJSON(is)))
+			lastDescribed = path
+			warnings = append(warnings, describeRestored(path, was, is, number))
 		}
 	}
 	// Both objects were decoded as ModelServings, so they have roles.
@@ -262,6 +264,14 @@ func describeSettings(before, after *unstructured.Unstructured, number int64) (w
 		}
 	}
 	return warnings
+}
+
+// describeRestored returns the warning for one field. A nil value means that the field is not set.
+func describeRestored(path string, was, is any, number int64) string {
+	if is == nil {
+		return fmt.Sprintf("for revision %d, undo removes %s, which was %s", number, path, asJSON(was))
+	}
+	return fmt.Sprintf("for revision %d, undo sets %s to %s", number, path, asJSON(is))
 }
 
 // requestRoles returns the role that receives requests, and the prefill role if there is one.

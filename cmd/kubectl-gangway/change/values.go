@@ -35,7 +35,7 @@ func decodeModelServing(obj *unstructured.Unstructured) (*workloadv1alpha1.Model
 	return ms, nil
 }
 
-// asJSON is for values that were decoded from JSON.
+// asJSON encodes a value that was decoded from JSON, which cannot fail.
 func asJSON(value any) string {
 	text, _ := json.Marshal(value) //nolint:errchkjson // See above.
 	return string(text)

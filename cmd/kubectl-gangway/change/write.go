@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"gomodules.xyz/jsonpatch/v2"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -84,10 +85,10 @@ func (w *writer) print(obj runtime.Object, result outcome) error {
 	return printer.PrintObj(obj, w.Out)
 }
 
-// edit changes the spec of an object. Without a change, the outcome says why there is nothing to do.
+// edit changes the spec of an object, and sometimes its metadata. Without a change, the outcome says why there is nothing to do.
 type edit func(obj *unstructured.Unstructured) (outcome, error)
 
-// change reads an object, edits it and writes its spec. If another client changes the spec in the meantime, the
+// change reads an object, edits it and writes it back. If another client changes the spec in the meantime, the
 // API server rejects the write, and change starts again. The object has no Go type, so that fields which this program
 // does not know are kept.
 func (w *writer) change(ctx context.Context, c client.Client, existing client.Object, edit edit) error {
@@ -111,7 +112,7 @@ func (w *writer) change(ctx context.Context, c client.Client, existing client.Ob
 		if result, err = edit(obj); err != nil || reflect.DeepEqual(before.Object, obj.Object) {
 			return err
 		}
-		return writeSpec(ctx, c, obj, options)
+		return write(ctx, c, before, obj, options)
 	})
 	if err != nil {
 		return fmt.Errorf("%s %q: %w", gvk.Kind, existing.GetName(), explainUnknownField(gvk.Kind, err))
@@ -122,15 +123,23 @@ func (w *writer) change(ctx context.Context, c client.Client, existing client.Ob
 	return w.print(obj, result)
 }
 
-// writeSpec returns errSpecChanged if the spec has changed since obj was read. It does not compare the resourceVersion, because
-// during a rollout the status changes faster than admission responds.
-func writeSpec(ctx context.Context, c client.Client, obj *unstructured.Unstructured, options *client.PatchOptions) error {
+// write saves obj, which is an edited copy of before. It returns errSpecChanged if the spec has changed since before was read. It does
+// not compare the resourceVersion, because during a rollout the status changes faster than admission responds.
+func write(ctx context.Context, c client.Client, before, obj *unstructured.Unstructured, options *client.PatchOptions) error {
+	// The generation does not cover labels and annotations, so only the edited ones are sent.
+	metadataOf := func(o *unstructured.Unstructured) []byte {
+		return []byte(asJSON(map[string]any{"metadata": o.Object["metadata"]}))
+	}
+	metadataChanges, err := jsonpatch.CreatePatch(metadataOf(before), metadataOf(obj))
+	if err != nil {
+		return fmt.Errorf("compare the metadata: %w", err)
+	}
 	uid, generation := obj.GetUID(), obj.GetGeneration()
-	patch, err := json.Marshal([]map[string]any{
-		{"op": "test", "path": "/metadata/uid", "value": uid},
-		{"op": "test", "path": "/metadata/generation", "value": generation},
-		{"op": "replace", "path": "/spec", "value": obj.Object["spec"]},
-	})
+	patch, err := json.Marshal(append([]jsonpatch.Operation{
+		jsonpatch.NewOperation("test", "/metadata/uid", uid),
+		jsonpatch.NewOperation("test", "/metadata/generation", generation),
+		jsonpatch.NewOperation("replace", "/spec", obj.Object["spec"]),
+	}, metadataChanges...))
 	if err != nil {
 		return fmt.Errorf("encode the patch: %w", err)
 	}

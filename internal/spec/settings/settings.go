@@ -1,4 +1,5 @@
-// Package settings records the ModelServing fields that are not part of a revision, in an annotation on the ControllerRevision.
+// Package settings records the ModelServing fields that are not part of a revision, and the queue, in an annotation on the
+// ControllerRevision.
 //
 // Fields such as gatewayRef.role and gangPolicy are not part of a revision, because changing them must not replace Pods. They
 // refer to the template nevertheless, so a rollback needs the values that were last used with the earlier template. The record
@@ -12,6 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 // Annotation contains a Record as JSON. Revisions that were last used by an earlier release do not have it.
@@ -21,10 +24,21 @@ const Annotation = "gangway.dev/settings"
 // ControllerRevision would block the rollout.
 const maxBytes = 128 << 10
 
+// MetadataKey identifies a label or an annotation. Field is "labels" or "annotations".
+type MetadataKey struct{ Field, Name string }
+
+// Path returns the location of the key in an unstructured object.
+func (k MetadataKey) Path() []string { return []string{"metadata", k.Field, k.Name} }
+
+// QueueKeys select a model's queue in Kueue or Volcano.
+var QueueKeys = []MetadataKey{{"labels", kueuepod.LabelQueue}, {"labels", kueuepod.LabelPriorityClass}, {"annotations", naming.AnnotationQueue}}
+
 // Record describes the spec that a revision was last used for.
 type Record struct {
 	// Spec omits the Pod templates, plugins and replica counts.
 	Spec workloadv1alpha1.ModelServingSpec `json:"spec"`
+	// Queue maps the names of the QueueKeys that the model had to their values.
+	Queue map[string]string `json:"queue,omitempty"`
 	// GatewayRefAddedLater is true if the gatewayRef was added while this revision was already in use, or if it is unknown when the
 	// gatewayRef was added.
 	GatewayRefAddedLater bool `json:"gatewayRefAddedLater,omitempty"`
@@ -39,12 +53,12 @@ func Read(rev *appsv1.ControllerRevision) *Record {
 	return &r
 }
 
-// Write records spec in rev's annotation. It does not modify rev, and returns a copy if the record changes. wasInUse is true if the
+// Write records ms in rev's annotation. It does not modify rev, and returns a copy if the record changes. wasInUse is true if the
 // previous spec already used rev.
-func Write(rev *appsv1.ControllerRevision, spec *workloadv1alpha1.ModelServingSpec, wasInUse bool) *appsv1.ControllerRevision {
-	r := Record{Spec: withoutTemplates(*spec)}
+func Write(rev *appsv1.ControllerRevision, ms *workloadv1alpha1.ModelServing, wasInUse bool) *appsv1.ControllerRevision {
+	r := Record{Spec: withoutTemplates(ms.Spec), Queue: queueOf(ms)}
 	value := r.encode()
-	if value != rev.Annotations[Annotation] && wasInUse && spec.GatewayRef != nil {
+	if value != rev.Annotations[Annotation] && wasInUse && ms.Spec.GatewayRef != nil {
 		last := Read(rev)
 		r.GatewayRefAddedLater = last == nil || last.Spec.GatewayRef == nil || last.GatewayRefAddedLater
 		value = r.encode()
@@ -70,6 +84,17 @@ func withoutTemplates(spec workloadv1alpha1.ModelServingSpec) workloadv1alpha1.M
 	}
 	spec.Replicas, spec.Plugins, spec.Template.Roles = nil, nil, roles
 	return spec
+}
+
+func queueOf(ms *workloadv1alpha1.ModelServing) map[string]string {
+	metadata := map[string]map[string]string{"labels": ms.Labels, "annotations": ms.Annotations}
+	queue := map[string]string{}
+	for _, key := range QueueKeys {
+		if value := metadata[key.Field][key.Name]; value != "" {
+			queue[key.Name] = value
+		}
+	}
+	return queue
 }
 
 // encode returns "" for a record that cannot be stored.

@@ -11,19 +11,19 @@ import (
 )
 
 func TestScalingDoesNotChangeTheRecord(t *testing.T) {
-	spec := &gangwaytesting.Sample().GatewayRef("llm", "http", "llm.test").Obj().Spec
-	rev := Write(&appsv1.ControllerRevision{}, spec, false)
-	spec.Replicas, spec.Template.Roles[0].Replicas = new(int32(9)), new(int32(9))
-	if Read(rev) == nil || Write(rev, spec, true) != rev {
-		t.Errorf("the annotations were %v, and are %v", rev.Annotations, Write(rev, spec, true).Annotations)
+	ms := gangwaytesting.Sample().GatewayRef("llm", "http", "llm.test").Obj()
+	rev := Write(&appsv1.ControllerRevision{}, ms, false)
+	ms.Spec.Replicas, ms.Spec.Template.Roles[0].Replicas = new(int32(9)), new(int32(9))
+	if Read(rev) == nil || Write(rev, ms, true) != rev {
+		t.Errorf("the annotations were %v, and are %v", rev.Annotations, Write(rev, ms, true).Annotations)
 	}
 }
 
 func TestAnOversizedRecordIsRemoved(t *testing.T) {
-	spec := &gangwaytesting.Sample().Obj().Spec
-	rev := Write(&appsv1.ControllerRevision{}, spec, false)
-	spec.Weights = &workloadv1alpha1.WeightsSpec{JobPod: &workloadv1alpha1.WeightsJobPod{Annotations: map[string]string{"a": strings.Repeat("a", maxBytes)}}}
-	if rev = Write(rev, spec, true); len(rev.Annotations) > 0 || Write(rev, spec, true) != rev {
+	ms := gangwaytesting.Sample().Obj()
+	rev := Write(&appsv1.ControllerRevision{}, ms, false)
+	ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{JobPod: &workloadv1alpha1.WeightsJobPod{Annotations: map[string]string{"a": strings.Repeat("a", maxBytes)}}}
+	if rev = Write(rev, ms, true); len(rev.Annotations) > 0 || Write(rev, ms, true) != rev {
 		t.Errorf("the revision has %d annotations, or is written again", len(rev.Annotations))
 	}
 }

@@ -59,7 +59,7 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 	isEdited := o.Status.ObservedGeneration != o.Generation
 	hasSettings := o.History.Update.Annotations[settings.Annotation] != ""
 	if isEdited || hasSettings || o.History.IsNew {
-		update = settings.Write(update, &o.Spec, o.History.WasUpdate())
+		update = settings.Write(update, o.ModelServing, o.History.WasUpdate())
 	}
 	keepsRecord := facts.HasProgress(o.History.Update) || hasSettings || isEdited
 	switch {
