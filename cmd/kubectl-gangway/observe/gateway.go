@@ -40,7 +40,7 @@ func (o *Observer) assumeGateway(ctx context.Context, model client.Object, in *r
 	in.Claims = again.Claims
 }
 
-// withGateway finds every Gateway, but no GatewayClass.
+// withGateway pretends that every Gateway exists, so that package gather goes on to read the other models on the host.
 type withGateway struct {
 	client.Reader
 	// namespace limits the lists. A user who may not read a Gateway can hardly list the models of all namespaces.

@@ -40,7 +40,7 @@ type Observer struct {
 	modelServings *gather.ModelServings
 	vllmServices  *gather.VLLMServices
 	missing       *missing
-	// isFiles: the source is files, which rarely contain Gateways.
+	// isFiles is true if there is no cluster. An object that the files lack, such as a Gateway, probably exists nevertheless.
 	isFiles bool
 }
 
@@ -151,15 +151,15 @@ func (o *Observer) noteDownload(download *weightsjob.Observed) {
 	}
 }
 
-// assumeQueue relies on the status of the model if its queue could not be read. Queues belong to no namespace, and files
-// rarely contain one with its state.
+// assumeQueue relies on the status of the model if its Volcano queue could not be read, or is not among the files. Queues are
+// cluster-scoped, so many users may not read them.
 func (o *Observer) assumeQueue(s *state.Snapshot) {
 	v, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
 	if !isVolcano || v.Queue.Name == "" {
 		return
 	}
 	v.RecallHold(s.ModelServing.Status.Conditions)
-	if o.isFiles || v.Queue.State == volcano.QueueUnknown {
+	if v.Queue.State == volcano.QueueUnknown || o.isFiles && v.Queue.State == volcano.QueueMissing {
 		v.Recall(s.ModelServing.Status.Conditions)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -25,8 +26,9 @@ type reader struct {
 	source client.Reader
 	// selector returns which objects of a kind exist for this reader.
 	selector func(runtime.Object) labels.Selector
-	indexes  objectstore.Indexes
-	missing  *missing
+	// indexes is nil for a reader that reads like the API server.
+	indexes objectstore.Indexes
+	missing *missing
 }
 
 // missing is what the user may not read.
@@ -72,10 +74,10 @@ func isOptional(obj runtime.Object) bool {
 
 func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	options := (&client.ListOptions{}).ApplyOptions(opts)
-	indexed := options.FieldSelector
-	options.FieldSelector = nil
-	if indexed != nil && !indexed.Empty() && len(r.indexes) == 0 {
-		return nil // Nothing would match, and without its fields the list could be that of all Pods of the cluster.
+	// For the cache, a field selector names one of its indexes. Any other selector is for the API server.
+	var indexed fields.Selector
+	if r.indexes != nil {
+		indexed, options.FieldSelector = options.FieldSelector, nil
 	}
 	if requirements, selectable := r.selector(objectstore.NewItem(list)).Requirements(); selectable && len(requirements) > 0 {
 		if options.LabelSelector == nil {
