@@ -30,6 +30,9 @@ type generatedModel struct {
 	replicas                               int
 	image, flag, claim, weights, extraSpec string
 	listener, host, models, routing        string
+	// scheduler is a field of the spec, and queue a field of the metadata. roleReplicas is 0 for the default.
+	scheduler, queue string
+	roleReplicas     int
 }
 
 func (m generatedModel) group() string {
@@ -42,6 +45,8 @@ func (m generatedModel) group() string {
 func (g *generator) model(namespace, name string) generatedModel {
 	m := generatedModel{kind: g.pick("ModelServing", "VLLMService"), namespace: namespace, name: name, replicas: 1 + g.IntN(2), image: "v0.36.0"}
 	g.route(&m)
+	g.schedule(&m, "open")
+	m.roleReplicas = g.IntN(3)
 	if g.oneIn(4) {
 		m.claim = "gpu"
 	}
@@ -57,9 +62,23 @@ func (g *generator) route(m *generatedModel) {
 	}
 }
 
+// schedule chooses a scheduler and a queue. volcanoQueue is "open" or "closed".
+func (g *generator) schedule(m *generatedModel, volcanoQueue string) {
+	switch g.IntN(5) {
+	case 0:
+		m.scheduler, m.queue = "", ""
+	case 1:
+		m.scheduler, m.queue = "schedulerName: default-scheduler", ""
+	case 2:
+		m.scheduler, m.queue = "schedulerName: volcano", "annotations: {scheduling.volcano.sh/queue-name: "+g.owner+"-"+volcanoQueue+"}"
+	default:
+		m.scheduler, m.queue = "schedulerName: default-scheduler", "labels: {kueue.x-k8s.io/queue-name: "+g.pick("a", "b")+"}"
+	}
+}
+
 func (g *generator) edit(m generatedModel) generatedModel {
 	for range g.IntN(3) {
-		switch g.IntN(9) {
+		switch g.IntN(12) {
 		case 0:
 			m.replicas = g.IntN(4)
 		case 1:
@@ -69,9 +88,13 @@ func (g *generator) edit(m generatedModel) generatedModel {
 		case 3:
 			m.claim = g.pick("", "gpu", "new-gpu")
 		case 4:
-			m.extraSpec = g.pick("replica: 2", "minReadySeconds: -1", "schedulerName: 7")
+			m.extraSpec = g.pick("replica: 2", "minReadySeconds: -1", "revisionHistoryLimit: many")
 		case 5:
 			m.models = g.pick("code", m.name+", code", m.name+", chat")
+		case 6, 7:
+			g.schedule(&m, g.pick("open", "closed"))
+		case 8:
+			m.roleReplicas = g.IntN(4)
 		default:
 			g.route(&m)
 		}
@@ -89,13 +112,17 @@ func (g *generator) manifest(m generatedModel) string {
 		podClaims, resources = "resourceClaims: [{name: gpu, resourceClaimTemplateName: "+m.claim+"}]", "resources: {claims: [{name: gpu}]}"
 	}
 	image := `image: "vllm/vllm-openai:` + m.image + `"`
-	spec := []string{fmt.Sprint("replicas: ", m.replicas), m.extraSpec, m.weights}
+	spec := []string{fmt.Sprint("replicas: ", m.replicas), m.extraSpec, m.weights, m.scheduler}
 	if m.kind == "VLLMService" {
 		spec = append(spec, image, "modelName: "+served, "modelPath: org/m", "extraArgs: ["+m.flag+"]", podClaims, resources)
 	} else {
 		args := join("serve", "org/m", "--served-model-name="+served, m.flag)
 		container := join("name: vllm", image, "command: [vllm]", "args: ["+args+"]", "ports: [{containerPort: 8000}]", resources)
-		spec = append(spec, "template: {roles: [{name: main, entryTemplate: {spec: {"+join("containers: [{"+container+"}]", podClaims)+"}}}]}")
+		role := "name: main"
+		if m.roleReplicas > 0 {
+			role += fmt.Sprint(", replicas: ", m.roleReplicas)
+		}
+		spec = append(spec, "template: {roles: [{"+role+", entryTemplate: {spec: {"+join("containers: [{"+container+"}]", podClaims)+"}}}]}")
 	}
 	if m.host != "" {
 		ref := []string{"name: llm", "namespace: " + g.owner, "sectionName: " + m.listener, "host: " + m.host, m.routing}
@@ -107,7 +134,7 @@ func (g *generator) manifest(m generatedModel) string {
 		}
 		spec = append(spec, "gatewayRef: {"+join(ref...)+"}")
 	}
-	return object(m.group()+"/v1alpha1", m.kind, m.namespace, m.name, join(spec...))
+	return object(m.group()+"/v1alpha1", m.kind, m.namespace, join(m.name, m.queue), join(spec...))
 }
 
 func join(fields ...string) string {
@@ -163,7 +190,12 @@ func (g *generator) surroundings() (manifests []string) {
 	for _, namespace := range []string{g.owner, g.guest} {
 		manifests = append(manifests, g.claimTemplate(namespace, "gpu"), object("v1", "PersistentVolumeClaim", namespace, "weights",
 			"accessModes: ["+g.pick("ReadWriteMany", "ReadWriteOnce", "ReadOnlyMany")+"], resources: {requests: {storage: 1Ti}}"))
+		for _, queue := range []string{"a", "b"} {
+			manifests = append(manifests, object("kueue.x-k8s.io/v1beta2", "LocalQueue", namespace, queue, "clusterQueue: all"))
+		}
 	}
+	const queue = "---\n{apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: %s}%s}\n"
+	manifests = append(manifests, fmt.Sprintf(queue, g.owner+"-open", ""), fmt.Sprintf(queue, g.owner+"-closed", ", status: {state: Closed}"))
 	if g.oneIn(2) {
 		manifests = append(manifests, object("gateway.networking.k8s.io/v1", "HTTPRoute", g.owner, g.pick("provider", "provider", "new0"),
 			"parentRefs: [{name: llm}], rules: [{matches: [{headers: [{name: X-Gateway-Model-Name, value: hosted}]}]}]"))
@@ -186,6 +218,8 @@ func (g *generator) input(stored []generatedModel) string {
 			m = stored[i]
 		} else if g.oneIn(4) {
 			m.weights = "weights: {model: org/m, claimName: weights}"
+		} else if g.oneIn(2) {
+			g.schedule(&m, "closed")
 		}
 		m = g.edit(m)
 		manifests = append(manifests, g.manifest(m))

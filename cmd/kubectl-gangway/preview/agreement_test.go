@@ -158,18 +158,31 @@ func (c *cluster) create(t *testing.T, manifest string) bool {
 	if err := errors.Join(err, obj.UnmarshalJSON(data)); err != nil {
 		t.Fatal(err, manifest)
 	}
-	obj.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: string(data)})
+	if err := unstructured.SetNestedField(obj.Object, string(data), "metadata", "annotations", corev1.LastAppliedConfigAnnotation); err != nil {
+		t.Fatal(err)
+	}
 	err = c.Client.Create(t.Context(), obj, client.FieldValidation(metav1.FieldValidationStrict))
 	if apierrors.IsInvalid(err) && strings.Contains(err.Error(), "spec.gatewayRef") {
 		return false
 	}
-	if err == nil && obj.GetKind() == "ModelAutoscaler" { // This cluster has no control plane to run it.
-		err = c.Client.Status().Patch(t.Context(), obj, client.RawPatch(types.MergePatchType, []byte(`{"status": {"desiredReplicas": 1}}`)))
+	// This cluster does not run the controllers that write these statuses.
+	switch {
+	case err != nil:
+	case obj.GetKind() == "ModelAutoscaler":
+		err = c.patchStatus(t.Context(), obj, `{"desiredReplicas": 1}`)
+	case obj.GetKind() == "Queue" && strings.Contains(manifest, "Closed"):
+		err = c.patchStatus(t.Context(), obj, `{"state": "Closed"}`)
+	case obj.GetKind() == "Queue":
+		err = c.patchStatus(t.Context(), obj, `{"state": "Open"}`)
 	}
 	if err != nil {
 		t.Fatal(err, manifest)
 	}
 	return true
+}
+
+func (c *cluster) patchStatus(ctx context.Context, obj client.Object, status string) error {
+	return c.Client.Status().Patch(ctx, obj, client.RawPatch(types.MergePatchType, []byte(`{"status": `+status+`}`)))
 }
 
 func (c *cluster) waitForStatus(t *testing.T, m generatedModel) {
@@ -182,14 +195,15 @@ func (c *cluster) waitForStatus(t *testing.T, m generatedModel) {
 	})
 }
 
-// waitUntilSettled accepts the HTTPRoutes as a Gateway controller would, until all models have their Pods and their routes.
+// waitUntilSettled acts as Kueue and as a Gateway controller until all models have their Pods and their routes.
 func (c *cluster) waitUntilSettled(t *testing.T, g *generator) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the models have settled", func(ctx context.Context) error {
 		var gateway gatewayv1.Gateway
 		err := c.Client.Get(ctx, client.ObjectKey{Namespace: g.owner, Name: "llm"}, &gateway)
 		for _, namespace := range []string{g.owner, g.guest} {
-			err = errors.Join(err, c.acceptRoutes(ctx, namespace, controllerOfClass[string(gateway.Spec.GatewayClassName)]), c.checkSettled(ctx, namespace))
+			controller := controllerOfClass[string(gateway.Spec.GatewayClassName)]
+			err = errors.Join(err, c.admitPodGroups(ctx, namespace), c.acceptRoutes(ctx, namespace, controller), c.checkSettled(ctx, namespace))
 		}
 		return err
 	})

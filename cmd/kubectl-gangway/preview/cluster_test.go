@@ -75,8 +75,10 @@ func (c *cluster) close() error {
 }
 
 func startCluster() (*cluster, error) {
+	const kueueCRDs = "../../../bin/manifests/kueue/kueue.x-k8s.io_"
 	api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../config/webhook/manifests.yaml"}},
+		CRDFiles: []string{kueueCRDs + "workloads.yaml", kueueCRDs + "localqueues.yaml"},
 	})
 	if err != nil {
 		return nil, err
@@ -109,8 +111,8 @@ func (c *cluster) start() error {
 		return err
 	}
 	err = errors.Join(
-		webhooks.SetupWithManager(mgr, webhooks.Options{}),
-		controllers.SetupWithManager(mgr, controllers.Options{}),
+		webhooks.SetupWithManager(mgr, webhooks.Options{Kueue: true}),
+		controllers.SetupWithManager(mgr, controllers.Options{Kueue: true}),
 		ctrl.NewControllerManagedBy(mgr).For(&appsv1.Deployment{}).Complete(reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 			return reconcile.Result{}, startDeployment(ctx, mgr.GetClient(), r.NamespacedName)
 		})),

@@ -54,6 +54,13 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if err != nil {
 		return err
 	}
+	if err := p.markOutsideQueue(result, &v.Status.Conditions); err != nil {
+		return err
+	}
+	adoptions, err := p.after.adopt(ctx, v, p.now)
+	if err != nil {
+		return err
+	}
 	snapshot, err := p.after.vllmService(ctx, v)
 	if err != nil {
 		return err
@@ -66,7 +73,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	}
 	snapshot, pending := afterDownload(snapshot, p.now)
 	o.Deployment = deployment(snapshot, p.now)
-	o.Deployment.Download = pending
+	o.Deployment.Download, o.Deployment.Writes = pending, append(adoptions, o.Deployment.Writes...)
 	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
 	o.needsNewQuota = kueue.ManagesAny(snapshot.Pods)
 	if d := snapshot.Deployment; d != nil {
@@ -121,7 +128,9 @@ func deployment(s vllm.Snapshot, now time.Time) *Deployment {
 	d.Desired = int(ptr.Deref(s.VLLMService.Spec.Replicas, 1))
 	for _, c := range p.Status.Conditions {
 		lacksRoute := c.Type == aiinfrav1alpha1.ConditionRouteReady && c.Status == metav1.ConditionFalse && c.Reason != workloadv1alpha1.ReasonWaitingForGatewayController
-		if lacksRoute && d.Problem == "" || c.Reason == aiinfrav1alpha1.ReasonNameConflict || c.Reason == aiinfrav1alpha1.ReasonPVCNotFound {
+		// Some claims are bound only once a Pod uses them.
+		lacksVolume := c.Type == aiinfrav1alpha1.ConditionStorageReady && c.Status == metav1.ConditionFalse && c.Reason != aiinfrav1alpha1.ReasonPVCNotBound
+		if lacksRoute && d.Problem == "" || lacksVolume || c.Reason == aiinfrav1alpha1.ReasonNameConflict {
 			d.Problem = c.Message
 		}
 	}

@@ -134,8 +134,9 @@ func withEntry(m map[string]string, key, value string) map[string]string {
 	return m
 }
 
-// uidOf returns a UID for an object that no API server has stored. Models on a Gateway are told apart by their UIDs. The other
-// objects share the prefix as their UID, which keeps the names of their download Jobs the same in every plan.
+// uidOf returns a UID for an object that no API server has stored. A model with a gatewayRef gets a unique one, because the planner
+// tells the models on a host apart by UID. Any other object gets only the prefix. The UID is never random, because the name of a
+// download Job contains its hash.
 func uidOf(prefix string, obj *unstructured.Unstructured, routes []route.Input) types.UID {
 	if !slices.ContainsFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) }) {
 		return types.UID(prefix)
@@ -147,8 +148,8 @@ func isOwner(owner route.Owner, obj *unstructured.Unstructured) bool {
 	return owner.Kind == obj.GetKind() && owner.Namespace == obj.GetNamespace() && owner.Name == obj.GetName()
 }
 
-// sortByLikelyAge keeps the order in which kubectl applies the files, except that it moves the owner of a shared host before its
-// guests. A host belongs to its oldest model, and the files presumably describe a cluster that works.
+// sortByLikelyAge keeps the order in which kubectl applies the files, except that a model that allows other namespaces on its host
+// comes before their models. The oldest model decides who may use a host, and the files presumably describe a cluster that works.
 func sortByLikelyAge(manifests []*unstructured.Unstructured) {
 	routes := routesOf(manifests)
 	refused := map[*unstructured.Unstructured]int{}

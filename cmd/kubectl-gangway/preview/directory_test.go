@@ -45,11 +45,11 @@ func TestObjectsThatAreNotAmongTheFilesAreAssumed(t *testing.T) {
 	withoutCluster(t)
 	model := modelWith("replicas: 2, schedulerName: volcano, weights: {model: org/m, claimName: weights}")
 	inQueue := strings.Replace(model, "{name: llm}", "{name: llm, annotations: {scheduling.volcano.sh/queue-name: llm}}", 1)
-	inKueue := strings.NewReplacer("{name: llm}", "{name: llm, labels: {kueue.x-k8s.io/queue-name: llm}}", "volcano,", "default-scheduler,").Replace(model)
+	inLocalQueue := strings.NewReplacer("{name: llm}", "{name: llm, labels: {kueue.x-k8s.io/queue-name: llm}}", "volcano,", "default-scheduler,").Replace(model)
 	queue := manifestOf("scheduling.volcano.sh/v1beta1", "Queue", "")
 	for name, tc := range map[string]struct{ existing, input, want string }{
 		"no queue and no claim": {"", inQueue, ""},
-		"no LocalQueue":         {"", inKueue, ""},
+		"no LocalQueue":         {"", inLocalQueue, ""},
 		"a queue's manifest":    {queue, inQueue, ""},
 		"a closed queue":        {queue + "status: {state: Closed}\n", inQueue, `queue "llm" is not open`},
 	} {
@@ -183,5 +183,32 @@ func TestAssumedGatewayHasTheControllerOfTheStoredRoutes(t *testing.T) {
 	got := planManifests(t, stored+routed("ModelServing", "default", "one", "chat", ""), routed("ModelServing", "default", "two", "code", ""))
 	if !strings.Contains(got.stdout, "might not support routing by the model name") {
 		t.Error(got)
+	}
+}
+
+func TestLostVolumeOfAVLLMServiceIsReported(t *testing.T) {
+	withoutCluster(t)
+	claim := manifestOf("v1", "PersistentVolumeClaim", "") + "status: {phase: Lost}\n"
+	service := manifestOf("aiinfra.example.com/v1alpha1", "VLLMService",
+		"modelName: m, modelPath: /models/m, image: llm, resources: {}, storage: {pvcName: llm, mountPath: /models}")
+	if got := planManifests(t, claim, service); !strings.Contains(got.stdout, "has lost its volume") {
+		t.Error(got)
+	}
+}
+
+// kubectl delete --cascade=orphan leaves objects that a new VLLMService adopts before it changes anything.
+func TestPlanContinuesAfterAnAdoption(t *testing.T) {
+	c := sharedCluster(t)
+	namespace := c.namespace(t)
+	service := manifestOf("aiinfra.example.com/v1alpha1", "VLLMService", "modelName: m, modelPath: org/m, image: llm, resources: {}, replicas: 2")
+	c.kubectl(t, namespace, "apply", "--validate=false", "-f", writeFile(t, service))
+	c.kubectl(t, namespace, "wait", "--for=jsonpath={.status.readyReplicas}=2", "--timeout=2m", "vllm/llm")
+	c.kubectl(t, namespace, "wait", "--for=create", "--timeout=2m", "service/llm")
+	for kinds, want := range map[string]string{"services,deployments": "2 recreated", "services": "2 created"} {
+		orphans := strings.ReplaceAll(string(c.kubectl(t, namespace, "get", kinds, "-o", "json")), `"ownerReferences"`, `"removed"`)
+		got := planManifests(t, orphans, strings.Replace(service, "image: llm", "image: llm2", 1), "--namespace", namespace)
+		if !strings.Contains(got.stdout, want) {
+			t.Errorf("with orphaned %s, want %q, got:\n%v", kinds, want, got)
+		}
 	}
 }

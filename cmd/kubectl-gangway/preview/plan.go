@@ -101,7 +101,8 @@ type planner struct {
 	rejectedClaims map[objectID]bool
 	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
 	autoscalers []gangwayv1alpha1.ModelAutoscaler
-	// finalClaims has the claims of the other models, for each changed model that shares its host with another changed model.
+	// finalClaims has an entry for each changed model that shares its host with another changed model. The entry lists the other
+	// models' claims to that host, which are unrelated to DRA claims.
 	finalClaims map[modelinfo.ID][]route.Claim
 	// skipped says which objects of the input could not be planned, and why.
 	skipped []string
@@ -178,6 +179,9 @@ func describeApplied(result applied) Object {
 func (p *planner) modelServing(ctx context.Context, result applied, o *Object) error {
 	ms, old, err := typed[workloadv1alpha1.ModelServing](result)
 	if err != nil {
+		return err
+	}
+	if err := p.markOutsideQueue(result, &ms.Status.Conditions); err != nil {
 		return err
 	}
 	snapshot, err := p.after.modelServing(ctx, ms)

@@ -57,7 +57,7 @@ func assumePlatform(ctx context.Context, store *objectstore.Store, objects []*un
 	return putUnknown(ctx, store, assumed)
 }
 
-// putUnknown adds the objects whose existence cannot be checked.
+// putUnknown adds each assumed object that the user may not read, or that is not among the files. It never hides a real object.
 func putUnknown(ctx context.Context, store *objectstore.Store, assumed []client.Object) error {
 	for _, obj := range assumed {
 		// The code that needs the object reports any other error.
@@ -89,6 +89,7 @@ func reportingController(ctx context.Context, store *objectstore.Store, in route
 	return names.GatewayController
 }
 
+// addTargetedListeners adds the listeners that a policy targets to the assumed Gateways. It ignores objects without targetRefs.
 func addTargetedListeners(gateways map[client.ObjectKey]*gatewayv1.Gateway, policy *unstructured.Unstructured) {
 	targets, _, _ := unstructured.NestedSlice(policy.Object, "spec", "targetRefs")
 	for _, target := range targets {

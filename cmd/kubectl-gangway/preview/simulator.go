@@ -2,6 +2,7 @@ package preview
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -36,7 +37,7 @@ import (
 type simulator struct {
 	store    *objectstore.Store
 	observer *observe.Observer
-	// ends has the Pods, revisions and gangs of each simulated ModelServing. No other model reads them, so they are not in the Store.
+	// ends has the final Pods, revisions and gangs of each simulated ModelServing. No other model reads them, so they are not in the Store.
 	ends map[client.ObjectKey]state.Snapshot
 }
 
@@ -71,6 +72,22 @@ func (c *simulator) vllmService(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 	return s, err
 }
 
+// adopt makes a VLLMService the controller of its orphaned objects, and returns these writes. The controller does nothing else until
+// they have succeeded.
+func (c *simulator) adopt(ctx context.Context, v *aiinfrav1alpha1.VLLMService, now time.Time) ([]forecast.Write, error) {
+	s, err := c.vllmService(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	writes := []forecast.Write{}
+	for _, a := range workloadActions(vllm.Compute(s, now)) {
+		if obj, isObject := a.Object.(client.Object); isObject && a.Reason == action.ReasonAdopt {
+			writes, err = append(writes, forecast.NewWrite(a)), errors.Join(err, c.store.Put(obj))
+		}
+	}
+	return writes, err
+}
+
 // route returns the input for a model's route.
 func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (route.Input, error) {
 	model, err := decodeModel(obj)
@@ -101,7 +118,8 @@ const (
 	roundTime = time.Hour
 )
 
-// settle runs the controllers for some models, oldest first, until they have divided their hosts among themselves.
+// settle runs the controllers for some models, oldest first. It repeats that for the models that share a host, until it no longer
+// changes which of them serves which name.
 func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructured, start time.Time) error {
 	for round := range maxRounds {
 		var rivals []*unstructured.Unstructured
@@ -166,6 +184,11 @@ func (c *simulator) reconcileModelServing(ctx context.Context, ms *workloadv1alp
 	}
 	ms.Status = f.End.ModelServing.Status
 	c.ends[client.ObjectKeyFromObject(ms)] = f.End
+	for _, workload := range admittedWorkloads(f.End.Pods) {
+		if err := c.store.Put(workload); err != nil {
+			return s.Route, err
+		}
+	}
 	if service := f.End.Route.Service; service != nil {
 		err = c.store.Put(service)
 	}

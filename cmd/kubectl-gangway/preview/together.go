@@ -86,8 +86,8 @@ func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstru
 	return after, nil
 }
 
-// reconsider corrects a result by what the rest of the input changes in the response of Gangway's webhooks. It keeps what only the
-// API server can know, such as the errors of Pod templates and of other webhooks.
+// reconsider runs Gangway's webhooks with and without the rest of the input, and applies the difference to a result. This keeps what
+// only the API server can know, such as the errors of Pod templates and of other webhooks.
 func (p *planner) reconsider(ctx context.Context, result *applied, together *objectstore.Store) error {
 	candidate := *result
 	if result.after == nil {
@@ -169,8 +169,8 @@ func (p *planner) divideHosts(ctx context.Context, results []applied) error {
 	return nil
 }
 
-// copyHostStatus gives a model its final share of the host from the start. Otherwise it would look like a newcomer beside the final
-// state of the other models.
+// copyHostStatus copies the names that a model ends up serving into the status from which its forecast starts. That forecast sees
+// the other models in their final state, so without this status, they would all seem to have claimed the host earlier.
 func copyHostStatus(into, final *unstructured.Unstructured) error {
 	host, hasHost, _ := unstructured.NestedMap(final.Object, "status", "host")
 	if !hasHost {
@@ -188,7 +188,7 @@ func copyHostStatus(into, final *unstructured.Unstructured) error {
 	)
 }
 
-// useFinalClaims replaces the claims of the other models with those that divideHosts has computed, if any.
+// useFinalClaims replaces the other models' claims to the host with those that divideHosts has computed, if any.
 func (p *planner) useFinalClaims(in *route.Input) {
 	if claims, isDivided := p.finalClaims[modelinfo.NewID(in.Owner.Kind, in.Owner.Namespace, in.Owner.Name)]; isDivided {
 		in.Claims = claims

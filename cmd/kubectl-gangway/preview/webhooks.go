@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/localwebhooks"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
-	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
@@ -26,21 +25,4 @@ func validate(ctx context.Context, a applied, source objectstore.Source) (errs, 
 		errs = reasons(*response.Rejection)
 	}
 	return errs, response.Warnings, err
-}
-
-// isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored model shows
-// otherwise, a cluster with Kueue is assumed to use it.
-func isKueueEnabled(a applied, source objectstore.Source) (bool, error) {
-	if a.before != nil && isModel(a.before) && kueue.QueueOf(a.before) != "" {
-		old, err := decodeModel(a.before)
-		if err != nil {
-			return false, err
-		}
-		if setting := kueue.InferSetting(old); setting != kueue.SettingUnknown {
-			return setting == kueue.SettingOn, nil
-		}
-	} else if kueue.QueueOf(a.after) == "" {
-		return false, nil // The setting does not matter.
-	}
-	return source.HasKind(kueue.API.GangKind())
 }
