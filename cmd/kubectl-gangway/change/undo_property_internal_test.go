@@ -59,8 +59,10 @@ func (g *generator) spec() string {
 		case plugin == "sglang":
 			container = "image: lmsysorg/sglang:v0.5." + g.pick("image", "0", "1", "2") + ", args: [--model-path=Org/m]"
 		}
+		workers := g.pick(name+" workers", "", "", "workerReplicas: 1, workerTemplate: {spec: {containers: [{name: main, "+container+"}]}},")
 		roles = append(roles, fmt.Sprintf("{name: %s, replicas: %s, %s entryTemplate: {spec: {containers: [{name: main, %s, ports: [%s]}]}}}",
-			name, g.pick(name+" replicas", "1", "2", "3", "1", "2", "3", "0"), g.pick(name+" limits", "", "maxSurge: 1, maxUnavailable: 0,", "maxUnavailable: 0,"), container,
+			name, g.pick(name+" replicas", "1", "2", "3", "1", "2", "3", "0"),
+			g.pick(name+" limits", "", "maxSurge: 1, maxUnavailable: 0,", "maxUnavailable: 0,")+workers, container,
 			g.pick("ports", "{containerPort: 8000}", "{containerPort: 8001}", "{containerPort: 9090, name: metrics}, {containerPort: 8000}")))
 	}
 	protocol := map[string]string{"": "vLLM", "vllm": "vLLM", "sglang": "SGLang"}[plugin]
@@ -181,8 +183,9 @@ func checkUndo(t *testing.T, g *generator, m *simulatedModel) (kind string) {
 	if errs := admissionErrors(after); len(errs) > 0 {
 		t.Fatalf("admission rejects the model: %v", errs)
 	}
-	if after.Spec.SchedulerName != earlier.Spec.SchedulerName {
-		t.Errorf("the scheduler is %q, want %q", after.Spec.SchedulerName, earlier.Spec.SchedulerName)
+	// A plugin derives its flags from the gatewayRef, which undo can keep.
+	if got := m.history().update; got.Name != target.Name && len(earlier.Spec.Plugins) == 0 {
+		t.Errorf("the model has revision %s, want %s", got.Name, target.Name)
 	}
 	checkQueue(t, earlier, newer, after, warnings, hasRecord)
 	checkAccess(t, earlier, newer, after, warnings, hasRecord)

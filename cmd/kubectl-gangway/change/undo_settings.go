@@ -205,8 +205,7 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 			count = replicas[name]
 			role["replicas"] = int64(count)
 		}
-		// Admission does not check the limits of a role without replicas, or any limits without RoleRollingUpdate. Such limits
-		// can be invalid after the rollback, so they are not kept.
+		// Without RoleRollingUpdate, the earlier limits had no effect, and admission did not check them.
 		j := slices.IndexFunc(earlierRoles, func(earlier map[string]any) bool { return earlier["name"] == name })
 		if (c.changedRoles.Has(name) || isScaledUp) && j >= 0 {
 			for _, field := range roleLimits {
@@ -222,7 +221,14 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 			required[name] = int64(count)
 		}
 	}
-	return nil
+	// Admission accepts maxUnavailable: 0 without maxSurge only while a role has no replicas.
+	restored, err := decodeModelServing(obj)
+	for i, role := range roles {
+		if err == nil && isRejected(restored, fmt.Sprintf("spec.template.roles[%d].maxUnavailable", i)) {
+			delete(role, "maxUnavailable")
+		}
+	}
+	return err
 }
 
 // describeAccess returns a warning if the kept gatewayRef exposes the target's Pods differently than before.

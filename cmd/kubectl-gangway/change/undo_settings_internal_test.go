@@ -137,6 +137,13 @@ func TestUndoRestoresDependentFields(t *testing.T) {
 		"the limits of a removed role": {
 			specs: []string{spec(byRole, "", role("old", "maxUnavailable: 0, maxSurge: 1, partition: 1,", v1)), spec(byRole, "", server2)},
 		},
+		"limits that were valid only without replicas": {
+			specs: []string{
+				spec(byRole, "", role("server", "replicas: 0, maxUnavailable: 0,", v1)), spec(byRole, "", role("server", "replicas: 2,", v2)),
+				spec(byRole, "", role("new", "", v2)),
+			},
+			want: spec(byRole, "", role("server", "replicas: 2,", v1)),
+		},
 		"a gang that requires more replicas than remain": {
 			specs: []string{spec("", "gangPolicy: {minRoleReplicas: {server: 3}},", role("server", "replicas: 3,", v1)), spec("", "", role("server", "replicas: 2,", v1), pair)},
 			want:  spec("", "gangPolicy: {minRoleReplicas: {server: 2}},", role("server", "replicas: 2,", v1)), says: "undo sets spec.template.gangPolicy",
