@@ -214,11 +214,12 @@ func (g *generator) input(stored []generatedModel) string {
 	g.Shuffle(len(stored), func(i, j int) { stored[i], stored[j] = stored[j], stored[i] })
 	for i := range 1 + g.IntN(3) {
 		m := g.model(g.pick(g.owner, g.owner, g.guest), fmt.Sprint("new", i))
-		if i < len(stored) && !g.oneIn(3) {
+		switch {
+		case i < len(stored) && !g.oneIn(3):
 			m = stored[i]
-		} else if g.oneIn(4) {
+		case g.oneIn(4):
 			m.weights = "weights: {model: org/m, claimName: weights}"
-		} else if g.oneIn(2) {
+		case g.oneIn(2):
 			g.schedule(&m, "closed")
 		}
 		m = g.edit(m)

@@ -60,7 +60,11 @@ func (o *options) directory(ctx context.Context, namespace string, schemas admis
 	if err != nil {
 		return nil, err
 	}
-	return cluster, cluster.settle(ctx, slices.DeleteFunc(manifests, func(obj *unstructured.Unstructured) bool { return !isModel(obj) }), applied)
+	models := slices.DeleteFunc(manifests, func(obj *unstructured.Unstructured) bool { return !isModel(obj) })
+	if err := cluster.settle(ctx, models, applied); err != nil {
+		return nil, err
+	}
+	return cluster, nil
 }
 
 // readStored returns the objects below --from-dir as the API server would have stored them.
